@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beginClass, readAssignment } from '../classroom/index.ts';
+import { openOrCreateClass, readAssignment } from '../classroom/index.ts';
 import type { Database } from '../classroom/store/database.ts';
 import { withFileTables } from '../classroom/store/file-store.ts';
 import { Connection } from '../classroom/store/postgres/connection.ts';
@@ -49,14 +49,14 @@ export async function benchWorkers(
       );
       reportWaitingFor('a new class in the database');
       const out = join(folder, `workers-${round}`);
-      const course = await beginClass(out, catalog, {
+      const course = await openOrCreateClass(out, catalog, {
         database: server.address,
         title: 'Bench',
       });
       const assignment = await readAssignment({ text, path }, catalog);
       await course.enroll(submissions, assignment, null);
       // With no local jobs, this only queues the work for the workers.
-      await course.grade(assignment, { lanes: 0, sandbox: 'required' });
+      await course.grade(assignment, { concurrency: 0, sandbox: 'required' });
       await course.close();
       ours!.push(await gradeWithWorkers(program, server.address));
     }

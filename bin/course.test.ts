@@ -18,7 +18,7 @@ import { readCatalog } from '../exercises/catalog.ts';
 import { builtFile } from '../grader/bundle/built-file.ts';
 import { courseRoot } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
-import { courseHere } from './testing/course-here.ts';
+import { runCourseInProcess } from './testing/course-here.ts';
 import { course } from './testing/course-process.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -42,7 +42,7 @@ const subcommands: Record<string, readonly string[]> = {
 };
 const runInChild = (...args: string[]) => course(folder, args);
 /** Runs a command in this process. */
-const runInProcess = (...args: string[]) => courseHere(folder, args);
+const runInProcess = (...args: string[]) => runCourseInProcess(folder, args);
 /** Copies a workspace freshly created by `init`. */
 const createWorkspace = () =>
   cpSync(join(templateDir, 'my-cluster'), workspace, { recursive: true });
@@ -64,7 +64,7 @@ describe("a learner's workflow with plain commands", () => {
 
   it('prints ASCII symbols in a non-UTF-8 locale, and leaves JSON output unchanged', async () => {
     const ascii = async (...args: string[]) =>
-      (await courseHere(folder, args, { LC_ALL: 'C' })).out;
+      (await runCourseInProcess(folder, args, { LC_ALL: 'C' })).out;
     for (const args of [['list'], ['read', 'etcd/revisions'], ['brief', store.id]])
       expect((await ascii(...args)).match(/[·★✓…“”’─│→]/g) ?? []).toEqual([]);
     expect(await ascii('list', '--json')).toBe((await runInProcess('list', '--json')).out);
@@ -86,7 +86,7 @@ describe("a learner's workflow with plain commands", () => {
     createWorkspace();
     writeExercise('export const x = ;');
     const args = ['grade', store.id, '--reporter', 'github'];
-    const { out } = await courseHere(workspace, args, { GITHUB_WORKSPACE: folder });
+    const { out } = await runCourseInProcess(workspace, args, { GITHUB_WORKSPACE: folder });
     expect(out).toMatch(/^::error file=my-cluster\/etcd\/mvcc-store\.ts,line=1,/);
   });
 
@@ -117,7 +117,7 @@ describe("a learner's workflow with plain commands", () => {
     renameSync(workspace, clone);
     for (const command of [['list'], ['hint', store.id]]) {
       rmSync(join(clone, '.course'), { recursive: true });
-      const { err } = await courseHere(clone, command);
+      const { err } = await runCourseInProcess(clone, command);
       expect(err).toContain(
         'cloned was missing .course/, which git ignores. It has been recreated.',
       );
@@ -433,14 +433,17 @@ describe('bad input', () => {
     createWorkspace();
     const editor = join(folder, 'vi');
     writeFileSync(editor, '#!/bin/sh\nsed -n "$(($1))p" "$2" > "$0.line"\n', { mode: 0o755 });
-    await courseHere(folder, ['open', store.id], { VISUAL: editor, PATH: process.env.PATH! });
+    await runCourseInProcess(folder, ['open', store.id], {
+      VISUAL: editor,
+      PATH: process.env.PATH!,
+    });
     expect(readFileSync(`${editor}.line`, 'utf8')).toContain('TODO step 1');
   });
 
   it('open explains how to set an editor when none is found', async () => {
     createWorkspace();
     mkdirSync(join(folder, 'bin'));
-    const { code, err } = await courseHere(folder, ['open', store.id], {
+    const { code, err } = await runCourseInProcess(folder, ['open', store.id], {
       PATH: join(folder, 'bin'),
     });
     expect(code).toBe(2);

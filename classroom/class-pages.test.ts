@@ -33,7 +33,7 @@ let course: CourseClass;
 beforeEach(() => {
   installed.courseVersion = '1.0.0';
   root = mkdtempSync(join(tmpdir(), 'class pages '));
-  for (const name of ['ada', 'bob', 'cleo']) handIn(name, `${name}();\nend();`);
+  for (const name of ['ada', 'bob', 'cleo']) submit(name, `${name}();\nend();`);
 });
 afterEach(async () => {
   vi.restoreAllMocks();
@@ -41,45 +41,48 @@ afterEach(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-function handIn(learner: string, text: string): void {
+function submit(learner: string, text: string): void {
   writeFiles(join(root, 'in', learner), { 'etcd/watch.ts': text });
 }
 
 const grade =
   (points = 10): Change =>
-  async (one) => {
+  async (target) => {
     const rules = JSON.stringify({ exercises: { [exercise]: points } });
-    await one.enroll(join(root, 'in'), parseAssignment(rules, 'a.json', catalog), null);
-    const { queue, data } = one.store;
+    await target.enroll(join(root, 'in'), parseAssignment(rules, 'a.json', catalog), null);
+    const { queue, data } = target.store;
     await queue.startRun(() => false);
     while (await data.hasUnfinishedJobs())
       for (const { id } of await queue.claim('me', 60_000))
         await queue.record(id, 'me', { record: createFakeRecord() });
-    await one.takeChanges();
+    await target.takeChanges();
   };
 const comment =
   (learner: string, text: string | null = 'Why?'): Change =>
-  (one) =>
-    one.comment({ learner, exercise, line: 1, text });
-const givePoints =
+  (target) =>
+    target.comment({ learner, exercise, line: 1, text });
+const overridePoints =
   (learner: string): Change =>
-  (one) =>
-    one.override({ learner, exercise, points: 9, reason: 'Talked', latePenalty: false });
+  (target) =>
+    target.override({ learner, exercise, points: 9, reason: 'Talked', latePenalty: false });
 const excuse =
   (learner: string): Change =>
-  (one) =>
-    one.excuse({ learner, excused: true, reason: 'Ill' });
+  (target) =>
+    target.excuse({ learner, excused: true, reason: 'Ill' });
 
-/** Makes a change as a command does; gives the names of the files that were written, and how many learners' pages were made. */
-async function run(change: Change): Promise<{ written: string[]; made: number }> {
-  const pages = await course.followPages();
+/**
+ * Applies a change as a command would. Returns the names of the written files and the number of
+ * learners whose pages were rendered.
+ */
+async function run(change: Change): Promise<{ written: string[]; rendered: number }> {
+  const pages = await course.snapshotPages();
   await change(course);
   const [write, recordOf] = [vi.spyOn(course, 'write'), vi.spyOn(course, 'recordOf')];
   await pages.update(0);
   const written = write.mock.calls.map(([file]) => basename(file)).sort();
-  const made = recordOf.mock.calls.length;
+  const rendered = recordOf.mock.calls.length;
   vi.restoreAllMocks();
-  return { written, made };
+  return { written, rendered };
 }
 
 function readPages(): Record<string, string> {
@@ -89,71 +92,71 @@ function readPages(): Record<string, string> {
   );
 }
 
-/** Compares with what `class report` writes where there are no pages. */
-async function expectWhole(): Promise<void> {
+/** Asserts that the pages match what `class report` writes from scratch. */
+async function expectSameAsFullReport(): Promise<void> {
   const pages = readPages();
   for (const name of ['index.html', 'feedback'])
     rmSync(join(course.out, name), { recursive: true });
-  const anew = await CourseClass.open(course.out, catalog);
-  await anew.report(0).finally(() => anew.close());
+  const reopened = await CourseClass.open(course.out, catalog);
+  await reopened.report(0).finally(() => reopened.close());
   expect(pages).toEqual(readPages());
 }
 
-describe('a class in a file', () => {
+describe('a class stored in a file', () => {
   beforeEach(async () => {
-    course = await CourseClass.begin(join(root, 'out'), catalog);
+    course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
     await run(grade());
   });
 
-  it('a change writes only the files that it concerns', async () => {
+  it('only writes the files that a change affects', async () => {
     expect(await run(grade())).toEqual({ written: [], made: 0 });
     expect(await run(comment('ada'))).toEqual({ written: ['ada.html', 'ada.md'], made: 1 });
     const bob = { written: ['bob.html', 'bob.md', 'index.html'], made: 1 };
-    expect(await run(givePoints('bob'))).toEqual(bob);
+    expect(await run(overridePoints('bob'))).toEqual(bob);
     expect(await run(excuse('bob'))).toEqual(bob);
-    handIn('dan', 'dan();');
+    submit('dan', 'dan();');
     expect(await run(grade())).toEqual({ written: ['dan.html', 'dan.md', 'index.html'], made: 1 });
-    // Bob is excused: his pages have no points.
+    // Bob is excused, so his pages show no points.
     const { written } = await run(grade(20));
     expect(written.join(' ')).toBe('ada.html ada.md cleo.html cleo.md dan.html dan.md index.html');
   });
 
-  it('submissions that were taken in before are not written again, not even for a moment', async () => {
+  it("doesn't rewrite submissions that were already imported, even temporarily", async () => {
     const submissions = join(course.out, 'submissions');
     utimesSync(submissions, 0, 0);
     await run(grade());
     expect(statSync(submissions).mtimeMs).toBe(0);
   });
 
-  it('after each of many changes, the pages are those of a whole report', async () => {
-    const handInAgain: Change = (one) => {
-      handIn('ada', 'other();\nend();');
-      return grade()(one);
+  it('matches a full report after each of many changes', async () => {
+    const resubmit: Change = (target) => {
+      submit('ada', 'other();\nend();');
+      return grade()(target);
     };
-    const changes = [comment('ada'), comment('bob'), givePoints('cleo'), handInAgain, grade(20)];
+    const changes = [comment('ada'), comment('bob'), overridePoints('cleo'), resubmit, grade(20)];
     for (const change of [...changes, comment('bob', null), excuse('ada'), grade()]) {
       await run(change);
-      await expectWhole();
-      if (change === handInAgain) expect(readPages()['index.html']).toContain('Why?');
+      await expectSameAsFullReport();
+      if (change === resubmit) expect(readPages()['index.html']).toContain('Why?');
     }
   });
 
-  it('a deleted file comes back', async () => {
+  it('restores a deleted file', async () => {
     for (const file of ['feedback/bob.md', 'feedback/cleo.html', 'index.html'])
       rmSync(join(course.out, file));
     const { written } = await run(comment('ada'));
     expect(written).toEqual(['ada.html', 'ada.md', 'bob.md', 'cleo.html', 'index.html']);
-    await expectWhole();
+    await expectSameAsFullReport();
   });
 
-  it('a run that was stopped before its pages is made up for', async () => {
+  it('catches up after a run that stopped before writing its pages', async () => {
     await grade(20)(course);
     await run(comment('ada'));
-    await expectWhole();
+    await expectSameAsFullReport();
   });
 
-  it('a run that was stopped among its pages is made up for, also when its change is undone', async () => {
-    const pages = await course.followPages();
+  it('catches up after a run that stopped partway through its pages, even if its change is undone', async () => {
+    const pages = await course.snapshotPages();
     await grade(20)(course);
     vi.spyOn(course.store.data, 'records').mockImplementation(() => {
       throw new Error('stopped');
@@ -162,48 +165,48 @@ describe('a class in a file', () => {
     vi.restoreAllMocks();
     await grade()(course);
     await run(comment('ada'));
-    await expectWhole();
+    await expectSameAsFullReport();
   });
 
-  it('a newer version of the course replaces the pages of the older one', async () => {
+  it('replaces pages that an older version of the course wrote', async () => {
     writeFileSync(join(course.out, 'feedback/bob.html'), 'as the older version wrote it');
     installed.courseVersion = '1.1.0';
     await run(comment('ada'));
-    await expectWhole();
+    await expectSameAsFullReport();
   });
 
-  it('a class that stays open follows the rules that another command has set', async () => {
-    const pages = await course.followPages();
+  it('picks up rules that another command set while the class was open', async () => {
+    const pages = await course.snapshotPages();
     const other = await CourseClass.open(course.out, catalog);
     await grade(20)(other);
     await other.report(0).finally(() => other.close());
     await comment('ada')(course);
     await pages.update(0);
-    await expectWhole();
+    await expectSameAsFullReport();
   });
 
-  it('of two commands that write at the same time, none is trusted', async () => {
+  it('records no revision when two commands write concurrently', async () => {
     await Promise.all([course.report(0), course.report(0)]);
     expect(existsSync(join(course.out, '.revision'))).toBe(false);
   });
 
-  it('a whole report repairs a page that somebody has edited', async () => {
+  it('a full report repairs a manually edited page', async () => {
     writeFileSync(join(course.out, 'feedback/bob.md'), 'edited');
     await course.report(0);
-    await expectWhole();
+    await expectSameAsFullReport();
   });
 });
 
-describe.skipIf(!findPostgres())('a class in PostgreSQL', () => {
+describe.skipIf(!findPostgres())('a class stored in PostgreSQL', () => {
   let server: TestPostgres;
   beforeAll(async () => {
     server = await TestPostgres.start();
   });
   afterAll(() => server.destroy());
 
-  it("a colleague's change reaches the pages with the next one's own", async () => {
+  it("includes a colleague's change in the next page update", async () => {
     const options = { database: server.address, title: 'Week 1' };
-    course = await CourseClass.begin(join(root, 'out'), catalog, options);
+    course = await CourseClass.openOrCreate(join(root, 'out'), catalog, options);
     await run(grade());
     cpSync(course.out, join(root, 'theirs'), { recursive: true });
     const colleague = await CourseClass.open(join(root, 'theirs'), catalog, options);
@@ -212,6 +215,6 @@ describe.skipIf(!findPostgres())('a class in PostgreSQL', () => {
     const { written } = await run(comment('ada'));
     expect(written).toEqual(['ada.html', 'ada.md', 'bob.html', 'bob.md']);
     expect(await run(comment('cleo'))).toEqual({ written: ['cleo.html', 'cleo.md'], made: 1 });
-    await expectWhole();
+    await expectSameAsFullReport();
   });
 });

@@ -20,13 +20,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-it('grades that a stopped first run left open did not change when they come', async () => {
+it("doesn't report grades as changed when an interrupted first run is resumed", async () => {
   writeFiles(join(root, 'in', 'ada'), { 'etcd/watch.ts': '1' });
-  const course = await CourseClass.begin(join(root, 'out'), catalog);
+  const course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
   const { queue } = course.store;
 
   await course.enroll(join(root, 'in'), assignment(10), null);
-  // Here it is stopped, and the same command runs again.
+  // Simulate an interruption by running the same command again.
   await course.enroll(join(root, 'in'), assignment(10), null);
   await queue.startRun(() => false);
   for (const { id } of await queue.claim('me', 1000))

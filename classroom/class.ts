@@ -3,11 +3,15 @@ import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import type { SandboxPolicy } from '../grader/index.ts';
 import { courseVersion } from '../grader/index.ts';
-import { type ChosenAttempt, chooseAttempt } from './adjustments/choose-attempt.ts';
-import { commentLine, type GivenComment } from './adjustments/comment-line.ts';
-import { commentOverall, type GivenOverallComment } from './adjustments/comment-overall.ts';
-import { type Excusal, excuseLearner, listExcused } from './adjustments/excuse-learner.ts';
-import { extendLearner, type GivenExtension, tellDeadline } from './adjustments/extend-learner.ts';
+import { type ChooseAttemptOptions, chooseAttempt } from './adjustments/choose-attempt.ts';
+import { commentLine, type LineCommentOptions } from './adjustments/comment-line.ts';
+import { commentOverall, type OverallCommentOptions } from './adjustments/comment-overall.ts';
+import { type ExcuseOptions, excuseLearner, listExcused } from './adjustments/excuse-learner.ts';
+import {
+  type ExtensionOptions,
+  extendLearner,
+  formatDeadline,
+} from './adjustments/extend-learner.ts';
 import { findLearnerRow } from './adjustments/find-learner-row.ts';
 import { type HistoryEntry, readHistory } from './adjustments/history.ts';
 import { type SetPointsOptions, setPoints } from './adjustments/set-points.ts';
@@ -19,7 +23,7 @@ import { isDifferentAssignment } from './assignment/is-different-assignment.ts';
 import type { RosterLearner } from './assignment/roster-learner.ts';
 import type { ClassPages } from './class-pages.ts';
 import type { GroupMeaning } from './discovery/class-submissions.ts';
-import { type Enrolled, enroll, type Found } from './enroll.ts';
+import { type Enrolled, type EnrollmentData, enroll } from './enroll.ts';
 import type { ExportOptions } from './export/export.ts';
 import type { ExportResult } from './export/export-result.ts';
 import type { ExportFormat } from './export/formats.ts';
@@ -43,26 +47,26 @@ import type { ClassProgress } from './store/job-queue.ts';
 import { hasClass, openStore, openStoreCopy, type StoreOptions } from './store/open-store.ts';
 import type { ClassRequirements } from './workers/compatibility.ts';
 
-/** How a class is graded. */
+/** Options for grading a class. */
 export interface GradeClassOptions {
-  readonly lanes: number;
+  readonly concurrency: number;
   readonly sandbox: SandboxPolicy;
   readonly progress?: (progress: ClassProgress) => void;
   readonly signal?: AbortSignal;
 }
 
-/** What a run of `class grade` adds to enrolling. */
+/** Extra options that `class grade` passes when enrolling. */
 export interface EnrollOptions {
-  /** The class remembers it. */
-  readonly setUp?: ClassSetup;
-  /** Sees what was read, and throws to refuse it. */
-  readonly check?: (found: Found) => Promise<void>;
+  /** Saved with the class for later runs. */
+  readonly setup?: ClassSetup;
+  /** Inspects the input before anything is stored, and throws to reject it. */
+  readonly check?: (found: EnrollmentData) => Promise<void>;
 }
 
-/** A class that can be graded, changed by hand and shown. */
+/** A class of learners that can be graded, adjusted manually and reported on. */
 export class CourseClass extends OpenedClass {
-  /** Opens a class's output folder, or begins one. */
-  static async begin(
+  /** Opens the class in an output directory, creating it if necessary. */
+  static async openOrCreate(
     out: string,
     catalog: readonly Exercise[],
     options?: StoreOptions,
@@ -71,8 +75,8 @@ export class CourseClass extends OpenedClass {
   }
 
   /**
-   * Opens a copy of a class in which a regrade can be tried: its grades count for nothing until `class grade` runs without
-   * preview. Throws ClassInputError where there is no class.
+   * Opens a copy of a class for previewing a regrade. Its grades have no effect until `class grade`
+   * runs without preview. Throws ClassInputError if there is no class.
    */
   static async preview(
     out: string,
@@ -83,18 +87,18 @@ export class CourseClass extends OpenedClass {
     return CourseClass.read(out, await openStoreCopy(out, options), catalog);
   }
 
-  /** Opens a class that was graded before. Throws ClassInputError where there is none. */
+  /** Opens a previously graded class. Throws ClassInputError if there is none. */
   static async open(
     out: string,
     catalog: readonly Exercise[],
     options?: StoreOptions,
   ): Promise<CourseClass> {
     requireClass(out);
-    const course = await CourseClass.begin(out, catalog, options);
-    if (course.known) return course;
-    // Its first run was refused.
+    const course = await CourseClass.openOrCreate(out, catalog, options);
+    if (course.cachedRules) return course;
+    // The store exists, but its first run was rejected.
     await course.close();
-    throw noClass(out);
+    throw noClassError(out);
   }
 
   private static async read(
@@ -107,8 +111,8 @@ export class CourseClass extends OpenedClass {
   }
 
   /**
-   * Takes in what learners handed in; nothing is graded yet. `known` are paths in the folder that are no learner's. The class
-   * remembers what `groups` says. Input that is refused changes nothing.
+   * Imports the learners' submissions without grading them. `excludedPaths` are paths in `dir` that
+   * aren't submissions. `groups` is saved for later runs. Rejected input changes nothing.
    */
   async enroll(
     dir: string,
@@ -117,20 +121,20 @@ export class CourseClass extends OpenedClass {
     excludedPaths: readonly string[] = [],
     groups?: GroupMeaning,
     answers?: Answers,
-    { setUp, check }: EnrollOptions = {},
+    { setup, check }: EnrollOptions = {},
   ): Promise<Enrolled> {
     await checkSuites(assignment, this.catalog);
     const { data } = this.store;
     this.clearUnfinished();
-    const accept = async (found: Found) => {
-      await check?.(found);
-      const excused = listExcused(assignment, found.learners, roster);
-      await this.rememberGrades();
-      this.known = rulesOf({ ...assignment, excused });
-      await data.setMetadata('rules', JSON.stringify(this.known));
+    const accept = async (input: EnrollmentData) => {
+      await check?.(input);
+      const excused = listExcused(assignment, input.learners, roster);
+      await this.saveBaselineGrades();
+      this.cachedRules = toGradingRules({ ...assignment, excused });
+      await data.setMetadata('rules', JSON.stringify(this.cachedRules));
       await data.setMetadata('names', serializeKnownNames(roster ?? []));
       if (groups) await data.setMetadata('groups', groups);
-      if (setUp) await data.setMetadata('set-up', JSON.stringify(setUp));
+      if (setup) await data.setMetadata('set-up', JSON.stringify(setup));
     };
     const { catalog, trees } = this;
     const enrolled = await enroll(this.store, {
@@ -143,16 +147,17 @@ export class CourseClass extends OpenedClass {
     return enrolled;
   }
 
-  /** Whether the class has another assignment than this one, whose grades `enroll` would replace. */
+  /** Returns whether the class has a different assignment, whose grades `enroll` would replace. */
   hasAnother(assignment: Assignment): boolean {
-    return this.known !== null && isDifferentAssignment(this.known, assignment);
+    return this.cachedRules !== null && isDifferentAssignment(this.cachedRules, assignment);
   }
 
-  /** Grades what is not graded yet, and again what could not be for our own trouble. */
+  /** Grades all ungraded submissions, and retries those that hit an internal error. */
   async grade({ exercises }: Assignment, options: GradeClassOptions): Promise<ClassProgress> {
     const { queue, data, submissions } = this.store;
-    if (submissions) await this.tellDemand(options.sandbox);
-    // Of a process on another computer only its lease tells, and a container can have our name.
+    if (submissions) await this.publishRequirements(options.sandbox);
+    // With a shared store, only the lease shows whether an owner is alive. It may run on another
+    // host, or in a container with the same host name.
     await queue.startRun(submissions ? () => true : isOwnerAlive);
     let { all, done } = await data.progress();
     options.progress?.({ all, done });
@@ -161,13 +166,14 @@ export class CourseClass extends OpenedClass {
       queue,
       exercises: new Map(exercises.map(({ exercise }) => [exercise.id, exercise])),
       trees: this.trees,
-      concurrency: options.lanes,
+      concurrency: options.concurrency,
       sandbox: options.sandbox,
       fetchTree: submissions && ((tree) => fetchTree(submissions, this.trees, tree)),
       shouldWait: submissions && (() => data.hasUnfinishedJobs()),
-      // Counted here: to ask the store after each try would cost more with each learner.
-      onSettled: (_, how) => {
-        if (how === 'done' || how === 'aside') done += 1;
+      // Count locally, because querying the store after every try would get slower as the class
+      // grows.
+      onSettled: (_, outcome) => {
+        if (outcome === 'done' || outcome === 'aside') done += 1;
         if (!submissions) options.progress?.({ all, done });
       },
       signal: options.signal,
@@ -175,7 +181,10 @@ export class CourseClass extends OpenedClass {
     return data.progress();
   }
 
-  /** Whose grade is another than before this run, and why; null when there were none before. The next run begins a new list. */
+  /**
+   * Returns whose grades changed in this run and why, or null if there were no earlier grades.
+   * Resets the baseline for the next run.
+   */
   async takeChanges(): Promise<GradeChange[] | null> {
     const { data } = this.store;
     const before: Gradebook | null = JSON.parse(
@@ -186,65 +195,105 @@ export class CourseClass extends OpenedClass {
     return changes;
   }
 
-  /** Sets points by hand, or takes that back; gives the learner's id. Throws ClassInputError for unknown names and for more points than there are. */
-  override(given: SetPointsOptions): Promise<string> {
-    return setPoints(this, given);
+  /**
+   * Sets or removes a manual override of points and returns the learner's id. Throws
+   * ClassInputError for an unknown name or for more than the maximum points.
+   */
+  override(options: SetPointsOptions): Promise<string> {
+    return setPoints(this, options);
   }
 
-  /** Excuses a learner, or takes that back; gives their id. Throws ClassInputError for an unknown name. */
-  excuse(given: Excusal): Promise<string> {
-    return excuseLearner(this, given);
+  /**
+   * Excuses a learner, or undoes that, and returns their id. Throws ClassInputError for an unknown
+   * name.
+   */
+  excuse(options: ExcuseOptions): Promise<string> {
+    return excuseLearner(this, options);
   }
 
-  /** Gives a learner more time, or takes that back; gives their id and deadline. Throws ClassInputError. */
-  async extend(given: GivenExtension): Promise<{ id: string; deadline: string | null }> {
-    const id = await extendLearner(this, given);
-    return { id, deadline: tellDeadline(await findLearnerRow(this, id), this.rules()) };
+  /**
+   * Grants or removes an extension and returns the learner's id and deadline. Throws
+   * ClassInputError.
+   */
+  async extend(options: ExtensionOptions): Promise<{ id: string; deadline: string | null }> {
+    const id = await extendLearner(this, options);
+    return { id, deadline: formatDeadline(await findLearnerRow(this, id), this.rules()) };
   }
 
-  /** Says which attempt of a learner counts; gives their id. Throws ClassInputError for one that is not there. */
-  chooseAttempt(given: ChosenAttempt): Promise<string> {
-    return chooseAttempt(this, given);
+  /**
+   * Chooses which of a learner's attempts counts and returns their id. Throws ClassInputError if
+   * there is no such attempt.
+   */
+  chooseAttempt(options: ChooseAttemptOptions): Promise<string> {
+    return chooseAttempt(this, options);
   }
 
-  /** Comments all that a learner handed in; gives their id. Throws ClassInputError for an unknown name. */
-  commentOverall(given: GivenOverallComment): Promise<string> {
-    return commentOverall(this, given);
+  /**
+   * Comments on a learner's whole submission and returns their id. Throws ClassInputError for an
+   * unknown name.
+   */
+  commentOverall(options: OverallCommentOptions): Promise<string> {
+    return commentOverall(this, options);
   }
 
-  /** Who changed grades by hand, and when; of one learner or of all. Throws ClassInputError for an unknown name. */
+  /**
+   * Returns who adjusted grades manually and when, for one learner or for all. Throws
+   * ClassInputError for an unknown name.
+   */
   async history(learner?: string): Promise<HistoryEntry[]> {
     return readHistory(this, learner && (await findLearnerRow(this, learner)).learner.id);
   }
 
-  /** Comments a line of a learner's file; gives that line. Throws ClassInputError where there is none. */
-  comment(given: GivenComment): Promise<string> {
-    return commentLine(this, given);
+  /**
+   * Comments on a line of a learner's file and returns that line. Throws ClassInputError if there
+   * is no such line.
+   */
+  comment(options: LineCommentOptions): Promise<string> {
+    return commentLine(this, options);
   }
 
-  /** Writes the class's page and every learner's feedback; gives the page's path. */
-  async report(madeMs?: number): Promise<string> {
-    return new (await import('./class-pages.ts')).ClassPages(this).update(madeMs);
+  /** Writes the class page and every learner's feedback, and returns the class page's path. */
+  async report(generatedAtMs?: number): Promise<string> {
+    return new (await import('./class-pages.ts')).ClassPages(this).update(generatedAtMs);
   }
 
-  /** To be called before changes: `update` of the answer then writes only the pages that they concern. */
-  async followPages(): Promise<ClassPages> {
-    return (await import('./class-pages.ts')).ClassPages.follow(this);
+  /**
+   * Call this before making changes. The result's `update` method then only writes the affected
+   * pages.
+   */
+  async snapshotPages(): Promise<ClassPages> {
+    return (await import('./class-pages.ts')).ClassPages.snapshot(this);
   }
 
-  /** The class in a form for elsewhere. Throws ClassInputError for what the form needs and was not given. */
+  /**
+   * Exports the class for another system. Throws ClassInputError if the format needs an option
+   * that's missing.
+   */
   async exportAs(format: ExportFormat, options: ExportOptions): Promise<ExportResult> {
     return (await import('./export/export.ts')).exportClass(this, format, options);
   }
 
-  /** Compares submissions, writes a page with the passages. Throws ClassInputError where the package for it is missing. */
-  async similar(least: number, compare?: CompareFiles): Promise<Similarities & { page: string }> {
+  /**
+   * Compares the submissions and writes a page with the similar passages. Throws ClassInputError if
+   * the comparison package isn't installed.
+   */
+  async similar(
+    minSimilarity: number,
+    compare?: CompareFiles,
+  ): Promise<Similarities & { page: string }> {
     const { findSimilarities } = await import('./similarity/find-similarities.ts');
     const { createDolosComparer } = await import('./similarity/dolos.ts');
     const { renderSimilarityPage } = await import('./pages/similarity-page.ts');
-    const found = await findSimilarities(this, compare ?? (await createDolosComparer()), least);
-    const page = this.write('similar.html', renderSimilarityPage(this.rules().title, found, least));
-    return { ...found, page };
+    const similarities = await findSimilarities(
+      this,
+      compare ?? (await createDolosComparer()),
+      minSimilarity,
+    );
+    const page = this.write(
+      'similar.html',
+      renderSimilarityPage(this.rules().title, similarities, minSimilarity),
+    );
+    return { ...similarities, page };
   }
 
   private async groupMeaning(): Promise<GroupMeaning | undefined> {
@@ -253,30 +302,34 @@ export class CourseClass extends OpenedClass {
 
   private async compareWith(before: Gradebook): Promise<GradeChange[]> {
     const now = await this.gradebook();
-    const facts = new Map<string, JobInputs>();
+    const jobInputs = new Map<string, JobInputs>();
     for (const job of listChangedJobs(before, now))
-      facts.set(job, await this.store.data.getJobInputs(job));
-    return listGradeChanges(before, now, (job) => facts.get(job)!);
+      jobInputs.set(job, await this.store.data.getJobInputs(job));
+    return listGradeChanges(before, now, (job) => jobInputs.get(job)!);
   }
 
   /**
-   * Kept until a run is finished: one that was stopped in the middle is compared with the grades before it began. Before the
-   * first run there are none, which is kept as null.
+   * Saves the baseline for `takeChanges`. It's kept until a run finishes, so an interrupted run is
+   * still compared with the grades from before it started. Before the first run, the baseline is
+   * null.
    */
-  private async rememberGrades(): Promise<void> {
+  private async saveBaselineGrades(): Promise<void> {
     const { data } = this.store;
     if (await data.getMetadata('grades before')) return;
-    const before = this.known && (await this.gradebook());
+    const before = this.cachedRules && (await this.gradebook());
     await data.setMetadata('grades before', JSON.stringify(before));
   }
 
-  /** Other computers look at it before they take part. */
-  private async tellDemand(sandbox: SandboxPolicy): Promise<void> {
-    const demand: ClassRequirements = { course: courseVersion, sandbox };
-    await this.store.data.setMetadata('demand', JSON.stringify(demand));
+  /**
+   * Publishes the course version and sandbox policy, which workers on other hosts check before they
+   * join.
+   */
+  private async publishRequirements(sandbox: SandboxPolicy): Promise<void> {
+    const requirements: ClassRequirements = { course: courseVersion, sandbox };
+    await this.store.data.setMetadata('demand', JSON.stringify(requirements));
   }
 
-  /** Other computers get what they grade from the store. */
+  /** Uploads the submissions to the store, where workers on other hosts fetch them. */
   private async shareSubmissions(): Promise<void> {
     const { submissions, data } = this.store;
     if (!submissions) return;
@@ -284,7 +337,7 @@ export class CourseClass extends OpenedClass {
       await submissions.put(tree, packTree(join(this.trees, tree)));
   }
 
-  /** What an interrupted intake left. */
+  /** Removes the temporary directories of an interrupted import. */
   private clearUnfinished(): void {
     if (!existsSync(this.trees)) return;
     for (const name of readdirSync(this.trees))
@@ -294,17 +347,17 @@ export class CourseClass extends OpenedClass {
 }
 
 function requireClass(out: string): void {
-  if (!hasClass(out)) throw noClass(out);
+  if (!hasClass(out)) throw noClassError(out);
 }
 
-function noClass(out: string): ClassInputError {
+function noClassError(out: string): ClassInputError {
   return new ClassInputError(
     `${out} doesn't contain a graded class yet.`,
     `Grade one first: npx course class grade DIR --out ${out}`,
   );
 }
 
-function rulesOf({ exercises, ...rules }: Assignment): GradingRules {
+function toGradingRules({ exercises, ...rules }: Assignment): GradingRules {
   const columns = exercises.map(({ exercise, points }) => {
     return { id: exercise.id, title: exercise.title, points };
   });

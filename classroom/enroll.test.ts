@@ -26,11 +26,14 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-/** Enrolls the class; gives how each learner stands with the two exercises, and what the teacher is told. */
+/**
+ * Enrolls the class. Returns the findings, and each learner's submission status for the two
+ * exercises.
+ */
 async function enrollClass(...roster: string[]) {
   const store = openFileStore(join(root, 'out'));
   try {
-    const told = await enroll(store, {
+    const result = await enroll(store, {
       dir,
       catalog,
       trees: join(root, 'out', 'submissions'),
@@ -38,7 +41,7 @@ async function enrollClass(...roster: string[]) {
       assignment: parseAssignment(JSON.stringify(rules), 'assignment.json', catalog),
     });
     const works = await store.data.works();
-    const standing = (await store.data.learners()).map(({ id }) => [
+    const statuses = (await store.data.learners()).map(({ id }) => [
       id,
       ...rules.exercises.map((exercise) =>
         works
@@ -47,44 +50,44 @@ async function enrollClass(...roster: string[]) {
           .join(', then '),
       ),
     ]);
-    return { ...told, standing };
+    return { ...result, statuses };
   } finally {
     await store.close();
   }
 }
 
-const whole: Files = { 'scheduler/taints-tolerations.ts': '1', 'etcd/lease.ts': '2' };
+const allFiles: Files = { 'scheduler/taints-tolerations.ts': '1', 'etcd/lease.ts': '2' };
 
-it('two folders ann and ann-2, of which the roster names the second, are two rows', async () => {
-  for (const name of ['ann', 'ann-2']) writeFiles(join(dir, name), whole);
-  const { standing } = await enrollClass('id,entry', 'ann,ann-2');
-  expect(standing).toEqual([
+it('keeps ann and ann-2 as separate learners when the roster assigns ann-2 to ann', async () => {
+  for (const name of ['ann', 'ann-2']) writeFiles(join(dir, name), allFiles);
+  const { statuses } = await enrollClass('id,entry', 'ann,ann-2');
+  expect(statuses).toEqual([
     ['ann', 'found', 'found'],
     ['ann (ann)', 'found', 'found'],
   ]);
 });
 
-it("a teammate's newer note does not take the place of a group's work", async () => {
-  writeFiles(join(dir, 'ann'), whole);
-  for (const path of Object.keys(whole)) utimesSync(join(dir, 'ann', path), 1000, 1000);
+it("doesn't replace a group's work with a teammate's newer note", async () => {
+  writeFiles(join(dir, 'ann'), allFiles);
+  for (const path of Object.keys(allFiles)) utimesSync(join(dir, 'ann', path), 1000, 1000);
   writeFiles(join(dir, 'ben'), { 'note.txt': 'Ann hands in for both of us' });
-  const { standing, notGraded } = await enrollClass('id,group', 'ann,a', 'ben,a');
-  expect(standing).toEqual([
+  const { statuses, notGraded } = await enrollClass('id,group', 'ann,a', 'ben,a');
+  expect(statuses).toEqual([
     ['ann', 'found', 'found'],
     ['ben', 'found', 'found'],
   ]);
   expect(notGraded).toEqual([]);
 });
 
-it('every attempt is kept, also one with only one of the files', async () => {
+it('keeps every attempt, even one with only some of the files', async () => {
   const start = (day: number) => `Week 1_ann_attempt_2026-11-0${day}-10-00-00`;
-  await writeZip(join(dir, `${start(1)}_all.zip`), whole);
+  await writeZip(join(dir, `${start(1)}_all.zip`), allFiles);
   writeFiles(dir, { [`${start(2)}_lease.ts`]: '3' });
-  const { standing } = await enrollClass('id', 'ann');
-  expect(standing).toEqual([['ann', 'found, then not-submitted', 'found, then found']]);
+  const { statuses } = await enrollClass('id', 'ann');
+  expect(statuses).toEqual([['ann', 'found, then not-submitted', 'found, then found']]);
 });
 
-it('nothing that was handed in counts as nothing: each thing is named, with what to do', async () => {
+it("reports every submission that can't be graded, and how to fix it", async () => {
   writeFiles(dir, {
     'ann/etcd/lease.ts': '1',
     'ann/my-week.ts': '2',
@@ -98,8 +101,8 @@ it('nothing that was handed in counts as nothing: each thing is named, with what
   });
   mkdirSync(join(dir, 'gus'));
   writeFileSync(join(dir, 'hal.zip'), '');
-  const { standing, notGraded } = await enrollClass();
-  expect(standing).toEqual([
+  const { statuses, notGraded } = await enrollClass();
+  expect(statuses).toEqual([
     ['ann', 'not-gradable', 'found'],
     ['ben', 'not-gradable', 'not-gradable'],
     ['cy', 'not-submitted', 'not-gradable'],
@@ -121,32 +124,32 @@ it('nothing that was handed in counts as nothing: each thing is named, with what
   `);
 });
 
-it('tells whom the roster does not know and who has nothing, and whose time nobody knows', async () => {
+it('reports learners missing from the roster, missing submissions and unknown times', async () => {
   writeFiles(dir, {
     'exampleann_LATE_77_901_lease.ts': '1',
     'musterben_78_902_lease.ts': '1',
     'doecy_79_903_lease.ts': '1',
   });
-  const told = await enrollClass('id,name', '1,Ann Example', '2,Ben Muster', '3,Max Other');
-  expect(told).toMatchObject({
+  const result = await enrollClass('id,name', '1,Ann Example', '2,Ben Muster', '3,Max Other');
+  expect(result).toMatchObject({
     notInRoster: ['79 (doecy_79_903_lease.ts)'],
     noSubmission: ['Max Other (3)'],
     notMatched: [],
   });
-  expect(told.notes).toEqual([expect.stringContaining('Ann Example (1) is marked late')]);
+  expect(result.notes).toEqual([expect.stringContaining('Ann Example (1) is marked late')]);
 });
 
-it('points that were given to an entry by its whole name follow its learner', async () => {
-  await writeZip(join(dir, 'exampleann_12345_678901_work.zip'), whole);
+it("moves an override saved under an entry's full name to that entry's learner", async () => {
+  await writeZip(join(dir, 'exampleann_12345_678901_work.zip'), allFiles);
   const before = openFileStore(join(root, 'out'));
-  const given = { exercise: 'etcd/lease', points: 5, reason: 'by hand' };
-  await before.data.adjustments.override({ learner: 'exampleann_12345_678901_work', ...given });
+  const override = { exercise: 'etcd/lease', points: 5, reason: 'by hand' };
+  await before.data.adjustments.override({ learner: 'exampleann_12345_678901_work', ...override });
   await before.close();
-  const { standing } = await enrollClass();
+  const { statuses } = await enrollClass();
   const store = openFileStore(join(root, 'out'));
   expect((await store.data.adjustments.overrides()).map(({ learner }) => learner)).toEqual([
-    standing[0]![0],
+    statuses[0]![0],
   ]);
-  expect(standing[0]![0]).toBe('12345');
+  expect(statuses[0]![0]).toBe('12345');
   await store.close();
 });

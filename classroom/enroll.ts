@@ -18,7 +18,7 @@ import {
   resolveSubmissionTimes,
   type StoredTimeLookup,
 } from './discovery/resolve-submission-times.ts';
-import { followNames } from './follow-names.ts';
+import { migrateLearnerIds } from './follow-names.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
 import { applyManualExtensions, getActiveExtensions } from './gradebook/extensions.ts';
@@ -30,104 +30,110 @@ import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';
 import type { StoredLearner, StoredWork } from './store/parse-rows.ts';
 
-/** Where a class's work comes from, and what counts. */
+/** Where to find a class's submissions, and the assignment to grade them against. */
 export interface ClassInput extends DiscoveryOptions {
   readonly assignment: Assignment;
-  /** Called when all is read and nothing is stored yet. It can refuse by throwing. */
-  readonly accept?: (found: Found) => Promise<void>;
+  /** Called after everything is read and before anything is stored. Throw to reject the input. */
+  readonly accept?: (data: EnrollmentData) => Promise<void>;
 }
 
-/** What a run has read. */
-export interface Found {
+/** Everything that an enrollment has read. */
+export interface EnrollmentData {
   readonly learners: readonly StoredLearner[];
   readonly works: readonly StoredWork[];
   readonly findings: Findings;
 }
 
-/** What enrolling found that the teacher should hear of. */
+/** The result of enrolling, including the findings to report to the teacher. */
 export interface Enrolled extends Findings {
   readonly learners: number;
 }
 
-/** Takes in what every learner handed in and puts what is new into the store; nothing is graded yet. */
+/** Imports every learner's submissions and stores the new ones, without grading them. */
 export async function enroll(store: ClassStore, input: ClassInput): Promise<Enrolled> {
   const { assignment, trees } = input;
-  const known = await readKnownTimes(store.data);
-  const arrivals = resolveSubmissionTimes(
+  const storedTimes = await readStoredTimes(store.data);
+  const submitted = resolveSubmissionTimes(
     await discoverSubmissions(input, assignment),
     assignment,
-    known,
+    storedTimes,
   );
-  const suites = await suiteHashes(assignment);
+  const suites = await loadSuiteHashes(assignment);
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const ids = exercises.map(({ id }) => id);
-  const learners = arrivals.learners.map((learner) => describeLearner(learner, ids));
+  const learners = submitted.learners.map((learner) => toStoredLearner(learner, ids));
   const works: StoredWork[] = [];
   const jobs = new Map<string, NewJob>();
-  for (const learner of arrivals.learners) {
+  for (const learner of submitted.learners) {
     const files = new Map(
       learner.attempts.map((attempt) => [attempt, findExerciseFiles(attempt, ids)]),
     );
-    const isLost = hasOnlyUnrelatedFiles(learner.attempts, ids);
+    const hasOnlyUnrelated = hasOnlyUnrelatedFiles(learner.attempts, ids);
     for (const exercise of exercises) {
-      const kit = { trees, files, isLost, suite: suites.get(exercise.id)! };
-      for (const [work, job] of worksOf(learner, exercise, kit)) {
+      const context = { trees, files, isLost: hasOnlyUnrelated, suite: suites.get(exercise.id)! };
+      for (const [work, job] of createWorks(learner, exercise, context)) {
         works.push(work);
         if (job) jobs.set(job.id, job);
       }
     }
   }
   const extensions = getActiveExtensions(await store.data.adjustments.extensions());
-  const findings = listFindings(applyManualExtensions(arrivals, extensions), assignment);
+  const findings = listFindings(applyManualExtensions(submitted, extensions), assignment);
   await input.accept?.({ learners, works, findings });
   await store.queue.put([...jobs.values()]);
   await store.data.enroll(learners, works);
-  const evidence = arrivals.learners.map((one) => [one.person.id, collectEvidence(one, ids)]);
+  const evidence = submitted.learners.map((learner) => [
+    learner.person.id,
+    collectEvidence(learner, ids),
+  ]);
   await store.data.setMetadata('evidence', JSON.stringify(evidence));
   await store.data.setMetadata(
     'unsure times',
-    JSON.stringify(listUncertainTimes(arrivals, assignment)),
+    JSON.stringify(listUncertainTimes(submitted, assignment)),
   );
-  await store.data.setMetadata('entries', JSON.stringify(arrivals.learners.map(listEntries)));
-  await followNames(arrivals.learners, store.data.adjustments);
-  await keepQuestions(store.data, findings);
+  await store.data.setMetadata('entries', JSON.stringify(submitted.learners.map(listEntries)));
+  await migrateLearnerIds(submitted.learners, store.data.adjustments);
+  await saveQuestions(store.data, findings);
   await store.data.setMetadata('notes', JSON.stringify(findings.notes));
   return { learners: learners.length, ...findings };
 }
 
-/** Feedback goes back by the numbers in these names. */
+/** Returns a learner's entry names, whose numbers are needed to send feedback back. */
 function listEntries({ person, submissions }: LearnerSubmissions): [id: string, names: string[]] {
   return [person.id, submissions.flatMap(({ names }) => names)];
 }
 
-async function keepQuestions(book: ClassData, { questions, notMatched }: Findings): Promise<void> {
-  const before = JSON.parse((await book.getMetadata('questions')) ?? 'null');
-  const decisions = (await book.adjustments.decisions()).length;
-  await book.setMetadata(
+async function saveQuestions(data: ClassData, { questions, notMatched }: Findings): Promise<void> {
+  const before = JSON.parse((await data.getMetadata('questions')) ?? 'null');
+  const decisions = (await data.adjustments.decisions()).length;
+  await data.setMetadata(
     'questions',
     JSON.stringify(toStoredQuestions(questions, before, decisions)),
   );
-  await book.setMetadata('not matched', JSON.stringify(notMatched));
+  await data.setMetadata('not matched', JSON.stringify(notMatched));
 }
 
-/** When a class has taken in what it holds now. Only a submission that is the same as a whole has the same time. */
-async function readKnownTimes(book: ClassData): Promise<StoredTimeLookup> {
-  const learners = new Map((await book.learners()).map((learner) => [learner.id, learner]));
+/**
+ * Returns a lookup for the stored times of earlier submissions. A time is only reused if the whole
+ * submission is unchanged.
+ */
+async function readStoredTimes(data: ClassData): Promise<StoredTimeLookup> {
+  const learners = new Map((await data.learners()).map((learner) => [learner.id, learner]));
   const works = new Map(
-    (await book.works()).map((work) => [`${work.learner}\n${getAttemptNumber(work)}`, work]),
+    (await data.works()).map((work) => [`${work.learner}\n${getAttemptNumber(work)}`, work]),
   );
-  const evidence = parseEvidence(await book.getMetadata('evidence'));
+  const evidence = parseEvidence(await data.getMetadata('evidence'));
   return (id, { number, contents }) => {
     const learner = learners.get(id);
     if (!learner || learner.tree !== contents.tree) return null;
     const stored = works.get(`${id}\n${number}`) ?? {};
     const { ms, source } = findSubmissionTime(stored, learner, evidence.get(id));
-    // A time that the teacher supplied is gone once they take it back.
+    // Don't reuse a time that the teacher supplied, so that it disappears when they withdraw it.
     return source === 'teacher' ? null : ms;
   };
 }
 
-function describeLearner(
+function toStoredLearner(
   { person, inRoster, attempts, possibleMatches }: LearnerSubmissions,
   exercises: readonly string[],
 ): StoredLearner {
@@ -145,8 +151,8 @@ function describeLearner(
     kind: last?.kind ?? null,
     tree: last?.contents.tree || null,
     submittedMs: last?.time?.ms ?? null,
-    problem: problemOf(attempts, inRoster && possibleMatches.length > 0),
-    // Learners read these: they name nobody else.
+    problem: findGradingProblem(attempts, inRoster && possibleMatches.length > 0),
+    // Learners see these remarks, so they must not name anyone else.
     remarks: [
       ...new Set([
         ...attempts.flatMap((attempt) => [
@@ -161,28 +167,34 @@ function describeLearner(
   };
 }
 
-/** Why nothing of a learner's can be graded; null when something can, or when there is nothing. */
-function problemOf(attempts: readonly LoadedAttempt[], inDoubt: boolean): string | null {
-  if (inDoubt) return "it's unclear which submission is theirs";
+/**
+ * Returns why none of a learner's attempts can be graded. Returns null if one can, or if there are
+ * none.
+ */
+function findGradingProblem(
+  attempts: readonly LoadedAttempt[],
+  isAmbiguous: boolean,
+): string | null {
+  if (isAmbiguous) return "it's unclear which submission is theirs";
   return attempts.every(({ contents }) => contents.problem !== null)
     ? (attempts.at(-1)?.contents.problem ?? null)
     : null;
 }
 
-interface WorkKit {
+interface WorkContext {
   readonly trees: string;
   readonly suite: string;
-  /** What each attempt has for each exercise. */
+  /** The file that each attempt has for each exercise. */
   readonly files: ReadonlyMap<LoadedAttempt, ReadonlyMap<string, ExerciseFileResult>>;
-  /** The learner handed in something, but nothing that counts. */
-  readonly isLost: boolean;
+  /** Whether the learner submitted something, but none of it belongs to the assignment. */
+  readonly hasOnlyUnrelated: boolean;
 }
 
-/** A learner's works on an exercise, one for each attempt, each with the job that it needs. */
-function worksOf(
+/** Returns one work record per attempt at an exercise, each with the job that grades it, if any. */
+function createWorks(
   { person, attempts, possibleMatches }: LearnerSubmissions,
   exercise: Exercise,
-  kit: WorkKit,
+  context: WorkContext,
 ): [StoredWork, NewJob | null][] {
   const key = { learner: person.id, exercise: exercise.id };
   if (attempts.length === 0) {
@@ -191,22 +203,22 @@ function worksOf(
   }
   return attempts.map((attempt) => {
     const { number = 1, late = null, time } = attempt;
-    const one = { ...key, attempt: number, submittedMs: time?.ms ?? null, late };
-    const found = kit.files.get(attempt)!.get(exercise.id)!;
-    if ('missing' in found) {
-      const missing = kit.isLost ? 'not-gradable' : found.missing;
-      return [{ ...one, job: null, missing }, null];
+    const base = { ...key, attempt: number, submittedMs: time?.ms ?? null, late };
+    const fileResult = context.files.get(attempt)!.get(exercise.id)!;
+    if ('missing' in fileResult) {
+      const missing = context.hasOnlyUnrelated ? 'not-gradable' : fileResult.missing;
+      return [{ ...base, job: null, missing }, null];
     }
-    const job = newJob(exercise, attempt.contents, found.file, kit);
-    return [{ ...one, job: job.id, missing: null }, job];
+    const job = createJob(exercise, attempt.contents, fileResult.file, context);
+    return [{ ...base, job: job.id, missing: null }, job];
   });
 }
 
-function newJob(
+function createJob(
   exercise: Exercise,
   work: AttemptContents,
   file: string,
-  { trees, suite }: Pick<WorkKit, 'trees' | 'suite'>,
+  { trees, suite }: Pick<WorkContext, 'trees' | 'suite'>,
 ): NewJob {
   const text = readFileSync(join(trees, work.tree, file), 'utf8');
   const submission = importsOwnFiles(text) ? `${work.tree} ${file}` : work.files.get(file)!;
@@ -214,12 +226,15 @@ function newJob(
   return { id, exercise: exercise.id, tree: work.tree, file, suite };
 }
 
-/** True when the text may import another file of the submission: then all of it decides the verdict. */
+/**
+ * Returns whether the text may import another submitted file, in which case the verdict depends on
+ * the whole submission.
+ */
 function importsOwnFiles(text: string): boolean {
   return /['"`]\.{1,2}\//.test(text);
 }
 
-async function suiteHashes({ exercises }: Assignment): Promise<ReadonlyMap<string, string>> {
+async function loadSuiteHashes({ exercises }: Assignment): Promise<ReadonlyMap<string, string>> {
   const hashes = new Map<string, string>();
   for (const { exercise } of exercises)
     hashes.set(exercise.id, (await loadSuiteCode(exercise.id, exercise.answerKey)).hash);

@@ -2,26 +2,28 @@ import { basename } from 'node:path';
 import type { LearnerSubmissions } from './discovery/class-submissions.ts';
 import type { AdjustmentLog } from './store/adjustment-log.ts';
 
-const archives = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;
+const archiveExtension = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;
 
 /**
- * Without a roster, a learner was once called by the whole name of their entry, and is now by the name that the download gives
- * them. With one from Brightspace, ids had a `#` before them. What a teacher had decided for a learner follows.
+ * Moves teachers' adjustments from learner ids that older versions used to the current ones.
+ * Without a roster, the old id was the entry's full name instead of the name from the download.
+ * With a Brightspace roster, it had a leading `#`.
  */
-export async function followNames(
-  arrivals: readonly LearnerSubmissions[],
-  byHand: AdjustmentLog,
+export async function migrateLearnerIds(
+  learners: readonly LearnerSubmissions[],
+  adjustments: AdjustmentLog,
 ): Promise<void> {
-  const made = [
-    ...(await byHand.overrides()),
-    ...(await byHand.decisions()),
-    ...(await byHand.extensions()),
+  const existing = [
+    ...(await adjustments.overrides()),
+    ...(await adjustments.decisions()),
+    ...(await adjustments.extensions()),
   ];
-  const decided = new Set(made.map(({ learner }) => learner));
-  const present = new Set(arrivals.map(({ person }) => person.id));
-  for (const { person, attempts } of arrivals) {
-    const entries = attempts.map(({ path }) => basename(path).replace(archives, ''));
-    for (const before of [...entries, `#${person.id}`])
-      if (decided.has(before) && !present.has(before)) await byHand.rename(before, person.id);
+  const adjustedIds = new Set(existing.map(({ learner }) => learner));
+  const currentIds = new Set(learners.map(({ person }) => person.id));
+  for (const { person, attempts } of learners) {
+    const entries = attempts.map(({ path }) => basename(path).replace(archiveExtension, ''));
+    for (const oldId of [...entries, `#${person.id}`])
+      if (adjustedIds.has(oldId) && !currentIds.has(oldId))
+        await adjustments.rename(oldId, person.id);
   }
 }

@@ -8,21 +8,29 @@ import type { RosterLearner } from './assignment/roster-learner.ts';
 import type { RosterFile } from './assignment/roster-sheet.ts';
 import type { ClassRun, RunRequest } from './setup/class-run.ts';
 
-/** Shows a class in a browser of this computer, to be marked. Port 0 is any. */
+/** Serves a class on this machine for marking in a browser. Port 0 picks any free port. */
 export const openMarking = lazy(
   async () => (await import('./marking/marking-server.ts')).MarkingServer.open,
 );
 
-/** Opens a copy of a graded class in which a regrade can be tried. Throws ClassInputError where there is none. */
-export const tryClass = lazy(async () => (await import('./class.ts')).CourseClass.preview);
+/**
+ * Opens a copy of a graded class for previewing a regrade. Throws ClassInputError if there is no
+ * class.
+ */
+export const previewClass = lazy(async () => (await import('./class.ts')).CourseClass.preview);
 
-/** Begins a class in an output folder, or goes on with the one that is there. */
-export const beginClass = lazy(async () => (await import('./class.ts')).CourseClass.begin);
+/** Opens the class in an output directory, creating it if necessary. */
+export const openOrCreateClass = lazy(
+  async () => (await import('./class.ts')).CourseClass.openOrCreate,
+);
 
-/** Opens a class that was graded before. Throws ClassInputError where there is none. */
+/** Opens a previously graded class. Throws ClassInputError if there is none. */
 export const openClass = lazy(async () => (await import('./class.ts')).CourseClass.open);
 
-/** What a run of `class grade` works with: what it was told, and else what the class remembers. Throws ClassInputError. */
+/**
+ * Resolves the inputs of `class grade`, falling back to those saved with the class. Throws
+ * ClassInputError.
+ */
 export async function prepareRun(
   request: RunRequest,
   catalog: readonly Exercise[],
@@ -30,20 +38,25 @@ export async function prepareRun(
   return (await import('./setup/class-run.ts')).ClassRun.prepare(request, catalog, readRoster);
 }
 
-/** One gradebook of several classes' output folders. Throws ClassInputError. */
-export const sumUpTerm = lazy(async () => (await import('./term/summarize-term.ts')).summarizeTerm);
+/** Combines several classes' output directories into one gradebook. Throws ClassInputError. */
+export const summarizeTerm = lazy(
+  async () => (await import('./term/summarize-term.ts')).summarizeTerm,
+);
 
-/** Grades what the classes of a database need, until nothing is left. Throws ClassInputError. */
+/** Grades the pending jobs of a database's classes until none are left. Throws ClassInputError. */
 export const workOnClasses = lazy(
   async () => (await import('./workers/work-on-classes.ts')).workOnClasses,
 );
 
-/** The classes that a database holds. Throws ClassInputError. */
+/** Opens a database of classes. Throws ClassInputError. */
 export const openClassDatabase = lazy(
   async () => (await import('./store/postgres/class-database.ts')).ClassDatabase.open,
 );
 
-/** Reads an assignment.json; null for the whole course. Throws ClassInputError. */
+/**
+ * Parses an assignment.json, or creates an assignment of the whole course if `file` is null. Throws
+ * ClassInputError.
+ */
 export async function readAssignment(
   file: { readonly text: string; readonly path: string } | null,
   catalog: readonly Exercise[],
@@ -52,7 +65,9 @@ export async function readAssignment(
   return file ? parseAssignment(file.text, file.path, catalog) : createDefaultAssignment(catalog);
 }
 
-/** An assignment.json as learners can have it. Throws ClassInputError. */
+/**
+ * Returns a copy of an assignment.json that is safe to give to learners. Throws ClassInputError.
+ */
 export async function copyForLearners(
   { text, path }: { readonly text: string; readonly path: string },
   catalog: readonly Exercise[],
@@ -61,7 +76,10 @@ export async function copyForLearners(
   return copy(text, path, catalog);
 }
 
-/** Reads a roster for an assignment: in its time zone, and with those whom a Canvas gradebook excuses from it. Throws ClassInputError. */
+/**
+ * Reads a roster in an assignment's time zone, including who is excused from it in a Canvas
+ * gradebook. Throws ClassInputError.
+ */
 export async function readRoster(
   file: RosterFile,
   { timeZone, title, clockZone, dueMs }: Assignment,
@@ -70,6 +88,6 @@ export async function readRoster(
   const { parseRoster } = await import('./assignment/roster.ts');
   const { findRosterSheet } = await import('./assignment/roster-sheet.ts');
   const { text, path, sheets, prose, annotations } = await findRosterSheet(file);
-  const setting = { answers, dueMs, sheets, prose, annotations };
-  return parseRoster(text, path, timeZone, title, clockZone, setting);
+  const options = { answers, dueMs, sheets, prose, annotations };
+  return parseRoster(text, path, timeZone, title, clockZone, options);
 }

@@ -17,27 +17,28 @@ import type { Override } from './store/adjustment-log.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { StoredWork } from './store/parse-rows.ts';
 
-/** A class as it is kept below one output folder: its rules, its grades, and what learners handed in. */
+/** Reads a class from its output directory: its rules, its grades and the learners' submissions. */
 export class OpenedClass {
   protected constructor(
     readonly out: string,
     readonly store: ClassStore,
     protected readonly catalog: readonly Exercise[],
-    protected known: GradingRules | null,
+    protected cachedRules: GradingRules | null,
   ) {}
 
   close(): Promise<void> {
     return this.store.close();
   }
 
-  /** The grades by today's rules. */
+  /** Computes the grades under the current rules. */
   async gradebook(): Promise<Gradebook> {
     const { data } = this.store;
-    // A class can stay open, as for marking, while `class grade` changes its rules.
-    this.known = JSON.parse((await data.getMetadata('rules')) ?? 'null') ?? this.known;
+    // Reload the rules, since `class grade` may change them while the class is open, for example
+    // during marking.
+    this.cachedRules = JSON.parse((await data.getMetadata('rules')) ?? 'null') ?? this.cachedRules;
     const works = await data.works();
     const overrides = await data.adjustments.overrides();
-    const records = await this.recordsToCount(works, overrides);
+    const records = await this.loadRecordsForScoring(works, overrides);
     const { count = 'tests' } = this.rules();
     const unsureTimes = await data.getMetadata('unsure times');
     const grades = computeGradebook(this.rules(), {
@@ -50,43 +51,43 @@ export class OpenedClass {
       jobs: await data.jobs(),
       decisions: await data.adjustments.decisions(),
       extensions: getActiveExtensions(await data.adjustments.extensions()),
-      getShare: (id, job, byHand) => {
+      getShare: (id, job, groupOverrides) => {
         const record = (job?.done && records.get(job.id)) || null;
-        const isPlain = byHand.length === 0 && (count === 'tests' || !record);
-        return isPlain
+        const usesJobPoints = groupOverrides.length === 0 && (count === 'tests' || !record);
+        return usesJobPoints
           ? getShareByTests(job)
-          : scoreFraction(count, this.exercise(id), record, byHand);
+          : scoreFraction(count, this.exercise(id), record, groupOverrides);
       },
     });
     return addMarking(grades, data.adjustments);
   }
 
-  /** The files that have no points because their tests could not run. */
-  listStopped(grades: Gradebook): Promise<RunFailure[]> {
+  /** Lists the files that have no points because their tests couldn't run. */
+  listRunFailures(grades: Gradebook): Promise<RunFailure[]> {
     return listRunFailures(this.store.data, grades);
   }
 
-  /** Who lost points for lateness, got a zero or got no grade, and why. */
+  /** Lists who lost points for lateness, got a zero or got no grade, and why. */
   async listPenalties(grades: Gradebook): Promise<Penalties> {
-    return listPenalties(grades, await this.listStopped(grades));
+    return listPenalties(grades, await this.listRunFailures(grades));
   }
 
-  /** The text of a job's graded file, as it was handed in. */
+  /** Returns the submitted text of the file that a job grades. */
   async readHandedIn(job: string): Promise<string> {
     const { tree, file } = await this.store.data.getFileLocation(job);
     const { submissions } = this.store;
-    // On another computer, it was not taken in.
+    // The submission may have been imported on another host.
     if (submissions) await fetchTree(submissions, this.trees, tree);
     return readFileSync(join(this.trees, tree, file), 'utf8');
   }
 
-  /** A job's record as learners may see it; null while there is none. */
+  /** Returns a job's record as learners may see it, or null if there is none yet. */
   async recordOf(job: string | null): Promise<ResultRecord | null> {
     const record = job === null ? null : await this.store.data.getRecord(job);
     return record && this.viewRecord(record);
   }
 
-  /** The record as learners may see it by the assignment's `feedback`. */
+  /** Redacts a record according to the assignment's `feedback` setting. */
   viewRecord(record: ResultRecord): ResultRecord {
     if (this.rules().feedback === 'practice') return record;
     const { shown } = this.exercise(record.exercise);
@@ -104,10 +105,10 @@ export class OpenedClass {
   }
 
   rules(): GradingRules {
-    return this.known!;
+    return this.cachedRules!;
   }
 
-  /** Writes a file below the output folder. */
+  /** Writes a file in the output directory and returns its path. */
   write(file: string, text: string): string {
     const path = join(this.out, file);
     mkdirSync(join(path, '..'), { recursive: true });
@@ -119,18 +120,21 @@ export class OpenedClass {
     return join(this.out, 'submissions');
   }
 
-  /** What tests did, where a job's points do not tell what counts: a group has points by hand, or a step may not be whole. */
-  private async recordsToCount(
+  /**
+   * Loads the test results of jobs whose points aren't enough to compute a grade, because a group
+   * is overridden or a step may have only partly passed.
+   */
+  private async loadRecordsForScoring(
     works: readonly StoredWork[],
     overrides: readonly Override[],
   ): Promise<ReadonlyMap<string, ScorableRecord | null>> {
     const key = ({ learner, exercise }: StoredWork | Override) => `${learner}\n${exercise}`;
-    const given = new Set(overrides.filter(({ group }) => group).map(key));
+    const overriddenKeys = new Set(overrides.filter(({ group }) => group).map(key));
     const { count = 'tests' } = this.rules();
     const partial = count === 'tests' ? [] : await this.store.data.partlyPassed();
     const records = new Map<string, ScorableRecord | null>(partial);
     for (const work of works)
-      if (work.job !== null && given.has(key(work)))
+      if (work.job !== null && overriddenKeys.has(key(work)))
         records.set(work.job, await this.store.data.getRecord(work.job));
     return records;
   }

@@ -7,23 +7,26 @@ import { assignFileNames } from './pages/file-names.ts';
 import type { JobSummary } from './store/parse-rows.ts';
 
 /**
- * What a class's pages are made from at one moment. Where two moments have the same hash for a page, the page is the same. Rows,
- * jobs and facts are hashed whole, so a new field needs nothing here; a new table that a page shows does.
+ * A snapshot of the data that a class's pages are rendered from. If a page's hash is unchanged, so
+ * is the page. Rows, jobs and metadata are hashed in full, so a new field needs no change here, but
+ * a new table that a page shows does.
  */
 export interface PageSources {
   readonly grades: Gradebook;
   readonly jobs: readonly JobSummary[];
   readonly comments: CommentedFiles;
-  /** Learner -> the name of their files. */
+  /** The base name of each learner's feedback files, by learner id. */
   readonly names: ReadonlyMap<string, string>;
-  /** Learner -> the hash of what their feedback is made from. */
-  readonly feedback: ReadonlyMap<string, string>;
-  readonly classPage: string;
-  /** One hash for all pages. */
+  /** The hash of each learner's feedback sources, by learner id. */
+  readonly feedbackHashes: ReadonlyMap<string, string>;
+  readonly classPageHash: string;
+  /** A hash that covers all pages. */
   readonly revision: string;
 }
 
-/** Reads no record and no learner's file: a job's summary stands for them. */
+/**
+ * Takes a snapshot. It reads no records or learner files, since the job summaries represent them.
+ */
 export async function readPageSources(course: OpenedClass): Promise<PageSources> {
   const { data } = course.store;
   const jobs = await data.jobs();
@@ -33,22 +36,22 @@ export async function readPageSources(course: OpenedClass): Promise<PageSources>
   const names = assignFileNames(rows.map(({ learner }) => learner.id));
   const shared = hash([courseVersion, rules, rules.exercises.map(({ id }) => course.exercise(id))]);
   const byId = new Map(jobs.map((job) => [job.id, job]));
-  const feedback = new Map(
+  const feedbackHashes = new Map(
     rows.map((row) => {
       const { id } = row.learner;
       const parts = row.cells.map((cell) => [byId.get(cell.job ?? ''), comments.list(id, cell)]);
       return [id, hash([shared, names.get(id), row, parts])];
     }),
   );
-  // Of the comments, the class's page shows only those that are lost.
+  // The class page only shows comments that have lost their line.
   const moved = rows.flatMap(({ learner, cells }) =>
     cells.flatMap((cell) => comments.listMoved(learner.id, cell)),
   );
-  // This one lasts for one run of `class grade`, and no page shows it.
-  const facts = await data.listMetadataExcept('grades before');
-  const classPage = hash([shared, grades, jobs, facts, moved]);
-  const revision = hash([classPage, [...feedback]]);
-  return { grades, jobs, comments, names, feedback, classPage, revision };
+  // This key only lasts for one run of `class grade`, and no page shows it.
+  const metadata = await data.listMetadataExcept('grades before');
+  const classPageHash = hash([shared, grades, jobs, metadata, moved]);
+  const revision = hash([classPageHash, [...feedbackHashes]]);
+  return { grades, jobs, comments, names, feedbackHashes, classPageHash, revision };
 }
 
 function hash(value: unknown): string {

@@ -11,26 +11,26 @@ import { renderFeedbackPage } from './pages/feedback-page.ts';
 import { findCopies } from './similarity/copies.ts';
 import type { JobSummary } from './store/parse-rows.ts';
 
-const slowestShown = 10;
+const maxSlowestJobs = 10;
 
-/** The class's page. */
-export async function makeClassPage(
+/** Renders the class page. */
+export async function buildClassPage(
   course: OpenedClass,
-  { grades, names, comments, jobs: all }: PageSources,
+  { grades, names, comments, jobs: allJobs }: PageSources,
   generatedAtMs: number,
 ): Promise<string> {
-  const jobs = gradedJobs(all, grades);
-  const { exercises, onlyWaiting: inProgressJobs } = await summaries(course, grades, jobs);
+  const jobs = listGradedJobs(allJobs, grades);
+  const { exercises, inProgressJobs } = await summarizeExercises(course, grades, jobs);
   return renderClassPage({
     gradebook: grades,
     exercises,
     inProgressJobs,
-    slowest: slowest(jobs),
+    slowest: listSlowestJobs(jobs),
     lostComments: await comments.listLost(grades.rows),
     copies: await findCopies(course, grades),
     notMatched: JSON.parse((await course.store.data.getMetadata('not matched')) ?? '[]'),
     notes: JSON.parse((await course.store.data.getMetadata('notes')) ?? '[]'),
-    stopped: await course.listStopped(grades),
+    stopped: await course.listRunFailures(grades),
     links: new Map(
       [...names].map(([id, name]) => [id, `feedback/${encodeURIComponent(name)}.html`]),
     ),
@@ -38,8 +38,8 @@ export async function makeClassPage(
   });
 }
 
-/** A learner's feedback as Markdown and as a page. */
-export async function makeFeedback(
+/** Renders a learner's feedback as Markdown and as HTML. */
+export async function buildFeedback(
   course: OpenedClass,
   { grades, comments }: PageSources,
   row: GradebookRow,
@@ -48,7 +48,10 @@ export async function makeFeedback(
   return { markdown: formatFeedbackMarkdown(feedback), page: renderFeedbackPage(feedback) };
 }
 
-/** What a learner reads: the exercises as they count, with records as far as they may see them. */
+/**
+ * Collects a learner's feedback: each exercise's grade, its comments, and its record as far as they
+ * may see it.
+ */
 export async function gatherFeedback(
   course: OpenedClass,
   { rules, of }: Gradebook,
@@ -67,26 +70,32 @@ export async function gatherFeedback(
   return { title: rules.title, row, of, parts };
 }
 
-/** A job that was worked off, and the learners for whom it counts: other attempts are in no figure. */
+/**
+ * A finished job and the learners whose grade it determines. Other attempts are left out of the
+ * statistics.
+ */
 interface GradedJob extends JobSummary {
   readonly learners: readonly string[];
 }
 
-function gradedJobs(jobs: readonly JobSummary[], grades: Gradebook): GradedJob[] {
-  const learnersOf = jobLearners(grades);
+function listGradedJobs(jobs: readonly JobSummary[], grades: Gradebook): GradedJob[] {
+  const learnersByJob = groupLearnersByJob(grades);
   return jobs
-    .filter(({ done, id }) => done && learnersOf.has(id))
-    .map((job) => ({ ...job, learners: learnersOf.get(job.id)! }));
+    .filter(({ done, id }) => done && learnersByJob.has(id))
+    .map((job) => ({ ...job, learners: learnersByJob.get(job.id)! }));
 }
 
-/** Each exercise summed up, and the jobs that only wait: records are read one at a time, once. */
-async function summaries(
+/**
+ * Summarizes each exercise and finds the jobs whose tests only wait for unimplemented steps.
+ * Records are streamed, and each is read once.
+ */
+async function summarizeExercises(
   { store }: OpenedClass,
   grades: Gradebook,
   jobs: readonly GradedJob[],
-): Promise<{ exercises: ExerciseSummary[]; onlyWaiting: ReadonlySet<string> }> {
+): Promise<{ exercises: ExerciseSummary[]; inProgressJobs: ReadonlySet<string> }> {
   const byId = new Map(jobs.map((job) => [job.id, job]));
-  const onlyWaiting = new Set<string>();
+  const inProgressJobs = new Set<string>();
   const exercises: ExerciseSummary[] = [];
   for (const column of grades.rules.exercises) {
     const tally = new TestTally();
@@ -94,25 +103,28 @@ async function summaries(
       const learners = byId.get(job)?.learners.length ?? 0;
       if (learners === 0) continue;
       tally.add(record, learners);
-      if (isInProgress(record)) onlyWaiting.add(job);
+      if (isInProgress(record)) inProgressJobs.add(job);
     }
-    const own = jobs.filter(({ exercise }) => exercise === column.id);
-    const durations = own.map(({ durationMs }) => durationMs);
+    const exerciseJobs = jobs.filter(({ exercise }) => exercise === column.id);
+    const durations = exerciseJobs.map(({ durationMs }) => durationMs);
     exercises.push(summarizeExercise(grades, column, durations, tally));
   }
-  return { exercises, onlyWaiting };
+  return { exercises, inProgressJobs };
 }
 
-function slowest(jobs: readonly GradedJob[]): SlowGrading[] {
+function listSlowestJobs(jobs: readonly GradedJob[]): SlowGrading[] {
   return jobs
     .filter(({ status }) => status !== null)
     .sort((a, b) => b.durationMs - a.durationMs)
-    .slice(0, slowestShown)
+    .slice(0, maxSlowestJobs)
     .map(({ exercise, durationMs, learners }) => ({ exercise, durationMs, learners }));
 }
 
-/** Job -> the learners it stands for; those who are excused are in no figure. */
-function jobLearners({ rows }: Gradebook): ReadonlyMap<string, string[]> {
+/**
+ * Maps each job to the learners that it counts for. Excused learners are left out of the
+ * statistics.
+ */
+function groupLearnersByJob({ rows }: Gradebook): ReadonlyMap<string, string[]> {
   const learners = new Map<string, string[]>();
   for (const { learner, cells, excused } of rows)
     for (const { job } of cells) if (job !== null && !excused) addTo(learners, job, learner.id);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { courseHere } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/course-here.ts';
 
 const store = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
 const folder = mkdtempSync(join(tmpdir(), 'course-debug-'));
@@ -13,12 +13,12 @@ const workspace = join(folder, 'my-cluster');
 const path = join(workspace, store.file);
 
 beforeAll(async () => {
-  await courseHere(folder, ['init']);
+  await runCourseInProcess(folder, ['init']);
   writeFileSync(path, readFileSync(join(store.answerKey, 'reference.ts')));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const debug = (...args: string[]) => courseHere(workspace, ['debug', store.id, ...args]);
+const debug = (...args: string[]) => runCourseInProcess(workspace, ['debug', store.id, ...args]);
 
 it('fails immediately when the port is in use', async () => {
   const otherServer = createServer().listen(0, '127.0.0.1');

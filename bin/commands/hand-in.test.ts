@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { courseHere } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/course-here.ts';
 
 const [store, taints] = ['etcd/mvcc-store', 'scheduler/taints-tolerations'].map(
   (exerciseId) => readCatalog(courseRoot).find(({ id }) => id === exerciseId)!,
@@ -32,12 +32,12 @@ const write = (path: string, text: string) => {
 };
 
 beforeAll(async () => {
-  await courseHere(folder, ['init']);
+  await runCourseInProcess(folder, ['init']);
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 it('fails when no exercise has been started', async () => {
-  const { code, err } = await courseHere(workspace, ['hand-in']);
+  const { code, err } = await runCourseInProcess(workspace, ['hand-in']);
   expect([code, err]).toEqual([2, expect.stringContaining("You haven't started any exercise")]);
 });
 
@@ -45,13 +45,13 @@ it("doesn't count a reformatted stub as started", async () => {
   const path = `my-cluster/${store.file}`;
   const stub = readFileSync(join(folder, path), 'utf8');
   write(path, stub.replace(/from '(.*)';/g, 'from "$1"').replace(/^ +/gm, '\t'));
-  const { err } = await courseHere(workspace, ['hand-in']);
+  const { err } = await runCourseInProcess(workspace, ['hand-in']);
   expect(err).toContain("You haven't started any exercise");
 });
 
 it('class assignment strips the teacher-only fields for learners', async () => {
   write('week-1.json', JSON.stringify({ ...assignment, excused: ['ada'], answerKeys: '.' }));
-  const { out } = await courseHere(folder, ['class', 'assignment', 'week-1.json']);
+  const { out } = await runCourseInProcess(folder, ['class', 'assignment', 'week-1.json']);
   expect(JSON.parse(out)).toEqual(assignment);
   write('my-cluster/assignment.json', out);
 });
@@ -61,7 +61,7 @@ it('lists the included and the missing exercises', async () => {
   write('my-cluster/own/help.ts', 'export const help = 1;\n');
   for (const { file, answerKey } of [store, taints])
     write(`my-cluster/${file}`, help + readFileSync(join(answerKey, 'reference.ts'), 'utf8'));
-  const { code, out } = await courseHere(workspace, ['hand-in']);
+  const { code, out } = await runCourseInProcess(workspace, ['hand-in']);
   expect(code).toBe(0);
   expect(out).toMatch(/etcd\/mvcc-store\.ts +10 of 10 points/);
   expect(out).toContain('You have 15 of 20 points.');
@@ -72,7 +72,7 @@ it('lists the included and the missing exercises', async () => {
 it('includes the --from name, which the workspace remembers', async () => {
   write('signed/assignment.json', JSON.stringify({ exercises: [taints.id] }));
   const handIn = (...flags: string[]) =>
-    courseHere(workspace, [
+    runCourseInProcess(workspace, [
       'hand-in',
       '--assignment',
       '../signed/assignment.json',
@@ -84,7 +84,7 @@ it('includes the --from name, which the workspace remembers', async () => {
   expect((await handIn()).out).toContain('\nFrom: Ada Abel\n');
   write('signed/roster.csv', 'id,name\n7,Ada Abel\n');
   const command = 'class grade signed --out signed/results --roster signed/roster.csv --dry-run';
-  const { out } = await courseHere(folder, command.split(' '));
+  const { out } = await runCourseInProcess(folder, command.split(' '));
   expect(out).toContain('a.zip: the submission says it\'s from "Ada Abel"');
   expect((await handIn('--from', 'x'.repeat(201))).code).toBe(2);
 });
@@ -104,7 +104,7 @@ it('class grade finds every submission, however the LMS names and nests it', asy
   renameSync(join(folder, 'week-1.json'), join(classFolder, 'assignment.json'));
   write('class/assignment.json', JSON.stringify(assignment));
   const args = ['class', 'grade', classFolder, '--out', join(folder, 'results'), '--dry-run'];
-  const { out } = await courseHere(folder, args);
+  const { out } = await runCourseInProcess(folder, args);
   for (const { id, file } of [store, taints])
     expect(out.split(`${id}: ${file}\n`), out).toHaveLength(6);
   expect(out).not.toContain('left out');
@@ -122,6 +122,6 @@ it.each([
   ['class grade my-cluster --out my-cluster/README.md', 'README.md is not a folder'],
   ['class grade my-cluster --out my-cluster/README.md/results', 'README.md is not a folder'],
 ])('reports an unwritable path as a usage error: %s', async (command, message) => {
-  const { code, err } = await courseHere(folder, command.split(' '));
+  const { code, err } = await runCourseInProcess(folder, command.split(' '));
   expect([code, err]).toEqual([2, expect.stringContaining(message)]);
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readWording } from '../../content/read-wording.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { courseHere } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/course-here.ts';
 import { course } from '../testing/course-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-language-'));
@@ -13,7 +13,7 @@ const english = { LANG: 'en_US.UTF-8' };
 const { notice } = readWording(courseRoot, 'zh-CN');
 const han = /\p{sc=Han}/u;
 const run = async (commandLine: string, env: Record<string, string> = chinese) =>
-  (await courseHere(folder, commandLine.split(' '), env)).out;
+  (await runCourseInProcess(folder, commandLine.split(' '), env)).out;
 
 beforeAll(() => {
   course(folder, ['init']);
@@ -66,7 +66,7 @@ it.each([
   [['grade', 'etcd/mvcc-store'], { COURSE_LANGUAGE: 'fr' }],
   [['debug', 'etcd/mvcc-store', '--test', 'no such test'], { COURSE_LANGUAGE: 'fr' }],
 ])('%j rejects an unknown language and lists the available ones', async (args, env) => {
-  const { code, err } = await courseHere(folder, args, env);
+  const { code, err } = await runCourseInProcess(folder, args, env);
   expect(code).toBe(2);
   expect(err).toMatch(/isn't available in "fr"[\s\S]*en, zh-CN/);
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { courseHere } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/course-here.ts';
 import { course } from '../testing/course-process.ts';
 import { formatSimulationText } from './format-simulation.ts';
 
@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const run = (...args: string[]) => courseHere(folder, ['simulate', ...args]);
+const run = (...args: string[]) => runCourseInProcess(folder, ['simulate', ...args]);
 const learnerFilePath = () => join(folder, 'my-cluster', store.file);
 
 it('prints the events as numbered sentences, without a workspace', () => {
@@ -60,7 +60,7 @@ it('includes every frame in the JSON output', async () => {
 });
 
 it("runs the learner's file with --with and reports where it fails", async () => {
-  await courseHere(folder, ['init']);
+  await runCourseInProcess(folder, ['init']);
   const stub = await run('mvcc-store', '--with', 'mvcc-store');
   expect(stub.code).toBe(1);
   expect(stub.out).toContain('your code threw NotImplemented');
@@ -75,17 +75,17 @@ it("runs the learner's file with --with and reports where it fails", async () =>
 });
 
 it("uses the learner's file once it has passed, unless --references is set", async () => {
-  await courseHere(folder, ['init']);
+  await runCourseInProcess(folder, ['init']);
   copyFileSync(join(store.answerKey, 'reference.ts'), learnerFilePath());
   expect((await run('mvcc-store', '--steps', '1')).out).toContain('with the reference');
-  expect((await courseHere(folder, ['grade', 'mvcc-store'])).code).toBe(0);
+  expect((await runCourseInProcess(folder, ['grade', 'mvcc-store'])).code).toBe(0);
   expect((await run('mvcc-store', '--steps', '1')).out).toContain('with your etcd/mvcc-store');
   const references = await run('mvcc-store', '--steps', '1', '--references');
   expect(references.out).toContain('with the reference');
 });
 
 it("rejects an exercise that isn't part of the simulation", async () => {
-  await courseHere(folder, ['init']);
+  await runCourseInProcess(folder, ['init']);
   const { code, err } = await run('mvcc-store', '--with', 'node-affinity');
   expect(code).toBe(2);
   expect(err).toContain("scheduler/node-affinity isn't used in this simulation.");
@@ -98,7 +98,7 @@ it('finds a simulation by the name of any exercise in it', async () => {
 });
 
 it('explains how to fix a file with a syntax error', async () => {
-  await courseHere(folder, ['init']);
+  await runCourseInProcess(folder, ['init']);
   writeFileSync(learnerFilePath(), `${readFileSync(learnerFilePath(), 'utf8')}\nclass {`);
   const { code, err } = await run('mvcc-store', '--with', 'mvcc-store');
   expect(code).toBe(1);

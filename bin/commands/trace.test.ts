@@ -4,18 +4,18 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { courseHere } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/course-here.ts';
 
 const store = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
 const reference = join(store.answerKey, 'reference.ts');
 let folder: string;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'course-trace-'));
-  await courseHere(folder, ['init']);
+  await runCourseInProcess(folder, ['init']);
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const run = (...args: string[]) => courseHere(folder, ['trace', ...args]);
+const run = (...args: string[]) => runCourseInProcess(folder, ['trace', ...args]);
 const learnerFilePath = () => join(folder, 'my-cluster', store.file);
 const writeBuggySolution = () =>
   writeFileSync(

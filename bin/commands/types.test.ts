@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
-import { courseHere } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/course-here.ts';
 
-const types = (...args: string[]) => courseHere(tmpdir(), ['types', ...args]);
+const types = (...args: string[]) => runCourseInProcess(tmpdir(), ['types', ...args]);
 
 it("prints a type's declaration and how to look up the types it uses", async () => {
   const { code, out } = await types('TxnRequest');

@@ -2,30 +2,33 @@ import { vi } from 'vitest';
 import { run } from '../run.ts';
 import type { CourseRun } from './course-process.ts';
 
-/** Runs a command as `course` does, but in this process: a start costs more than most commands. */
-export async function courseHere(
+/**
+ * Runs a `course` command in this process, because starting a new one takes longer than most
+ * commands do.
+ */
+export async function runCourseInProcess(
   cwd: string,
   args: readonly string[],
   env: Record<string, string> = {},
 ): Promise<CourseRun> {
-  const [home, environment] = [process.cwd(), process.env];
-  const { PATH = '', HOME = '' } = environment;
-  const [out, err] = [collect(process.stdout), collect(process.stderr)];
+  const [originalCwd, originalEnv] = [process.cwd(), process.env];
+  const { PATH = '', HOME = '' } = originalEnv;
+  const [out, err] = [captureOutput(process.stdout), captureOutput(process.stderr)];
   process.chdir(cwd);
   process.env = { PATH, HOME, ...env };
   try {
     return { code: await run(args), out: out.end(), err: err.end() };
   } finally {
-    process.env = environment;
-    process.chdir(home);
+    process.env = originalEnv;
+    process.chdir(originalCwd);
   }
 }
 
-/** Takes what is written to a stream, until the end. */
-function collect(stream: NodeJS.WriteStream) {
-  const texts: string[] = [];
+/** Captures what is written to a stream until `end` is called. */
+function captureOutput(stream: NodeJS.WriteStream) {
+  const chunks: string[] = [];
   const spy = vi.spyOn(stream, 'write').mockImplementation((text, ...rest) => {
-    texts.push(String(text));
+    chunks.push(String(text));
     const done = rest.at(-1);
     if (typeof done === 'function') done();
     return true;
@@ -33,7 +36,7 @@ function collect(stream: NodeJS.WriteStream) {
   return {
     end(): string {
       spy.mockRestore();
-      return texts.join('');
+      return chunks.join('');
     },
   };
 }

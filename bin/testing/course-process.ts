@@ -1,16 +1,19 @@
 import { spawnSync } from 'node:child_process';
 import { builtFile } from '../../grader/bundle/built-file.ts';
 
-/** How a run of the built command ended. */
+/** The exit code and output of a `course` command. */
 export interface CourseRun {
   readonly code: number | null;
   readonly out: string;
   readonly err: string;
 }
 
-const program = builtFile('course.js');
+const cliPath = builtFile('course.js');
 
-/** Runs `node dist/course.js` in a folder, without a terminal and with a clean environment; `uid` runs it as another user. */
+/**
+ * Runs `node dist/course.js` in a directory, with no terminal and a clean environment. Pass `uid`
+ * to run it as another user.
+ */
 export function course(
   cwd: string,
   args: readonly string[],
@@ -18,7 +21,7 @@ export function course(
   uid?: number,
 ): CourseRun {
   const { PATH = '', HOME = '' } = process.env;
-  const run = spawnSync(process.execPath, [program, ...args], {
+  const run = spawnSync(process.execPath, [cliPath, ...args], {
     cwd,
     env: { PATH, HOME, ...env },
     encoding: 'utf8',

@@ -5,14 +5,14 @@ import { begunProgress, type FixtureFacts } from './fixture/ports.ts';
 import { begunRecord, brokenRecord, failedRecord, passedRecord } from './fixture/records.ts';
 import type { Mode } from './input/key-context.ts';
 import { footerBindings } from './input/key-help.ts';
-import { startDrawing } from './testing/drawing.tsx';
-import { letters } from './testing/keeping-paper.ts';
+import { createStateRenderer } from './testing/drawing.tsx';
+import { stripStyles } from './testing/keeping-paper.ts';
 import { large, narrow, renderApp, small, type TestApp } from './testing/play.tsx';
 
 let stage: TestApp;
-let canvas: ReturnType<typeof startDrawing> | undefined;
+let canvas: ReturnType<typeof createStateRenderer> | undefined;
 afterEach(() => {
-  canvas?.end();
+  canvas?.unmount();
   canvas = undefined;
 });
 
@@ -160,7 +160,7 @@ it.each([
   const seen = new Set<Mode>();
   for (const [index, walk] of walks.entries())
     for (const [step, state] of (await statesOf(walk, size)).entries()) {
-      canvas ??= startDrawing(state);
+      canvas ??= createStateRenderer(state);
       seen.add(modeOf(state));
       await expectKeysToWork(state, `walk ${index}, after ${String(walk[step] ?? 'its start')}`);
     }
@@ -192,8 +192,8 @@ const twins: Readonly<Record<string, string>> = { '↑↓': 'up', '←→': 'lef
 /** Each changes the picture by more than a sentence that says why not, or has something done outside. */
 async function expectKeysToWork(state: AppState, where: string): Promise<void> {
   const quiet = { ...state, says: null, refused: null };
-  const before = await canvas!.picture(quiet);
-  expect(letters(before), `a word begins right behind a cut: ${where}`).not.toMatch(cutShort);
+  const before = await canvas!.render(quiet);
+  expect(stripStyles(before), `a word begins right behind a cut: ${where}`).not.toMatch(cutShort);
   for (const { binding, footer } of footerBindings(
     modeOf(state),
     factsOf(state),
@@ -210,7 +210,7 @@ async function isSeen(state: AppState, key: string, before: string): Promise<boo
   const step = pressKey(state, key);
   if (step.effects.some(({ effect }) => !effect.startsWith('keep-') && effect !== 'watch'))
     return true;
-  return (await canvas!.picture({ ...step.state, says: null, refused: null })) !== before;
+  return (await canvas!.render({ ...step.state, says: null, refused: null })) !== before;
 }
 
 it('Esc leads out of every state, and home', async () => {

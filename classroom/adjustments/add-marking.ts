@@ -2,34 +2,42 @@ import type { GradebookCell } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import type { AdjustmentLog } from '../store/adjustment-log.ts';
 
-/** Names the work that counts. The name stays when the work is graded again, and changes with a new upload or another attempt. */
-export function nameUpload({ learner }: GradebookRow, { attempt }: GradebookCell): string {
+/**
+ * Returns an id for the submission that counts. It survives regrading, but changes with a new
+ * upload or a different attempt.
+ */
+export function getUploadId({ learner }: GradebookRow, { attempt }: GradebookCell): string {
   return `${learner.tree} ${attempt}`;
 }
 
-/** Whether there is something for a person to mark, also where it could not be graded. */
+/** Returns whether there is a submission for a teacher to mark, even if it couldn't be graded. */
 export function needsMarking({ excused }: GradebookRow, { status }: GradebookCell): boolean {
   return !excused && status !== 'not-submitted';
 }
 
-/** The gradebook with the comments on whole works, and with what is marked. No grade depends on either. */
-export async function addMarking(grades: Gradebook, byHand: AdjustmentLog): Promise<Gradebook> {
-  const comments = new Map((await byHand.overallComments()).map((one) => [one.learner, one.text]));
+/** Adds the overall comments and the "marked" flags to a gradebook. Neither affects any grade. */
+export async function addMarking(
+  grades: Gradebook,
+  adjustments: AdjustmentLog,
+): Promise<Gradebook> {
+  const comments = new Map(
+    (await adjustments.overallComments()).map((entry) => [entry.learner, entry.text]),
+  );
   const marks = new Map(
-    (await byHand.marks()).map((one) => [
-      `${one.learner}\n${one.exercise}\n${one.upload}`,
-      one.marked,
+    (await adjustments.marks()).map((entry) => [
+      `${entry.learner}\n${entry.exercise}\n${entry.upload}`,
+      entry.marked,
     ]),
   );
   const rows = grades.rows.map((row): GradebookRow => {
     const { id } = row.learner;
     const cells = row.cells.map((cell) =>
-      marks.get(`${id}\n${cell.exercise}\n${nameUpload(row, cell)}`)
+      marks.get(`${id}\n${cell.exercise}\n${getUploadId(row, cell)}`)
         ? { ...cell, marked: true }
         : cell,
     );
-    const due = cells.filter((cell) => needsMarking(row, cell));
-    const marked = due.length > 0 && due.every((cell) => cell.marked);
+    const markable = cells.filter((cell) => needsMarking(row, cell));
+    const marked = markable.length > 0 && markable.every((cell) => cell.marked);
     const comment = comments.get(id);
     return { ...row, cells, ...(marked && { marked }), ...(comment && { comment }) };
   });

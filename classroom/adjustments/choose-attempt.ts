@@ -3,35 +3,44 @@ import { getAttemptNumber } from '../gradebook/attempts.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerRow } from './find-learner-row.ts';
 
-/** The attempt of a learner that counts; null leaves it to the assignment again. */
-export interface ChosenAttempt {
+/** Selects the attempt that counts for a learner. Null restores the assignment's default. */
+export interface ChooseAttemptOptions {
   readonly learner: string;
   readonly attempt: number | null;
   readonly reason: string;
-  /** See ByHand. */
+  /** For optimistic concurrency. See AdjustmentLog. */
   readonly since?: number;
 }
 
-/** Chooses an attempt by hand; gives the learner's id. Throws ClassInputError for one that the learner did not make. */
-export async function chooseAttempt(course: OpenedClass, given: ChosenAttempt): Promise<string> {
-  const { attempt, reason } = given;
-  const learner = (await findLearnerRow(course, given.learner)).learner.id;
-  const made = await listAttempts(course, learner);
-  if (attempt !== null && !made.includes(attempt))
+/**
+ * Records which attempt counts and returns the learner's id. Throws ClassInputError if they didn't
+ * make that attempt.
+ */
+export async function chooseAttempt(
+  course: OpenedClass,
+  options: ChooseAttemptOptions,
+): Promise<string> {
+  const { attempt, reason } = options;
+  const learner = (await findLearnerRow(course, options.learner)).learner.id;
+  const attempts = await listAttempts(course, learner);
+  if (attempt !== null && !attempts.includes(attempt))
     throw new ClassInputError(
       `${learner} has no attempt ${attempt}.`,
-      made.length === 0
+      attempts.length === 0
         ? 'Nothing was submitted.'
-        : `The attempts are ${made.join(', ')}, oldest first.`,
+        : `The attempts are ${attempts.join(', ')}, oldest first.`,
     );
   await course.store.data.adjustments.decide(
     { learner, about: 'attempt', value: attempt, reason },
-    given.since,
+    options.since,
   );
   return learner;
 }
 
-/** The numbers of the attempts in which a learner handed in something that counts, oldest first. */
+/**
+ * Returns the numbers of the attempts in which a learner submitted something for the assignment,
+ * oldest first.
+ */
 export async function listAttempts(course: OpenedClass, id: string): Promise<number[]> {
   const works = (await course.store.data.works()).filter(
     ({ learner, missing }) => learner === id && missing !== 'not-submitted',

@@ -1,22 +1,28 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerCell } from './find-learner-row.ts';
-import { linesOf } from './find-line.ts';
+import { splitLines } from './find-line.ts';
 
-/** A comment on a line of the file that counts; `text` null takes it back. */
-export interface GivenComment {
+/** A comment on a line of the file that counts. A null `text` removes it. */
+export interface LineCommentOptions {
   readonly learner: string;
   readonly exercise: string;
-  /** Counts from 1. */
+  /** 1-based. */
   readonly line: number;
   readonly text: string | null;
-  /** See ByHand. */
+  /** For optimistic concurrency. See AdjustmentLog. */
   readonly since?: number;
 }
 
-/** Keeps a teacher's comment; gives the line that it stands beside. Throws ClassInputError where there is no such line. */
-export async function commentLine(course: OpenedClass, given: GivenComment): Promise<string> {
-  const { learner, exercise, line } = given;
+/**
+ * Saves a teacher's comment and returns the line of code that it's on. Throws ClassInputError if
+ * there is no such line.
+ */
+export async function commentLine(
+  course: OpenedClass,
+  options: LineCommentOptions,
+): Promise<string> {
+  const { learner, exercise, line } = options;
   const { cell, id } = await findLearnerCell(course, learner, exercise);
   const { job } = cell;
   if (job === null)
@@ -24,13 +30,13 @@ export async function commentLine(course: OpenedClass, given: GivenComment): Pro
       `${learner} has no file for ${exercise}.`,
       'You can only comment on a file that was submitted.',
     );
-  const lines = linesOf(await course.readHandedIn(job));
+  const lines = splitLines(await course.readHandedIn(job));
   const code = lines[line - 1];
   if (code === undefined)
     throw new ClassInputError(
       `The file has no line ${line}: it ends at line ${lines.length}.`,
       'Line numbers start at 1, as in an editor.',
     );
-  await course.store.data.adjustments.comment({ ...given, learner: id, job }, given.since);
+  await course.store.data.adjustments.comment({ ...options, learner: id, job }, options.since);
   return code;
 }

@@ -1,22 +1,26 @@
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerRow } from './find-learner-row.ts';
 
-/** A comment on all that a learner handed in; `text` null takes it back. */
-export interface GivenOverallComment {
+/** A comment on a learner's whole submission. A null `text` removes it. */
+export interface OverallCommentOptions {
   readonly learner: string;
   readonly text: string | null;
-  /** See ByHand. */
+  /** For optimistic concurrency. See AdjustmentLog. */
   readonly since?: number;
 }
 
-/** Keeps a teacher's comment on a whole work; gives the learner's id. Throws ClassInputError for an unknown name. */
+/**
+ * Saves a teacher's overall comment and returns the learner's id. Throws ClassInputError for an
+ * unknown name.
+ */
 export async function commentOverall(
   course: OpenedClass,
-  given: GivenOverallComment,
+  options: OverallCommentOptions,
 ): Promise<string> {
-  const learner = (await findLearnerRow(course, given.learner)).learner.id;
-  // In the form that a browser's field gives back, so that to look at it is no change.
-  const text = given.text?.replace(/\r\n?/g, '\n').trim() || null;
-  await course.store.data.adjustments.commentOverall({ learner, text }, given.since);
+  const learner = (await findLearnerRow(course, options.learner)).learner.id;
+  // Normalize the text as a browser's text field does, so that merely viewing it doesn't count as a
+  // change.
+  const text = options.text?.replace(/\r\n?/g, '\n').trim() || null;
+  await course.store.data.adjustments.commentOverall({ learner, text }, options.since);
   return learner;
 }

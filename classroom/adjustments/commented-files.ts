@@ -5,14 +5,16 @@ import type { OpenedClass } from '../opened-class.ts';
 import type { LineComment } from '../store/adjustment-log.ts';
 import { type PlacedComment, type PlacedComments, placeComments } from './place-comments.ts';
 
-/** A comment whose line is gone: the teacher should know, the learner reads nothing of it. */
+/**
+ * A comment whose line no longer exists. It's reported to the teacher but hidden from the learner.
+ */
 export interface LostComment {
   readonly learner: string;
   readonly exercise: string;
   readonly text: string;
 }
 
-/** A class's comments, placed in the files that count now. */
+/** A class's line comments, mapped onto the files that currently count. */
 export class CommentedFiles {
   private constructor(
     private readonly course: OpenedClass,
@@ -25,40 +27,45 @@ export class CommentedFiles {
     return new CommentedFiles(course, comments);
   }
 
-  /** All that was ever written on a learner's exercise, oldest first. */
+  /** Returns every comment ever made on a learner's exercise, oldest first. */
   list(learner: string, { exercise }: GradebookCell): readonly LineComment[] {
     return this.comments.get(`${learner}\n${exercise}`) ?? [];
   }
 
-  /** The comments of a learner's exercise that have a line. */
+  /** Returns the comments on a learner's exercise whose line still exists. */
   async place(learner: string, cell: GradebookCell): Promise<readonly PlacedComment[]> {
     return (await this.placeAll(this.list(learner, cell), cell)).placed;
   }
 
-  /** The comments that have no line any more. */
+  /** Returns the comments whose line no longer exists. */
   async listLost(rows: readonly GradebookRow[]): Promise<LostComment[]> {
-    const all: LostComment[] = [];
+    const lostComments: LostComment[] = [];
     for (const { learner, cells } of rows)
       for (const cell of cells) {
         const { lost } = await this.placeAll(this.listMoved(learner.id, cell), cell);
-        all.push(...lost.map((text) => ({ learner: learner.id, exercise: cell.exercise, text })));
+        lostComments.push(
+          ...lost.map((text) => ({ learner: learner.id, exercise: cell.exercise, text })),
+        );
       }
-    return all;
+    return lostComments;
   }
 
-  /** What was written beside another file than the one that counts: only that can be lost. */
+  /**
+   * Returns the comments that were made on a different file than the one that counts. Only these
+   * can be lost.
+   */
   listMoved(learner: string, cell: GradebookCell): readonly LineComment[] {
     return this.list(learner, cell).filter(({ job }) => job !== cell.job);
   }
 
   private async placeAll(
-    own: readonly LineComment[],
+    comments: readonly LineComment[],
     { job }: GradebookCell,
   ): Promise<PlacedComments> {
-    if (own.length === 0) return { placed: [], lost: [] };
+    if (comments.length === 0) return { placed: [], lost: [] };
     const file = job === null ? '' : await this.course.readHandedIn(job);
-    const beside = new Map<string, string>();
-    for (const { job: id } of own) beside.set(id, await this.course.readHandedIn(id));
-    return placeComments(own, file, (id) => beside.get(id)!);
+    const originalFiles = new Map<string, string>();
+    for (const { job: id } of comments) originalFiles.set(id, await this.course.readHandedIn(id));
+    return placeComments(comments, file, (id) => originalFiles.get(id)!);
   }
 }

@@ -4,41 +4,47 @@ import { type LearnerNames, resolveLearner } from '../matching/resolve-learner.t
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerRow } from './find-learner-row.ts';
 
-/** Whether a learner gets no grade. */
-export interface Excusal {
+/** Sets whether a learner is excused, which means that they get no grade. */
+export interface ExcuseOptions {
   readonly learner: string;
   readonly excused: boolean;
   readonly reason: string;
-  /** See ByHand. */
+  /** For optimistic concurrency. See AdjustmentLog. */
   readonly since?: number;
 }
 
-/** Excuses a learner, or says that they are not excused, whatever roster and assignment say. Gives their id. Throws ClassInputError. */
+/**
+ * Sets whether a learner is excused, overriding the roster and the assignment, and returns their
+ * id. Throws ClassInputError.
+ */
 export async function excuseLearner(
   course: OpenedClass,
-  { excused, reason, ...given }: Excusal,
+  { excused, reason, ...options }: ExcuseOptions,
 ): Promise<string> {
-  const learner = (await findLearnerRow(course, given.learner)).learner.id;
+  const learner = (await findLearnerRow(course, options.learner)).learner.id;
   await course.store.data.adjustments.decide(
     { learner, about: 'excused', value: Number(excused), reason },
-    given.since,
+    options.since,
   );
   return learner;
 }
 
-/** The ids of those whom an assignment excuses. Throws ClassInputError for a name that fits nobody, or several. */
+/**
+ * Returns the ids of the learners that an assignment excuses. Throws ClassInputError for an unknown
+ * or ambiguous name.
+ */
 export function listExcused(
   { excused }: Assignment,
   learners: readonly LearnerNames[],
   roster: readonly LearnerNames[] | null,
 ): string[] {
-  const listed = new Map(roster?.map((one) => [one.id, one]));
-  return excused.map((typed) => {
+  const rosterById = new Map(roster?.map((learner) => [learner.id, learner]));
+  return excused.map((name) => {
     try {
-      return resolveLearner(learners, (one) => listed.get(one.id) ?? one, typed).id;
+      return resolveLearner(learners, (learner) => rosterById.get(learner.id) ?? learner, name).id;
     } catch (error) {
       const { message, fix } = error as ClassInputError;
-      throw new ClassInputError(`The assignment excuses "${typed}". ${message}`, fix);
+      throw new ClassInputError(`The assignment excuses "${name}". ${message}`, fix);
     }
   });
 }

@@ -7,29 +7,34 @@ import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerRow } from './find-learner-row.ts';
 
-/** More time for a learner. */
-export interface GivenExtension {
+/** A deadline extension for a learner. */
+export interface ExtensionOptions {
   readonly learner: string;
-  /** `48h`, `2d`, a day or a moment. Null leaves it to the roster again. */
+  /** A duration such as `48h` or `2d`, a date or a timestamp. Null restores the roster's value. */
   readonly text: string | null;
   readonly reason: string;
-  /** See ByHand. */
+  /** For optimistic concurrency. See AdjustmentLog. */
   readonly since?: number;
 }
 
-/** Gives a learner an extension, whatever the roster says, or takes that back. Gives their id. Throws ClassInputError. */
+/**
+ * Grants an extension that overrides the roster, or removes it, and returns the learner's id.
+ * Throws ClassInputError.
+ */
 export async function extendLearner(
   course: OpenedClass,
-  { text, reason, ...given }: GivenExtension,
+  { text, reason, ...options }: ExtensionOptions,
 ): Promise<string> {
-  const learner = (await findLearnerRow(course, given.learner)).learner.id;
+  const learner = (await findLearnerRow(course, options.learner)).learner.id;
   const extension = text === null ? null : parseExtension(text.trim(), course.rules());
-  await course.store.data.adjustments.extend({ learner, extension, text, reason }, given.since);
+  await course.store.data.adjustments.extend({ learner, extension, text, reason }, options.since);
   return learner;
 }
 
-/** A learner's own deadline in words; null where the assignment has none. */
-export function tellDeadline({ learner }: GradebookRow, rules: GradingRules): string | null {
+/**
+ * Formats a learner's deadline, including any extension. Returns null if the assignment has none.
+ */
+export function formatDeadline({ learner }: GradebookRow, rules: GradingRules): string | null {
   const dueMs = getExtendedDueMs(rules.dueMs, learner.extension, rules.timeZone);
   return dueMs === null ? null : formatDateTime(dueMs, rules);
 }
@@ -40,7 +45,7 @@ function parseExtension(text: string, rules: GradingRules): Extension {
       'The assignment has no deadline, so an extension has no effect.',
       'Set "due" in the assignment, and run `class grade` again.',
     );
-  const extension = tryExtension(text, rules);
+  const extension = tryParseExtension(text, rules);
   const dueMs = extension && getExtendedDueMs(rules.dueMs, extension, rules.timeZone)!;
   if (dueMs === null || Number.isNaN(new Date(dueMs).getTime()))
     throw new ClassInputError(
@@ -55,12 +60,12 @@ function parseExtension(text: string, rules: GradingRules): Extension {
   return extension!;
 }
 
-/** A day alone lasts until its end. */
-function tryExtension(text: string, { timeZone, clockZone }: GradingRules): Extension | null {
+/** Returns null for invalid text. A date without a time means the end of that day. */
+function tryParseExtension(text: string, { timeZone, clockZone }: GradingRules): Extension | null {
   const [day] = /^\d{4}-\d{2}-\d{2}/.exec(text) ?? [];
-  const whole = text === day ? `${text} 23:59:59` : text;
+  const withTime = text === day ? `${text} 23:59:59` : text;
   try {
-    return parseExtensionCell(whole, '', timeZone ?? clockZone ?? null);
+    return parseExtensionCell(withTime, '', timeZone ?? clockZone ?? null);
   } catch (error) {
     if (error instanceof ClassInputError) return null;
     throw error;

@@ -4,28 +4,28 @@ import { placeComments } from './place-comments.ts';
 
 const before = 'a\n  if (x) {\n    return 1;\n  }\n  if (y) {\n    return 1;\n  }\n';
 
-describe('a line of an older file', () => {
+describe('findLine', () => {
   it.each([
-    ['is where it was', before, 6, 6],
-    ['is found below new lines, not at its equal', `// new\n// new\n${before}`, 6, 8],
-    ['is the same with other ends and other spaces', before.replaceAll('\n', '\r\n\t'), 6, 6],
-    ['is gone when it was changed', before.replace('(y)', '(z)'), 5, null],
-    ['is found where it was moved to', `  if (y) {\n${before.replace('  if (y) {\n', '')}`, 5, 1],
-  ])('%s', (_, after, line, found) => {
-    expect(findLine(before, after, line)).toBe(found);
+    ['finds an unchanged line', before, 6, 6],
+    ['follows a shifted line instead of an identical one', `// new\n// new\n${before}`, 6, 8],
+    ['ignores line endings and indentation', before.replaceAll('\n', '\r\n\t'), 6, 6],
+    ['returns null for a changed line', before.replace('(y)', '(z)'), 5, null],
+    ['finds a moved line', `  if (y) {\n${before.replace('  if (y) {\n', '')}`, 5, 1],
+  ])('%s', (_, after, line, expected) => {
+    expect(findLine(before, after, line)).toBe(expected);
   });
 });
 
-describe("a teacher's comments", () => {
-  const one = { learner: 'ada', exercise: 'etcd/watch', job: 'old', atMs: 1 };
+describe('placeComments', () => {
+  const base = { learner: 'ada', exercise: 'etcd/watch', job: 'old', atMs: 1 };
   const place = (comments: { line: number; text: string | null }[], file: string) =>
     placeComments(
-      comments.map((comment) => ({ ...one, ...comment })),
+      comments.map((comment) => ({ ...base, ...comment })),
       file,
       () => before,
     );
 
-  it('stand beside their lines in a newer file, the last one on each', () => {
+  it('moves comments to their lines in a newer file, keeping the latest on each line', () => {
     const comments = [
       { line: 5, text: 'y?' },
       { line: 2, text: 'first' },
@@ -42,7 +42,7 @@ describe("a teacher's comments", () => {
     expect(lost).toEqual([]);
   });
 
-  it('whose line is gone are kept for the teacher alone', () => {
+  it('reports a comment as lost if its line is gone', () => {
     const { placed, lost } = place([{ line: 5, text: 'y?' }], before.replace('(y)', '(z)'));
     expect({ placed, lost }).toEqual({ placed: [], lost: ['y?'] });
   });

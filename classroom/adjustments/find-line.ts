@@ -1,22 +1,27 @@
 import { diffArrays } from 'diff';
 
-/** A text's lines, whichever way they end. */
-export function linesOf(text: string): string[] {
+/** Splits text into lines, accepting any line ending. */
+export function splitLines(text: string): string[] {
   return text.split(/\r\n|\r|\n/);
 }
 
 /**
- * Where a line of a file is in a later version of it, from 1; null when it is gone. A line that was only indented anew is the
- * same, and one that was moved is found when there is just one like it.
+ * Maps a 1-based line number to a later version of the file, or returns null if the line is gone.
+ * Indentation is ignored, and a moved line is found if it's unique.
  */
 export function findLine(before: string, after: string, line: number): number | null {
-  const [old, now] = [before, after].map((text) => linesOf(text).map((one) => one.trim()));
-  let [oldAt, nowAt] = [1, 1];
-  for (const { added, removed, count } of diffArrays(old!, now!)) {
-    if (!added && !removed && line >= oldAt && line < oldAt + count) return nowAt + line - oldAt;
-    if (!added) oldAt += count;
-    if (!removed) nowAt += count;
+  const [oldLines, newLines] = [before, after].map((text) =>
+    splitLines(text).map((row) => row.trim()),
+  );
+  let [oldLine, newLine] = [1, 1];
+  for (const { added, removed, count } of diffArrays(oldLines!, newLines!)) {
+    if (!added && !removed && line >= oldLine && line < oldLine + count)
+      return newLine + line - oldLine;
+    if (!added) oldLine += count;
+    if (!removed) newLine += count;
   }
-  const same = now!.flatMap((text, index) => (text === old![line - 1] ? [index + 1] : []));
-  return same.length === 1 && old![line - 1] !== '' ? same[0]! : null;
+  const identical = newLines!.flatMap((text, index) =>
+    text === oldLines![line - 1] ? [index + 1] : [],
+  );
+  return identical.length === 1 && oldLines![line - 1] !== '' ? identical[0]! : null;
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { courseHere } from '../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../bin/testing/course-here.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { CourseClass } from '../class.ts';
@@ -23,7 +23,7 @@ afterEach(() => {
   rmSync(out, { recursive: true });
 });
 
-const run = (...args: string[]) => courseHere(out, ['class', ...args, '--out', '.']);
+const run = (...args: string[]) => runCourseInProcess(out, ['class', ...args, '--out', '.']);
 
 it('records the author and time of each change, and merges a reason that was saved while typing', async () => {
   const now = vi.spyOn(Date, 'now');

@@ -1,5 +1,5 @@
 import type { LineComment } from '../store/adjustment-log.ts';
-import { findLine, linesOf } from './find-line.ts';
+import { findLine, splitLines } from './find-line.ts';
 
 /** A line comment, positioned in the current version of the file. */
 export interface PlacedComment {
@@ -34,7 +34,7 @@ export function placeComments(
     if (currentLine === null) lost.set(`${job} ${line}`, text);
     else placed.set(currentLine, text);
   }
-  const lines = linesOf(file);
+  const lines = splitLines(file);
   const visible = [...placed].flatMap(([line, text]) =>
     text === null ? [] : [{ line, text, code: getExcerpt(lines, line) }],
   );

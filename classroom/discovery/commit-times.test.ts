@@ -71,7 +71,7 @@ function readAll(folder: string, prefix: string): Record<string, Buffer> {
 }
 
 async function enroll() {
-  const course = await CourseClass.begin(join(root, 'out'), catalog);
+  const course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
   try {
     await course.enroll(dir, parseAssignment(JSON.stringify(rules), 'a.json', catalog), null);
     const { rows, questions } = await course.gradebook();

@@ -36,7 +36,7 @@ let course: CourseClass;
 beforeEach(async () => {
   root = mkdtempSync(join(tmpdir(), 'any download '));
   dir = join(root, 'in');
-  course = await CourseClass.begin(join(root, 'out'), catalog);
+  course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
 });
 afterEach(async () => {
   await course.close();

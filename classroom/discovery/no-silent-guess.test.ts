@@ -28,7 +28,7 @@ beforeEach(async () => {
   root = mkdtempSync(join(tmpdir(), 'no silent guess '));
   dir = join(root, 'in');
   mkdirSync(dir);
-  course = await CourseClass.begin(join(root, 'out'), catalog);
+  course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
 });
 afterEach(async () => {
   await course.close();

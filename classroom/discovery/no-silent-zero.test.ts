@@ -176,7 +176,7 @@ beforeAll(async () => {
   writeFiles(getEntryPath('empty-folder'), { '.DS_Store': 'x' });
   git(root, date, 'init', '--quiet', getEntryPath('empty-clone'));
   const rules = { exercises: { 'etcd/lease': 10 } };
-  const course = await CourseClass.begin(join(root, 'out'), catalog);
+  const course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
   const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
   findings = await course.enroll(dir, assignment, parseRoster(['id', ...ids].join('\n'), 'r.csv'));
   const lines = ((await course.exportAs('csv', {})).data as string).trim().split('\r\n');

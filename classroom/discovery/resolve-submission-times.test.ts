@@ -28,7 +28,7 @@ afterEach(() => rmSync(root, { recursive: true, force: true }));
  */
 async function enroll(...roster: string[]) {
   const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
-  const course = await CourseClass.begin(join(root, 'out'), catalog);
+  const course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
   try {
     const { notes } = await course.enroll(
       dir,

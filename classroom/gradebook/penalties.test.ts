@@ -56,9 +56,9 @@ beforeAll(async () => {
   createRepository(join(submissions, 'commit'), solved, '2020-11-13T12:00:00Z');
   await writeZip(join(submissions, 'archive.zip'), solved, {}, new Date('2020-11-12T00:30:00Z'));
   const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
-  course = await CourseClass.begin(join(root, 'out'), catalog);
+  course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
   await course.enroll(submissions, assignment, parseRoster(roster, 'roster.csv'));
-  await course.grade(assignment, { lanes: 1, sandbox: 'auto' });
+  await course.grade(assignment, { concurrency: 1, sandbox: 'auto' });
   await course.override({ learner: 'manual', exercise, points: 0, reason: '<copied>' });
   await course.excuse({ learner: 'absent', excused: true, reason: 'In hospital' });
 });
@@ -136,11 +136,11 @@ it("keeps the same grades without stored evidence, and notes that the source was
 
 async function gradeAnother(name: string, csv: string, answers = new Answers()) {
   const assignment = parseAssignment(JSON.stringify({ ...rules, excused: [] }), 'a.json', catalog);
-  const other = await CourseClass.begin(join(root, `${name} out`), catalog);
+  const other = await CourseClass.openOrCreate(join(root, `${name} out`), catalog);
   try {
     const learners = parseRoster(csv, 'roster.csv', 'UTC', undefined, 'UTC', { answers });
     await other.enroll(join(root, name), assignment, learners, [], undefined, answers);
-    await other.grade(assignment, { lanes: 1, sandbox: 'auto' });
+    await other.grade(assignment, { concurrency: 1, sandbox: 'auto' });
     return await summarizePenalties(other);
   } finally {
     await other.close();

@@ -38,7 +38,7 @@ export class MarkingServer {
    * Starts the server. Pass 0 for any free port. Rejects with Node's error if the port is in use.
    */
   static async open(course: CourseClass, port: number): Promise<MarkingServer> {
-    const marking = new MarkingServer(course, await course.followPages());
+    const marking = new MarkingServer(course, await course.snapshotPages());
     await new Promise<void>((resolve, reject) => {
       marking.#server.once('error', reject).listen(port, '127.0.0.1', resolve);
     });

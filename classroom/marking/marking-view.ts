@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../../exercises/index.ts';
 import { formatFailure, getGroupRows, isFailure } from '../../grader/index.ts';
-import { nameUpload, needsMarking } from '../adjustments/add-marking.ts';
+import { getUploadId, needsMarking } from '../adjustments/add-marking.ts';
 import { listAttempts } from '../adjustments/choose-attempt.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';
-import { tellDeadline } from '../adjustments/extend-learner.ts';
+import { formatDeadline } from '../adjustments/extend-learner.ts';
 import { findLearnerCell } from '../adjustments/find-learner-row.ts';
-import { linesOf } from '../adjustments/find-line.ts';
+import { splitLines } from '../adjustments/find-line.ts';
 import { type HistoryEntry, readHistory } from '../adjustments/history.ts';
 import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
@@ -129,7 +129,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
         (await comments.place(learner.id, cell)).length,
       );
   const knownNamesOf = parseKnownNames(await course.store.data.getMetadata('names'));
-  const stopped = await course.listStopped(grades);
+  const stopped = await course.listRunFailures(grades);
   return {
     title: rules.title,
     exercises: rules.exercises.map(({ id, title }) => ({ id, title })),
@@ -193,7 +193,7 @@ export async function getWorkView(
       ...(code ? [] : [codeMissingMessage]),
       ...(cell.override && cell.groups.length > 0 ? [groupPointsIgnoredMessage] : []),
     ],
-    upload: nameUpload(row, cell),
+    upload: getUploadId(row, cell),
     marked: cell.marked ?? false,
     overall: row.comment ?? null,
     history: history.filter((entry) => (entry.exercise ?? exercise) === exercise),
@@ -204,14 +204,14 @@ export async function getWorkView(
       isFinal: !takesPenalty(cell),
     },
     excused: row.excused,
-    deadline: tellDeadline(row, course.rules()),
+    deadline: formatDeadline(row, course.rules()),
     extended: row.extended ?? null,
     attempt: cell.attempt,
     attempts: await listAttempts(course, row.learner.id),
     chosen: row.choice?.value ?? null,
     notes: [...listGeneralNotes(row), ...listExerciseNotes(row, part)],
     code: code ?? [],
-    own: findStudentLines(linesOf(stub), code ?? []),
+    own: findStudentLines(splitLines(stub), code ?? []),
     comments: Object.fromEntries(comments.map(({ line, text }) => [line, text])),
     groups: record
       ? getGroupRows({ ...part, record }).map(
@@ -245,7 +245,7 @@ const codeMissingMessage =
 /** Reads the lines of a submitted file. Returns undefined if the file has been deleted. */
 async function readCode(course: OpenedClass, job: string): Promise<string[] | undefined> {
   try {
-    return linesOf(await course.readHandedIn(job));
+    return splitLines(await course.readHandedIn(job));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;

@@ -28,10 +28,10 @@ beforeAll(async () => {
     'eve/warm-up.ts': readFileSync(join(dir, 'stub.ts'), 'utf8'),
   });
   const assignment = parseAssignment(JSON.stringify({ exercises: [exercise] }), 'a.json', catalog);
-  course = await CourseClass.begin(join(root, 'out'), catalog);
+  course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
   await course.enroll(join(root, 'in'), assignment, null);
   ungraded = await course.gradebook();
-  await course.grade(assignment, { lanes: 1, sandbox: 'auto' });
+  await course.grade(assignment, { concurrency: 1, sandbox: 'auto' });
 }, 60_000);
 afterAll(async () => {
   await course.close();
@@ -42,7 +42,7 @@ const readPage = async () => readFileSync(await course.report(0), 'utf8');
 
 it("lists students whose tests couldn't run until they get manual points", async () => {
   const list = async () =>
-    (await course.listStopped(await course.gradebook())).map(
+    (await course.listRunFailures(await course.gradebook())).map(
       (one) => `${one.learner.id}: ${one.cause}`,
     );
   expect(await list()).toEqual([

@@ -40,7 +40,7 @@ async function enroll(request: Partial<RunRequest>) {
       return parseRoster(file.bytes, file.path);
     },
   );
-  const course = await CourseClass.begin(inRoot('out'), catalog, request);
+  const course = await CourseClass.openOrCreate(inRoot('out'), catalog, request);
   const { notes } = await run.enroll(course).finally(() => course.close());
   return { status, notes: notes.join('\n') };
 }

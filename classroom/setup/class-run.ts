@@ -17,7 +17,7 @@ import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import { type Preview, previewClass } from '../discovery/preview.ts';
 import { teamFolderSubject } from '../discovery/team-folders.ts';
-import type { Enrolled, Found } from '../enroll.ts';
+import type { Enrolled, EnrollmentData } from '../enroll.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { type ClassSetup, loadPreviousRun, type PreviousRun } from './class-setup.ts';
@@ -146,7 +146,7 @@ export class ClassRun {
    * ClassInputError.
    */
   async enroll(course: CourseClass): Promise<Enrolled> {
-    const check = async ({ findings, works }: Found) => {
+    const check = async ({ findings, works }: EnrollmentData) => {
       this.#checkOptions(findings);
       if (this.#canLoseWork())
         assertNoLostWork(await course.store.data.works(), works, this.#describeHowToKeepWork());
@@ -158,7 +158,7 @@ export class ClassRun {
       this.#excludedPaths,
       this.request.groups,
       this.#answers,
-      { setUp: this.#toSetup(), check },
+      { setup: this.#toSetup(), check },
     );
     return this.#checkOptions(enrolled);
   }

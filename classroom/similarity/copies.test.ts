@@ -55,7 +55,7 @@ beforeAll(async () => {
     writeFiles(join(dir, 'in', id), { [exercise.file]: text });
   const rows = Object.keys(files).map((id) => `${id},${id.startsWith('team') ? 't' : ''},<b>${id}`);
   const roster = parseRoster(['id,team,name', ...rows].join('\n'), 'r.csv');
-  course = await CourseClass.begin(join(dir, 'out'), catalog);
+  course = await CourseClass.openOrCreate(join(dir, 'out'), catalog);
   await course.enroll(join(dir, 'in'), createDefaultAssignment([exercise]), roster);
 });
 

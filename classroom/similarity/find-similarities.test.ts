@@ -47,7 +47,7 @@ beforeAll(async () => {
     'id,group\nada,\nbob,\ncat,g\neve,g\ndan,\nidle,\nlazy,\ngil,\nhal,\n',
     'r.csv',
   );
-  course = await CourseClass.begin(join(dir, 'out'), catalog);
+  course = await CourseClass.openOrCreate(join(dir, 'out'), catalog);
   await course.enroll(join(dir, 'in'), createDefaultAssignment(catalog), roster);
 });
 

@@ -82,7 +82,7 @@ describe.skipIf(!hasPostgres)('moving a class from a file to PostgreSQL', () => 
 
   it('moves all data and reads from the database from then on', async () => {
     const options = { database: server.address, title: 'Week 1' };
-    const moved = await CourseClass.begin(out, catalog, options);
+    const moved = await CourseClass.openOrCreate(out, catalog, options);
     expect(await readGrades(moved)).toMatchObject(decemberGrades);
     expect(await moved.store.data.progress()).toEqual({ all: 5, done: 5 });
     await moved.override({
@@ -102,7 +102,7 @@ describe.skipIf(!hasPostgres)('moving a class from a file to PostgreSQL', () => 
 
   it('keeps the class in its file if the database is unreachable', async () => {
     const options = { database: 'postgres://nobody@127.0.0.1:1/school' };
-    await expect(CourseClass.begin(out, catalog, options)).rejects.toThrow(
+    await expect(CourseClass.openOrCreate(out, catalog, options)).rejects.toThrow(
       'nothing is listening at that address',
     );
     const course = await CourseClass.open(out, catalog);
@@ -112,7 +112,7 @@ describe.skipIf(!hasPostgres)('moving a class from a file to PostgreSQL', () => 
 
   it("doesn't write the password to the output folder", async () => {
     const database = server.address.replace('teacher@', 'teacher:secret@');
-    await (await CourseClass.begin(out, catalog, { database })).close();
+    await (await CourseClass.openOrCreate(out, catalog, { database })).close();
     expect(readFileSync(join(out, 'database.json'), 'utf8')).not.toContain('secret');
   });
 

@@ -9,7 +9,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { courseHere } from '../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../bin/testing/course-here.ts';
 import { readAssignment } from '../../classroom/index.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
@@ -18,8 +18,8 @@ const catalog = readCatalog(courseRoot);
 const taints = catalog.find(({ id }) => id === 'scheduler/taints-tolerations')!;
 const folder = mkdtempSync(join(tmpdir(), 'course-plan-'));
 const workspace = join(folder, 'my-cluster');
-const course = (command: string) => courseHere(folder, command.split(' '));
-const home = (command: string) => courseHere(workspace, command.split(' '));
+const course = (command: string) => runCourseInProcess(folder, command.split(' '));
+const home = (command: string) => runCourseInProcess(workspace, command.split(' '));
 const listed = async () => JSON.parse((await home('list --json')).out);
 const give = (assignment: object) =>
   writeFileSync(join(workspace, 'assignment.json'), JSON.stringify(assignment));

@@ -1,5 +1,5 @@
 import type { ContentPort, SearchDocument, SimulatorPort } from '../../bin/index.ts';
-import { rememberLast } from '../../bin/index.ts';
+import { memoizeLast } from '../../bin/index.ts';
 import { say } from '../frame/say.ts';
 
 /** Commands that texts name, and the keys that do the same on the screens. */
@@ -15,7 +15,7 @@ function reword(text: string, isTranslated = false): string {
 
 /** Briefs and hints name keys in the place of commands. */
 export function rewordExercises(content: ContentPort): ContentPort {
-  const rewordAll = rememberLast((texts: readonly SearchDocument[]) =>
+  const rewordAll = memoizeLast((texts: readonly SearchDocument[]) =>
     texts.map((each) => ({
       ...each,
       text: each.kind === 'exercise' ? reword(each.text) : each.text,

@@ -22,7 +22,7 @@ export async function changeClass<T>(
   change: (course: CourseClass) => Promise<T>,
 ): Promise<T> {
   return withClass(out, async (course) => {
-    const pages = await course.followPages();
+    const pages = await course.snapshotPages();
     const result = await change(course);
     await pages.update();
     return result;

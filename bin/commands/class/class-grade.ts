@@ -2,13 +2,13 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import {
   type Assignment,
-  beginClass,
   type ClassRun,
   type CourseClass,
   type Gradebook,
+  openOrCreateClass,
   prepareRun,
+  previewClass,
   type RunRequest,
-  tryClass,
 } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
@@ -58,7 +58,7 @@ export async function classGrade(
     // Check these up front, or every learner's grading would fail for the same reason.
     await verifyCompiler();
     await requireSandbox(options.sandbox);
-    const course = await (options.preview ? tryClass : beginClass)(out, catalog, {
+    const course = await (options.preview ? previewClass : openOrCreateClass)(out, catalog, {
       database: options.database,
       title: run.assignment.title,
       log: logStatus,
@@ -77,7 +77,7 @@ async function gradeClass(
   const { assignment } = run;
   const { preview = false } = options;
   if (!preview && !options.replace) await confirmReplace(course, assignment);
-  const pages = preview ? null : await course.followPages();
+  const pages = preview ? null : await course.snapshotPages();
   const enrolled = await run.enroll(course);
   printText(
     `${countNoun(enrolled.learners, 'student')}, ${countNoun(assignment.exercises.length, 'exercise')}.\n`,
@@ -121,7 +121,7 @@ async function gradeSubmissions(
   const stop = listenForStop();
   const progress = createProgressReporter();
   const { done, all } = await course.grade(assignment, {
-    lanes: jobs ?? availableParallelism(),
+    concurrency: jobs ?? availableParallelism(),
     sandbox,
     progress: progress.show,
     signal: stop.signal,

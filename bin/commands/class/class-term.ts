@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { sumUpTerm, type TermRequest, termFormats } from '../../../classroom/index.ts';
+import { summarizeTerm, type TermRequest, termFormats } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { makeVisible } from '../../../text/index.ts';
@@ -37,7 +37,7 @@ export async function classTerm(
   // A glob such as results/* also matches the term's own output directory.
   const folders = paths.filter((folder) => resolve(folder) !== out);
   const request = { ...options, format, folders, weights, into: prepareOutput(options), out };
-  const term = await sumUpTerm(request, readCatalog(courseRoot), { log: logStatus });
+  const term = await summarizeTerm(request, readCatalog(courseRoot), { log: logStatus });
   if (format) writeOutput(options, term.data);
   else printText(String(term.data));
   for (const remark of term.remarks)

@@ -13,7 +13,7 @@ export async function printUnrunnableSubmissions(
 ): Promise<void> {
   // A zero for the whole assignment is already listed under the penalties, with the same cause.
   const zeros = grades.rows.filter(({ total, undecided }) => total === 0 && undecided === 0);
-  const lines = (await course.listStopped(grades))
+  const lines = (await course.listRunFailures(grades))
     .filter(
       ({ isResolved, learner }) =>
         !isResolved && !zeros.some((row) => row.learner.id === learner.id),

@@ -16,7 +16,7 @@ import { itemsOf } from '../../../learner/index.ts';
 import { listKitImports } from '../../kit-types/kit-type.ts';
 import { readKitTypes } from '../../kit-types/read-kit-types.ts';
 import type { ContentPort, ExerciseText } from '../../tui/ports.ts';
-import { rememberLast } from '../../tui/text/remember-last.ts';
+import { memoizeLast } from '../../tui/text/remember-last.ts';
 import type { LearnerContext } from './learner-context.ts';
 import { listSearchDocuments } from './search-documents.ts';
 
@@ -32,10 +32,10 @@ export interface PreparedContentPort extends ContentPort {
 export function createContentPort(
   context: Pick<LearnerContext, 'course' | 'exercise'>,
 ): PreparedContentPort {
-  const cacheFor = rememberLast((course: CourseOutline) => new LessonCache(course));
+  const cacheFor = memoizeLast((course: CourseOutline) => new LessonCache(course));
   const cache = () => cacheFor(context.course);
-  const texts = rememberLast(listSearchDocuments);
-  const kit = rememberLast(readKitTypes);
+  const texts = memoizeLast(listSearchDocuments);
+  const kit = memoizeLast(readKitTypes);
   return {
     prepare: () => cache().prepare(),
     outline: () => context.course.outline,

@@ -4,31 +4,34 @@ import type { AppState } from '../app-state.ts';
 import { Store } from '../session/store.ts';
 import { detectTheme } from '../theme.ts';
 import { fakeKeyboard } from './fake-keyboard.ts';
-import { makeKeepingPaper, waitForDrawing } from './keeping-paper.ts';
+import { createRecordingFrameBuffer, waitForRender } from './keeping-paper.ts';
 
-/** Draws states one after the other, looks included; nobody presses keys. */
-export function startDrawing(first: AppState) {
-  const store = new Store(first);
-  const paper = makeKeepingPaper(first.world.size);
+/**
+ * Mounts the app without a session, so that a test can render arbitrary states, including their
+ * styles.
+ */
+export function createStateRenderer(initialState: AppState) {
+  const store = new Store(initialState);
+  const frameBuffer = createRecordingFrameBuffer(initialState.world.size);
   const source = {
     subscribe: store.subscribe,
     current: store.current,
     press: () => {},
     gesture: () => {},
   };
-  const { unmount } = render(<App source={source} theme={detectTheme({})} paper={paper} />, {
+  const { unmount } = render(<App source={source} theme={detectTheme({})} paper={frameBuffer} />, {
     stdin: fakeKeyboard().stdin,
-    stdout: paper.stdout,
+    stdout: frameBuffer.stdout,
     debug: true,
     exitOnCtrlC: false,
     patchConsole: false,
   });
   return {
-    picture: async (state: AppState) => {
+    render: async (state: AppState) => {
       store.set(state);
-      await waitForDrawing();
-      return paper.pictures.at(-1) ?? '';
+      await waitForRender();
+      return frameBuffer.frames.at(-1) ?? '';
     },
-    end: unmount,
+    unmount,
   };
 }

@@ -1,18 +1,18 @@
 import { EventEmitter } from 'node:events';
 
-/** Keys for Ink without a terminal: bytes are typed into it. */
+/** Creates a fake stdin for Ink, and a function that types bytes into it. */
 export function fakeKeyboard() {
-  const waiting: string[] = [];
+  const queued: string[] = [];
   const stdin = Object.assign(new EventEmitter(), {
     isTTY: true,
     setRawMode: () => {},
     setEncoding: () => {},
     ref: () => {},
     unref: () => {},
-    read: () => waiting.shift() ?? null,
+    read: () => queued.shift() ?? null,
   });
   const type = (bytes: string) => {
-    waiting.push(bytes);
+    queued.push(bytes);
     stdin.emit('readable');
   };
   return { stdin: stdin as unknown as NodeJS.ReadStream, type };

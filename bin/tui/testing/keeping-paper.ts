@@ -2,18 +2,18 @@ import { EventEmitter } from 'node:events';
 import type { FrameBuffer } from '../components/frame-buffer.ts';
 import type { Size } from '../session/screen-context.ts';
 
-/** Keeps every picture, drawn on it or printed by Ink. */
-export function makeKeepingPaper(size: Size) {
-  const pictures: string[] = [];
+/** Creates a frame buffer that records every frame, and a fake stdout for Ink. */
+export function createRecordingFrameBuffer(size: Size) {
+  const frames: string[] = [];
   const rows: string[] = [];
-  const paper: FrameBuffer = {
+  const frameBuffer: FrameBuffer = {
     put: (top, lines) => {
       lines.forEach((text, index) => {
         rows[top + index] = text;
       });
     },
     flush: (count) => {
-      pictures.push(Array.from({ length: count }, (_, row) => rows[row] ?? '').join('\n'));
+      frames.push(Array.from({ length: count }, (_, row) => rows[row] ?? '').join('\n'));
       rows.length = 0;
     },
     invalidate: () => {},
@@ -22,17 +22,17 @@ export function makeKeepingPaper(size: Size) {
     columns: size.columns,
     write: () => true,
   }) as unknown as NodeJS.WriteStream;
-  return { ...paper, pictures, stdout };
+  return { ...frameBuffer, frames, stdout };
 }
 
-/** React draws changes in a microtask. */
-export function waitForDrawing(): Promise<void> {
+/** Waits for React, which renders changes in a microtask. */
+export function waitForRender(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-/** A picture without looks and links, and without blanks at the ends of its lines. */
-export function letters(picture: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: escape codes are what is taken out
-  const plain = picture.replace(/\u001b\[[0-9;]*m|\u001b\]8;;[^\u0007]*\u0007/g, '');
+/** Strips styles, links and trailing spaces from a frame. */
+export function stripStyles(frame: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern strips escape codes
+  const plain = frame.replace(/\u001b\[[0-9;]*m|\u001b\]8;;[^\u0007]*\u0007/g, '');
   return plain.replace(/(?<! ) +$/gm, '');
 }

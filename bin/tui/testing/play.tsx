@@ -5,20 +5,23 @@ import type { Size } from '../session/screen-context.ts';
 import { Session } from '../session/session.ts';
 import { detectTheme } from '../theme.ts';
 import { fakeKeyboard } from './fake-keyboard.ts';
-import { letters, makeKeepingPaper, waitForDrawing } from './keeping-paper.ts';
+import { createRecordingFrameBuffer, stripStyles, waitForRender } from './keeping-paper.ts';
 
-/** The course on a stage without a terminal: what a person would see, and what happens outside. */
+/**
+ * The app running without a terminal. Tests inspect its frames, and its side effects through the
+ * fixture ports.
+ */
 export interface TestApp {
   readonly ports: FixturePorts;
   readonly session: Session;
-  /** The picture once everything that is known is drawn, letters only. */
+  /** Waits for pending renders and returns the frame as plain text. */
   lastFrame(): Promise<string>;
-  /** Presses keys, named as the table of keys names them. */
+  /** Presses keys, named as in the keymaps. */
   press(...keys: string[]): void;
-  /** Sends bytes as a terminal does. */
+  /** Sends raw bytes, as a terminal would. */
   type(bytes: string): void;
   resize(size: Size): void;
-  /** How many pictures were drawn so far. */
+  /** Returns the number of frames rendered so far. */
   frameCount(): number;
   quitCount(): number;
   unmount(): void;
@@ -28,19 +31,19 @@ export const narrow: Size = { columns: 60, rows: 20 };
 export const small: Size = { columns: 80, rows: 24 };
 export const large: Size = { columns: 120, rows: 40 };
 
-/** Opens the fixture course in a terminal of this size. */
+/** Renders the fixture course in a fake terminal of the given size. */
 export function renderApp(
-  facts: FixtureFacts = {},
+  options: FixtureFacts = {},
   size: Size = small,
   spoken = false,
   env: Readonly<Record<string, string>> = {},
 ): TestApp {
-  const ports = fixturePorts(facts);
-  const quits: string[] = [];
+  const ports = fixturePorts(options);
+  const terminalCalls: string[] = [];
   const terminal = {
     handOver: (use: () => Promise<void>) => use(),
-    suspend: async () => void quits.push('suspend'),
-    quit: () => void quits.push('quit'),
+    suspend: async () => void terminalCalls.push('suspend'),
+    quit: () => void terminalCalls.push('quit'),
   };
   const session = new Session(ports, terminal, {
     size,
@@ -48,13 +51,13 @@ export function renderApp(
     spoken,
     reducedMotion: env.REDUCED_MOTION === '1',
   });
-  const paper = makeKeepingPaper(size);
+  const frameBuffer = createRecordingFrameBuffer(size);
   const keyboard = fakeKeyboard();
   const instance = render(
-    <App source={session} theme={detectTheme({ NO_COLOR: '1', ...env })} paper={paper} />,
+    <App source={session} theme={detectTheme({ NO_COLOR: '1', ...env })} paper={frameBuffer} />,
     {
       stdin: keyboard.stdin,
-      stdout: paper.stdout,
+      stdout: frameBuffer.stdout,
       debug: true,
       exitOnCtrlC: false,
       patchConsole: false,
@@ -65,19 +68,19 @@ export function renderApp(
     ports,
     session,
     lastFrame: async () => {
-      await waitForDrawing();
-      return letters(paper.pictures.at(-1) ?? '');
+      await waitForRender();
+      return stripStyles(frameBuffer.frames.at(-1) ?? '');
     },
     press: (...keys) => {
       for (const key of keys) session.press(key);
     },
     type: keyboard.type,
-    resize: (changed) => {
-      paper.stdout.columns = changed.columns;
-      session.dispatch({ type: 'resized', size: changed });
+    resize: (newSize) => {
+      frameBuffer.stdout.columns = newSize.columns;
+      session.dispatch({ type: 'resized', size: newSize });
     },
-    frameCount: () => paper.pictures.length,
-    quitCount: () => quits.length,
+    frameCount: () => frameBuffer.frames.length,
+    quitCount: () => terminalCalls.length,
     unmount: () => instance.unmount(),
   };
 }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { line, plainText } from '../../../text/line.ts';
-import { markLines, matchesIn } from './search.ts';
+import { findMatchingLines, highlightLines } from './search.ts';
 
 const marked = (rows: readonly string[], query: string) =>
-  markLines(
+  highlightLines(
     rows.map((row) => line(row)),
     query,
   ).map((row) => plainText(row.filter(({ as }) => as?.includes('match'))));
@@ -27,5 +27,5 @@ it.each([
 });
 
 it('counts a wrapped word once, in its first row', () => {
-  expect(matchesIn([line('一'), line('修订'), line('版本')], '修订版本')).toEqual([1]);
+  expect(findMatchingLines([line('一'), line('修订'), line('版本')], '修订版本')).toEqual([1]);
 });

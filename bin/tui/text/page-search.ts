@@ -1,12 +1,12 @@
 import type { Position } from '../ports.ts';
-import { type Page, positionAt, topOf } from './page.ts';
+import { type Page, positionAt, topLineAt } from './page.ts';
 import {
   acceptSearch,
   changeQuery,
+  cycleMatch,
   emptySearch,
-  matchesIn,
+  findMatchingLines,
   type Search,
-  turnToMatch,
 } from './search.ts';
 
 /** The scroll position and search state of a long text. */
@@ -58,11 +58,11 @@ export function searchReducer<R extends ReadingState>(
  */
 export function scrollToPhrase<R extends ReadingState>(reading: R, phrase: string, page: Page): R {
   const query = [phrase.trim(), ...phrase.trim().split(/\s+/)].find(
-    (candidate) => matchesIn(page.lines, candidate).length > 0,
+    (candidate) => findMatchingLines(page.lines, candidate).length > 0,
   );
   if (!query) return reading;
-  const position = positionWithContext(matchesIn(page.lines, query)[0]!, page);
-  return { ...reading, position, search: { query, typing: false, match: 0, isBrought: true } };
+  const position = positionWithContext(findMatchingLines(page.lines, query)[0]!, page);
+  return { ...reading, position, search: { query, typing: false, match: 0, isPrefilled: true } };
 }
 
 /**
@@ -70,8 +70,8 @@ export function scrollToPhrase<R extends ReadingState>(reading: R, phrase: strin
  * started.
  */
 function typeQuery<R extends ReadingState>(reading: R, query: string, page: Page): R {
-  const matches = matchesIn(page.lines, query);
-  const search = changeQuery(query, matches, topOf(reading.searchedFrom, page));
+  const matches = findMatchingLines(page.lines, query);
+  const search = changeQuery(query, matches, topLineAt(reading.searchedFrom, page));
   const match = matches[search.match];
   const position = match === undefined ? reading.searchedFrom : positionWithContext(match, page);
   return { ...reading, search, position };
@@ -79,8 +79,8 @@ function typeQuery<R extends ReadingState>(reading: R, query: string, page: Page
 
 function goToMatch<R extends ReadingState>(reading: R, by: 1 | -1, page: Page): R {
   if (!reading.search) return reading;
-  const matches = matchesIn(page.lines, reading.search.query);
-  const search = turnToMatch(reading.search, matches.length, by);
+  const matches = findMatchingLines(page.lines, reading.search.query);
+  const search = cycleMatch(reading.search, matches.length, by);
   const match = matches[search.match];
   return match === undefined
     ? reading

@@ -1,15 +1,15 @@
 import type { Line } from '../../../text/index.ts';
 import type { Position } from '../ports.ts';
 
-/** A long text with a width: its lines, the line where each block starts, and how many lines are visible. */
+/** A laid-out text: its lines, the first line of each block, and the number of visible lines. */
 export interface Page {
   readonly lines: readonly Line[];
   readonly starts: readonly number[];
   readonly height: number;
 }
 
-/** Puts blocks below each other, an empty line between them. */
-export function pageOf(blocks: readonly (readonly Line[])[], height: number): Page {
+/** Stacks blocks into a page, with a blank line between them. */
+export function createPage(blocks: readonly (readonly Line[])[], height: number): Page {
   const lines: Line[] = [];
   const starts: number[] = [];
   for (const block of blocks) {
@@ -20,14 +20,17 @@ export function pageOf(blocks: readonly (readonly Line[])[], height: number): Pa
   return { lines, starts, height };
 }
 
-/** The line at the top of the screen for a position; a position survives a change of width. */
-export function topOf(position: Position, page: Page): number {
+/**
+ * Converts a position to the first visible line. Positions are relative to a block, so they survive
+ * a change of width.
+ */
+export function topLineAt(position: Position, page: Page): number {
   const start = page.starts[position.block] ?? 0;
   const end = page.starts[position.block + 1] ?? page.lines.length;
   return clampTop(Math.min(start + position.line, Math.max(start, end - 1)), page);
 }
 
-/** The position of a line. */
+/** Converts a line number to a position. */
 export function positionAt(top: number, page: Page): Position {
   const line = clampTop(top, page);
   const block = Math.max(
@@ -37,43 +40,42 @@ export function positionAt(top: number, page: Page): Position {
   return { block, line: line - (page.starts[block] ?? 0) };
 }
 
-/** Is there nothing above the visible part, nothing below it? */
-export function edges(page: Pick<Page, 'lines' | 'height'>, top: number) {
-  const at = clampTop(top, page);
-  return { atTop: at === 0, atEnd: at + page.height >= page.lines.length };
+/** Returns whether the page is scrolled to its top or its end. */
+export function scrollEdges(page: Pick<Page, 'lines' | 'height'>, top: number) {
+  const clamped = clampTop(top, page);
+  return { atTop: clamped === 0, atEnd: clamped + page.height >= page.lines.length };
 }
 
-/** The lines that are visible from `top`. */
 export function visibleLines(page: Page, top: number): readonly Line[] {
   return page.lines.slice(top, top + page.height);
 }
 
-/** How far the end of the visible part is, in percent. */
-export function percent(page: Pick<Page, 'lines' | 'height'>, top: number): number {
+/** Returns the percentage of the page up to the last visible line. */
+export function scrollPercent(page: Pick<Page, 'lines' | 'height'>, top: number): number {
   if (page.lines.length <= page.height) return 100;
   return Math.floor((100 * Math.min(page.lines.length, top + page.height)) / page.lines.length);
 }
 
-/** A first line that does not show emptiness below the text. */
+/** Clamps the first visible line, so that the page can't scroll past its content. */
 export function clampTop(top: number, page: Pick<Page, 'lines' | 'height'>): number {
   return Math.max(0, Math.min(top, page.lines.length - page.height));
 }
 
-/** Ways to move through a text or a list. */
-export type Movement = Stride | 'top' | 'bottom';
+/** A way to move through a text or a list. */
+export type Movement = RelativeMovement | 'top' | 'bottom';
 
-/** Those that go over a number of rows. */
-export type Stride = 'down' | 'up' | 'page-down' | 'page-up' | 'half-down' | 'half-up';
+/** A movement by a number of rows. */
+export type RelativeMovement = 'down' | 'up' | 'page-down' | 'page-up' | 'half-down' | 'half-up';
 
-/** Where a movement leads from `top`. */
+/** Returns the first visible line after a movement. */
 export function moveTop(to: Movement, top: number, page: Page): number {
   if (to === 'top') return 0;
   if (to === 'bottom') return clampTop(page.lines.length, page);
-  return clampTop(top + stepsBy(to, page.height), page);
+  return clampTop(top + movementDelta(to, page.height), page);
 }
 
-/** Rows that a movement goes over, where `height` are visible. A page keeps two rows in sight. */
-export function stepsBy(to: Stride, height: number): number {
+/** Returns the signed number of rows that a movement covers. Paging overlaps by two rows. */
+export function movementDelta(to: RelativeMovement, height: number): number {
   const page = Math.max(1, height - 2);
   const half = Math.max(1, Math.floor(height / 2));
   return {

@@ -1,11 +1,11 @@
-/** Remembers the last answer: the same arguments, each one the very same value, are not worked out again. */
-export function rememberLast<A extends readonly unknown[], R>(
-  work: (...args: A) => R,
+/** Memoizes a function's most recent call. Arguments are compared by identity. */
+export function memoizeLast<A extends readonly unknown[], R>(
+  compute: (...args: A) => R,
 ): (...args: A) => R {
-  let last: { readonly args: A; readonly answer: R } | null = null;
+  let last: { readonly args: A; readonly result: R } | null = null;
   return (...args) => {
-    if (!last || args.some((each, index) => each !== last?.args[index]))
-      last = { args, answer: work(...args) };
-    return last.answer;
+    if (!last || args.some((arg, index) => arg !== last?.args[index]))
+      last = { args, result: compute(...args) };
+    return last.result;
   };
 }

@@ -47,7 +47,7 @@ let root: string;
 let course: CourseClass;
 beforeEach(async () => {
   root = mkdtempSync(join(tmpdir(), 'send back '));
-  course = await CourseClass.begin(join(root, 'out'), catalog);
+  course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
 });
 afterEach(async () => {
   await course.close();

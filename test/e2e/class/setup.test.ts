@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { courseHere } from '../../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../../bin/testing/course-here.ts';
 import { writeFiles, writeTarGz, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 
@@ -35,7 +35,7 @@ const fileFlags = ['--roster', 'roster.csv', '--assignment', 'week.json'];
 
 let root: string;
 const at = (path: string) => join(root, path);
-const run = (...args: string[]) => courseHere(root, ['class', ...args, '--out', 'results']);
+const run = (...args: string[]) => runCourseInProcess(root, ['class', ...args, '--out', 'results']);
 const grade = (...args: string[]) => run('grade', ...args, '--sandbox', 'auto');
 async function getTotals(): Promise<Record<string, number | null>> {
   const { learners } = JSON.parse((await run('export', '--format', 'json')).out);
@@ -71,7 +71,7 @@ describe('a week that has already been graded', () => {
   it('uses the copied files when the whole directory has been copied', async () => {
     for (const name of ['in', 'results', 'roster.csv', 'week.json'])
       cpSync(at(name), at(`copy/${name}`), { recursive: true });
-    const { out } = await courseHere(at('copy'), [
+    const { out } = await runCourseInProcess(at('copy'), [
       'class',
       'grade',
       '--out',

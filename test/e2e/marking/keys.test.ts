@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { courseHere } from '../../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../../bin/testing/course-here.ts';
 import { CourseClass } from '../../../classroom/class.ts';
 import { MarkingServer } from '../../../classroom/marking/marking-server.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
@@ -42,7 +42,7 @@ describe.skipIf(!browser)('marking by keys', () => {
       'roster.csv': roster,
     });
     const args = ['--out', 'results', '--roster', 'roster.csv', '--sandbox', 'auto'];
-    await courseHere(folder, ['class', 'grade', 'class', ...args]);
+    await runCourseInProcess(folder, ['class', 'grade', 'class', ...args]);
     course = await CourseClass.open(join(folder, 'results'), catalog);
     marking = await MarkingServer.open(course, 0);
     page = await BrowserPage.open(browser!, marking.address);

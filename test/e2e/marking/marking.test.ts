@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { courseHere } from '../../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../../bin/testing/course-here.ts';
 import { CourseClass } from '../../../classroom/class.ts';
 import { MarkingServer } from '../../../classroom/marking/marking-server.ts';
 import {
@@ -79,7 +79,7 @@ describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner 
       cpSync(join(store.answerKey, 'reference.ts'), join(folder, 'class', learner, store.file));
     }
     const args = ['--out', 'results', '--database', postgres.address, '--sandbox', 'auto'];
-    const { code, err } = await courseHere(folder, ['class', 'grade', 'class', ...args]);
+    const { code, err } = await runCourseInProcess(folder, ['class', 'grade', 'class', ...args]);
     expect(code, err).toBe(0);
     [ada, bob] = [await Desk.open('ada'), await Desk.open('bob')];
   });

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { courseHere } from '../../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../../bin/testing/course-here.ts';
 import { CourseClass } from '../../../classroom/class.ts';
 import { MarkingServer } from '../../../classroom/marking/marking-server.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
@@ -37,7 +37,7 @@ describe.skipIf(!browser)('the marking page', () => {
       'roster.csv': 'id,submitted\nada,2020-11-22T09:00:00Z\nben,2020-11-20T09:00:00Z\n',
     });
     const args = ['--out', 'results', '--roster', 'roster.csv', '--sandbox', 'auto'];
-    const { code, err } = await courseHere(folder, ['class', 'grade', 'class', ...args]);
+    const { code, err } = await runCourseInProcess(folder, ['class', 'grade', 'class', ...args]);
     expect(code, err).toBe(0);
     course = await CourseClass.open(join(folder, 'results'), catalog);
     marking = await MarkingServer.open(course, 0);

@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-import { markWords, type SearchResult, searchDocuments } from '../../../bin/index.ts';
+import { highlightWords, type SearchResult, searchDocuments } from '../../../bin/index.ts';
 import { markup, originalLanguage } from '../../../text/index.ts';
 import { say } from '../../frame/say.ts';
 import { assetUrl, pageUrl } from '../../frame/site-url.ts';
@@ -51,7 +51,7 @@ function resultRow({ doc, excerpt, words }: SearchResult) {
   // An exercise keeps its English title above a translated brief.
   const titleLanguage = kind === 'exercise' ? originalLanguage : language;
   const mark = (plain: string) =>
-    markWords([{ text: plain }], words).map((span) =>
+    highlightWords([{ text: plain }], words).map((span) =>
       span.as ? markup`<mark>${span.text}</mark>` : span.text,
     );
   return markup`<li><small>${say(`results.${kind}`)}${within ? markup` · <span lang="${language}">${within}</span>` : ''}</small> <a href="${pageUrl(address)}" lang="${titleLanguage}">${mark(title)}</a><p lang="${language}">${mark(shorten(excerpt, words[0]!))}</p></li>`;

@@ -1,5 +1,5 @@
 import type { ClusterView, Goal } from '../../ports.ts';
-import { type Movement, stepsBy } from '../../text/page.ts';
+import { type Movement, movementDelta } from '../../text/page.ts';
 
 /** The focusable panes, in Tab order. */
 export const panes = ['log', 'objects', 'machines', 'parts'] as const;
@@ -109,7 +109,7 @@ function move(
 ): ClusterState {
   const last = rows.length - 1;
   const index = getSelectedIndex(state, rows);
-  const target = to === 'top' ? 0 : to === 'bottom' ? last : index + stepsBy(to, height);
+  const target = to === 'top' ? 0 : to === 'bottom' ? last : index + movementDelta(to, height);
   const next = Math.max(0, Math.min(target, last));
   if (state.pane === 'log' && next === last)
     return clusterReducer({ ...state, note: null }, { type: 'go-on' });

@@ -3,7 +3,7 @@ import type { EvaluatedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/line.ts';
 import { fixturePorts } from '../../fixture/ports.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
-import { topOf } from '../../text/page.ts';
+import { topLineAt } from '../../text/page.ts';
 import { scrollToCurrentStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
@@ -33,7 +33,7 @@ const opened: ExerciseState = {
 /** Returns the first visible line of the brief. */
 function topLine(state: ExerciseState): string {
   const page = exercisePages(state, context).brief;
-  return plainText(page.lines[topOf(state.reading.position, page)]!);
+  return plainText(page.lines[topLineAt(state.reading.position, page)]!);
 }
 
 it('scrolls the brief to the next step once a step passes', () => {

@@ -12,8 +12,8 @@ import {
   lookUpExercise,
   type ScreenContext,
 } from '../../session/screen-context.ts';
-import { edges, topOf } from '../../text/page.ts';
-import { matchesIn } from '../../text/search.ts';
+import { scrollEdges, topLineAt } from '../../text/page.ts';
+import { findMatchingLines } from '../../text/search.ts';
 import { getWatchMode, type WatchKeyContext } from '../scene/watch-key.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
@@ -64,7 +64,9 @@ export function getExerciseKeyContext(
     ...getScrollEdges(state, pages),
     ...getAdjacentSteps(state, context),
     done: record?.status === 'passed',
-    matches: reading.search ? matchesIn(pages.brief.lines, reading.search.query).length : null,
+    matches: reading.search
+      ? findMatchingLines(pages.brief.lines, reading.search.query).length
+      : null,
     hasSimulation: exercise?.simulation != null,
     passed: hasPassed(context.progress, id),
     noShell: context.noShell,
@@ -93,8 +95,8 @@ function getScrollEdges(
   { overlay, overlayTop, pane, reading, folds }: ExerciseState,
   pages: ExercisePages,
 ): MoveKeyContext {
-  if (overlay) return edges(pages.overlay, overlayTop);
-  if (pane === 'brief') return edges(pages.brief, topOf(reading.position, pages.brief));
+  if (overlay) return scrollEdges(pages.overlay, overlayTop);
+  if (pane === 'brief') return scrollEdges(pages.brief, topLineAt(reading.position, pages.brief));
   const canMove = (to: 'up' | 'down') =>
     !areSameFolds(folds, moveSelection(folds, to, pages.verdict));
   return { atTop: !canMove('up'), atEnd: !canMove('down') };

@@ -194,7 +194,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   {
     ...backKey,
     press: (state, context) =>
-      state.reading.search && !state.reading.search.isBrought
+      state.reading.search && !state.reading.search.isPrefilled
         ? searchBrief(state, context, { type: 'forget-search' })
         : goBackWithReminder(state, context),
   },

@@ -1,6 +1,6 @@
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, positionAt, topOf } from '../../text/page.ts';
+import { clampTop, positionAt, topLineAt } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
@@ -43,7 +43,7 @@ function scroll(
     const top = clampTop(clampTop(folds.top, verdict) + lines, verdict);
     return { state: { ...state, folds: { ...folds, top } } };
   }
-  const position = positionAt(topOf(reading.position, brief) + lines, brief);
+  const position = positionAt(topLineAt(reading.position, brief) + lines, brief);
   return {
     state: { ...state, reading: { ...reading, position } },
     effects: [{ effect: 'keep-brief', exercise: state.id, position }],

@@ -5,8 +5,8 @@ import { announceMilestone, findAssignmentOf } from '../../../../learner/index.t
 import { type Line, plainText, separatePieces } from '../../../../text/index.ts';
 import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
 import { findItem, lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
-import { type Page, pageOf } from '../../text/page.ts';
-import { rememberLast } from '../../text/remember-last.ts';
+import { createPage, type Page } from '../../text/page.ts';
+import { memoizeLast } from '../../text/remember-last.ts';
 import { getWatchMode, type WatchMode } from '../scene/watch-key.ts';
 import { cursorWidth, exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
@@ -37,11 +37,11 @@ const typesetBriefs = new WeakMap<ExerciseText, { key: string; blocks: readonly 
 function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
   const layout = exerciseLayout(context);
   const height = layout.height - 2;
-  if (!text) return pageOf([], height);
+  if (!text) return createPage([], height);
   const width = panelInnerWidth(layout.brief);
   const key = `${width} ${context.highlight ? 'colored' : ''}`;
   const cached = typesetBriefs.get(text);
-  if (cached?.key === key) return pageOf(cached.blocks, height);
+  if (cached?.key === key) return createPage(cached.blocks, height);
   const setting = { ...context, width, wording: text.wordings?.brief };
   const [head, [first = [], ...rest]] = splitBrief(
     text,
@@ -49,7 +49,7 @@ function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
   ).map((part) => part.map((block) => typeset(block, setting))) as [Line[][], Line[][]];
   const blocks = [withTranslationNotice(separatePieces([...head, first]), setting), ...rest];
   typesetBriefs.set(text, { key, blocks });
-  return pageOf(blocks, height);
+  return createPage(blocks, height);
 }
 
 /**
@@ -75,14 +75,14 @@ function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
   );
 }
 
-const getRules = rememberLast(
+const getRules = memoizeLast(
   ({ brief, originalBrief }: ExerciseText, exercise: ExerciseItem['exercise']) => {
     const rules = parseRules(originalBrief ?? brief, getExerciseSteps(exercise));
     return originalBrief ? translateRules(rules, brief) : rules;
   },
 );
 
-const layOutVerdict = rememberLast(
+const layOutVerdict = memoizeLast(
   (
     id: string,
     text: ExerciseText | null,
@@ -130,13 +130,13 @@ function overlayPage({ overlay, text }: ExerciseState, context: ScreenContext): 
   return layOutOverlay(overlay, text, context);
 }
 
-const layOutOverlay = rememberLast(
+const layOutOverlay = memoizeLast(
   (overlay: Overlay | null, text: ExerciseText | null, context: ScreenContext) => {
     const layout = exerciseLayout(context);
     const blocks = overlay
       ? overlayBlocks(overlay, text, panelInnerWidth(layout.overlay), context)
       : [];
-    const page = pageOf(blocks, layout.height - 2);
+    const page = createPage(blocks, layout.height - 2);
     if ((overlay?.kind !== 'hints' && overlay?.kind !== 'term') || context.spoken) return page;
     // Limit the height, so that the text that the hint or term refers to stays visible above it.
     const maxHeight = Math.floor(layout.height * 0.6) - 2;

@@ -5,11 +5,15 @@ import { brokenRecord, failedRecord, passedRecord } from '../../fixture/records.
 import type { Action } from '../../session/action.ts';
 import { applyActionToScreen } from '../../session/apply-action.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
-import { pageOf } from '../../text/page.ts';
+import { createPage } from '../../text/page.ts';
 import { createExerciseState, type ExerciseState, exerciseReducer } from './exercise-state.ts';
 import { createFoldPage } from './verdict/fold-page.ts';
 
-const pages = { brief: pageOf([], 10), verdict: createFoldPage([], 10), overlay: pageOf([], 10) };
+const pages = {
+  brief: createPage([], 10),
+  verdict: createFoldPage([], 10),
+  overlay: createPage([], 10),
+};
 const exercise = 'etcd/mvcc-store';
 const context = createScreenContext(fixturePorts(), {
   size: { columns: 120, rows: 40 },

@@ -7,7 +7,7 @@ import type {
   SimulationMoment,
   TestTrace,
 } from '../../ports.ts';
-import { type Movement, moveTop, type Page, positionAt, topOf } from '../../text/page.ts';
+import { type Movement, moveTop, type Page, positionAt, topLineAt } from '../../text/page.ts';
 import {
   createReadingState,
   type ReadingState,
@@ -151,7 +151,7 @@ function moveInExercise(state: ExerciseState, to: Movement, pages: ExercisePages
   if (state.pane === 'verdict')
     return { ...state, folds: moveSelection(state.folds, to, pages.verdict) };
   const { brief } = pages;
-  const top = moveTop(to, topOf(state.reading.position, brief), brief);
+  const top = moveTop(to, topLineAt(state.reading.position, brief), brief);
   return { ...state, reading: { ...state.reading, position: positionAt(top, brief) } };
 }
 

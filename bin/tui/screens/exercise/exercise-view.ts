@@ -31,8 +31,8 @@ import {
   lookUpExercise,
   type ScreenContext,
 } from '../../session/screen-context.ts';
-import { clampTop, topOf, visibleLines } from '../../text/page.ts';
-import { markLines, matchesIn } from '../../text/search.ts';
+import { clampTop, topLineAt, visibleLines } from '../../text/page.ts';
+import { findMatchingLines, highlightLines } from '../../text/search.ts';
 import type { ScreenView } from '../screen.ts';
 import { completionNotice } from '../summary/completion.ts';
 import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
@@ -83,7 +83,7 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
   if (search && (search.typing || state.record?.status !== 'passed'))
     return searchLine(
       search,
-      matchesIn(exercisePages(state, context).brief.lines, search.query).length,
+      findMatchingLines(exercisePages(state, context).brief.lines, search.query).length,
     );
   const next = getAdjacentItem(context, { kind: 'exercise', id: state.id }, 1);
   if (state.record?.status === 'passed') {
@@ -139,13 +139,13 @@ function briefPanel(
   context: ScreenContext,
 ): Line[] {
   const layout = exerciseLayout(context);
-  const top = topOf(state.reading.position, brief);
+  const top = topLineAt(state.reading.position, brief);
   const query = state.reading.search?.query ?? '';
   return panel({
     spoken: context.spoken,
     title: tabs(state, 'Brief', context),
     ...scrollIndicators(brief, top, context.spoken),
-    lines: markLines(visibleLines(brief, top), query),
+    lines: highlightLines(visibleLines(brief, top), query),
     width: layout.brief,
     height: layout.height,
     focused: state.pane === 'brief',

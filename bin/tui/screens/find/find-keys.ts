@@ -4,7 +4,7 @@ import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext, SearchKeyContext } from '../../input/key-context.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import type { Stride } from '../../text/page.ts';
+import type { RelativeMovement } from '../../text/page.ts';
 import { findLayout } from './find-layout.ts';
 import { type FindState, initialFindState, moveInResults } from './find-state.ts';
 import { type SearchResult, searchDocuments, splitQuery } from './search-documents.ts';
@@ -47,7 +47,7 @@ export const findKeys: readonly KeyBinding<FindState, FindKeyContext>[] = [
 ];
 
 function moveKey(
-  to: Stride,
+  to: RelativeMovement,
   keys: readonly string[],
   description: string,
 ): KeyBinding<FindState, FindKeyContext> {

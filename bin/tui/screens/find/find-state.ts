@@ -1,4 +1,4 @@
-import { type Stride, stepsBy } from '../../text/page.ts';
+import { movementDelta, type RelativeMovement } from '../../text/page.ts';
 
 /** The state of the screen that searches the whole course. */
 export interface FindState {
@@ -19,8 +19,12 @@ export interface ResultListSize {
 export const initialFindState: FindState = { kind: 'find', query: '', selected: 0, top: 0 };
 
 /** Moves the selection, scrolling just enough to keep it visible. */
-export function moveInResults(state: FindState, to: Stride, list: ResultListSize): FindState {
-  const by = stepsBy(to, list.height);
+export function moveInResults(
+  state: FindState,
+  to: RelativeMovement,
+  list: ResultListSize,
+): FindState {
+  const by = movementDelta(to, list.height);
   const selected = Math.max(0, Math.min(state.selected + by, list.length - 1));
   const top = Math.max(selected + 1 - list.height, Math.min(state.top, selected));
   return { ...state, selected, top };

@@ -18,7 +18,7 @@ import { countNoun } from '../../../../text/words.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import { findItem, getItemStatus, type ScreenContext } from '../../session/screen-context.ts';
-import { markLines, markWords } from '../../text/search.ts';
+import { highlightLines, highlightWords } from '../../text/search.ts';
 import type { ScreenView } from '../screen.ts';
 import { getResults } from './find-keys.ts';
 import { findLayout } from './find-layout.ts';
@@ -91,7 +91,7 @@ function resultLine(
   const titleWidth = Math.min(38, Math.floor(width * 0.36));
   const fit = context.spoken ? cutLine : fillLine;
   const title = fit(
-    markWords([span(doc.title, ...(selected ? ['strong' as const] : []))], words),
+    highlightWords([span(doc.title, ...(selected ? ['strong' as const] : []))], words),
     titleWidth,
   );
   const kind = context.spoken ? '' : `${doc.kind.padEnd('exercise'.length)}  `;
@@ -103,7 +103,7 @@ function resultLine(
     ...title,
     span('   '),
     ...cutAtWord(
-      markWords([span(startNearWord(excerpt, words[0] ?? '', available), 'muted')], words),
+      highlightWords([span(startNearWord(excerpt, words[0] ?? '', available), 'muted')], words),
       available,
     ),
   ];
@@ -140,7 +140,7 @@ function excerptPanel(
     spoken: context.spoken,
     title: [span(doc.title, 'strong')],
     note: [span(`${kindLabels[doc.kind]}${countLabel}`, 'muted')],
-    lines: words.reduce(markLines, wrapLine([span(excerpt)], innerWidth)),
+    lines: words.reduce(highlightLines, wrapLine([span(excerpt)], innerWidth)),
     width,
     height,
   });

@@ -1,6 +1,6 @@
 import { foldForSearch, hasWide } from '../../../../text/index.ts';
 import type { ItemRef, SearchDocument } from '../../ports.ts';
-import { rememberLast } from '../../text/remember-last.ts';
+import { memoizeLast } from '../../text/remember-last.ts';
 
 /** A lesson, exercise or glossary term that matches a query. */
 export interface SearchResult {
@@ -24,7 +24,7 @@ export interface SearchResult {
  * Finds the documents that have all words of the query in one paragraph. Title and id matches come
  * first, and the rest follow in course order.
  */
-export const searchDocuments = rememberLast(
+export const searchDocuments = memoizeLast(
   (documents: readonly SearchDocument[], query: string): readonly SearchResult[] => {
     const results = findWords(documents, splitQuery(query));
     return results.length > 0 || !hasWide(query) ? results : findWords(documents, segment(query));

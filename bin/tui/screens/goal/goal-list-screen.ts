@@ -16,7 +16,7 @@ import { listKeys } from '../../input/move-keys.ts';
 import type { Goal } from '../../ports.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { type Movement, stepsBy } from '../../text/page.ts';
+import { type Movement, movementDelta } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import {
   createGoalState,
@@ -71,7 +71,11 @@ function listHeight({ size }: ScreenContext): number {
 function move(state: GoalListState, context: ScreenContext, to: Movement): Outcome<GoalListState> {
   const last = context.goals.length - 1;
   const target =
-    to === 'top' ? 0 : to === 'bottom' ? last : state.selected + stepsBy(to, listHeight(context));
+    to === 'top'
+      ? 0
+      : to === 'bottom'
+        ? last
+        : state.selected + movementDelta(to, listHeight(context));
   return { state: { ...state, selected: Math.max(0, Math.min(target, last)) } };
 }
 

@@ -12,7 +12,7 @@ import {
 } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { findItem, type ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
+import { clampTop, createPage, type Page, visibleLines } from '../../text/page.ts';
 import { isManualRefresh, ruleLine } from '../cluster/cluster-screen-view.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
 import { type GoalState, goalAfter, revealedHints } from './goal-state.ts';
@@ -26,7 +26,10 @@ export function goalPage(state: GoalState, context: ScreenContext): Page {
   const width = Math.min(context.size.columns - 4, 88);
   const texts = markdownBlocks(state, context);
   const blocks = texts.map((text) => typesetAll(parseMarkdown(text), { ...context, width }));
-  return pageOf(blocks, Math.max(1, bodyRows(context.size) - pinnedLines(state, context).length));
+  return createPage(
+    blocks,
+    Math.max(1, bodyRows(context.size) - pinnedLines(state, context).length),
+  );
 }
 
 /** Renders the scrollable text, with the live status pinned below it. */

@@ -1,5 +1,5 @@
 import { span } from '../../../../text/index.ts';
-import { edges } from '../../text/page.ts';
+import { scrollEdges } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import { type GoalKeyContext, goalKeys } from './goal-keys.ts';
 import { drawGoal, goalPage } from './goal-page.ts';
@@ -15,7 +15,7 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   modes: { goal: { title: 'Goal', keys: goalKeys } },
   mode: () => 'goal',
   keyContext: (state, context) => ({
-    ...edges(goalPage(state, context), state.top),
+    ...scrollEdges(goalPage(state, context), state.top),
     status: state.status,
     hasHint: revealedHints(state, context.progress).length < state.goal.hints.length,
     hasNext: goalAfter(state.goal, context) !== undefined,
@@ -43,7 +43,9 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
       [span(formatGoalSummary(goal, progress), 'muted')],
     ],
     status: (state, context) =>
-      edges(goalPage(state, context), state.top).atEnd ? [] : [span(messages.moreBelow, 'muted')],
+      scrollEdges(goalPage(state, context), state.top).atEnd
+        ? []
+        : [span(messages.moreBelow, 'muted')],
     body: drawGoal,
   },
 };

@@ -7,8 +7,8 @@ import type { KeyBinding, Keymap } from '../../input/key-binding.ts';
 import { getDisabledReason, keysLabel } from '../../input/key-help.ts';
 import { getScreen } from '../../screens.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { type Page, pageOf } from '../../text/page.ts';
-import { rememberLast } from '../../text/remember-last.ts';
+import { createPage, type Page } from '../../text/page.ts';
+import { memoizeLast } from '../../text/remember-last.ts';
 import type { ScreenState } from '../screen-state.ts';
 
 type AnyBinding = KeyBinding<ScreenState, object>;
@@ -25,7 +25,7 @@ const mouseRows = [
  * Lays out the help for a screen: its enabled keys, its disabled keys with the reasons, its
  * movement keys, and then all symbols.
  */
-export const helpPage = rememberLast((state: ScreenState, context: ScreenContext): Page => {
+export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext): Page => {
   const screen = getScreen(state);
   const { title, keys }: Keymap<ScreenState, object> = screen.modes[screen.mode(state)]!;
   const keyContext = screen.keyContext(state, context);
@@ -61,7 +61,7 @@ export const helpPage = rememberLast((state: ScreenState, context: ScreenContext
       width,
     ),
   ];
-  return pageOf(
+  return createPage(
     blocks.filter((lines) => lines.length > 0),
     bodyRows(context.size) - panelBorder.rows,
   );

@@ -6,7 +6,7 @@ import { backKey, quitKey, suspendKey } from '../../input/app-keys.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, edges, moveTop, visibleLines } from '../../text/page.ts';
+import { clampTop, moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import type { HelpState } from './help-state.ts';
 
@@ -28,7 +28,7 @@ export const helpScreen: Screen<HelpState, MoveKeyContext> = {
     },
   },
   mode: () => 'help',
-  keyContext: ({ page, top }) => edges(page, top),
+  keyContext: ({ page, top }) => scrollEdges(page, top),
   view: { header: () => [[], []], body: drawHelp },
 };
 

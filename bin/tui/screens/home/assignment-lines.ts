@@ -9,10 +9,10 @@ import {
 } from '../../../../learner/index.ts';
 import { type Line, span } from '../../../../text/index.ts';
 import { minutesLeft, type ScreenContext } from '../../session/screen-context.ts';
-import { rememberLast } from '../../text/remember-last.ts';
+import { memoizeLast } from '../../text/remember-last.ts';
 
 // Results are read from files, so they're only reread when the progress changes.
-const memoizedScores = rememberLast(
+const memoizedScores = memoizeLast(
   (
     { assignment }: ScreenContext['outline'],
     _: ScreenContext['progress'],

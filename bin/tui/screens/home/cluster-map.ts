@@ -15,7 +15,7 @@ import {
   type ItemStatus,
   type ScreenContext,
 } from '../../session/screen-context.ts';
-import { rememberLast } from '../../text/remember-last.ts';
+import { memoizeLast } from '../../text/remember-last.ts';
 import {
   componentNames,
   componentStatus,
@@ -57,7 +57,7 @@ export function drawMap(
   return drawLargeMap(outline, progress, selected, conformanceScore);
 }
 
-const drawLargeMap = rememberLast(
+const drawLargeMap = memoizeLast(
   (
     outline: Outline,
     progress: Progress,

@@ -16,8 +16,8 @@ import {
   formatExerciseProgress,
   type ScreenContext,
 } from '../../session/screen-context.ts';
-import { rememberLast } from '../../text/remember-last.ts';
-import { markMatches } from '../../text/search.ts';
+import { memoizeLast } from '../../text/remember-last.ts';
+import { highlightMatches } from '../../text/search.ts';
 import { formatReachedCount } from '../goal/goal-state.ts';
 import { getAssignmentScores } from './assignment-lines.ts';
 import { homeLayout } from './home-layout.ts';
@@ -41,7 +41,7 @@ export function homeList(state: HomeState, context: ScreenContext): HomeList<Ent
   return layOutList(outline, listedGoals(state, context), size, spoken, isAllShown(state, context));
 }
 
-const layOutList = rememberLast(
+const layOutList = memoizeLast(
   (
     outline: ScreenContext['outline'],
     goals: ScreenContext['goals'],
@@ -126,7 +126,7 @@ function entryLine(entry: Entry, options: RowOptions): Line {
   const left = [
     span(isSelected ? '▸ ' : '  ', 'accent'),
     ...entryPrefix(entry, options),
-    ...markMatches(title, query),
+    ...highlightMatches(title, query),
   ];
   const note = [span(noteOf(entry, options), 'muted')];
   const fits = (line: Line) => lineWidth(line) + lineWidth(note) + 2 <= width;

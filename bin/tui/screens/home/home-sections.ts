@@ -13,7 +13,7 @@ import {
   type ItemStatus,
   type ScreenContext,
 } from '../../session/screen-context.ts';
-import { rememberLast } from '../../text/remember-last.ts';
+import { memoizeLast } from '../../text/remember-last.ts';
 import { firstUnreachedIndex, goalItemStatus } from '../goal/goal-state.ts';
 import type { HomeState } from './home-state.ts';
 
@@ -46,7 +46,7 @@ export function listedGoals(state: HomeState, context: ScreenContext): readonly 
   return goalsFrom(context.goals, firstUnreachedIndex(context));
 }
 
-const goalsFrom = rememberLast((goals: readonly Goal[], start: number) =>
+const goalsFrom = memoizeLast((goals: readonly Goal[], start: number) =>
   goals.slice(0, start + listedGoalCount).slice(-listedGoalCount),
 );
 

@@ -1,13 +1,13 @@
 import { foldForSearch } from '../../../../text/index.ts';
 import type { ItemRef } from '../../ports.ts';
-import { type Movement, stepsBy } from '../../text/page.ts';
+import { type Movement, movementDelta } from '../../text/page.ts';
 import type { SearchAction } from '../../text/page-search.ts';
 import {
   acceptSearch,
   changeQuery,
+  cycleMatch,
   emptySearch,
   type Search,
-  turnToMatch,
 } from '../../text/search.ts';
 
 /** Identifies a lesson, exercise or goal. */
@@ -115,7 +115,7 @@ function indexOf({ kind, id }: EntryRef, list: HomeList): number {
 function moveIndex(to: Movement, current: number, list: HomeList): number {
   if (to === 'top') return 0;
   if (to === 'bottom') return list.items.length - 1;
-  return current + stepsBy(to, list.height);
+  return current + movementDelta(to, list.height);
 }
 
 /**
@@ -152,7 +152,7 @@ function searchList(state: HomeState, query: string, list: HomeList): HomeState 
 function goToMatch(state: HomeState, by: 1 | -1, list: HomeList): HomeState {
   if (!state.search) return state;
   const matches = findListMatches(state.search.query, list);
-  const search = turnToMatch(state.search, matches.length, by);
+  const search = cycleMatch(state.search, matches.length, by);
   return { ...selectAt(state, matches[search.match] ?? selectedIndex(state, list), list), search };
 }
 

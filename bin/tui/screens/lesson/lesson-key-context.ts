@@ -6,8 +6,8 @@ import type {
 } from '../../input/key-context.ts';
 import { getAdjacentSteps } from '../../input/navigation-keys.ts';
 import { exercisesOf, type ScreenContext } from '../../session/screen-context.ts';
-import { edges, topOf } from '../../text/page.ts';
-import { matchesIn } from '../../text/search.ts';
+import { scrollEdges, topLineAt } from '../../text/page.ts';
+import { findMatchingLines } from '../../text/search.ts';
 import { lessonPage } from './lesson-page.ts';
 import { getQuestions, isAtEnd, type LessonState, simulationsOf } from './lesson-state.ts';
 import { getAnswer } from './quiz-state.ts';
@@ -34,10 +34,10 @@ export function getLessonKeyContext(state: LessonState, context: ScreenContext):
   const question = getQuestions(state)[state.quiz.focused ?? -1];
   const answer = question && getAnswer(question, state.quiz);
   return {
-    ...edges(page, topOf(state.position, page)),
+    ...scrollEdges(page, topLineAt(state.position, page)),
     ...getAdjacentSteps(state, context),
     done: isAtEnd(state, page),
-    matches: state.search ? matchesIn(page.lines, state.search.query).length : null,
+    matches: state.search ? findMatchingLines(page.lines, state.search.query).length : null,
     questionCount: page.questions.length,
     termCount: termsInView(page, state, context).length,
     hasExercise: exercisesOf(context.outline, state.id).length > 0,

@@ -42,7 +42,7 @@ export const lessonKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = 
   {
     ...backKey,
     press: (state, context) =>
-      state.search && !state.search.isBrought
+      state.search && !state.search.isPrefilled
         ? applyLessonAction(state, context, { type: 'forget-search' })
         : leaveLesson(state, { to: 'back' }),
   },

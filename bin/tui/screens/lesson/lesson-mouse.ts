@@ -1,4 +1,4 @@
-import { topOf } from '../../text/page.ts';
+import { topLineAt } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { applyLessonAction, leaveLesson } from './lesson-actions.ts';
@@ -28,7 +28,7 @@ export const lessonMouse: MouseHandlers<LessonState> = {
   // A question loses focus when it scrolls out of view.
   scroll: (state, context, lines) => {
     const page = lessonPage(state, context);
-    const line = topOf(state.position, page) + lines;
+    const line = topLineAt(state.position, page) + lines;
     const question = page.questions[state.quiz.focused ?? -1];
     const isOffScreen = question && (question.end <= line || question.start >= line + page.height);
     return applyLessonAction(isOffScreen ? leaveQuiz(state) : state, context, {

@@ -8,7 +8,7 @@ import {
 } from '../../input/navigation-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { exercisesOf, type ScreenContext } from '../../session/screen-context.ts';
-import { topOf } from '../../text/page.ts';
+import { topLineAt } from '../../text/page.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { finishLesson, leaveLesson } from './lesson-actions.ts';
 import type { LessonKeyContext } from './lesson-key-context.ts';
@@ -37,7 +37,7 @@ export const lessonNavigationKeys: readonly KeyBinding<LessonState, LessonKeyCon
 /** Plays the simulation on screen, or else the next one below, or else the last one. */
 function playSimulation(state: LessonState, context: ScreenContext): Outcome<LessonState> {
   const page = lessonPage(state, context);
-  const top = topOf(state.position, page);
+  const top = topLineAt(state.position, page);
   const below = page.simulations.find(({ end }) => end > top);
   const id = (below ?? page.simulations.at(-1))?.id ?? simulationsOf(state)[0]!;
   const opened = openSimulation(id, context);

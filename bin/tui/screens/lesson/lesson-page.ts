@@ -9,8 +9,8 @@ import {
 import { type Line, plainText } from '../../../../text/index.ts';
 import type { Lesson, LessonBlock, Question } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
-import { type Page, pageOf } from '../../text/page.ts';
-import { rememberLast } from '../../text/remember-last.ts';
+import { createPage, type Page } from '../../text/page.ts';
+import { memoizeLast } from '../../text/remember-last.ts';
 import {
   collapsedMoreBlocks,
   exercisePromptBlocks,
@@ -61,7 +61,7 @@ export function lessonPage(state: LessonState, context: ScreenContext): LessonPa
   );
 }
 
-const layOutLesson = rememberLast(
+const layOutLesson = memoizeLast(
   (
     lesson: Lesson | null,
     quiz: QuizState,
@@ -77,7 +77,7 @@ const layOutLesson = rememberLast(
     const { textWidth, commandWidth, height } = lessonLayout({ size, spoken });
     if (!lesson)
       return {
-        ...pageOf([], height),
+        ...createPage([], height),
         sections: [],
         questions: [],
         simulations: [],
@@ -101,7 +101,7 @@ const layOutLesson = rememberLast(
         ? typesetCached(part.block, setting)
         : drawQuestionCached(questions, part.question, quiz, textWidth),
     );
-    const page = pageOf(blocks, height);
+    const page = createPage(blocks, height);
     return {
       ...page,
       sections: sectionsOf(parts, page, lesson),

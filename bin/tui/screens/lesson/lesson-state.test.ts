@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { line } from '../../../../text/line.ts';
-import { type Movement, pageOf, topOf } from '../../text/page.ts';
+import { createPage, type Movement, topLineAt } from '../../text/page.ts';
 import {
   createLessonState,
   getSaveEffects,
@@ -10,7 +10,7 @@ import {
 } from './lesson-state.ts';
 
 const words = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
-const text = pageOf(
+const text = createPage(
   [...words, ...words].map((word) => [line(word)]),
   6,
 );
@@ -23,7 +23,7 @@ const opened = createLessonState('etcd/revisions', {
 function stateAfter(...actions: LessonAction[]): LessonState {
   return actions.reduce((state, action) => lessonReducer(state, action, page), opened);
 }
-const top = (state: LessonState) => topOf(state.position, page);
+const top = (state: LessonState) => topLineAt(state.position, page);
 const move = (to: Movement): LessonAction => ({ type: 'move', to });
 
 it('never scrolls past either end', () => {

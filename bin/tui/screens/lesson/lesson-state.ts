@@ -1,7 +1,14 @@
 import { questionsOf } from '../../../../content/index.ts';
 import type { Lesson, LessonProgress, Question } from '../../ports.ts';
 import type { Effect } from '../../session/effect.ts';
-import { clampTop, type Movement, moveTop, type Page, positionAt, topOf } from '../../text/page.ts';
+import {
+  clampTop,
+  type Movement,
+  moveTop,
+  type Page,
+  positionAt,
+  topLineAt,
+} from '../../text/page.ts';
 import {
   createReadingState,
   type ReadingState,
@@ -55,7 +62,7 @@ export function showsMore({ isMoreExpanded, search }: LessonState): boolean {
 
 /** Applies an action. `page` is the lesson's current layout. */
 export function lessonReducer(state: LessonState, action: LessonAction, page: Page): LessonState {
-  const top = topOf(state.position, page);
+  const top = topLineAt(state.position, page);
   const showLine = (line: number): LessonState => ({
     ...state,
     position: positionAt(clampTop(line, page), page),
@@ -89,7 +96,7 @@ export function isAtEnd(
   { position }: Pick<LessonState, 'position'>,
   page: Page & { readonly bodyEnd: number },
 ): boolean {
-  return topOf(position, page) + page.height >= page.bodyEnd;
+  return topLineAt(position, page) + page.height >= page.bodyEnd;
 }
 
 /**

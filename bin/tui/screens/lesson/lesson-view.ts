@@ -20,8 +20,8 @@ import {
   maxPoints,
   type ScreenContext,
 } from '../../session/screen-context.ts';
-import { percent, topOf, visibleLines } from '../../text/page.ts';
-import { markLines, matchesIn } from '../../text/search.ts';
+import { scrollPercent, topLineAt, visibleLines } from '../../text/page.ts';
+import { findMatchingLines, highlightLines } from '../../text/search.ts';
 import { getAssignmentScores } from '../home/assignment-lines.ts';
 import type { ScreenView } from '../screen.ts';
 import { completionNotice } from '../summary/completion.ts';
@@ -46,7 +46,7 @@ function drawHeader(state: LessonState, context: ScreenContext): readonly [Line,
     [span(`${component?.title ?? ''} › `, 'muted'), span(state.lesson?.title ?? '', 'title')],
     [
       ...(isRead(context.progress, state.id) ? [span('✓ read', 'pass'), span('  ')] : []),
-      span(`${percent(page, topOf(state.position, page))}%`, 'muted'),
+      span(`${scrollPercent(page, topLineAt(state.position, page))}%`, 'muted'),
     ],
   ];
 }
@@ -55,7 +55,9 @@ function drawHeader(state: LessonState, context: ScreenContext): readonly [Line,
 function drawStatus(state: LessonState, context: ScreenContext): Line {
   const page = lessonPage(state, context);
   const { search } = state;
-  const searchStatus = search ? searchLine(search, matchesIn(page.lines, search.query).length) : [];
+  const searchStatus = search
+    ? searchLine(search, findMatchingLines(page.lines, search.query).length)
+    : [];
   const next = completionNotice(context) ?? (isAtEnd(state, page) ? nextStep(state, context) : []);
   if (search?.typing || next.length === 0) return searchStatus;
   return search ? [...next, span('   '), ...searchStatus] : next;
@@ -70,9 +72,9 @@ function nextStep(state: LessonState, context: ScreenContext): Line {
 function drawBody(state: LessonState, context: ScreenContext): Line[] {
   const layout = lessonLayout(context);
   const page = lessonPage(state, context);
-  const top = topOf(state.position, page);
+  const top = topLineAt(state.position, page);
   const query = state.search?.query ?? '';
-  const rows = markLines(visibleLines(page, top), query);
+  const rows = highlightLines(visibleLines(page, top), query);
   const text = [[], ...withGlossaryPopup(rows, state, page, context)];
   const { outlineWidth, height } = layout;
   const outline = outlineWidth > 0 ? outlineLines(state, page, top, context, outlineWidth) : [];
@@ -124,7 +126,7 @@ function outlineLines(
   width: number,
 ): Line[] {
   const readingLine =
-    percent(page, top) === 100 ? page.lines.length : top + Math.floor(page.height / 3);
+    scrollPercent(page, top) === 100 ? page.lines.length : top + Math.floor(page.height / 3);
   const currentSection = page.sections.findLastIndex((section) => section.start <= readingLine);
   return [
     [],

@@ -2,7 +2,7 @@ import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { topOf } from '../../text/page.ts';
+import { topLineAt } from '../../text/page.ts';
 import { applyLessonAction } from './lesson-actions.ts';
 import type { LessonKeyContext } from './lesson-key-context.ts';
 import { lessonNavigationKeys } from './lesson-navigation-keys.ts';
@@ -115,7 +115,7 @@ function chooseQuestion(state: LessonState, page: LessonPage): number {
   const unsolved = indexes.filter(
     (index) => !isAnsweredCorrectly(getQuestions(state)[index]!, state.quiz),
   );
-  const top = topOf(state.position, page);
+  const top = topLineAt(state.position, page);
   const ahead = isAtEnd(state, page)
     ? indexes
     : indexes.filter((index) => page.questions[index]!.end > top);
@@ -159,7 +159,7 @@ function answerInView(
   digit: string,
 ): Outcome<LessonState> {
   const page = lessonPage(state, context);
-  const top = topOf(state.position, page);
+  const top = topLineAt(state.position, page);
   const [index, ...others] = page.questions.flatMap(({ start, end }, index) =>
     start >= top &&
     end <= top + page.height &&
@@ -193,7 +193,7 @@ function answerQuestion(state: LessonState, context: ScreenContext): Outcome<Les
 function scrollToQuestion(state: LessonState, context: ScreenContext): Outcome<LessonState> {
   const page = lessonPage(state, context);
   const { start, end } = page.questions[state.quiz.focused ?? 0] ?? { start: 0, end: 0 };
-  const top = topOf(state.position, page);
+  const top = topLineAt(state.position, page);
   const question = getQuestions(state)[state.quiz.focused ?? -1];
   // If the question is much taller than the screen, keep showing the choices even after it's
   // answered.

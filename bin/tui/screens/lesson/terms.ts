@@ -1,6 +1,6 @@
 import { indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { type Page, topOf, visibleLines } from '../../text/page.ts';
+import { type Page, topLineAt, visibleLines } from '../../text/page.ts';
 import type { LessonState } from './lesson-state.ts';
 
 /** A glossary term and its definition. */
@@ -14,7 +14,7 @@ export function termsInView(page: Page, state: LessonState, context: ScreenConte
   const words =
     typeof state.termsPopup === 'string'
       ? [state.termsPopup]
-      : visibleLines(page, topOf(state.position, page)).flatMap(termsOf);
+      : visibleLines(page, topLineAt(state.position, page)).flatMap(termsOf);
   return [...new Set(words)].flatMap((word) => {
     const definition = context.definition(word);
     return definition ? [{ word, definition }] : [];

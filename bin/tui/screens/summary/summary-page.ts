@@ -24,7 +24,7 @@ import {
   nextItem,
   type ScreenContext,
 } from '../../session/screen-context.ts';
-import { type Page, pageOf } from '../../text/page.ts';
+import { createPage, type Page } from '../../text/page.ts';
 import { drawMap, largeMapSize } from '../home/cluster-map.ts';
 import { drawSmallMap } from '../home/small-map.ts';
 import { authorshipLines, learnerFileLines, suggestionLines } from './ending-blocks.ts';
@@ -43,11 +43,11 @@ export function summaryPage(state: SummaryState, context: ScreenContext): Page {
   const { component } = state;
   const height = bodyRows(context.size);
   if (isFinalSummary(state, context))
-    return pageOf(finalSummaryBlocks(state.stats, context), height);
+    return createPage(finalSummaryBlocks(state.stats, context), height);
   const width = summaryWidth(context);
   const items = itemsIn(component, context);
   const map = height >= largeMapSize.rows + 16 && !context.spoken ? drawMap : drawSmallMap;
-  return pageOf(
+  return createPage(
     [
       trimTrailingBlanks(map(context, component)).map((row) =>
         cutLine(row, context.size.columns - 2),

@@ -10,7 +10,7 @@ import { pagerKeys } from '../../input/move-keys.ts';
 import { clusterKey, storyKey } from '../../input/navigation-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, edges, type Movement, moveTop, visibleLines } from '../../text/page.ts';
+import { clampTop, type Movement, moveTop, scrollEdges, visibleLines } from '../../text/page.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import type { Screen } from '../screen.ts';
 import { isFinalSummary, summaryPage, summaryTitle, summaryWidth } from './summary-page.ts';
@@ -71,7 +71,7 @@ export const summaryScreen: Screen<SummaryState, SummaryKeyContext> = {
   },
   mode: () => 'part',
   keyContext: (state, context) => ({
-    ...edges(summaryPage(state, context), state.top),
+    ...scrollEdges(summaryPage(state, context), state.top),
     hasUnfinished: nextItem(context.outline, context.progress) !== undefined,
     isFinal: isFinalSummary(state, context),
     hasPassedAny: summarizeBuilt(context.outline, context.progress).passed.length > 0,
@@ -101,7 +101,7 @@ function markSeen({ component }: SummaryState) {
 
 function drawStatus(state: SummaryState, context: ScreenContext): Line {
   if (!isFinalSummary(state, context)) return [];
-  const { atEnd } = edges(summaryPage(state, context), state.top);
+  const { atEnd } = scrollEdges(summaryPage(state, context), state.top);
   return [span(atEnd ? messages.save : messages.scrollPrompt, 'accent')];
 }
 

@@ -4,7 +4,13 @@ import type { MoveKeyContext } from '../../input/key-context.ts';
 import { moveKey, pagerKeys } from '../../input/move-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { edges, type Movement, moveTop, type Stride, stepsBy } from '../../text/page.ts';
+import {
+  type Movement,
+  movementDelta,
+  moveTop,
+  type RelativeMovement,
+  scrollEdges,
+} from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import { type ListView, listView, pushView, type TypesState } from './types-state.ts';
 import { listedTypes, listRows, typePage, typesView } from './types-view.ts';
@@ -97,7 +103,7 @@ function getTypesKeyContext(state: TypesState, context: ScreenContext): TypesKey
   const { view } = state;
   if (view.kind === 'type') {
     const { uses } = context.kitTypes().get(view.name)!;
-    return { ...edges(typePage(view, context), view.top), canOpen: uses.length > 0 };
+    return { ...scrollEdges(typePage(view, context), view.top), canOpen: uses.length > 0 };
   }
   const { length } = listedTypes(state, view, context);
   return { atTop: view.selected === 0, atEnd: view.selected >= length - 1, canOpen: length > 0 };
@@ -110,7 +116,7 @@ function move(state: TypesState, context: ScreenContext, to: Movement): Outcome<
     return { state: { ...state, view: { ...view, top } } };
   }
   const last = listedTypes(state, view, context).length - 1;
-  const target = view.selected + stepsBy(to as Stride, listRows(context));
+  const target = view.selected + movementDelta(to as RelativeMovement, listRows(context));
   return { state: { ...state, view: { ...view, selected: Math.max(0, Math.min(target, last)) } } };
 }
 

@@ -5,7 +5,7 @@ import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
+import { clampTop, createPage, type Page, visibleLines } from '../../text/page.ts';
 import type { ScreenView } from '../screen.ts';
 import type { ListView, TypesState, TypeView } from './types-state.ts';
 
@@ -44,7 +44,7 @@ export function listRows({ size }: ScreenContext): number {
 
 export function typePage({ name }: TypeView, { size, kitTypes }: ScreenContext): Page {
   const lines = declarationLines(kitTypes().get(name)!, size.columns - panelBorder.columns);
-  return pageOf([lines], bodyRows(size) - panelBorder.rows);
+  return createPage([lines], bodyRows(size) - panelBorder.rows);
 }
 
 function drawList(state: TypesState, view: ListView, context: ScreenContext): Line[] {

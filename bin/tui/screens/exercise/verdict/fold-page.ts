@@ -1,7 +1,7 @@
 import { getAwaitedStep, isFailure } from '../../../../../grader/index.ts';
 import { type Line, type Span, span } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
-import { clampTop, type Movement, stepsBy } from '../../../text/page.ts';
+import { clampTop, type Movement, movementDelta } from '../../../text/page.ts';
 
 /**
  * An entry in the verdict, such as a test group or a failure. Entries with an `id` can be selected
@@ -117,7 +117,7 @@ export function foldMarker(isExpanded: boolean): Span {
 export function moveSelection(folds: FoldState, to: Movement, page: FoldPage): FoldState {
   if (to === 'top') return { ...selectFold(folds, 0, page, 0), top: 0 };
   if (to === 'bottom') return selectFold(folds, page.folds.length - 1, page, page.lines.length);
-  const by = stepsBy(to, page.height);
+  const by = movementDelta(to, page.height);
   return Math.abs(by) === 1 ? stepSelection(folds, by, page) : pageSelection(folds, by, page);
 }
 
