@@ -18,8 +18,8 @@ import { readCatalog } from '../exercises/catalog.ts';
 import { builtFile } from '../grader/bundle/built-file.ts';
 import { courseRoot } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
-import { runCourseInProcess } from './testing/course-here.ts';
 import { course } from './testing/course-process.ts';
+import { runCourseInProcess } from './testing/run-course-in-process.ts';
 
 const catalog = readCatalog(courseRoot);
 const store = catalog.find(({ id }) => id === 'etcd/mvcc-store')!;

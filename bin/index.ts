@@ -42,5 +42,5 @@ export { type Destination, findDestination, listDestinations } from './tui/sessi
 export type { ScreenContext } from './tui/session/screen-context.ts';
 export { Session } from './tui/session/session.ts';
 export { ScreenReaderWriter } from './tui/terminal/screen-reader-writer.ts';
-export { memoizeLast } from './tui/text/remember-last.ts';
+export { memoizeLast } from './tui/text/memoize-last.ts';
 export { highlightWords } from './tui/text/search.ts';

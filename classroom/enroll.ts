@@ -18,13 +18,13 @@ import {
   resolveSubmissionTimes,
   type StoredTimeLookup,
 } from './discovery/resolve-submission-times.ts';
-import { migrateLearnerIds } from './follow-names.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
 import { applyManualExtensions, getActiveExtensions } from './gradebook/extensions.ts';
 import { toStoredQuestions } from './gradebook/questions.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { AttemptContents } from './intake/ingest-attempt.ts';
+import { migrateLearnerIds } from './migrate-learner-ids.ts';
 import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';

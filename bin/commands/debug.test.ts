@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { runCourseInProcess } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
 const store = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
 const folder = mkdtempSync(join(tmpdir(), 'course-debug-'));

@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { runCourseInProcess } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
 const [store, taints] = ['etcd/mvcc-store', 'scheduler/taints-tolerations'].map(
   (exerciseId) => readCatalog(courseRoot).find(({ id }) => id === exerciseId)!,

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readWording } from '../../content/read-wording.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { runCourseInProcess } from '../testing/course-here.ts';
 import { course } from '../testing/course-process.ts';
+import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-language-'));
 const chinese = { LANG: 'zh_CN.UTF-8' };

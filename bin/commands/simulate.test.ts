@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { runCourseInProcess } from '../testing/course-here.ts';
 import { course } from '../testing/course-process.ts';
+import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 import { formatSimulationText } from './format-simulation.ts';
 
 const store = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { runCourseInProcess } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
 const store = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
 const reference = join(store.answerKey, 'reference.ts');

@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { expect, it } from 'vitest';
-import { runCourseInProcess } from '../testing/course-here.ts';
+import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
 const types = (...args: string[]) => runCourseInProcess(tmpdir(), ['types', ...args]);
 

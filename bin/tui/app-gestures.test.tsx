@@ -6,7 +6,7 @@ import { begunProgress } from './fixture/ports.ts';
 import { failedRecord, passedRecord } from './fixture/records.ts';
 import type { Cell } from './input/gesture.ts';
 import type { ExerciseState } from './screens/exercise/exercise-state.ts';
-import { large, renderApp, small, type TestApp } from './testing/play.tsx';
+import { large, renderApp, small, type TestApp } from './testing/render-app.tsx';
 
 let stage: TestApp;
 afterEach(() => stage.unmount());

@@ -5,9 +5,9 @@ import { begunProgress, type FixtureFacts } from './fixture/ports.ts';
 import { begunRecord, brokenRecord, failedRecord, passedRecord } from './fixture/records.ts';
 import type { Mode } from './input/key-context.ts';
 import { footerBindings } from './input/key-help.ts';
-import { createStateRenderer } from './testing/drawing.tsx';
-import { stripStyles } from './testing/keeping-paper.ts';
-import { large, narrow, renderApp, small, type TestApp } from './testing/play.tsx';
+import { stripStyles } from './testing/recording-frame-buffer.ts';
+import { large, narrow, renderApp, small, type TestApp } from './testing/render-app.tsx';
+import { createStateRenderer } from './testing/state-renderer.tsx';
 
 let stage: TestApp;
 let canvas: ReturnType<typeof createStateRenderer> | undefined;

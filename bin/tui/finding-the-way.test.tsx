@@ -10,7 +10,7 @@ import { fixtureOutline } from './fixture/outline.ts';
 import { begunProgress } from './fixture/ports.ts';
 import { passedRecord } from './fixture/records.ts';
 import { nextItem } from './session/screen-context.ts';
-import { renderApp, type TestApp } from './testing/play.tsx';
+import { renderApp, type TestApp } from './testing/render-app.tsx';
 
 let stage: TestApp;
 afterEach(() => stage.unmount());

@@ -11,7 +11,7 @@ import { createContentPort } from '../commands/launch/content-port.ts';
 import { createSimulatorPort } from '../commands/launch/simulator-port.ts';
 import { findExercise } from '../find-exercise.ts';
 import { expectGolden } from './testing/golden.ts';
-import { renderApp, small, type TestApp } from './testing/play.tsx';
+import { renderApp, small, type TestApp } from './testing/render-app.tsx';
 
 const { catalog, outline } = await courseOutline(courseRoot);
 const warmUp = findExercise(catalog, 'start/warm-up');

@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { typeset } from '../../content/typeset/typeset.ts';
 import { plainText } from '../../text/line.ts';
 import { begunProgress } from './fixture/ports.ts';
-import { renderApp, type TestApp } from './testing/play.tsx';
+import { renderApp, type TestApp } from './testing/render-app.tsx';
 
 const noShell = 'There is no shell here.';
 let app: TestApp | undefined;

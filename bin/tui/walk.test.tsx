@@ -4,7 +4,7 @@ import { shortOutline } from './fixture/outline.ts';
 import { failedRecord, passedRecord } from './fixture/records.ts';
 import type { ResultRecord } from './ports.ts';
 import { expectGolden } from './testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from './testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from './testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

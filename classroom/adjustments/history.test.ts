@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { runCourseInProcess } from '../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../bin/testing/run-course-in-process.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { CourseClass } from '../class.ts';

@@ -9,7 +9,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { runCourseInProcess } from '../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../bin/testing/run-course-in-process.ts';
 import { readAssignment } from '../../classroom/index.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';

@@ -25,7 +25,7 @@ export const players = {
     'classroom/store/postgres/testing/start-postgres.ts',
     'classroom/store/testing/store-tests.ts',
   ],
-  course: ['bin/testing/course-here.ts', 'bin/testing/course-process.ts'],
+  course: ['bin/testing/run-course-in-process.ts', 'bin/testing/course-process.ts'],
   recording: ['grader/simulation/testing/simulation-harness.ts'],
 };
 

@@ -16,7 +16,7 @@ import { itemsOf } from '../../../learner/index.ts';
 import { listKitImports } from '../../kit-types/kit-type.ts';
 import { readKitTypes } from '../../kit-types/read-kit-types.ts';
 import type { ContentPort, ExerciseText } from '../../tui/ports.ts';
-import { memoizeLast } from '../../tui/text/remember-last.ts';
+import { memoizeLast } from '../../tui/text/memoize-last.ts';
 import type { LearnerContext } from './learner-context.ts';
 import { listSearchDocuments } from './search-documents.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { firstStateAt } from '../app-state.ts';
-import { renderApp } from '../testing/play.tsx';
+import { renderApp } from '../testing/render-app.tsx';
 import { findDestination, listDestinations } from './addresses.ts';
 
 it('every address opens its screen, both at startup and from any other screen', () => {

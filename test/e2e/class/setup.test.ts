@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { runCourseInProcess } from '../../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import { writeFiles, writeTarGz, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { runCourseInProcess } from '../../../bin/testing/course-here.ts';
+import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import { CourseClass } from '../../../classroom/class.ts';
 import { MarkingServer } from '../../../classroom/marking/marking-server.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';

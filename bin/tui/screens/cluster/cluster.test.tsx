@@ -3,7 +3,7 @@ import { type FixtureCluster, fixtureCluster } from '../../fixture/cluster.ts';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import type { Size } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

@@ -5,8 +5,8 @@ import { announceMilestone, findAssignmentOf } from '../../../../learner/index.t
 import { type Line, plainText, separatePieces } from '../../../../text/index.ts';
 import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
 import { findItem, lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
+import { memoizeLast } from '../../text/memoize-last.ts';
 import { createPage, type Page } from '../../text/page.ts';
-import { memoizeLast } from '../../text/remember-last.ts';
 import { getWatchMode, type WatchMode } from '../scene/watch-key.ts';
 import { cursorWidth, exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';

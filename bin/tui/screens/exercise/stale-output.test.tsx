@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { begunProgress } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, longRecord } from '../../fixture/records.ts';
 import type { ResultRecord } from '../../ports.ts';
-import { renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

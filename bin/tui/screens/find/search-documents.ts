@@ -1,6 +1,6 @@
 import { foldForSearch, hasWide } from '../../../../text/index.ts';
 import type { ItemRef, SearchDocument } from '../../ports.ts';
-import { memoizeLast } from '../../text/remember-last.ts';
+import { memoizeLast } from '../../text/memoize-last.ts';
 
 /** A lesson, exercise or glossary term that matches a query. */
 export interface SearchResult {

@@ -5,7 +5,7 @@ import { fixtureContent } from '../../fixture/course.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

@@ -7,8 +7,8 @@ import type { KeyBinding, Keymap } from '../../input/key-binding.ts';
 import { getDisabledReason, keysLabel } from '../../input/key-help.ts';
 import { getScreen } from '../../screens.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
+import { memoizeLast } from '../../text/memoize-last.ts';
 import { createPage, type Page } from '../../text/page.ts';
-import { memoizeLast } from '../../text/remember-last.ts';
 import type { ScreenState } from '../screen-state.ts';
 
 type AnyBinding = KeyBinding<ScreenState, object>;

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { begunProgress } from '../../fixture/ports.ts';
-import { renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

@@ -9,7 +9,7 @@ import {
 } from '../../../../learner/index.ts';
 import { type Line, span } from '../../../../text/index.ts';
 import { minutesLeft, type ScreenContext } from '../../session/screen-context.ts';
-import { memoizeLast } from '../../text/remember-last.ts';
+import { memoizeLast } from '../../text/memoize-last.ts';
 
 // Results are read from files, so they're only reread when the progress changes.
 const memoizedScores = memoizeLast(

@@ -5,7 +5,7 @@ import { assign } from '../../../../learner/plan/follow-assignment.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { begunRecord } from '../../fixture/records.ts';
-import { renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

@@ -15,7 +15,7 @@ import {
   type ItemStatus,
   type ScreenContext,
 } from '../../session/screen-context.ts';
-import { memoizeLast } from '../../text/remember-last.ts';
+import { memoizeLast } from '../../text/memoize-last.ts';
 import {
   componentNames,
   componentStatus,

@@ -12,7 +12,7 @@ import {
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { large, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

@@ -9,7 +9,7 @@ import { fixtureOutline, fullOutline } from '../../fixture/outline.ts';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

@@ -9,8 +9,8 @@ import {
 import { type Line, plainText } from '../../../../text/index.ts';
 import type { Lesson, LessonBlock, Question } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
+import { memoizeLast } from '../../text/memoize-last.ts';
 import { createPage, type Page } from '../../text/page.ts';
-import { memoizeLast } from '../../text/remember-last.ts';
 import {
   collapsedMoreBlocks,
   exercisePromptBlocks,

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

@@ -4,7 +4,7 @@ import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
 import { fixtureScene } from '../../fixture/scene.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

@@ -6,7 +6,7 @@ import type { FixtureFacts } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
 import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
-import { large, narrow, renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

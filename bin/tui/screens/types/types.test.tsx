@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { renderApp, small, type TestApp } from '../../testing/play.tsx';
+import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());

@@ -5,7 +5,11 @@ import type { Size } from '../session/screen-context.ts';
 import { Session } from '../session/session.ts';
 import { detectTheme } from '../theme.ts';
 import { fakeKeyboard } from './fake-keyboard.ts';
-import { createRecordingFrameBuffer, stripStyles, waitForRender } from './keeping-paper.ts';
+import {
+  createRecordingFrameBuffer,
+  stripStyles,
+  waitForRender,
+} from './recording-frame-buffer.ts';
 
 /**
  * The app running without a terminal. Tests inspect its frames, and its side effects through the

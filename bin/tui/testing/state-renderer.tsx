@@ -4,7 +4,7 @@ import type { AppState } from '../app-state.ts';
 import { Store } from '../session/store.ts';
 import { detectTheme } from '../theme.ts';
 import { fakeKeyboard } from './fake-keyboard.ts';
-import { createRecordingFrameBuffer, waitForRender } from './keeping-paper.ts';
+import { createRecordingFrameBuffer, waitForRender } from './recording-frame-buffer.ts';
 
 /**
  * Mounts the app without a session, so that a test can render arbitrary states, including their
