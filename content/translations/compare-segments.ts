@@ -10,7 +10,7 @@ type Pair = readonly [english?: Segment, localized?: Segment];
 type MatchKey = (segment: Segment) => string;
 
 const byKind: MatchKey = ({ kind }) => kind;
-const byInvariants: MatchKey = ({ kind, marks: invariants, parts = [] }) =>
+const byInvariants: MatchKey = ({ kind, invariants, parts = [] }) =>
   [kind, invariants, parts.map(byInvariants)].join();
 
 /** Matches references such as `rule 3`, `rules 1 to 5` and `steps 2, 3 and 4`. */
@@ -53,9 +53,9 @@ function describeDifferences(english: Segment, localized: Segment): string {
     numbersIn(cited).some((number) => !numbersIn(localized.prose).includes(number)),
   );
   const difference = (one: Segment, other: Segment) =>
-    one.marks.filter((mark) => !other.marks.includes(mark));
+    one.invariants.filter((invariant) => !other.invariants.includes(invariant));
   const formatClause = (verb: string, invariants: readonly string[]) =>
-    invariants.length > 0 ? [`${verb} ${listNames(invariants.map((mark) => `"${mark}"`))}`] : [];
+    invariants.length > 0 ? [`${verb} ${listNames(invariants.map((invariant) => `"${invariant}"`))}`] : [];
   return listNames([
     ...formatClause('has', difference(localized, english)),
     ...formatClause('lacks', difference(english, localized)),

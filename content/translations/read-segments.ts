@@ -22,7 +22,7 @@ export interface Segment {
    * What must be identical in every language: code spans, URLs, glossary terms (in English),
    * keywords and placeholders.
    */
-  readonly marks: readonly string[];
+  readonly invariants: readonly string[];
   readonly prose?: string;
   /** Undefined if there are no child segments or they couldn't be parsed. */
   readonly parts?: readonly Segment[];
@@ -105,7 +105,7 @@ export class SegmentReader {
     if (type === 'list_item' || type === 'blockquote') {
       const invariants = raw.match(/^\d+[.)]|(?<=^> *)\[!\w+\]/) ?? [];
       const segment = this.locate(type === 'list_item' ? 'list item' : 'quote', raw);
-      return { ...segment, marks: invariants, parts: this.readBlocks(token.tokens ?? []) };
+      return { ...segment, invariants, parts: this.readBlocks(token.tokens ?? []) };
     }
     if (type === 'table') return this.readTable(token as Tokens.Table);
     const kind = type === 'heading' ? `heading ${'#'.repeat(token.depth)}` : 'paragraph';
@@ -135,7 +135,7 @@ export class SegmentReader {
     }
     const parts = token.text
       .split('\n')
-      .map((code, i) => ({ kind: 'line of code', line: block.line + i + 1, marks: [code] }));
+      .map((code, i) => ({ kind: 'line of code', line: block.line + i + 1, invariants: [code] }));
     return { ...block, parts };
   }
 
@@ -160,7 +160,7 @@ export class SegmentReader {
     const invariants = [
       ...new Set([...(extraInvariants ?? []), ...this.readInvariants(tokens)]),
     ].sort();
-    return { ...segment, marks: invariants, prose: plainOf(tokens) };
+    return { ...segment, invariants, prose: plainOf(tokens) };
   }
 
   private readInvariants(tokens: readonly Token[]): string[] {
@@ -196,7 +196,7 @@ export class SegmentReader {
     const has = (line: string) =>
       isKey ? line.replace(/^[\s"'-]+/, '').startsWith(first) : line.includes(first);
     this.line += Math.max(0, this.lines.slice(this.line - 1).findIndex(has));
-    return { kind, line: this.line, marks: [] };
+    return { kind, line: this.line, invariants: [] };
   }
 
   private attempt<T>(read: () => T): T | undefined {
