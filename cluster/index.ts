@@ -48,7 +48,7 @@ import { demandUnix } from './daemon/demand-unix.ts';
 
 export type { Goal, GoalNeed } from './goals/engine/goal.ts';
 export type { GoalConnection } from './goals/engine/goal-cluster.ts';
-export { isStanding } from './goals/engine/goal-standing.ts';
+export { isGoalSetUp } from './goals/engine/goal-standing.ts';
 export { loadRules } from './goals/engine/load-rules.ts';
 export { readGoals } from './goals/engine/read-goals.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';

@@ -1,4 +1,4 @@
-import type { InsideAnswer, InsideRequest } from '../goals/engine/goal-cluster.ts';
+import type { ContainerRequest, ContainerResponse } from '../goals/engine/goal-cluster.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { EtcdCertificates } from '../servers/certificates/etcd-certificates.ts';
@@ -39,7 +39,7 @@ export interface RunningCluster {
    * Runs a command in a container or reads its log. Resolves to null if an older version started
    * the cluster.
    */
-  accessContainer(request: InsideRequest): Promise<InsideAnswer | null>;
+  accessContainer(request: ContainerRequest): Promise<ContainerResponse | null>;
   /** Switches to the currently saved files of these exercises, which must pass their tests. */
   useParts(exercises: readonly string[]): Promise<null>;
 }

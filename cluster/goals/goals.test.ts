@@ -9,10 +9,10 @@ import type { GoalCluster } from './engine/goal-cluster.ts';
 import { loadRules } from './engine/load-rules.ts';
 import { readGoals } from './engine/read-goals.ts';
 import { setUpGoal } from './engine/set-up-goal.ts';
-import { listAll } from './engine/testing/list-all.ts';
-import type { Play } from './engine/testing/play.ts';
+import { summarizeCluster } from './engine/testing/list-all.ts';
+import type { GoalAttempt } from './engine/testing/play.ts';
 import { deleteWorkloads, scaleToZero } from './engine/testing/take-workloads.ts';
-import { Village } from './engine/testing/village.ts';
+import { GoalHarness } from './engine/testing/village.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const goals = readGoals(root);
@@ -30,36 +30,36 @@ it.each(goals)('$name has three hints and refers only to existing exercises', (g
 // Build goals need real containers, so they're tested in test/e2e/cluster/goal-plays.test.ts
 // instead.
 describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal) => {
-  let village: Village;
+  let harness: GoalHarness;
   let cluster: GoalCluster;
   let rules: GoalRules;
-  let plays: { readonly solution: Play; readonly nearMiss: Play };
+  let plays: { readonly solution: GoalAttempt; readonly nearMiss: GoalAttempt };
   let initialObjects: string[];
   const isReached = async () => (await rules.check(cluster)) === undefined;
 
   beforeAll(async () => {
     rules = await loadRules(goal.name);
     plays = await import(`./${goal.name}/plays.ts`);
-    village = new Village(parts);
-    await village.pass(2);
-    initialObjects = await listAll(village);
+    harness = new GoalHarness(parts);
+    await harness.pass(2);
+    initialObjects = await summarizeCluster(harness);
   });
 
   async function expectWorkloadsNeeded(): Promise<void> {
     for (const removeWorkloads of [scaleToZero, deleteWorkloads]) {
-      if (!(await removeWorkloads(village))) continue;
-      await village.pass(2);
+      if (!(await removeWorkloads(harness))) continue;
+      await harness.pass(2);
       expect(await rules.check(cluster), removeWorkloads.name).toBeTypeOf('string');
     }
   }
 
   it("isn't reached by waiting or by the near miss", async () => {
-    cluster = await setUpGoal(goal, rules, village);
+    cluster = await setUpGoal(goal, rules, harness);
     expect(await rules.check(cluster)).toBeTypeOf('string');
-    await village.pass(20);
+    await harness.pass(20);
     expect(await rules.check(cluster)).toBeTypeOf('string');
-    await plays.nearMiss(cluster, village);
-    await village.pass(20);
+    await plays.nearMiss(cluster, harness);
+    await harness.pass(20);
     expect(await rules.check(cluster)).toBeTypeOf('string');
   });
 
@@ -69,19 +69,19 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal
   );
 
   it('resets when it is set up again, and is reached by its solution', async () => {
-    village.meanwhile = async () => {};
-    cluster = await setUpGoal(goal, rules, village);
+    harness.meanwhile = async () => {};
+    cluster = await setUpGoal(goal, rules, harness);
     expect(await rules.check(cluster)).toBeTypeOf('string');
-    await plays.solution(cluster, village);
+    await plays.solution(cluster, harness);
     expect(await cluster.waitFor(isReached), await rules.check(cluster)).toBe(true);
   });
 
   it.skipIf(goal.throwaway)('still requires its workloads after the repair', expectWorkloadsNeeded);
 
   it.skipIf(goal.throwaway)('leaves nothing behind when it is cleared', async () => {
-    village.meanwhile = async () => {};
-    await clearGoals(village);
-    await village.pass(1);
-    expect(await listAll(village)).toEqual(initialObjects);
+    harness.meanwhile = async () => {};
+    await clearGoals(harness);
+    await harness.pass(1);
+    expect(await summarizeCluster(harness)).toEqual(initialObjects);
   });
 });

@@ -3,7 +3,7 @@ import {
   findCluster,
   type Goal,
   getThrowawayCluster,
-  isStanding,
+  isGoalSetUp,
   loadRules,
   openGoalCluster,
   setUpGoal,
@@ -61,7 +61,7 @@ export class GoalManager {
     if (!isAvailable) return undefined;
     const cluster = await openGoalCluster(name, await this.connect());
     if (!usesThrowaway) {
-      if (!(await withGoalErrors(isStanding(cluster)))) return undefined;
+      if (!(await withGoalErrors(isGoalSetUp(cluster)))) return undefined;
       this.activeGoal = name;
     }
     const { check } = await loadRules(name);

@@ -5,7 +5,7 @@ import type { JsonObject, ReleaseObject } from 'course/kit';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import type { GoalRequest } from '../../goals/engine/goal-cluster.ts';
-import { Village } from '../../goals/engine/testing/village.ts';
+import { GoalHarness } from '../../goals/engine/testing/village.ts';
 import { ClusterApi, type ClusterConnection } from './cluster/cluster-api.ts';
 import { type InstallRequest, installChart } from './install.ts';
 import type { ObjectOutcome } from './releases/plan-executor.ts';
@@ -28,7 +28,7 @@ const parts = await loadReferences();
 let connection: ClusterConnection;
 let api: ClusterApi;
 beforeEach(async () => {
-  const village = new Village(parts);
+  const village = new GoalHarness(parts);
   await village.pass(2);
   connection = { request: (request) => village.ask(request as GoalRequest) };
   api = new ClusterApi(connection);

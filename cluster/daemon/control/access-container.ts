@@ -1,5 +1,5 @@
 import { text } from 'node:stream/consumers';
-import type { InsideAnswer, InsideRequest } from '../../goals/engine/goal-cluster.ts';
+import type { ContainerRequest, ContainerResponse } from '../../goals/engine/goal-cluster.ts';
 import { findIsolation } from '../../runtime/isolation/find-isolation.ts';
 import type { ClusterMachines } from '../cluster-machines.ts';
 
@@ -12,8 +12,8 @@ const execTimeoutMs = 10_000;
  */
 export async function accessContainer(
   machines: ClusterMachines,
-  { at, command }: InsideRequest,
-): Promise<InsideAnswer> {
+  { at, command }: ContainerRequest,
+): Promise<ContainerResponse> {
   const isConfined = findIsolation().isAvailable;
   try {
     const machine = machines.find(at.node);

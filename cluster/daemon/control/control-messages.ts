@@ -1,4 +1,4 @@
-import type { InsideAnswer, InsideRequest } from '../../goals/engine/goal-cluster.ts';
+import type { ContainerRequest, ContainerResponse } from '../../goals/engine/goal-cluster.ts';
 import type { CoreResponse, Interference } from '../../kubernetes/live/exchange.ts';
 import type { HostEndpoint } from '../../servers/services/service-listener.ts';
 import type { NewRequest } from '../../supervisor/request-queue.ts';
@@ -18,7 +18,7 @@ export type ControlRequest =
   | { readonly ask: 'get'; readonly url: string; readonly accept: string }
   /** Sends any client request other than a watch, as the admin. */
   | { readonly ask: 'request'; readonly request: NewRequest }
-  | { readonly ask: 'inside'; readonly request: InsideRequest }
+  | { readonly ask: 'inside'; readonly request: ContainerRequest }
   /** Switches to the currently saved files of these exercises, which have passed their tests. */
   | { readonly ask: 'use'; readonly exercises: readonly string[] }
   | { readonly ask: 'stop' };
@@ -31,7 +31,7 @@ export interface ControlResponses {
   interfere: null;
   get: unknown;
   request: CoreResponse;
-  inside: InsideAnswer | null;
+  inside: ContainerResponse | null;
   use: null;
   stop: null;
 }

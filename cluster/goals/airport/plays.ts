@@ -1,9 +1,9 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const podSelector = { matchLabels: { uniform: 'pilot' } };
 
 const allowPilotsFrom =
-  (namespaceSelector: object): Play =>
+  (namespaceSelector: object): GoalAttempt =>
   (cluster) => {
     const ingress = [{ from: [{ namespaceSelector, podSelector }], ports: [{ port: 8080 }] }];
     return cluster.patch('networkpolicies', 'cockpit', { spec: { ingress } });

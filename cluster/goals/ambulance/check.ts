@@ -8,19 +8,23 @@ import {
 import { checkCaller, startCallers } from '../engine/api-callers.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { isOfGoal } from '../engine/goal-label.ts';
-import { accountUser, groupsOf } from '../engine/trials/rights.ts';
+import { hasGoalLabel } from '../engine/goal-label.ts';
+import { getImplicitGroups, serviceAccountUser } from '../engine/trials/rights.ts';
 
 const urgentLevel = 'ambulance-urgent';
 const levels = { dispatch: urgentLevel, statistics: 'ambulance-slow' };
 const loop = "ask ''; sleep 2";
-const otherUsers = [accountUser('ambulance', 'default'), accountUser('default', 'dispatch'), 'ada'];
+const otherUsers = [
+  serviceAccountUser('ambulance', 'default'),
+  serviceAccountUser('default', 'dispatch'),
+  'ada',
+];
 
 /** A FlowSchema left over from an earlier attempt could already solve the goal. */
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   const leftover = (await cluster.list('flowschemas')).find(
     (schema) =>
-      !isOfGoal(schema) && Object.values(levels).includes(getLevelName(schema as FlowSchema)),
+      !hasGoalLabel(schema) && Object.values(levels).includes(getLevelName(schema as FlowSchema)),
   )?.metadata.name;
   return (
     leftover &&
@@ -59,6 +63,6 @@ async function createLevelClassifier(cluster: GoalCluster): Promise<(user: strin
   return (name) =>
     classify(
       ordered,
-      getRequestAttributes({ name, uid: '', groups: groupsOf(name), extra: {} }, request),
+      getRequestAttributes({ name, uid: '', groups: getImplicitGroups(name), extra: {} }, request),
     ).level;
 }

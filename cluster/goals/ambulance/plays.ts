@@ -1,10 +1,10 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = (cluster) =>
+export const solution: GoalAttempt = (cluster) =>
   cluster.patch('flowschemas', 'ambulance-calls', { spec: { matchingPrecedence: 1500 } });
 
 /** This moves `statistics` to the urgent priority level too. */
-export const nearMiss: Play = (cluster) =>
+export const nearMiss: GoalAttempt = (cluster) =>
   cluster.patch('flowschemas', 'ambulance-office', {
     spec: { priorityLevelConfiguration: { name: 'ambulance-urgent' } },
   });

@@ -3,8 +3,8 @@ import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnedPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { callFrom } from '../engine/trials/inside.ts';
-import { rememberTrial } from '../engine/trials/remember-trial.ts';
+import { curlFrom } from '../engine/trials/inside.ts';
+import { cacheTrial } from '../engine/trials/remember-trial.ts';
 import { checkClaim, findClaimAt, findMountAt } from '../engine/volume-claims.ts';
 
 const tankCount = 3;
@@ -49,8 +49,8 @@ const checkDnsNames = checkTanks(async (pods, cluster) => {
     const { name, uid } = pods[(index + 1) % pods.length]!.metadata;
     const url = `http://${name}.tanks:8080`;
     const cacheKey = [pod.metadata.uid, uid, service?.metadata.resourceVersion];
-    const isReached = await rememberTrial(cluster, cacheKey, async () => {
-      const { body } = await callFrom(cluster, { pod }, url);
+    const isReached = await cacheTrial(cluster, cacheKey, async () => {
+      const { body } = await curlFrom(cluster, { pod }, url);
       return body.startsWith(`${name} `) || undefined;
     });
     if (!isReached) return `\`${pod.metadata.name}\` can't reach \`${name}\` at \`${url}\`.`;

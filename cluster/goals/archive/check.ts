@@ -1,24 +1,31 @@
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { can, onlyReads, type Right, tellExtraRight } from '../engine/trials/rights.ts';
+import {
+  checkExcessPermissions,
+  hasPermission,
+  isSafeReadOnly,
+  type Permission,
+} from '../engine/trials/rights.ts';
 
 /**
  * Allows any permission that the task doesn't forbid, so the `view` ClusterRole is a valid solution
  * too.
  */
-function isPermitted(permission: Right): boolean {
+function isPermitted(permission: Permission): boolean {
   const showsOtherPods = permission.namespace !== 'archive' && /^pods\b/.test(permission.resource);
-  return onlyReads(permission) && !showsOtherPods;
+  return isSafeReadOnly(permission) && !showsOtherPods;
 }
 
 export const check: GoalRules['check'] = async (cluster) => {
-  if (!(await can(cluster, 'ada', { verb: 'list', resource: 'pods' })))
+  if (!(await hasPermission(cluster, 'ada', { verb: 'list', resource: 'pods' })))
     return "Ada can't list the Pods.";
   for (const { metadata } of await cluster.list('pods'))
-    if (!(await can(cluster, 'ada', { verb: 'get', resource: 'pods', name: metadata.name })))
+    if (
+      !(await hasPermission(cluster, 'ada', { verb: 'get', resource: 'pods', name: metadata.name }))
+    )
       return `Ada can list the Pods, but can't get \`${metadata.name}\`.`;
-  if (!(await can(cluster, 'ada', { verb: 'get', resource: 'pods' })))
+  if (!(await hasPermission(cluster, 'ada', { verb: 'get', resource: 'pods' })))
     return 'Ada can get the existing Pods, but not a new one.';
-  const extra = await tellExtraRight(cluster, 'ada', 'Ada', isPermitted);
+  const extra = await checkExcessPermissions(cluster, 'ada', 'Ada', isPermitted);
   return extra ?? checkRunning(cluster, 'archive');
 };

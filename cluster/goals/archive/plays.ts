@@ -1,9 +1,9 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const apiGroup = 'rbac.authorization.k8s.io';
 
 const grantRead =
-  (...resources: string[]): Play =>
+  (...resources: string[]): GoalAttempt =>
   async (cluster) => {
     const rules = [
       { apiGroups: [''], resources: ['pods'], verbs: ['get'] },

@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const setImage =
-  (image: string): Play =>
+  (image: string): GoalAttempt =>
   (cluster) =>
     cluster.patch('deployments', 'bakery', {
       spec: { template: { spec: { containers: [{ name: 'shop', image }] } } },

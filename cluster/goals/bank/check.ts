@@ -1,9 +1,17 @@
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
-import { allowsAny, findOpening, type Party } from '../engine/network/ask-plugin.ts';
+import { checkAppsRunning, listAppPods } from '../engine/network/app-pods.ts';
+import {
+  allowsAny,
+  findAllowedConnection,
+  type NetworkEndpoint,
+} from '../engine/network/ask-plugin.ts';
 import { listBlockAddresses } from '../engine/network/block-addresses.ts';
-import { answersUrl } from '../engine/network/follow-call.ts';
-import { listPorts, listStrangers, tellRoute } from '../engine/network/strangers.ts';
+import { canReachUrl } from '../engine/network/follow-call.ts';
+import {
+  describeConnection,
+  listSamplePods,
+  listSamplePorts,
+} from '../engine/network/strangers.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 const namespace = 'bank';
@@ -12,9 +20,9 @@ const url = 'http://vault:8080';
 
 export const check = checkRequirements({
   'Block traffic to all other Pods, including new ones': async (cluster) => {
-    const hypotheticalPods = (await listStrangers(cluster, teller.labels, { app: 'lobby' })).filter(
-      (each) => each.namespace === namespace && each.labels.app !== 'vault',
-    );
+    const hypotheticalPods = (
+      await listSamplePods(cluster, teller.labels, { app: 'lobby' })
+    ).filter((each) => each.namespace === namespace && each.labels.app !== 'vault');
     const servers = [...(await listAppPods(cluster, 'lobby')), ...hypotheticalPods];
     return checkBlocked(cluster, await listCallers(cluster), servers);
   },
@@ -22,7 +30,7 @@ export const check = checkRequirements({
     const vaults = await listAppPods(cluster, 'vault');
     const problem = await checkBlocked(cluster, [teller], vaults, 8080);
     if (problem) return problem;
-    if (!(await answersUrl(cluster, await listAppPods(cluster, 'teller'), url, vaults)))
+    if (!(await canReachUrl(cluster, await listAppPods(cluster, 'teller'), url, vaults)))
       return `The teller gets no response from the vault at \`${url}\`.`;
     const vault = { namespace, labels: { app: 'vault' }, spec: vaults[0]?.spec };
     if (await allowsAny(cluster, [teller], [vault], 8080)) return undefined;
@@ -36,29 +44,29 @@ export const check = checkRequirements({
     return checkBlocked(cluster, others, await listAppPods(cluster, 'vault'));
   },
   'Leave the three Deployments running': (cluster) =>
-    tellStoppedApp(cluster, 'vault', 'teller', 'lobby'),
+    checkAppsRunning(cluster, 'vault', 'teller', 'lobby'),
 });
 
 async function listCallers(cluster: GoalCluster) {
-  const pods = await listStrangers(cluster, teller.labels, { app: 'lobby' }, { app: 'vault' });
+  const pods = await listSamplePods(cluster, teller.labels, { app: 'lobby' }, { app: 'vault' });
   return [...pods, ...(await listBlockAddresses(cluster))];
 }
 
 /** Reports any port other than `allowedPort` on which a caller can reach a server. */
 async function checkBlocked(
   cluster: GoalCluster,
-  callers: readonly Party[],
-  servers: readonly Party[],
+  callers: readonly NetworkEndpoint[],
+  servers: readonly NetworkEndpoint[],
   allowedPort?: number,
 ): Promise<string | undefined> {
   if (servers.length === 0) return 'No Pod with the label `app=vault` is running.';
   for (const protocol of ['TCP', 'UDP'] as const) {
-    const ports = [9090, ...(await listPorts(cluster))].filter(
+    const ports = [9090, ...(await listSamplePorts(cluster))].filter(
       (port) => protocol === 'UDP' || port !== allowedPort,
     );
-    const opening = await findOpening(cluster, callers, servers, ports, protocol);
+    const opening = await findAllowedConnection(cluster, callers, servers, ports, protocol);
     if (opening)
-      return `${protocol} traffic on port ${opening.port} still gets through ${tellRoute(opening.caller, opening.server)}.`;
+      return `${protocol} traffic on port ${opening.port} still gets through ${describeConnection(opening.caller, opening.server)}.`;
   }
   return undefined;
 }

@@ -1,7 +1,7 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
-import { checkPods, listOwnPods } from '../engine/own-pods.ts';
-import { isHealthy } from '../engine/part-health.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
+import { checkPods, listReadyPods } from '../engine/own-pods.ts';
+import { isComponentHealthy } from '../engine/part-health.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
 
@@ -12,10 +12,11 @@ export const prepare: GoalRules['prepare'] = (cluster) => waitForPods(cluster, '
 /** Counts the Pods directly, because the buggy controller reports wrong replica counts. */
 export const check: GoalRules['check'] = async (cluster) => {
   // Check this first, because a stopped controller leaves stale counts.
-  if (!(await isHealthy(cluster, 'controller-manager'))) return "A controller isn't running.";
-  const missing = await tellMissingPods(cluster, 'bell', 3);
-  if (missing) return missing;
-  const bells = await listOwnPods(cluster, 'bell');
+  if (!(await isComponentHealthy(cluster, 'controller-manager')))
+    return "A controller isn't running.";
+  const problem = await checkReplicas(cluster, 'bell', 3);
+  if (problem) return problem;
+  const bells = await listReadyPods(cluster, 'bell');
   if (bells.length < 3) return `The town hears ${bells.length} of 3 bells.`;
   return checkPods(cluster, bells, servesPage);
 };

@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const restart =
-  (component: string): Play =>
+  (component: string): GoalAttempt =>
   async (cluster) => {
     await cluster.interfere({ do: 'stop-component', component });
     await cluster.interfere({ do: 'start-component', component });

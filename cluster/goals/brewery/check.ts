@@ -1,30 +1,31 @@
 import { checkDeployment } from '../engine/check-deployment.ts';
 import {
-  countAnswers,
-  findTarget,
-  spreadCount,
-  tellLostPods,
+  checkServiceSelector,
+  countServed,
+  findServiceTarget,
+  sampleCount,
 } from '../engine/network/spread-calls.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 export const check = checkRequirements({
   'Create the Deployment `tap-canary` with `web:2`': (cluster) =>
     checkDeployment(cluster, 'tap-canary', { image: 'web:2' }),
   'Send a quarter of the requests to the canary': async (cluster) => {
-    const target = await findTarget(cluster, 'tap', 8080);
+    const target = await findServiceTarget(cluster, 'tap', 8080);
     if (typeof target === 'string') return target;
-    const canary = await countAnswers(cluster, target, 'tap-canary');
-    const stable = await countAnswers(cluster, target, 'tap');
-    if (canary === spreadCount / 4 && canary + stable === spreadCount)
+    const canary = await countServed(cluster, target, 'tap-canary');
+    const stable = await countServed(cluster, target, 'tap');
+    if (canary === sampleCount / 4 && canary + stable === sampleCount)
       return (
-        (await tellLostPods(cluster, 'tap', 'tap-canary')) ?? tellLostPods(cluster, 'tap', 'tap')
+        (await checkServiceSelector(cluster, 'tap', 'tap-canary')) ??
+        checkServiceSelector(cluster, 'tap', 'tap')
       );
-    return `Of ${spreadCount} requests to the Service, \`tap-canary\` served ${canary} and \`tap\` served ${stable}.`;
+    return `Of ${sampleCount} requests to the Service, \`tap-canary\` served ${canary} and \`tap\` served ${stable}.`;
   },
   'Run 4 Pods in total across both Deployments': async (cluster) => {
-    const canary = (await listOwnPods(cluster, 'tap-canary')).length;
-    const stable = (await listOwnPods(cluster, 'tap')).length;
+    const canary = (await listReadyPods(cluster, 'tap-canary')).length;
+    const stable = (await listReadyPods(cluster, 'tap')).length;
     if (canary > 0 && canary + stable === 4) return undefined;
     return `Ready Pods: ${stable} in \`tap\` and ${canary} in \`tap-canary\`.`;
   },

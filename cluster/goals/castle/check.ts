@@ -1,5 +1,5 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
@@ -13,5 +13,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (members.length < 3) return "The cluster responds, but it wouldn't survive another failure.";
   if ((await cluster.get('deployments', 'gate'))?.spec?.replicas === 1)
     return 'The Deployment `gate` is still set to one replica.';
-  return tellMissingPods(cluster, 'gate', 2);
+  return checkReplicas(cluster, 'gate', 2);
 };

@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const startMembers =
-  (...members: number[]): Play =>
+  (...members: number[]): GoalAttempt =>
   async (cluster) => {
     for (const member of members) await cluster.interfere({ do: 'start-member', member });
     await cluster.patch('deployments', 'gate', { spec: { replicas: 2 } });

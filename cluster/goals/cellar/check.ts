@@ -1,9 +1,9 @@
 import type { PersistentVolume } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
-import { readFileIn } from '../engine/trials/inside.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
+import { readContainerFile } from '../engine/trials/inside.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const isFilled = await cluster.waitFor(async () => {
@@ -20,12 +20,12 @@ const hasWine = ({ spec }: PersistentVolume): boolean => spec?.hostPath?.path ==
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.list('persistentvolumes')).some(hasWine))
     return 'No PersistentVolume holds the wine anymore. Create one, or restart this goal.';
-  const missing = await tellMissingPods(cluster, 'cellar', 1);
-  if (missing) return missing;
+  const problem = await checkReplicas(cluster, 'cellar', 1);
+  if (problem) return problem;
   const volumes = await findMountedVolumes(cluster, 'cellar', '/data');
   if (!volumes.some(hasWine)) return "`/data` isn't mounted from the volume that holds the wine.";
-  for (const pod of await listOwnPods(cluster, 'cellar'))
+  for (const pod of await listReadyPods(cluster, 'cellar'))
     for (const { name: container } of pod.spec?.containers ?? [])
-      if (await readFileIn(cluster, { pod, container }, '/data/wine.txt')) return undefined;
+      if (await readContainerFile(cluster, { pod, container }, '/data/wine.txt')) return undefined;
   return 'The Pod mounts the old volume, but finds no wine in `/data`.';
 };

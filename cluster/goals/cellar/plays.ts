@@ -1,13 +1,13 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 import { replaceClaim } from '../engine/testing/replace-claim.ts';
 
-export const solution: Play = async (cluster, village) => {
+export const solution: GoalAttempt = async (cluster, harness) => {
   await cluster.patch('persistentvolumes', 'cellar-shelf', { spec: { claimRef: { uid: null } } });
-  await nearMiss(cluster, village);
+  await nearMiss(cluster, harness);
 };
 
 /** The new claim names the volume, but the volume is still bound to the old claim. */
-export const nearMiss: Play = async (cluster) => {
+export const nearMiss: GoalAttempt = async (cluster) => {
   await cluster.patch('deployments', 'cellar', { spec: { replicas: 0 } });
   const specChanges = { storageClassName: 'cellar-shelves', volumeName: 'cellar-shelf' };
   await replaceClaim(cluster, 'wine', specChanges);

@@ -1,6 +1,6 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { listOwnPods, type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
-import { requestOf, thousandths } from '../engine/requested.ts';
+import { checkDeploymentPods, listReadyPods, type PodCheck } from '../engine/own-pods.ts';
+import { getPodRequest, toMilliValue } from '../engine/requested.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
 
 const cpuQuota = '2500m';
@@ -18,19 +18,19 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 
 export const check: GoalRules['check'] = async (cluster) => {
   const quota = await cluster.get('resourcequotas', 'town');
-  if (thousandths(quota?.spec?.hard?.['requests.cpu']) !== thousandths(cpuQuota))
+  if (toMilliValue(quota?.spec?.hard?.['requests.cpu']) !== toMilliValue(cpuQuota))
     return `The town allows the choir ${cpuQuota} of CPU. Restore that value in the quota \`town\`.`;
-  return tellWrongPods(cluster, 'choir', 4, checkCpuRequests, servesPage);
+  return checkDeploymentPods(cluster, 'choir', 4, checkCpuRequests, servesPage);
 };
 
 /**
  * Pods admitted while the quota was relaxed keep running, so this adds up their actual requests.
  */
 const checkCpuRequests: PodCheck = async (singer, cluster) => {
-  if (requestOf(singer, 'cpu') < thousandths(cpuPerPod))
+  if (getPodRequest(singer, 'cpu') < toMilliValue(cpuPerPod))
     return `A singer needs ${cpuPerPod} of CPU, but requests less.`;
-  const singers = await listOwnPods(cluster, 'choir');
-  if (singers.reduce((sum, each) => sum + requestOf(each, 'cpu'), 0) > thousandths(cpuQuota))
+  const singers = await listReadyPods(cluster, 'choir');
+  if (singers.reduce((sum, each) => sum + getPodRequest(each, 'cpu'), 0) > toMilliValue(cpuQuota))
     return `Together, the singers request more than the ${cpuQuota} of CPU that the town allows.`;
   return undefined;
 };

@@ -1,17 +1,17 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = (cluster) => {
+export const solution: GoalAttempt = (cluster) => {
   const resources = { requests: { cpu: '250m' }, limits: { cpu: '250m' } };
   const containers = [{ name: 'singer', image: 'web:1', resources }];
   return cluster.patch('deployments', 'choir', { spec: { template: { spec: { containers } } } });
 };
 
 /** Raises the quota just long enough to admit all the Pods. */
-export const nearMiss: Play = async (cluster, village) => {
+export const nearMiss: GoalAttempt = async (cluster, harness) => {
   const setQuota = (cpu: string) =>
     cluster.patch('resourcequotas', 'town', { spec: { hard: { 'requests.cpu': cpu } } });
   await setQuota('4');
   await cluster.waitFor(async () => (await cluster.list('pods')).length === 4);
-  await village.pass(5);
+  await harness.pass(5);
   await setQuota('2500m');
 };

@@ -1,7 +1,7 @@
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { tellStrayCalls } from '../engine/network/spread-calls.ts';
+import { checkServiceRouting } from '../engine/network/spread-calls.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 import { readLog } from '../engine/trials/inside.ts';
 
@@ -18,9 +18,9 @@ export const check = checkRequirements({
   'Create `tickets-green` with 2 Pods running `web:2`': (cluster) =>
     checkDeployment(cluster, green, { replicas: 2, image: 'web:2' }),
   'Route the Service `preview` to green only': (cluster) =>
-    tellStrayCalls(cluster, 'preview', 8080, green),
+    checkServiceRouting(cluster, 'preview', 8080, green),
   'Route the Service `tickets` to green only': (cluster) =>
-    tellStrayCalls(cluster, 'tickets', 8080, green),
+    checkServiceRouting(cluster, 'tickets', 8080, green),
   'Move the customer from blue to green with no downtime': async (cluster) => {
     const log = await readCustomerLog(cluster);
     if (log === undefined) return `The customer has gone home. ${restartHint}`;

@@ -1,20 +1,26 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { answersUrl } from '../engine/network/follow-call.ts';
-import { checkPods, listOwnPods, type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { canReachUrl } from '../engine/network/follow-call.ts';
+import {
+  checkDeploymentPods,
+  checkPods,
+  listReadyPods,
+  type PodCheck,
+} from '../engine/own-pods.ts';
 import { fetchPage, servesPage } from '../engine/trials/at-work.ts';
-import { noticesFailure } from '../engine/trials/trial-pod.ts';
+import { probeDetectsFailure } from '../engine/trials/trial-pod.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const problem = await tellWrongPods(cluster, 'clinic', 2, servesPage);
+  const problem = await checkDeploymentPods(cluster, 'clinic', 2, servesPage);
   if (problem) return problem;
-  const pods = await listOwnPods(cluster, 'clinic');
-  if (!(await answersUrl(cluster, pods, 'http://clinic:8080', pods)))
+  const pods = await listReadyPods(cluster, 'clinic');
+  if (!(await canReachUrl(cluster, pods, 'http://clinic:8080', pods)))
     return 'The Pods are ready, but patients get no response at `http://clinic:8080`.';
   return checkPods(cluster, pods.slice(0, 1), checkReadinessProbe);
 };
 
 const checkReadinessProbe: PodCheck = async (pod, cluster) => {
   const page = await fetchPage(cluster, pod);
-  if (page && (await noticesFailure(cluster, pod, page.server, 'readinessProbe'))) return undefined;
+  if (page && (await probeDetectsFailure(cluster, pod, page.server, 'readinessProbe')))
+    return undefined;
   return "A Pod whose web server isn't responding would count as ready too.";
 };

@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const setReadinessProbe =
-  (readinessProbe: object | null): Play =>
+  (readinessProbe: object | null): GoalAttempt =>
   (cluster) =>
     cluster.patch('deployments', 'clinic', {
       spec: {

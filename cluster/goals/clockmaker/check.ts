@@ -1,24 +1,24 @@
 import type { Probe } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
-import { tellUnsteadyPods } from '../engine/steady-pods.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
+import { checkStablePods } from '../engine/steady-pods.ts';
 import { fetchPage, servesPage } from '../engine/trials/at-work.ts';
-import { noticesFailure } from '../engine/trials/trial-pod.ts';
+import { probeDetectsFailure } from '../engine/trials/trial-pod.ts';
 
 /** Extra time for the kubelet to stop a container and report it. */
 const marginSeconds = 3;
 const unnoticedMessage = "The cluster wouldn't notice if the web server hung.";
 
 export const check: GoalRules['check'] = (cluster) =>
-  tellWrongPods(cluster, 'clockmaker', 1, servesPage, checkLivenessProbe);
+  checkDeploymentPods(cluster, 'clockmaker', 1, servesPage, checkLivenessProbe);
 
 const checkLivenessProbe: PodCheck = async (pod, cluster) => {
   const server = (await fetchPage(cluster, pod))?.server;
   if (!server?.livenessProbe || !sendsHttpRequest(server.livenessProbe)) return unnoticedMessage;
   const seconds = secondsToFail(server.livenessProbe);
   if (seconds > 60) return 'The cluster would take more than a minute to notice a hung server.';
-  if (!(await noticesFailure(cluster, pod, server, 'livenessProbe'))) return unnoticedMessage;
-  return tellUnsteadyPods(cluster, 'clockmaker', 1, seconds + marginSeconds);
+  if (!(await probeDetectsFailure(cluster, pod, server, 'livenessProbe'))) return unnoticedMessage;
+  return checkStablePods(cluster, 'clockmaker', 1, seconds + marginSeconds);
 };
 
 /** A TCP probe isn't enough, because the kernel accepts connections even for a hung process. */

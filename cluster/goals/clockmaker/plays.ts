@@ -1,7 +1,7 @@
 import { editContainer } from '../engine/testing/edit-pods.ts';
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-const setLivenessProbe = (path: string, failureThreshold: number): Play =>
+const setLivenessProbe = (path: string, failureThreshold: number): GoalAttempt =>
   editContainer({
     livenessProbe: { httpGet: { path, port: 80 }, periodSeconds: 2, failureThreshold },
   });

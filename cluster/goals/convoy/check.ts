@@ -1,7 +1,7 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { readVariable } from '../engine/network/app-pods.ts';
-import { answersUrl } from '../engine/network/follow-call.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
+import { readEnvVar } from '../engine/network/app-pods.ts';
+import { canReachUrl } from '../engine/network/follow-call.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
 
 const truckCount = 3;
 
@@ -10,13 +10,13 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (!set) return 'There is no StatefulSet `truck`.';
   if (set.spec?.replicas !== truckCount)
     return `The StatefulSet \`truck\` is no longer set to ${truckCount} replicas.`;
-  const pods = await listOwnPods(cluster, 'truck', 'statefulsets');
+  const pods = await listReadyPods(cluster, 'truck', 'statefulsets');
   if (pods.length < truckCount) return `${pods.length} of ${truckCount} trucks are ready.`;
   for (const driver of pods) {
-    const channel = await readVariable(cluster, driver, 'CHANNEL');
+    const channel = await readEnvVar(cluster, driver, 'CHANNEL');
     for (const truck of pods) {
       const url = `http://${truck.metadata.name}.${channel}:8080`;
-      if (!(await answersUrl(cluster, [driver], url, [truck])))
+      if (!(await canReachUrl(cluster, [driver], url, [truck])))
         return `The driver in \`${driver.metadata.name}\` can't reach \`${truck.metadata.name}\` at \`${url}\`.`;
     }
   }

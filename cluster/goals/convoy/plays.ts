@@ -1,6 +1,6 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = async (cluster) => {
+export const solution: GoalAttempt = async (cluster) => {
   const { spec } = (await cluster.get('statefulsets', 'truck'))!;
   await cluster.delete('statefulsets', 'truck');
   await cluster.waitFor(async () => (await cluster.list('pods')).length === 0);
@@ -11,7 +11,7 @@ export const solution: Play = async (cluster) => {
 };
 
 /** The Pods now have DNS names, but not the ones that they use to call each other. */
-export const nearMiss: Play = (cluster) => {
+export const nearMiss: GoalAttempt = (cluster) => {
   const spec = { clusterIP: 'None', selector: { app: 'truck' }, ports: [{ port: 8080 }] };
   return cluster.create('services', { metadata: { name: 'convoy' }, spec });
 };

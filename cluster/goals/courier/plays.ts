@@ -1,6 +1,6 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = (cluster) => {
+export const solution: GoalAttempt = (cluster) => {
   const spec = {
     type: 'ExternalName',
     externalName: 'parcels.courier-office.svc.cluster.local',
@@ -9,7 +9,7 @@ export const solution: Play = (cluster) => {
 };
 
 /** The name now resolves, but a Service only selects Pods in its own namespace. */
-export const nearMiss: Play = (cluster) => {
+export const nearMiss: GoalAttempt = (cluster) => {
   const spec = { selector: { app: 'parcels' }, ports: [{ port: 8080 }] };
   return cluster.create('services', { metadata: { name: 'parcels' }, spec });
 };

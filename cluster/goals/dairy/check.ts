@@ -1,10 +1,10 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const missing = await tellMissingPods(cluster, 'dairy', 1);
-  if (missing) return missing;
+  const problem = await checkReplicas(cluster, 'dairy', 1);
+  if (problem) return problem;
   const volumes = await findMountedVolumes(cluster, 'dairy', '/data');
   if (volumes.some(({ spec }) => spec?.hostPath?.path === '/goals/dairy')) return undefined;
   return "`/data` isn't mounted from the volume `dairy-cold-room`.";

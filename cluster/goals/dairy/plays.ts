@@ -1,8 +1,9 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 import { replaceClaim } from '../engine/testing/replace-claim.ts';
 
-export const solution: Play = (cluster) => replaceClaim(cluster, 'milk', { storageClassName: '' });
+export const solution: GoalAttempt = (cluster) =>
+  replaceClaim(cluster, 'milk', { storageClassName: '' });
 
 /** The Pod starts, but with a new volume instead of the existing one. */
-export const nearMiss: Play = (cluster) =>
+export const nearMiss: GoalAttempt = (cluster) =>
   replaceClaim(cluster, 'milk', { storageClassName: 'standard', accessModes: ['ReadWriteMany'] });

@@ -1,7 +1,7 @@
-import { checkPodOf } from '../engine/own-pods.ts';
+import { createPodCheck } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readFileIn } from '../engine/trials/inside.ts';
+import { readContainerFile } from '../engine/trials/inside.ts';
 import { checkClaim, findClaimAt } from '../engine/volume-claims.ts';
 
 const container = 'keeper';
@@ -10,17 +10,17 @@ const expectedCommand =
 
 export const check = checkRequirements({
   'Create the 200Mi claim `book`': (cluster) => checkClaim(cluster, 'book', '200Mi'),
-  'Mount the claim at `/data`': checkPodOf('depot', 1, async (pod) =>
+  'Mount the claim at `/data`': createPodCheck('depot', 1, async (pod) =>
     findClaimAt(pod, '/data', container) === 'book'
       ? undefined
       : "In the container `keeper`, `/data` isn't mounted from the claim `book`.",
   ),
-  'Replace the Pod without losing the book': checkPodOf('depot', 1, async (pod, cluster) => {
+  'Replace the Pod without losing the book': createPodCheck('depot', 1, async (pod, cluster) => {
     if (
       commandLineOf(pod.spec?.containers.find(({ name }) => name === container)) !== expectedCommand
     )
       return 'The command of the container `keeper` has changed.';
-    const book = await readFileIn(cluster, { pod, container }, '/data/book.txt');
+    const book = await readContainerFile(cluster, { pod, container }, '/data/book.txt');
     const names: string[] = book?.match(/^depot-\S+$/gm) ?? [];
     if (!names.includes(pod.metadata.name)) return "The running Pod hasn't signed the book.";
     return new Set(names).size > 1

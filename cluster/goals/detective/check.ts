@@ -2,7 +2,7 @@ import type { Pod, Stored } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readLog, runIn } from '../engine/trials/inside.ts';
+import { readLog, runInContainer } from '../engine/trials/inside.ts';
 
 /** Stores the Pod's original UID. A copy of the Pod has the annotation too, but a different UID. */
 const originalUidAnnotation = 'course/original-uid';
@@ -72,7 +72,7 @@ export const check = checkRequirements({
     'the license plate number',
     async (digits, pod, cluster) => {
       const script = `[ "$(echo ${digits} | cksum)" = "$(cat "$POD_FILES/shed/seal")" ]`;
-      return (await runIn(cluster, { pod, container: 'gardener' }, script)).exitCode === 0;
+      return (await runInContainer(cluster, { pod, container: 'gardener' }, script)).exitCode === 0;
     },
   ),
   'Store the exit code in `evidence`': checkEvidence(

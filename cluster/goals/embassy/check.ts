@@ -1,15 +1,20 @@
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
+import { checkAppsRunning, listAppPods } from '../engine/network/app-pods.ts';
 import {
   allowsAny,
-  findNameServer,
-  findOpening,
-  outside,
-  type Party,
+  externalAddress,
+  findAllowedConnection,
+  findDnsAddress,
+  type NetworkEndpoint,
 } from '../engine/network/ask-plugin.ts';
 import { listBlockAddresses } from '../engine/network/block-addresses.ts';
-import { answersUrl } from '../engine/network/follow-call.ts';
-import { listPorts, listStrangers, tellParty, tellRoute } from '../engine/network/strangers.ts';
+import { canReachUrl } from '../engine/network/follow-call.ts';
+import {
+  describeConnection,
+  describeEndpoint,
+  listSamplePods,
+  listSamplePorts,
+} from '../engine/network/strangers.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 const [namespace, homeNamespace] = ['embassy', 'embassy-home'];
@@ -36,18 +41,18 @@ export const check = checkRequirements({
     const others = (await listPossibleServers(cluster)).filter(
       (each) => each.namespace !== 'kube-system',
     );
-    const nameServer = await findNameServer(cluster);
+    const nameServer = await findDnsAddress(cluster);
     for (const protocol of protocols) {
-      const opening = await findOpening(cluster, [consul], others, 53, protocol);
+      const opening = await findAllowedConnection(cluster, [consul], others, 53, protocol);
       if (opening)
-        return `The consul can reach ${tellParty(opening.server)} on ${protocol} port 53.`;
+        return `The consul can reach ${describeEndpoint(opening.server)} on ${protocol} port 53.`;
       if (!(await allowsAny(cluster, [consul], [nameServer], 53, protocol)))
         return `The consul can't reach the DNS server over ${protocol}.`;
     }
     return undefined;
   },
   'Outside the cluster, allow only partners on port 443': async (cluster) => {
-    const nameServer = await findNameServer(cluster);
+    const nameServer = await findDnsAddress(cluster);
     const addresses = [spy, ...(await listBlockAddresses(cluster))];
     const isPartner = (address: string) => address.startsWith(network) && address !== spy;
     const others = addresses.filter((each) => !isPartner(each) && each !== nameServer);
@@ -63,28 +68,28 @@ export const check = checkRequirements({
   },
   "Keep all Pods running, and don't restrict the others": async (cluster) => {
     const homeCluster = cluster.inNamespace(homeNamespace);
-    const stopped =
-      (await tellStoppedApp(cluster, 'consul', 'visitor')) ??
-      (await tellStoppedApp(homeCluster, 'ministry', 'press'));
-    if (stopped) return stopped;
+    const problem =
+      (await checkAppsRunning(cluster, 'consul', 'visitor')) ??
+      (await checkAppsRunning(homeCluster, 'ministry', 'press'));
+    if (problem) return problem;
     const servers = (await homeCluster.list('pods')).filter(({ status }) => status?.podIP);
     for (const caller of [...(await listAppPods(cluster, 'visitor')), { namespace, labels: {} }])
-      for (const server of [...servers, outside])
+      for (const server of [...servers, externalAddress])
         if (!(await allowsAny(cluster, [caller], [server], 8080)))
-          return `Traffic on port 8080 no longer gets through ${tellRoute(caller, server)}.`;
+          return `Traffic on port 8080 no longer gets through ${describeConnection(caller, server)}.`;
     return undefined;
   },
 });
 
 function listPossibleServers(cluster: GoalCluster) {
-  return listStrangers(cluster, { app: 'ministry' }, { app: 'press' }, { app: 'visitor' });
+  return listSamplePods(cluster, { app: 'ministry' }, { app: 'press' }, { app: 'visitor' });
 }
 
 async function checkMinistryAccess(cluster: GoalCluster): Promise<string | undefined> {
   const ministries = await listAppPods(cluster.inNamespace(homeNamespace), 'ministry');
   const problem = await checkBlocked(cluster, ministries, '8080/TCP');
   if (problem) return problem;
-  if (!(await answersUrl(cluster, await listAppPods(cluster, 'consul'), url, ministries)))
+  if (!(await canReachUrl(cluster, await listAppPods(cluster, 'consul'), url, ministries)))
     return `The consul gets no response from the ministry at \`${url}\`.`;
   const ministry = {
     namespace: homeNamespace,
@@ -101,16 +106,16 @@ async function checkMinistryAccess(cluster: GoalCluster): Promise<string | undef
  */
 async function checkBlocked(
   cluster: GoalCluster,
-  servers: readonly Party[],
+  servers: readonly NetworkEndpoint[],
   ...allowedPorts: readonly string[]
 ): Promise<string | undefined> {
   const callers = [...(await listAppPods(cluster, 'consul')), consul];
-  const allPorts = [...(await listPorts(cluster)), 53, 9090];
+  const allPorts = [...(await listSamplePorts(cluster)), 53, 9090];
   for (const protocol of protocols) {
     const ports = allPorts.filter((port) => !allowedPorts.includes(`${port}/${protocol}`));
-    const opening = await findOpening(cluster, callers, servers, ports, protocol);
+    const opening = await findAllowedConnection(cluster, callers, servers, ports, protocol);
     if (opening)
-      return `A Pod with \`app=consul\` can reach ${tellParty(opening.server)} on ${protocol} port ${opening.port}.`;
+      return `A Pod with \`app=consul\` can reach ${describeEndpoint(opening.server)} on ${protocol} port ${opening.port}.`;
   }
   return undefined;
 }

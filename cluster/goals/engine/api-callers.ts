@@ -2,11 +2,11 @@
 // ServiceAccount.
 import { checkRunning } from './check-deployment.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import { listOwnPods } from './own-pods.ts';
-import { findCommand } from './trials/at-work.ts';
-import { readFileIn } from './trials/inside.ts';
-import { rememberTrial } from './trials/remember-trial.ts';
-import { accountUser, can } from './trials/rights.ts';
+import { listReadyPods } from './own-pods.ts';
+import { findContainerByCommand } from './trials/at-work.ts';
+import { readContainerFile } from './trials/inside.ts';
+import { cacheTrial } from './trials/remember-trial.ts';
+import { hasPermission, serviceAccountUser } from './trials/rights.ts';
 
 const serviceAccountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 
@@ -52,17 +52,17 @@ export async function checkCaller(
   loop: string,
   checkUser: (user: string) => Promise<string | undefined>,
 ): Promise<string | undefined> {
-  const stopped = await checkRunning(cluster, name);
-  if (stopped) return stopped;
+  const problem = await checkRunning(cluster, name);
+  if (problem) return problem;
   const commandLine = buildScript(cluster.namespace, loop).replace(/\s+/g, ' ');
-  for (const pod of await listOwnPods(cluster, name)) {
-    const container = findCommand(pod, commandLine)?.name;
+  for (const pod of await listReadyPods(cluster, name)) {
+    const container = findContainerByCommand(pod, commandLine)?.name;
     if (!container) return `The code of the program \`${name}\` has changed.`;
-    const user = accountUser(cluster.namespace, pod.spec?.serviceAccountName ?? 'default');
-    const token = await rememberTrial(cluster, [pod.metadata.uid, 'token'], () =>
-      readFileIn(cluster, { pod, container }, `${serviceAccountPath}/token`),
+    const user = serviceAccountUser(cluster.namespace, pod.spec?.serviceAccountName ?? 'default');
+    const token = await cacheTrial(cluster, [pod.metadata.uid, 'token'], () =>
+      readContainerFile(cluster, { pod, container }, `${serviceAccountPath}/token`),
     );
-    if (!token || !(await can(cluster, user, { verb: 'list', resource: 'configmaps' })))
+    if (!token || !(await hasPermission(cluster, user, { verb: 'list', resource: 'configmaps' })))
       return `The program \`${name}\` can no longer read the ConfigMaps.`;
     const problem = await checkUser(user);
     if (problem) return problem;

@@ -2,8 +2,8 @@ import type { Pod, Stored } from 'course/kit';
 import { countNoun } from '../../../text/words.ts';
 import { runsBuiltInServer } from '../../runtime/images/served-ports.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import { tellMissingPods } from './missing-pods.ts';
-import { listOwnPods } from './own-pods.ts';
+import { checkReplicas } from './missing-pods.ts';
+import { listReadyPods } from './own-pods.ts';
 
 /**
  * Checks that each Deployment has all its desired Pods ready, and at least one. Returns the first
@@ -17,9 +17,9 @@ export async function checkRunning(
     const subject = `The Deployment \`${name}\``;
     const desired = (await cluster.get('deployments', name))?.spec?.replicas ?? 1;
     if (desired === 0) return `${subject} must keep running, but it's scaled to zero.`;
-    const missing = await tellMissingPods(cluster, name, desired);
-    if (missing) return missing.includes(`\`${name}\``) ? missing : `${subject}: ${missing}`;
-    if ((await listOwnPods(cluster, name)).length === 0) return `${subject} has no ready Pods.`;
+    const problem = await checkReplicas(cluster, name, desired);
+    if (problem) return problem.includes(`\`${name}\``) ? problem : `${subject}: ${problem}`;
+    if ((await listReadyPods(cluster, name)).length === 0) return `${subject} has no ready Pods.`;
   }
   return undefined;
 }
@@ -44,9 +44,9 @@ export async function checkDeployment(
   const desired = (await cluster.get('deployments', name))?.spec?.replicas ?? replicas ?? 1;
   if (replicas && desired !== replicas)
     return `The Deployment \`${name}\` is set to ${countNoun(desired, 'replica')} instead of ${replicas}.`;
-  const stopped = await checkRunning(cluster, name);
-  if (stopped) return stopped;
-  const pods = await listOwnPods(cluster, name);
+  const problem = await checkRunning(cluster, name);
+  if (problem) return problem;
+  const pods = await listReadyPods(cluster, name);
   if (pods.length !== desired) return `The Deployment \`${name}\` is still replacing Pods.`;
   if (image && !pods.every((pod) => runsServerImage(pod, image)))
     return `The Pods of \`${name}\` aren't running the server from the image \`${image}\`.`;

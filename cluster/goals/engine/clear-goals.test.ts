@@ -5,8 +5,8 @@ import type { GoalRules } from './goal.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { loadRules } from './load-rules.ts';
 import { setUpGoal } from './set-up-goal.ts';
-import { listAll } from './testing/list-all.ts';
-import { Village } from './testing/village.ts';
+import { summarizeCluster } from './testing/list-all.ts';
+import { GoalHarness } from './testing/village.ts';
 
 /**
  * A goal with everything that makes cleanup hard: finalizers, a CRD, a retained volume and a broken
@@ -66,20 +66,20 @@ const rules: GoalRules = {
   },
 };
 
-let village: Village;
+let harness: GoalHarness;
 let learnerCluster: GoalCluster;
 let initialObjects: string[];
 
 beforeAll(async () => {
-  village = new Village(await loadReferences());
-  learnerCluster = new GoalCluster('default', village);
-  await village.pass(2);
+  harness = new GoalHarness(await loadReferences());
+  learnerCluster = new GoalCluster('default', harness);
+  await harness.pass(2);
   await learnerCluster.create('configmaps', { metadata: { name: 'mine' } });
   await learnerCluster.create('storageclasses', {
     metadata: { name: 'mine' },
     provisioner: 'course/folder',
   });
-  initialObjects = await listAll(village);
+  initialObjects = await summarizeCluster(harness);
 });
 
 /** Returns a connection that fails after this many writes, as if the process had been killed. */
@@ -88,14 +88,14 @@ function killedAfter(writes: number): GoalConnection {
   const ask: GoalConnection['ask'] = async (request) => {
     if ('web' in request && request.web.method !== 'GET') remaining -= 1;
     if (remaining < 0) throw new Error('killed');
-    return village.ask(request);
+    return harness.ask(request);
   };
-  return { ask, pause: village.pause };
+  return { ask, pause: harness.pause };
 }
 
 async function expectCleanAfterClear(): Promise<void> {
-  await clearGoals(village);
-  expect(await listAll(village)).toEqual(initialObjects);
+  await clearGoals(harness);
+  expect(await summarizeCluster(harness)).toEqual(initialObjects);
 }
 
 it.each([1, 3, 6])('cleans up a setup that was killed after %i writes', async (writes) => {
@@ -104,7 +104,7 @@ it.each([1, 3, 6])('cleans up a setup that was killed after %i writes', async (w
 });
 
 it.each([0, 2, 5, 9])('resumes a cleanup that was killed after %i writes', async (writes) => {
-  await setUpGoal(swamp, rules, village);
+  await setUpGoal(swamp, rules, harness);
   expect(await learnerCluster.list('persistentvolumes')).toHaveLength(1);
   await expect(clearGoals(killedAfter(writes))).rejects.toThrow('killed');
   await expectCleanAfterClear();
@@ -114,13 +114,13 @@ it('rolls back an aborted setup', async () => {
   const interrupt = new AbortController();
   const prepare = async () => interrupt.abort();
   await expect(
-    setUpGoal(swamp, { ...rules, prepare }, village, interrupt.signal),
+    setUpGoal(swamp, { ...rules, prepare }, harness, interrupt.signal),
   ).rejects.toThrow();
-  expect(await listAll(village)).toEqual(initialObjects);
+  expect(await summarizeCluster(harness)).toEqual(initialObjects);
 });
 
 it('deletes a goal object that the learner recreated', async () => {
-  await setUpGoal(swamp, rules, village);
+  await setUpGoal(swamp, rules, harness);
   await learnerCluster.delete('storageclasses', 'peat');
   await learnerCluster.create('storageclasses', {
     metadata: { name: 'peat' },
@@ -131,7 +131,7 @@ it('deletes a goal object that the learner recreated', async () => {
 
 it("rejects a goal whose object has the same name as one of the learner's", async () => {
   const goal = { ...swamp, objects: swamp.objects.replaceAll('peat', 'mine') };
-  await expect(setUpGoal(goal, rules, village)).rejects.toThrow(
+  await expect(setUpGoal(goal, rules, harness)).rejects.toThrow(
     'you already have a StorageClass "mine"',
   );
   await expectCleanAfterClear();
@@ -146,16 +146,16 @@ it("doesn't set up the firehouse goal if it would preempt the learner's Pods", a
   const firehouse = setUpGoal(
     { name: 'firehouse', objects: '' },
     await loadRules('firehouse'),
-    village,
+    harness,
   );
   await expect(firehouse).rejects.toThrow('your Pods on node-1');
   await learnerCluster.delete('pods', 'big');
-  await village.pass(3);
+  await harness.pass(3);
 });
 
 it("doesn't count a partly set up or cleared goal as reached", async () => {
   const { check } = await loadRules('harbor');
-  const harbor = new GoalCluster('harbor', village);
+  const harbor = new GoalCluster('harbor', harness);
   await expect(setUpGoal({ ...swamp, name: 'harbor' }, rules, killedAfter(1))).rejects.toThrow();
   expect(await check(harbor)).toContain("isn't set up");
   await expectCleanAfterClear();

@@ -2,8 +2,8 @@ import { type ApiResource, apiResources, type PersistentVolume, type Stored } fr
 import { namespaceFinalizer } from '../../kubernetes/apiserver/defaults-and-validation/namespaces.ts';
 import { forceDelete, listObjects, listResources, type ObjectWithUrl } from './dynamic-objects.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
-import { goalLabel, isOfGoal, ownObjectsAnnotation } from './goal-label.ts';
-import { changeGoal } from './goal-standing.ts';
+import { goalLabel, goalObjectsAnnotation, hasGoalLabel } from './goal-label.ts';
+import { withInProgressMarker } from './goal-standing.ts';
 import { loadRules } from './load-rules.ts';
 
 /**
@@ -17,7 +17,7 @@ const [pollsPerRound, maxRounds] = [12, 10];
  */
 export async function clearGoals(connection: GoalConnection): Promise<void> {
   const cluster = new GoalCluster('', connection);
-  await changeGoal(cluster, async () => {
+  await withInProgressMarker(cluster, async () => {
     const resources = await listResources(cluster);
     const namespaces = await findLabeled(cluster, [apiResources.namespaces]);
     for (const namespace of namespaces) await labelRecreatedObjects(cluster, namespace);
@@ -42,7 +42,7 @@ async function findLabeled(
   resources: readonly ApiResource[],
 ): Promise<ObjectWithUrl[]> {
   const lists = await Promise.all(resources.map((resource) => listObjects(cluster, resource)));
-  return lists.flat().filter(isOfGoal);
+  return lists.flat().filter(hasGoalLabel);
 }
 
 function goalLabelPatch({ metadata }: Stored): object {
@@ -51,9 +51,9 @@ function goalLabelPatch({ metadata }: Stored): object {
 
 /** Adds the goal label to goal objects that the learner has recreated without it. */
 async function labelRecreatedObjects(cluster: GoalCluster, namespace: Stored): Promise<void> {
-  for (const url of namespace.metadata.annotations?.[ownObjectsAnnotation]?.match(/\S+/g) ?? []) {
+  for (const url of namespace.metadata.annotations?.[goalObjectsAnnotation]?.match(/\S+/g) ?? []) {
     const object = await cluster.request<Stored>({ method: 'GET', url });
-    if (object && !isOfGoal(object))
+    if (object && !hasGoalLabel(object))
       await cluster.request({ method: 'PATCH', url, body: goalLabelPatch(namespace) });
   }
 }
@@ -81,7 +81,7 @@ function isProvisioned({ metadata, spec }: Stored<PersistentVolume>): boolean {
  * the volumes.
  */
 async function areFoldersDeleted(cluster: GoalCluster): Promise<boolean> {
-  return !(await cluster.list('persistentvolumes')).filter(isOfGoal).some(isProvisioned);
+  return !(await cluster.list('persistentvolumes')).filter(hasGoalLabel).some(isProvisioned);
 }
 
 /**

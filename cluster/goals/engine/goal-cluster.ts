@@ -18,31 +18,33 @@ import type {
 } from '../../kubernetes/live/exchange.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 
-/** A request to the apiserver. */
 export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly url: string;
   readonly body?: object;
-  /** The user as whom the admin asks. */
+  /** The user to impersonate. */
   readonly as?: string;
 }
 
-/** A command for a container; without one, its log is read. */
-export interface InsideRequest {
+/**
+ * A request to run a command in a container or, without `command`, to read its log. It's sent over
+ * the daemon's control socket.
+ */
+export interface ContainerRequest {
   readonly at: ContainerLocation;
   readonly command?: readonly string[] | undefined;
 }
 
-export interface InsideAnswer {
-  /** Null: the container does not run, or lacks the program. */
+export interface ContainerResponse {
+  /** Null if the container isn't running or the executable doesn't exist. */
   readonly exitCode: number | null;
   readonly output: string;
   readonly errors: string;
-  /** False without bubblewrap. */
+  /** Whether the container is isolated from the host. False without bubblewrap. */
   readonly isConfined: boolean;
 }
 
-/** What a goal asks of a cluster. Whoever carries it there makes it the admin's. */
+/** A request from a goal to the cluster. The connection sends it with admin credentials. */
 export type GoalRequest =
   | { readonly web: WebRequest }
   | { readonly etcd: EtcdCall }
@@ -50,33 +52,45 @@ export type GoalRequest =
   | { readonly question: ComponentQuery }
   | { readonly deed: Interference };
 
-/** A cluster of its own for a goal that breaks the control plane. */
-export interface ThrowawayPlace {
-  /** Makes a new one. The connection leads there from now on. */
+/** Manages the temporary cluster of a goal that breaks the control plane. */
+export interface ThrowawayManager {
+  /** Starts a fresh cluster and switches the connection to it. */
   start(goal: string, mistake?: Mistake): Promise<void>;
-  /** The connection leads to the learner's cluster again. False if there was none. */
+  /**
+   * Deletes the cluster and switches the connection back to the learner's. Resolves to false if
+   * there was none.
+   */
   remove(): Promise<boolean>;
-  /** Saves a snapshot of its etcd for the player, as a file of this name. */
+  /** Saves an etcd snapshot for the learner under this file name. */
   backUp(name: string): Promise<void>;
 }
 
-/** How a goal reaches its cluster. */
+/** The transport between a goal and its cluster. */
 export interface GoalConnection {
   readonly ask: (request: GoalRequest) => Promise<CoreResponse>;
-  /** Absent if nothing can run there. A cluster that an older course has started gives null. */
-  readonly inside?: (request: InsideRequest) => Promise<InsideAnswer | null>;
-  /** Where the Ingress router serves HTTPS. Absent on made-up machines; undefined if an older course has started the cluster. */
+  /**
+   * Absent if the cluster can't run commands. Resolves to null if an older version started the
+   * cluster.
+   */
+  readonly accessContainer?: (request: ContainerRequest) => Promise<ContainerResponse | null>;
+  /**
+   * Returns the Ingress router's HTTPS port, or undefined if an older version started the cluster.
+   * Absent on simulated machines.
+   */
   readonly findHttpsPort?: () => Promise<number | undefined>;
-  /** Lets a moment pass. */
+  /** Waits for one polling interval. */
   readonly pause: () => Promise<void>;
-  /** Absent: it cannot play goals that break the control plane. */
-  readonly throwaway?: ThrowawayPlace;
+  /** Absent if the connection doesn't support goals that break the control plane. */
+  readonly throwaway?: ThrowawayManager;
 }
 
-/** How often something is looked at before it counts as not happening: half a minute. */
-const mostLooks = 120;
+/** The default number of polls before `waitFor` gives up, which takes about 30 seconds. */
+const defaultMaxPolls = 120;
 
-/** The cluster as a goal sees it: as its admin, and from its own namespace. */
+/**
+ * The client that a goal uses to set up and check a cluster. It acts as the admin, in the goal's
+ * namespace.
+ */
 export class GoalCluster {
   readonly namespace: string;
   readonly #connection: GoalConnection;
@@ -86,30 +100,34 @@ export class GoalCluster {
     this.#connection = connection;
   }
 
-  /** For code that has a client of its own, such as Helm. */
+  /** The underlying connection, for code that has its own client, such as Helm. */
   get connection(): GoalConnection {
     return this.#connection;
   }
 
-  /** The answer's JSON; undefined when there is no such thing. Rejects with the apiserver's message when it refuses. */
+  /**
+   * Returns the parsed response body, or undefined on a 404. Rejects with the apiserver's message
+   * on any other error.
+   */
   async request<T = Unstructured>(api: ApiRequest): Promise<T | undefined> {
-    const answer = await this.#connection.ask({ web: writeRequest(api) });
-    if (!('web' in answer)) throw new Error('failed' in answer ? answer.failed : 'no response');
-    const { status, body } = answer.web;
+    const response = await this.#connection.ask({ web: toWebRequest(api) });
+    if (!('web' in response))
+      throw new Error('failed' in response ? response.failed : 'no response');
+    const { status, body } = response.web;
     if (status === 404) return undefined;
     const value = body.startsWith('{') ? JSON.parse(body) : { message: body };
     if (status >= 400) throw new Error(value.message);
     return value;
   }
 
-  /** Of the goal's namespace, where the resource has namespaces. */
+  /** Lists a resource's objects. Namespaced resources are limited to the goal's namespace. */
   async list<R extends ResourceName>(resource: R): Promise<Stored<ResourceTypes[R]>[]> {
     const url = this.#urlOf(apiResources[resource]);
     const list = await this.request<{ items: Stored<ResourceTypes[R]>[] }>({ method: 'GET', url });
     return list?.items ?? [];
   }
 
-  /** Undefined when there is none of this name. */
+  /** Returns undefined if the object doesn't exist. */
   get<R extends ResourceName>(
     resource: R,
     name: string,
@@ -124,60 +142,64 @@ export class GoalCluster {
     if (!(await this.request({ method: 'POST', url, body }))) throw new Error(`${url} is missing`);
   }
 
-  /** Merges this into an object; null takes a field away. */
-  async patch(resource: ResourceName, name: string, change: object): Promise<void> {
+  /** Applies a JSON merge patch, in which null removes a field. */
+  async patch(resource: ResourceName, name: string, patch: object): Promise<void> {
     const url = this.#urlOf(apiResources[resource], name);
-    await this.request({ method: 'PATCH', url, body: change });
+    await this.request({ method: 'PATCH', url, body: patch });
   }
 
-  /** Does nothing when there is none. */
+  /** Does nothing if the object doesn't exist. */
   async delete(resource: ResourceName, name: string): Promise<void> {
     const url = this.#urlOf(apiResources[resource], name);
     await this.request({ method: 'DELETE', url, body: { gracePeriodSeconds: 1 } });
   }
 
-  /** Rejects when etcd refuses. */
+  /** Calls etcd, and rejects if the call fails. */
   async etcd<C extends EtcdCall['call']>(
     etcd: EtcdCall & { readonly call: C },
   ): Promise<EtcdResults[C]> {
-    const answer = await this.#connection.ask({ etcd });
-    if ('etcd' in answer && 'value' in answer.etcd) return answer.etcd.value as EtcdResults[C];
-    throw new Error(`etcd didn't respond: ${JSON.stringify(answer)}`);
+    const response = await this.#connection.ask({ etcd });
+    if ('etcd' in response && 'value' in response.etcd)
+      return response.etcd.value as EtcdResults[C];
+    throw new Error(`etcd didn't respond: ${JSON.stringify(response)}`);
   }
 
-  /** What a component, such as the name server, answers. Rejects when it fails. */
-  async ask<T>(question: ComponentQuery): Promise<T> {
-    const answer = await this.#connection.ask({ question });
-    if ('told' in answer) return answer.told as T;
-    throw new Error('failed' in answer ? answer.failed : 'no response');
+  /** Queries a component, such as the DNS server. Rejects if the query fails. */
+  async queryComponent<T>(query: ComponentQuery): Promise<T> {
+    const response = await this.#connection.ask({ question: query });
+    if ('told' in response) return response.told as T;
+    throw new Error('failed' in response ? response.failed : 'no response');
   }
 
-  /** Where kube-proxy sends a connection; undefined when it refuses or drops it. */
+  /**
+   * Returns the endpoint that kube-proxy would send a connection to, or undefined if it would be
+   * refused or dropped.
+   */
   async dial(dial: Dial): Promise<Pick<Dial, 'address' | 'port'> | undefined> {
-    const answer = await this.#connection.ask({ dial });
-    if ('dial' in answer) return typeof answer.dial === 'string' ? undefined : answer.dial;
-    throw new Error('failed' in answer ? answer.failed : 'no response');
+    const response = await this.#connection.ask({ dial });
+    if ('dial' in response) return typeof response.dial === 'string' ? undefined : response.dial;
+    throw new Error('failed' in response ? response.failed : 'no response');
   }
 
-  /** The same cluster, seen from another namespace. */
+  /** Returns a client for another namespace of the same cluster. */
   inNamespace(namespace: string): GoalCluster {
     return new GoalCluster(namespace, this.#connection);
   }
 
-  /** Stops or starts a part. Only for goals with a throwaway cluster. */
-  async interfere(deed: Interference): Promise<void> {
-    await this.#connection.ask({ deed });
+  /** Stops or starts a component. Only for goals with a throwaway cluster. */
+  async interfere(action: Interference): Promise<void> {
+    await this.#connection.ask({ deed: action });
   }
 
-  /** Saves a snapshot of etcd for the player. Only for goals with a throwaway cluster. */
+  /** Saves an etcd snapshot for the learner. Only for goals with a throwaway cluster. */
   async backUp(name: string): Promise<void> {
     await this.#connection.throwaway?.backUp(name);
   }
 
-  /** Waits until something is so. False when it does not come. */
-  async waitFor(isSo: () => Promise<boolean>, looks = mostLooks): Promise<boolean> {
-    for (let look = 0; look < looks; look++) {
-      if (await isSo()) return true;
+  /** Polls until the condition is true. Returns false on a timeout. */
+  async waitFor(condition: () => Promise<boolean>, maxPolls = defaultMaxPolls): Promise<boolean> {
+    for (let poll = 0; poll < maxPolls; poll++) {
+      if (await condition()) return true;
       await this.#connection.pause();
     }
     return false;
@@ -188,20 +210,20 @@ export class GoalCluster {
   }
 }
 
-function writeRequest({ method, url, body, as }: ApiRequest): WebRequest {
+function toWebRequest({ method, url, body, as }: ApiRequest): WebRequest {
   const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
   const headers = {
     accept: ['application/json'],
     'content-type': [type],
     ...(as && { 'impersonate-user': [as] }),
   };
-  return { method, url, headers, body: body ? writeJson(body) : '' };
+  return { method, url, headers, body: body ? toAsciiJson(body) : '' };
 }
 
-/** With one character a byte. */
-function writeJson(value: object): string {
+/** Serializes to ASCII-only JSON, so that each character is one byte. */
+function toAsciiJson(value: object): string {
   return JSON.stringify(value).replace(
     /[^\0-\x7F]/g,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 }

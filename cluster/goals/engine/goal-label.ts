@@ -1,18 +1,17 @@
 import type { Stored } from 'course/kit';
 
 /**
- * Marks what a goal has made outside its namespace, and that namespace itself. Its value is the goal's name.
- * Leaving the goal removes all that has it.
+ * Marks a goal's namespace and the objects that the goal creates outside it. The value is the
+ * goal's name. Leaving the goal deletes everything with this label.
  */
 export const goalLabel = 'course/goal';
 
 /**
- * On a goal's namespace: the URLs of its objects without a namespace, with spaces between them.
- * A player who creates one of them again leaves the label out.
+ * An annotation on a goal's namespace with the space-separated URLs of its cluster-scoped objects.
+ * It's needed because a learner who recreates one of them won't add the label.
  */
-export const ownObjectsAnnotation = 'course/goal-objects';
+export const goalObjectsAnnotation = 'course/goal-objects';
 
-/** Whether a goal has made this object. */
-export function isOfGoal({ metadata }: Stored): boolean {
+export function hasGoalLabel({ metadata }: Stored): boolean {
   return Boolean(metadata.labels?.[goalLabel]);
 }

@@ -1,19 +1,28 @@
 import type { GoalCluster } from './goal-cluster.ts';
-import { isOfGoal } from './goal-label.ts';
+import { hasGoalLabel } from './goal-label.ts';
 
-/** Exists while a goal is half there. It is a key of etcd, because no webhook can refuse that. */
-const key = '/course/unfinished-goal';
+/**
+ * This key exists while a goal is only partly set up or removed. It's written directly to etcd, so
+ * no webhook can reject it.
+ */
+const inProgressKey = '/course/unfinished-goal';
 
-/** Sets a goal up or removes it. If the work is cut off, no goal stands until such work has ended. */
-export async function changeGoal(cluster: GoalCluster, work: () => Promise<void>): Promise<void> {
-  await cluster.etcd({ call: 'put', key, value: cluster.namespace });
+/**
+ * Runs a goal's setup or cleanup. If it's interrupted, no goal counts as set up until a later run
+ * completes.
+ */
+export async function withInProgressMarker(
+  cluster: GoalCluster,
+  work: () => Promise<void>,
+): Promise<void> {
+  await cluster.etcd({ call: 'put', key: inProgressKey, value: cluster.namespace });
   await work();
-  await cluster.etcd({ call: 'deleteRange', key });
+  await cluster.etcd({ call: 'deleteRange', key: inProgressKey });
 }
 
-/** Whether the goal is set up as a whole. Half of a goal can look like a repaired one. */
-export async function isStanding(cluster: GoalCluster): Promise<boolean> {
-  const { kvs } = await cluster.etcd({ call: 'range', key });
+/** Returns whether the goal is completely set up. A partial setup can look like a solved goal. */
+export async function isGoalSetUp(cluster: GoalCluster): Promise<boolean> {
+  const { kvs } = await cluster.etcd({ call: 'range', key: inProgressKey });
   const namespace = await cluster.get('namespaces', cluster.namespace);
-  return kvs.length === 0 && namespace !== undefined && isOfGoal(namespace);
+  return kvs.length === 0 && namespace !== undefined && hasGoalLabel(namespace);
 }

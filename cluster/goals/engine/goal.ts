@@ -1,53 +1,68 @@
 import type { Mistake } from '../../kubernetes/live/component-switches.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 
-/** What a computer can lack, and some goals cannot do without. */
+/** Tools that some goals require and that may not be installed. */
 export const goalNeeds = ['bubblewrap', 'helm', 'etcdctl', 'openssl'] as const;
 export type GoalNeed = (typeof goalNeeds)[number];
 
-/** A goal as its folder holds it. The texts are Markdown. */
+/**
+ * A hands-on task in a live cluster, loaded from its directory in cluster/goals. The text fields
+ * are Markdown.
+ */
 export interface Goal {
-  /** Its folder, and the namespace in which it is played: `bakery`. */
+  /** The name of both its directory and its namespace, such as `bakery`. */
   readonly name: string;
   readonly title: string;
-  /** Is something broken, or does the task describe something new? */
+  /** Whether the learner fixes something broken or builds something new. */
   readonly kind: 'repair' | 'build';
-  /** Its place in the list. */
+  /** Its position in the list of goals. */
   readonly order: number;
   readonly level: 'easy' | 'medium' | 'hard';
-  /** What a person has to reach. It names what can be seen, and not why. */
+  /** What the learner has to achieve. It describes symptoms, not causes. */
   readonly task: string;
   readonly hints: readonly string[];
-  /** What happened inside, for those who have reached it. */
+  /** Explains what happened under the hood. Shown once the goal is reached. */
   readonly explanation: string;
-  /** The exercises that build the parts of which the explanation tells. */
+  /** The exercises that implement the components mentioned in the explanation. */
   readonly exercises: readonly string[];
-  /** The id of the lesson that teaches what it needs. That lesson names the goal in turn. */
+  /** The ID of the lesson that teaches the background. That lesson links back to the goal. */
   readonly lesson: string;
-  /** The name of its domain in the CKA; absent if that exam does not ask it. */
+  /** Its CKA domain, or absent if that exam doesn't cover it. */
   readonly cka?: string | undefined;
-  /** The same for the CKAD. */
+  /** Its CKAD domain, or absent if that exam doesn't cover it. */
   readonly ckad?: string | undefined;
-  /** It does not start on a computer that lacks one of these. */
+  /** Tools that must be installed for the goal to start. */
   readonly needs?: readonly GoalNeed[] | undefined;
-  /** It breaks the control plane, so it is played on a cluster of its own. */
+  /** Whether it breaks the control plane and therefore runs in a temporary cluster. */
   readonly throwaway?: boolean | undefined;
-  /** The address of the report about the outage that it retells. */
+  /** The URL of the outage report that it's based on. */
   readonly source?: string | undefined;
-  /** With what it begins: the text of its objects.yaml; '' for nothing. */
+  /** The contents of its objects.yaml, which holds the initial objects, or '' if there are none. */
   readonly objects: string;
 }
 
-/** What the `check.ts` of a goal exports. */
+/** The exports of a goal's `check.ts`. */
 export interface GoalRules {
-  /** Gives what is still missing, as a sentence that does not tell the cause; undefined when the goal is reached. */
+  /**
+   * Returns a sentence that says what's still wrong without revealing the cause, or undefined if
+   * the goal is reached.
+   */
   readonly check: (cluster: GoalCluster) => Promise<string | undefined>;
-  /** Before anything is made: why the goal would harm what the learner has, and what to do; undefined if it can start. */
+  /**
+   * Runs before anything is created. Returns how the goal would conflict with the learner's objects
+   * and what to do about it, or undefined if it can start.
+   */
   readonly tellObstacle?: (cluster: GoalCluster) => Promise<string | undefined>;
-  /** Takes back what no label can mark, such as a change of a node. It can be called twice, and after half of a set-up. */
+  /**
+   * Undoes changes that the goal label can't track, such as changes to a node. Must be idempotent
+   * and handle a partial setup.
+   */
   readonly leave?: (cluster: GoalCluster) => Promise<void>;
-  /** Does what objects alone cannot say, once they are there. */
+  /** Runs after the objects are created, for setup steps that a manifest can't express. */
   readonly prepare?: (cluster: GoalCluster) => Promise<void>;
-  /** What is wrong with a part of its throwaway cluster, until that part is started again. */
+  /**
+   * A bug to inject into a component of the throwaway cluster. It lasts until that component is
+   * restarted.
+   */
   readonly mistake?: Mistake;
 }

@@ -1,15 +1,15 @@
 import type { GoalRules } from './goal.ts';
-import { isStanding } from './goal-standing.ts';
-import { tellUntried } from './trials/cannot-try.ts';
+import { isGoalSetUp } from './goal-standing.ts';
+import { describeCannotTest } from './trials/cannot-try.ts';
 
-/** Loads the code of a goal. The bundler takes every folder's check.ts along. */
+/** Imports a goal's `check.ts`. The bundler includes every file that matches the dynamic import. */
 export async function loadRules(name: string): Promise<GoalRules> {
   const rules: GoalRules = await import(`../${name}/check.ts`);
-  const gone = `This goal isn't set up. Start it again: \`npx course cluster goal ${name}\``;
+  const notSetUpMessage = `This goal isn't set up. Start it again: \`npx course cluster goal ${name}\``;
   return {
     ...rules,
     check: async (cluster) =>
-      (await rules.check(cluster).catch(tellUntried)) ??
-      ((await isStanding(cluster)) ? undefined : gone),
+      (await rules.check(cluster).catch(describeCannotTest)) ??
+      ((await isGoalSetUp(cluster)) ? undefined : notSetUpMessage),
   };
 }

@@ -1,11 +1,14 @@
 import { countNoun } from '../../../text/words.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 
-/** What a Deployment lacks until this many of its Pods are ready, all of them made from its present template. */
-export async function tellMissingPods(
+/**
+ * Checks that a Deployment has this many ready Pods, all from its current template. Returns the
+ * first problem.
+ */
+export async function checkReplicas(
   cluster: GoalCluster,
   name: string,
-  wanted: number,
+  expected: number,
 ): Promise<string | undefined> {
   const deployment = await cluster.get('deployments', name);
   if (!deployment) return `There is no Deployment \`${name}\`.`;
@@ -16,10 +19,10 @@ export async function tellMissingPods(
     replicas = 0,
     observedGeneration = 0,
   } = status ?? {};
-  if (spec?.replicas !== wanted)
-    return `The Deployment \`${name}\` is no longer set to ${countNoun(wanted, 'replica')}.`;
-  if (readyReplicas < wanted) return `${readyReplicas} of ${wanted} Pods are ready.`;
-  const isSettled = updatedReplicas === wanted && replicas === wanted;
+  if (spec?.replicas !== expected)
+    return `The Deployment \`${name}\` is no longer set to ${countNoun(expected, 'replica')}.`;
+  if (readyReplicas < expected) return `${readyReplicas} of ${expected} Pods are ready.`;
+  const isSettled = updatedReplicas === expected && replicas === expected;
   if (isSettled && observedGeneration >= (metadata.generation ?? 0)) return undefined;
   return `The Deployment \`${name}\` is still replacing Pods.`;
 }

@@ -1,16 +1,19 @@
 import { controllerOf, isPodReady, type Pod, type Stored } from 'course/kit';
 import type { GoalRules } from './goal.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import { tellMissingPods } from './missing-pods.ts';
+import { checkReplicas } from './missing-pods.ts';
 import { readPodSpec } from './pod-template.ts';
 
-/** Says what is wrong with one ready Pod. */
+/** Returns what's wrong with a ready Pod, or undefined if nothing is. */
 export type PodCheck = (
   pod: Stored<Pod>,
   cluster: GoalCluster,
 ) => string | undefined | Promise<string | undefined>;
 
-/** The Pods that a workload controls, itself or through its ReplicaSets. Those that are being deleted do not count. */
+/**
+ * Lists the Pods that a workload controls, directly or through its ReplicaSets. Skips terminating
+ * Pods.
+ */
 export async function listOwnedPods(
   cluster: GoalCluster,
   workload: Stored | undefined,
@@ -24,8 +27,10 @@ export async function listOwnedPods(
   );
 }
 
-/** The ready Pods of the workload with this name, whatever labels they have. */
-export async function listOwnPods(
+/**
+ * Lists the ready Pods of the named workload. They're found by owner, regardless of their labels.
+ */
+export async function listReadyPods(
   cluster: GoalCluster,
   name: string,
   resource: 'deployments' | 'daemonsets' | 'statefulsets' = 'deployments',
@@ -33,41 +38,50 @@ export async function listOwnPods(
   return (await listOwnedPods(cluster, await cluster.get(resource, name))).filter(isPodReady);
 }
 
-/** A check that waits until so many Pods of a Deployment are ready, and then looks at one of them. */
-export function checkPodOf(
+/**
+ * Creates a check that requires `replicas` ready Pods in a Deployment, then runs `checkPod` on one
+ * of them.
+ */
+export function createPodCheck(
   name: string,
-  wanted: number,
-  look: (pod: Stored<Pod>, cluster: GoalCluster) => Promise<string | undefined>,
+  replicas: number,
+  checkPod: (pod: Stored<Pod>, cluster: GoalCluster) => Promise<string | undefined>,
 ): GoalRules['check'] {
   return async (cluster) => {
-    const missing = await tellMissingPods(cluster, name, wanted);
-    if (missing) return missing;
+    const problem = await checkReplicas(cluster, name, replicas);
+    if (problem) return problem;
     const [pod] = await listOwnedPods(cluster, await cluster.get('deployments', name));
-    return pod ? look(pod, cluster) : `The Deployment \`${name}\` has no Pods.`;
+    return pod ? checkPod(pod, cluster) : `The Deployment \`${name}\` has no Pods.`;
   };
 }
 
-/** What a Deployment lacks until it really has this many ready Pods, and each passes these checks. */
-export async function tellWrongPods(
+/**
+ * Checks that a Deployment has this many ready Pods and that each one passes the checks. Returns
+ * the first problem.
+ */
+export async function checkDeploymentPods(
   cluster: GoalCluster,
   name: string,
-  wanted: number,
+  replicas: number,
   ...checks: readonly PodCheck[]
 ): Promise<string | undefined> {
-  const missing = await tellMissingPods(cluster, name, wanted);
-  if (missing) return missing;
-  const pods = await listOwnPods(cluster, name);
-  if (pods.length < wanted) return `${pods.length} of ${wanted} Pods are ready.`;
-  return checkPods(cluster, pods, ...checks, hasImagesOf(name));
+  const problem = await checkReplicas(cluster, name, replicas);
+  if (problem) return problem;
+  const pods = await listReadyPods(cluster, name);
+  if (pods.length < replicas) return `${pods.length} of ${replicas} Pods are ready.`;
+  return checkPods(cluster, pods, ...checks, matchesTemplateImages(name));
 }
 
-/** An image can be changed in a Pod alone, and this repair goes with the Pod. */
-function hasImagesOf(name: string): PodCheck {
+/**
+ * Catches an image that was fixed in the Pod but not in the Deployment, because that fix is lost
+ * with the Pod.
+ */
+function matchesTemplateImages(name: string): PodCheck {
   return async ({ metadata, spec }, cluster) => {
     const { initContainers = [], containers = [] } = (await readPodSpec(cluster, name)) ?? {};
     const running = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
-    const changed = [...initContainers, ...containers].find((asked) =>
-      running.some((each) => each.name === asked.name && each.image !== asked.image),
+    const changed = [...initContainers, ...containers].find((template) =>
+      running.some((each) => each.name === template.name && each.image !== template.image),
     );
     return (
       changed &&
@@ -76,7 +90,7 @@ function hasImagesOf(name: string): PodCheck {
   };
 }
 
-/** The first complaint. A check begins only when all Pods have passed the one before. */
+/** Returns the first problem. Each check runs on all Pods before the next one starts. */
 export async function checkPods(
   cluster: GoalCluster,
   pods: readonly Stored<Pod>[],

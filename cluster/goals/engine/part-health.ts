@@ -1,11 +1,11 @@
 import type { GoalCluster } from './goal-cluster.ts';
 
-/** As `kubectl get componentstatuses` shows it. */
-export async function isHealthy(
+/** Returns whether `kubectl get componentstatuses` would show the component as healthy. */
+export async function isComponentHealthy(
   cluster: GoalCluster,
-  part: 'scheduler' | 'controller-manager',
+  component: 'scheduler' | 'controller-manager',
 ): Promise<boolean> {
-  const url = `/api/v1/componentstatuses/${part}`;
+  const url = `/api/v1/componentstatuses/${component}`;
   const health = await cluster.request<{ conditions: { status: string }[] }>({
     method: 'GET',
     url,

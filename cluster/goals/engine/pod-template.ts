@@ -1,7 +1,9 @@
 import type { Container, PodSpec } from 'course/kit';
 import type { GoalCluster } from './goal-cluster.ts';
 
-/** What a Deployment says about its Pods. Undefined when there is no such Deployment. */
+/**
+ * Returns the spec of a Deployment's Pod template, or undefined if the Deployment doesn't exist.
+ */
 export async function readPodSpec(
   cluster: GoalCluster,
   name: string,
@@ -9,7 +11,7 @@ export async function readPodSpec(
   return (await cluster.get('deployments', name))?.spec?.template.spec;
 }
 
-/** What a container is told to run, however it is split into `command`, `args` and lines. */
+/** Joins a container's `command` and `args` into one line with normalized whitespace. */
 export function commandLineOf(container: Container | undefined): string {
   const words = [...(container?.command ?? []), ...(container?.args ?? [])];
   return words.join(' ').replace(/\s+/g, ' ').trim();

@@ -8,8 +8,8 @@ import { type Goal, goalNeeds } from './goal.ts';
 const domainSchema = (exam: Exam) =>
   v.optional(v.picklist(domainsOf(exam).map(({ name }) => name)));
 
-const FactsSchema = v.strictObject({
-  /** Its place in the list, with room between two goals for a new one. */
+const GoalMetadataSchema = v.strictObject({
+  /** The position in the list. Values leave gaps so that new goals can be inserted. */
   order: v.number(),
   kind: v.optional(v.picklist(['repair', 'build']), 'repair'),
   level: v.picklist(['easy', 'medium', 'hard']),
@@ -22,29 +22,34 @@ const FactsSchema = v.strictObject({
   source: v.optional(v.pipe(v.string(), v.url())),
 });
 
-/** Reads every goal below `root` (the course's own folder), from easy to hard. Throws AuthorError. */
+/**
+ * Reads all goals under the course's `root` directory, sorted from easy to hard. Throws
+ * AuthorError.
+ */
 export function readGoals(root: string): Goal[] {
   const dir = join(root, 'cluster', 'goals');
   return readdirSync(dir)
     .filter((name) => existsSync(join(dir, name, 'goal.json')))
     .map((name) => readGoal(join(dir, name), name))
-    .sort((one, other) => one.order - other.order);
+    .sort((a, b) => a.order - b.order);
 }
 
 function readGoal(dir: string, name: string): Goal {
-  const [facts, words, objects] = ['goal.json', 'goal.md', 'objects.yaml'].map((file) =>
-    join(dir, file),
+  const [metadataPath, markdownPath, objectsPath] = ['goal.json', 'goal.md', 'objects.yaml'].map(
+    (file) => join(dir, file),
   ) as [string, string, string];
   return {
     name,
-    ...parseContentJson(FactsSchema, readFileSync(facts, 'utf8'), facts),
-    ...parseWords(readFileSync(words, 'utf8'), words),
-    objects: existsSync(objects) ? readFileSync(objects, 'utf8') : '',
+    ...parseContentJson(GoalMetadataSchema, readFileSync(metadataPath, 'utf8'), metadataPath),
+    ...parseGoalMarkdown(readFileSync(markdownPath, 'utf8'), markdownPath),
+    objects: existsSync(objectsPath) ? readFileSync(objectsPath, 'utf8') : '',
   };
 }
 
-/** The text of a goal.md: its title and task, `## Hints` with a numbered list, and `## What happened`. */
-function parseWords(text: string, path: string) {
+/**
+ * Parses a goal.md: the title and task, a numbered list under `## Hints`, and `## What happened`.
+ */
+function parseGoalMarkdown(text: string, path: string) {
   const parts = /^# ([^\n]+)\n(.+)\n(## Hints\n.+)\n## What happened\n(.+)$/s.exec(text);
   if (!parts)
     throw new AuthorError(
@@ -53,7 +58,7 @@ function parseWords(text: string, path: string) {
       "isn't in the expected format",
       'use the headings "# Title", "## Hints" and "## What happened"',
     );
-  const [, title = '', task = '', ladder = '', explanation = ''] = parts;
-  const [{ rungs: hints } = { rungs: [] }] = parseHints(ladder, path);
+  const [, title = '', task = '', hintsSection = '', explanation = ''] = parts;
+  const [{ rungs: hints } = { rungs: [] }] = parseHints(hintsSection, path);
   return { title, task: task.trim(), hints, explanation: explanation.trim() };
 }

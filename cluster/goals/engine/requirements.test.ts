@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { GoalCluster } from './goal-cluster.ts';
 import { checkRequirements } from './requirements.ts';
-import { CannotTry } from './trials/cannot-try.ts';
+import { CannotTestError } from './trials/cannot-try.ts';
 
 const cluster = {} as GoalCluster;
 const met = async () => undefined;
@@ -19,7 +19,7 @@ it('returns the first problem followed by a checklist of all requirements', asyn
 
 it("marks a requirement that can't be tested as unmet, and explains why", async () => {
   const check = checkRequirements({
-    a: () => Promise.reject(new CannotTry('test it here.')),
+    a: () => Promise.reject(new CannotTestError('test it here.')),
     b: met,
   });
   expect(await check(cluster)).toBe("The check can't test it here.\n○ a\n✓ b");

@@ -1,5 +1,5 @@
 import type { GoalRules } from './goal.ts';
-import { tellUntried } from './trials/cannot-try.ts';
+import { describeCannotTest } from './trials/cannot-try.ts';
 
 /**
  * Maps each requirement's title, which the learner sees, to the check that explains why it isn't
@@ -15,7 +15,7 @@ export function checkRequirements(requirements: Requirements): GoalRules['check'
   return async (cluster) => {
     const reasons: (string | undefined)[] = [];
     for (const check of Object.values(requirements))
-      reasons.push(await check(cluster).catch(tellUntried));
+      reasons.push(await check(cluster).catch(describeCannotTest));
     const firstReason = reasons.find((reason) => reason !== undefined);
     const checklist = Object.keys(requirements).map(
       (name, index) => `${reasons[index] ? '○' : '✓'} ${name}`,

@@ -5,19 +5,19 @@ import { clearGoals } from './clear-goals.ts';
 import { builtInResources } from './dynamic-objects.ts';
 import type { Goal, GoalRules } from './goal.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
-import { goalLabel, ownObjectsAnnotation } from './goal-label.ts';
-import { changeGoal } from './goal-standing.ts';
+import { goalLabel, goalObjectsAnnotation } from './goal-label.ts';
+import { withInProgressMarker } from './goal-standing.ts';
 
-/** An object that a goal begins with, and the collection in which it is created. */
-interface Planned {
+/** One of a goal's initial objects, with the URL of the collection to create it in. */
+interface PlannedObject {
   readonly object: Unstructured;
   readonly url: string;
   readonly namespaced: boolean;
 }
 
 /**
- * Sets a goal up from the start, in a namespace of its own. What an earlier goal has left is removed.
- * If it fails, or `signal` ends it, it removes what it has made and rejects.
+ * Sets up a goal from scratch in its own namespace, after removing any earlier goal. On failure or
+ * abort, it removes what it created and rejects.
  */
 export async function setUpGoal(
   { name, objects, throwaway }: Pick<Goal, 'name' | 'objects' | 'throwaway'>,
@@ -27,10 +27,11 @@ export async function setUpGoal(
 ): Promise<GoalCluster> {
   await connection.throwaway?.remove();
   await (throwaway ? startThrowaway(name, rules, connection) : clearGoals(connection));
-  const cluster = new GoalCluster(name, endWith(signal, connection));
+  const cluster = new GoalCluster(name, withAbortSignal(signal, connection));
   const build = () => buildGoal(cluster, planObjects(name, objects), rules);
-  // A broken control plane takes no more writes, and nobody keeps that cluster.
-  await (throwaway ? build() : changeGoal(cluster, build)).catch(async (error) => {
+  // A throwaway cluster needs no in-progress marker: its broken control plane may not accept
+  // writes, and it's deleted anyway.
+  await (throwaway ? build() : withInProgressMarker(cluster, build)).catch(async (error) => {
     await (throwaway ? connection.throwaway?.remove() : clearGoals(connection))?.catch(() => {});
     throw error;
   });
@@ -46,54 +47,61 @@ function startThrowaway(
   return throwaway.start(name, mistake);
 }
 
-function endWith(signal: AbortSignal | undefined, connection: GoalConnection): GoalConnection {
+function withAbortSignal(
+  signal: AbortSignal | undefined,
+  connection: GoalConnection,
+): GoalConnection {
   if (!signal) return connection;
-  const ask: GoalConnection['ask'] = async (request) => {
+  const send: GoalConnection['ask'] = async (request) => {
     signal.throwIfAborted();
     return connection.ask(request);
   };
-  return { ...connection, ask };
+  return { ...connection, ask: send };
 }
 
 async function buildGoal(
   cluster: GoalCluster,
-  planned: readonly Planned[],
+  planned: readonly PlannedObject[],
   { tellObstacle, prepare }: GoalRules,
 ): Promise<void> {
-  const obstacle = (await tellTakenName(cluster, planned)) ?? (await tellObstacle?.(cluster));
-  if (obstacle) throw new Error(obstacle);
+  const conflict = (await checkNameConflicts(cluster, planned)) ?? (await tellObstacle?.(cluster));
+  if (conflict) throw new Error(conflict);
   for (const { url, object } of planned)
     if (!(await cluster.request({ method: 'POST', url, body: object })))
       throw new Error(`${url} is missing`);
   await prepare?.(cluster);
 }
 
-async function tellTakenName(
+async function checkNameConflicts(
   cluster: GoalCluster,
-  planned: readonly Planned[],
+  planned: readonly PlannedObject[],
 ): Promise<string | undefined> {
-  for (const each of planned) {
-    const { kind, metadata } = each.object;
-    if (!each.namespaced && (await cluster.request({ method: 'GET', url: urlOf(each) })))
+  for (const entry of planned) {
+    const { kind, metadata } = entry.object;
+    if (!entry.namespaced && (await cluster.request({ method: 'GET', url: urlOf(entry) })))
       return `you already have a ${kind} "${metadata?.name}", and the goal needs that name.`;
   }
   return undefined;
 }
 
-/** The goal's namespace, and then what its objects.yaml has. */
-function planObjects(name: string, objects: string): Planned[] {
+/** Returns the goal's namespace followed by the objects in its objects.yaml. */
+function planObjects(name: string, objects: string): PlannedObject[] {
   const planned = parseAllDocuments(objects).map((document) => planObject(name, document.toJS()));
   const urls = planned.filter(({ namespaced }) => !namespaced).map(urlOf);
-  const own = urls.length > 0 && { annotations: { [ownObjectsAnnotation]: urls.join(' ') } };
-  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name, ...own } };
+  const annotations = urls.length > 0 && {
+    annotations: { [goalObjectsAnnotation]: urls.join(' ') },
+  };
+  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name, ...annotations } };
   return [planObject(name, namespace), ...planned];
 }
 
-/** In the goal's namespace, unless it names another one. Without a namespace, it gets the goal's label. */
-function planObject(goal: string, object: Unstructured): Planned {
+/**
+ * Namespaced objects default to the goal's namespace. Cluster-scoped objects get the goal label.
+ */
+function planObject(goal: string, object: Unstructured): PlannedObject {
   const { apiVersion, kind, metadata = {} } = object;
   const resource = builtInResources.find(
-    (each) => each.apiVersion === apiVersion && each.kind === kind,
+    (entry) => entry.apiVersion === apiVersion && entry.kind === kind,
   );
   if (!resource)
     throw new Error(`objects.yaml has a ${kind} in ${apiVersion}, which the cluster doesn't serve`);
@@ -106,6 +114,6 @@ function planObject(goal: string, object: Unstructured): Planned {
   };
 }
 
-function urlOf({ url, object }: Planned): string {
+function urlOf({ url, object }: PlannedObject): string {
   return `${url}/${object.metadata?.name}`;
 }

@@ -1,29 +1,32 @@
 import type { GoalCluster } from './goal-cluster.ts';
-import { tellMissingPods } from './missing-pods.ts';
+import { checkReplicas } from './missing-pods.ts';
 
-const looksPerSecond = 4;
+const pollsPerSecond = 4;
 
 /**
- * What a Deployment lacks until this many of its Pods are ready, and stay so for some seconds. A container without a readiness
- * probe is ready between two crashes, so one look is not enough.
+ * Checks that a Deployment has this many ready Pods and that they stay ready for `seconds`. One
+ * poll isn't enough, because a container without a readiness probe is ready between crashes.
  */
-export async function tellUnsteadyPods(
+export async function checkStablePods(
   cluster: GoalCluster,
   name: string,
-  wanted: number,
+  replicas: number,
   seconds = 3,
 ): Promise<string | undefined> {
-  const before = await listRuns(cluster);
-  const missing = await tellMissingPods(cluster, name, wanted);
-  if (missing) return missing;
-  const hasChanged = async () => (await listRuns(cluster)) !== before;
-  if (await cluster.waitFor(hasChanged, seconds * looksPerSecond))
+  const before = await getContainerFingerprint(cluster);
+  const problem = await checkReplicas(cluster, name, replicas);
+  if (problem) return problem;
+  const hasChanged = async () => (await getContainerFingerprint(cluster)) !== before;
+  if (await cluster.waitFor(hasChanged, seconds * pollsPerSecond))
     return `The Pods of \`${name}\` haven't yet run for ${seconds} seconds without interruption.`;
-  return tellMissingPods(cluster, name, wanted);
+  return checkReplicas(cluster, name, replicas);
 }
 
-/** A text that changes when a container of a ReplicaSet starts or ends. */
-async function listRuns(cluster: GoalCluster): Promise<string> {
+/**
+ * Returns a fingerprint that changes whenever a container in a controller-owned Pod starts or
+ * exits.
+ */
+async function getContainerFingerprint(cluster: GoalCluster): Promise<string> {
   const pods = await cluster.list('pods');
   return pods
     .filter(({ metadata }) => metadata.ownerReferences && !metadata.deletionTimestamp)

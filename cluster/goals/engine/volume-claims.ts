@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { PersistentVolumeClaim, Pod, Stored, VolumeMount } from 'course/kit';
 import type { GoalCluster } from './goal-cluster.ts';
-import { sizeOf } from './requested.ts';
+import { toNanoValue } from './requested.ts';
 
 /**
  * Finds the innermost volume mount that contains this directory. Defaults to the Pod's first
@@ -46,7 +46,7 @@ export async function checkClaim(
   const subject = `The claim \`${name}\``;
   if (claim.metadata.deletionTimestamp) return `${subject} is being deleted.`;
   const requested = String(claim.spec?.resources?.requests?.storage ?? 0);
-  if (sizeOf(requested) !== sizeOf(size))
+  if (toNanoValue(requested) !== toNanoValue(size))
     return `${subject} requests ${requested} instead of ${size}.`;
   if (!claim.spec?.accessModes?.includes('ReadWriteOnce'))
     return `${subject} doesn't have the access mode \`ReadWriteOnce\`.`;

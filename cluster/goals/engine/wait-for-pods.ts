@@ -1,5 +1,5 @@
 import type { GoalCluster } from './goal-cluster.ts';
-import { tellMissingPods } from './missing-pods.ts';
+import { checkReplicas } from './missing-pods.ts';
 
 /**
  * Waits until a Deployment has `count` ready Pods, and rejects on a timeout. For goals that break
@@ -10,7 +10,7 @@ export async function waitForPods(
   name: string,
   count: number,
 ): Promise<void> {
-  const areReady = async () => (await tellMissingPods(cluster, name, count)) === undefined;
+  const areReady = async () => (await checkReplicas(cluster, name, count)) === undefined;
   if (!(await cluster.waitFor(areReady)))
     throw new Error(`the Pods of ${name} didn't become ready`);
 }

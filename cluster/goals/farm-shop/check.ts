@@ -1,10 +1,10 @@
 import type { Deployment, Service } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
-import { answersUrl } from '../engine/network/follow-call.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
-import { findReleased, listRevisions } from '../engine/releases.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
+import { canReachUrl } from '../engine/network/follow-call.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
+import { findInManifest, listRevisions } from '../engine/releases.ts';
 import { installShop } from './install-shop.ts';
 
 const name = 'farm-shop';
@@ -24,16 +24,16 @@ export const check: GoalRules['check'] = async (cluster) => {
     ({ info }) => info.status === 'deployed',
   );
   const released = tellWrong(
-    findReleased(deployed, 'Deployment', name),
-    findReleased(deployed, 'Service', name),
+    findInManifest(deployed, 'Deployment', name),
+    findInManifest(deployed, 'Service', name),
   );
   if (released) return `In the Helm release, the shop ${released}.`;
-  return (await tellMissingPods(cluster, name, 3)) ?? tellClosed(cluster);
+  return (await checkReplicas(cluster, name, 3)) ?? tellClosed(cluster);
 };
 
 async function tellClosed(cluster: GoalCluster): Promise<string | undefined> {
-  const pods = await listOwnPods(cluster, name);
-  if (await answersUrl(cluster, pods.slice(0, 1), `http://${name}:8080`, pods)) return undefined;
+  const pods = await listReadyPods(cluster, name);
+  if (await canReachUrl(cluster, pods.slice(0, 1), `http://${name}:8080`, pods)) return undefined;
   return 'Customers get no response from the shop on port 8080 of its Service.';
 }
 

@@ -1,11 +1,11 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 import { installShop } from './install-shop.ts';
 
-export const solution: Play = (cluster) =>
+export const solution: GoalAttempt = (cluster) =>
   installShop(cluster, 'image.tag=2,replicas=3,service.port=8080');
 
 /** The shop works, but Helm does not know of the repair. */
-export const nearMiss: Play = async (cluster) => {
+export const nearMiss: GoalAttempt = async (cluster) => {
   await cluster.patch('deployments', 'farm-shop', { spec: { replicas: 3 } });
   await cluster.patch('services', 'farm-shop', {
     spec: { ports: [{ port: 8080, targetPort: 'http' }] },

@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const setPorts =
-  (port: number, targetPort: number): Play =>
+  (port: number, targetPort: number): GoalAttempt =>
   (cluster) =>
     cluster.patch('services', 'ferry', { spec: { ports: [{ port, targetPort }] } });
 

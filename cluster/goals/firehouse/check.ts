@@ -1,8 +1,13 @@
 import { type Pod, quantityValue } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
-import { checkPods, listOwnPods, type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
-import { requestOf, thousandths } from '../engine/requested.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
+import {
+  checkDeploymentPods,
+  checkPods,
+  listReadyPods,
+  type PodCheck,
+} from '../engine/own-pods.ts';
+import { getPodRequest, toMilliValue } from '../engine/requested.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
 
 const labels = { app: 'parade' };
@@ -27,7 +32,7 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
 
 /** The parade comes to a town whose alarm works. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  const works = async () => !(await tellMissingPods(cluster, 'alarm', 1));
+  const works = async () => !(await checkReplicas(cluster, 'alarm', 1));
   if (!(await cluster.waitFor(works))) throw new Error("the alarm didn't start.");
   const container = {
     name: 'band',
@@ -46,9 +51,9 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.get('daemonsets', 'parade')))
     return 'The parade is gone. Restart this goal to bring it back.';
-  const problem = await tellWrongPods(cluster, 'alarm', 1, requests('4Gi'), servesPage);
+  const problem = await checkDeploymentPods(cluster, 'alarm', 1, requests('4Gi'), servesPage);
   if (problem) return problem;
-  const bands = await listOwnPods(cluster, 'parade', 'daemonsets');
+  const bands = await listReadyPods(cluster, 'parade', 'daemonsets');
   if (bands.length === 0) return "The alarm is back, but none of the parade's Pods are ready.";
   const open = (await cluster.list('nodes')).filter(({ spec }) => !spec?.taints?.length);
   if (bands.length < open.length - 1) return 'The parade is missing more than one Pod.';
@@ -57,7 +62,7 @@ export const check: GoalRules['check'] = async (cluster) => {
 
 function requests(memory: string): PodCheck {
   return (pod) =>
-    requestOf(pod, 'memory') < thousandths(memory)
+    getPodRequest(pod, 'memory') < toMilliValue(memory)
       ? `The Pod \`${pod.metadata.name}\` needs ${memory} of memory, but requests less.`
       : undefined;
 }

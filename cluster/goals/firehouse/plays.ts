@@ -1,12 +1,12 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = (cluster) =>
+export const solution: GoalAttempt = (cluster) =>
   cluster.patch('deployments', 'alarm', {
     spec: { template: { spec: { priorityClassName: 'system-node-critical' } } },
   });
 
 /** The alarm gets its place, but only because the parade fits on no node any more. */
-export const nearMiss: Play = (cluster) =>
+export const nearMiss: GoalAttempt = (cluster) =>
   cluster.patch('daemonsets', 'parade', {
     spec: { template: { spec: { nodeSelector: { street: 'none' } } } },
   });

@@ -1,8 +1,8 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
-import { thousandths } from '../engine/requested.ts';
-import { tellUnsteadyPods } from '../engine/steady-pods.ts';
-import { findCommand } from '../engine/trials/at-work.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
+import { toMilliValue } from '../engine/requested.ts';
+import { checkStablePods } from '../engine/steady-pods.ts';
+import { findContainerByCommand } from '../engine/trials/at-work.ts';
 import { readLog } from '../engine/trials/inside.ts';
 
 const iron = '100M';
@@ -10,16 +10,17 @@ const command = `stress --vm 1 --vm-bytes ${iron} --vm-hang 0`;
 const highestLimit = '512Mi';
 
 export const check: GoalRules['check'] = async (cluster) =>
-  (await tellWrongPods(cluster, 'foundry', 1, melts)) ?? tellUnsteadyPods(cluster, 'foundry', 1);
+  (await checkDeploymentPods(cluster, 'foundry', 1, melts)) ??
+  checkStablePods(cluster, 'foundry', 1);
 
 const melts: PodCheck = async (pod, cluster) => {
-  const furnace = findCommand(pod, command);
+  const furnace = findContainerByCommand(pod, command);
   if (!furnace) return "The furnace's command or arguments have changed.";
-  const limit = thousandths(furnace.resources?.limits?.memory);
-  if (limit === 0 || limit > thousandths(highestLimit))
+  const limit = toMilliValue(furnace.resources?.limits?.memory);
+  if (limit === 0 || limit > toMilliValue(highestLimit))
     return `The furnace must have a memory limit of at most ${highestLimit}.`;
   // On a busy computer, it can take longer to fill the memory than the Pods are watched.
-  if (limit <= thousandths(iron)) return "The furnace doesn't stay running.";
+  if (limit <= toMilliValue(iron)) return "The furnace doesn't stay running.";
   const log = await readLog(cluster, { pod, container: furnace.name });
   return log ? undefined : "The furnace hasn't started melting.";
 };

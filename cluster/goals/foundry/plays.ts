@@ -1,7 +1,7 @@
 import { editContainer } from '../engine/testing/edit-pods.ts';
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = editContainer({ resources: { limits: { memory: '256Mi' } } });
+export const solution: GoalAttempt = editContainer({ resources: { limits: { memory: '256Mi' } } });
 
 /** The furnace runs, and can take all memory of its node. */
-export const nearMiss: Play = editContainer({ resources: {} });
+export const nearMiss: GoalAttempt = editContainer({ resources: {} });

@@ -1,6 +1,6 @@
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { tellWrongPods } from '../engine/own-pods.ts';
+import { checkDeploymentPods } from '../engine/own-pods.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
 
@@ -21,7 +21,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   const version = labels[`${label}-version`] ?? 'latest';
   if (oldVersion.test(version))
     return `The namespace enforces the rules of ${version}, which are less strict.`;
-  return (await tellWrongPods(cluster, 'goldsmith', 2, servesPage)) ?? tellRefusal(cluster);
+  return (await checkDeploymentPods(cluster, 'goldsmith', 2, servesPage)) ?? tellRefusal(cluster);
 };
 
 /** Pods that came in while the label was away keep running, so the apiserver is asked about one more. */

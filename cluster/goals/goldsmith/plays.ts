@@ -1,7 +1,7 @@
 import { editContainer } from '../engine/testing/edit-pods.ts';
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = editContainer({
+export const solution: GoalAttempt = editContainer({
   securityContext: {
     allowPrivilegeEscalation: false,
     capabilities: { drop: ['ALL'] },
@@ -11,13 +11,13 @@ export const solution: Play = editContainer({
 });
 
 /** The rule is away only until the Pods are in. */
-export const nearMiss: Play = async (cluster, village) => {
+export const nearMiss: GoalAttempt = async (cluster, harness) => {
   const enforce = (level: string) =>
     cluster.patch('namespaces', 'goldsmith', {
       metadata: { labels: { 'pod-security.kubernetes.io/enforce': level } },
     });
   await enforce('privileged');
-  await editContainer({ image: 'web:2' })(cluster, village);
-  await village.pass(10);
+  await editContainer({ image: 'web:2' })(cluster, harness);
+  await harness.pass(10);
   await enforce('restricted');
 };

@@ -1,5 +1,5 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
 
 /** A class that a player has created is theirs and stays. So the claim names one that is still missing. */
@@ -15,8 +15,8 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 };
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const missing = await tellMissingPods(cluster, 'granary', 1);
-  if (missing) return missing;
+  const problem = await checkReplicas(cluster, 'granary', 1);
+  if (problem) return problem;
   const volumes = await findMountedVolumes(cluster, 'granary', '/data');
   return volumes.length > 0
     ? undefined

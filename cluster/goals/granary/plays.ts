@@ -1,11 +1,11 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 import { replaceClaim } from '../engine/testing/replace-claim.ts';
 
-export const solution: Play = (cluster) =>
+export const solution: GoalAttempt = (cluster) =>
   replaceClaim(cluster, 'grain', { storageClassName: 'standard' });
 
 /** The Pod starts, but its files go when it goes. */
-export const nearMiss: Play = (cluster) =>
+export const nearMiss: GoalAttempt = (cluster) =>
   cluster.patch('deployments', 'granary', {
     spec: { template: { spec: { volumes: [{ name: 'data', emptyDir: {} }] } } },
   });

@@ -1,9 +1,9 @@
 import type { ConfigMap, Deployment } from 'course/kit';
 import type { Release } from '../../addons/helm/releases/release.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
-import { readVariable } from '../engine/network/app-pods.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
-import { findReleased, listRevisions } from '../engine/releases.ts';
+import { readEnvVar } from '../engine/network/app-pods.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
+import { findInManifest, listRevisions } from '../engine/releases.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 const name = 'plant-shop';
@@ -24,8 +24,8 @@ export const check = checkRequirements({
   'Run 2 Pods on version 2 with the color green': async (cluster) => {
     const problem = await checkDeployment(cluster, name, { replicas: 2, image: 'web:2' });
     if (problem) return problem;
-    for (const pod of await listOwnPods(cluster, name)) {
-      const color = await readVariable(cluster, pod, 'COLOR');
+    for (const pod of await listReadyPods(cluster, name)) {
+      const color = await readEnvVar(cluster, pod, 'COLOR');
       if (color !== 'green')
         return `The Pod \`${pod.metadata.name}\` started with \`COLOR=${color}\`.`;
     }
@@ -40,14 +40,14 @@ function isFirstStep(release: Release): boolean {
 /** Reads the objects that the chart has made, so it does not matter how the values were given. */
 function tellWrong(revision: Release, image: string): string | undefined {
   const { chart, version } = revision;
-  const shop = findReleased<Deployment>(revision, 'Deployment', name)?.spec;
+  const shop = findInManifest<Deployment>(revision, 'Deployment', name)?.spec;
   const faults = [
     chart.metadata.name !== 'shop' && "isn't from the chart `shop`",
     shop?.template?.spec?.containers?.[0]?.image !== image && `doesn't use the image \`${image}\``,
     shop?.replicas !== 2 && "isn't set to 2 replicas",
-    findReleased<ConfigMap>(revision, 'ConfigMap', name)?.data?.COLOR !== 'green' &&
+    findInManifest<ConfigMap>(revision, 'ConfigMap', name)?.data?.COLOR !== 'green' &&
       "doesn't set the color to `green`",
-    findReleased<Deployment>(revision, 'Deployment', `${name}-cache`) && 'has the cache enabled',
+    findInManifest<Deployment>(revision, 'Deployment', `${name}-cache`) && 'has the cache enabled',
   ].filter((fault) => typeof fault === 'string');
   if (faults.length === 0) return undefined;
   return `Revision ${version} ${new Intl.ListFormat('en').format(faults)}.`;

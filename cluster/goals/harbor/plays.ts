@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = (cluster) =>
+export const solution: GoalAttempt = (cluster) =>
   cluster.patch('configmaps', 'aurora', { metadata: { finalizers: null } });
 
 /** To delete it again changes nothing. */
-export const nearMiss: Play = (cluster) => cluster.delete('configmaps', 'aurora');
+export const nearMiss: GoalAttempt = (cluster) => cluster.delete('configmaps', 'aurora');

@@ -1,6 +1,6 @@
 import type { Job } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { findCommand } from '../engine/trials/at-work.ts';
+import { findContainerByCommand } from '../engine/trials/at-work.ts';
 import { startJob } from './start-job.ts';
 
 const work = 'sh -c echo "I cut the wheat."; sleep 6; echo "The wheat is in the barn."';
@@ -15,12 +15,12 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (!plan) return 'There is no CronJob `harvest`.';
   const next = plan.jobTemplate;
   if (plan.suspend || next.spec?.suspend) return 'The CronJob `harvest` no longer starts any work.';
-  if (!findCommand(next.spec?.template ?? {}, work))
+  if (!findContainerByCommand(next.spec?.template ?? {}, work))
     return "The farmer's command in the CronJob has changed.";
   if (secondsOf(next, 1 + (next.spec?.backoffLimit ?? 6)) > hourSeconds)
     return 'A hung harvest would keep running for over an hour.';
   const finishers = (await cluster.list('pods'))
-    .filter((pod) => pod.status?.phase === 'Succeeded' && findCommand(pod, work))
+    .filter((pod) => pod.status?.phase === 'Succeeded' && findContainerByCommand(pod, work))
     .map(({ metadata }) => metadata.ownerReferences?.[0]?.uid);
   const done = (await cluster.list('jobs')).filter(({ metadata }) =>
     finishers.includes(metadata.uid),

@@ -1,8 +1,8 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 import { startJob } from './start-job.ts';
 
 const allow =
-  (activeDeadlineSeconds: number | null): Play =>
+  (activeDeadlineSeconds: number | null): GoalAttempt =>
   async (cluster) => {
     const jobTemplate = { spec: { activeDeadlineSeconds } };
     await cluster.patch('cronjobs', 'harvest', { spec: { jobTemplate } });

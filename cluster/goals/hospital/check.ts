@@ -2,7 +2,7 @@ import { matchesLabelSelector, type Pod, type Stored } from 'course/kit';
 import { countHealthy } from '../../kubernetes/components/disruption/count-healthy.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 export const check = checkRequirements({
@@ -16,7 +16,7 @@ export const check = checkRequirements({
     return refusal ?? 'A drain can evict the `surgery` Pod.';
   },
   'Leave `canteen` running, without a budget': async (cluster) => {
-    const [budget] = await listBudgets(cluster, await listOwnPods(cluster, 'canteen'));
+    const [budget] = await listBudgets(cluster, await listReadyPods(cluster, 'canteen'));
     if (budget) return `The budget \`${budget.metadata.name}\` also selects \`canteen\`.`;
     return checkDeployment(cluster, 'canteen');
   },
@@ -37,7 +37,7 @@ async function tellWard(cluster: GoalCluster, size: number): Promise<string | un
 async function findBudget(cluster: GoalCluster, name: string, fewest: number) {
   const problem = await checkDeployment(cluster, name);
   if (problem) return problem;
-  const pods = await listOwnPods(cluster, name);
+  const pods = await listReadyPods(cluster, name);
   const [pod] = pods;
   if (!pod || pods.length < fewest) return `\`${name}\` must keep at least ${fewest} Pods.`;
   const [budget, second] = await listBudgets(cluster, pods);

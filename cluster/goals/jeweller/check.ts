@@ -3,10 +3,10 @@ import type { RouteResult } from '../../kubernetes/components/ingress-router/que
 import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { tellStoppedApp } from '../engine/network/app-pods.ts';
+import { checkAppsRunning } from '../engine/network/app-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 import { callRouter } from '../engine/trials/call-router.ts';
-import { rememberTrial } from '../engine/trials/remember-trial.ts';
+import { cacheTrial } from '../engine/trials/remember-trial.ts';
 
 const host = 'jeweller.localhost';
 /** The namespace keeps the certificate, because the player deletes the ConfigMap. */
@@ -38,7 +38,7 @@ export const check = checkRequirements({
       return 'The router gets the certificate from a Secret other than `jeweller-tls`.';
     return (
       (await tellWrongRoute(cluster)) ??
-      (await tellStoppedApp(cluster, 'showcase')) ??
+      (await checkAppsRunning(cluster, 'showcase')) ??
       tellSilence(cluster)
     );
   },
@@ -65,7 +65,10 @@ async function isDelivered(cluster: GoalCluster, certificate: string): Promise<b
 
 async function tellWrongRoute(cluster: GoalCluster): Promise<string | undefined> {
   for (const path of ['/', '/rings/7']) {
-    const to = await cluster.ask<RouteResult>({ to: 'ingress router', about: { host, path } });
+    const to = await cluster.queryComponent<RouteResult>({
+      to: 'ingress router',
+      about: { host, path },
+    });
     if ('status' in to) return to.message;
     if (to.service !== `${cluster.namespace}/showcase`)
       return `The router sends \`${path}\` to the Service \`${to.service}\`.`;
@@ -77,11 +80,11 @@ async function tellSilence(cluster: GoalCluster): Promise<string | undefined> {
   const objects = [];
   for (const resource of ['ingresses', 'services', 'pods', 'networkpolicies'] as const)
     objects.push(...(await cluster.list(resource)).map(({ metadata }) => metadata.resourceVersion));
-  const hasAnswered = await rememberTrial(
+  const hasAnswered = await cacheTrial(
     cluster,
     objects,
     async () =>
-      /^HTTP\S+ 200 .*\nshowcase-/s.test((await callRouter(cluster, host, '/')).answer) ||
+      /^HTTP\S+ 200 .*\nshowcase-/s.test((await callRouter(cluster, host, '/')).response) ||
       undefined,
   );
   return hasAnswered

@@ -1,6 +1,6 @@
 import type { HorizontalPodAutoscaler } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { tellWrongPods } from '../engine/own-pods.ts';
+import { checkDeploymentPods } from '../engine/own-pods.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
@@ -12,8 +12,8 @@ export const check: GoalRules['check'] = async (cluster) => {
     return 'The autoscaler must add Pods when the load is high, up to 3.';
   const deployment = await cluster.get('deployments', 'kiosk');
   const wanted = Math.max(1, deployment?.spec?.replicas ?? 1);
-  const missing = await tellWrongPods(cluster, 'kiosk', wanted, servesPage);
-  if (missing || followsCpu(scaler)) return missing;
+  const problem = await checkDeploymentPods(cluster, 'kiosk', wanted, servesPage);
+  if (problem || followsCpu(scaler)) return problem;
   return "The autoscaler doesn't know the kiosk's CPU load. It checks every 15 seconds.";
 };
 

@@ -1,11 +1,11 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = (cluster) => {
+export const solution: GoalAttempt = (cluster) => {
   const resources = { requests: { cpu: '100m', memory: '32Mi' } };
   const containers = [{ name: 'seller', image: 'web:1', resources }];
   return cluster.patch('deployments', 'kiosk', { spec: { template: { spec: { containers } } } });
 };
 
 /** There are more Pods, but their number does not follow the load. */
-export const nearMiss: Play = (cluster) =>
+export const nearMiss: GoalAttempt = (cluster) =>
   cluster.patch('deployments', 'kiosk', { spec: { replicas: 3 } });

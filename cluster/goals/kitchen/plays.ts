@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const allow =
-  (...verbs: string[]): Play =>
+  (...verbs: string[]): GoalAttempt =>
   (cluster) =>
     cluster.patch('roles', 'cold-dishes', {
       rules: [{ apiGroups: [''], resources: ['configmaps'], verbs }],

@@ -2,9 +2,9 @@ import type { Container } from 'course/kit';
 import type { PodMetrics } from '../../kubernetes/node/metrics/metrics.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkPodOf } from '../engine/own-pods.ts';
+import { createPodCheck } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
-import { sizeOf } from '../engine/requested.ts';
+import { toNanoValue } from '../engine/requested.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 /** As objects.yaml has them. Only the dryer's request can change. */
@@ -27,32 +27,35 @@ async function tellWrongReport(cluster: GoalCluster): Promise<string | undefined
   return `\`${named}\` isn't the Deployment whose Pod uses the most memory.`;
 }
 
-const checkRequest = checkPodOf('dryer', 1, async ({ metadata, spec }, cluster) => {
-  const request = sizeOf(findMachine(spec?.containers)?.resources?.requests?.memory);
+const checkRequest = createPodCheck('dryer', 1, async ({ metadata, spec }, cluster) => {
+  const request = toNanoValue(findMachine(spec?.containers)?.resources?.requests?.memory);
   const tooLow = 'The hungriest Pod uses more memory than it requests.';
   // A first measurement can come before the memory is filled.
-  if (request <= sizeOf(dryerLoad)) return tooLow;
+  if (request <= toNanoValue(dryerLoad)) return tooLow;
   const url = `/apis/metrics.k8s.io/v1beta1/namespaces/${cluster.namespace}/pods/${metadata.name}`;
   const metrics = await cluster.request<PodMetrics>({ method: 'GET', url });
   const used = metrics?.containers.find(({ name }) => name === 'machine')?.usage.memory;
   if (!used) return 'The new Pod has no metrics yet. They can take up to 15 seconds.';
-  return sizeOf(used) > request ? tooLow : undefined;
+  return toNanoValue(used) > request ? tooLow : undefined;
 });
 
-const checkLimit = checkPodOf('dryer', 1, async ({ spec }) => {
+const checkLimit = createPodCheck('dryer', 1, async ({ spec }) => {
   const limit = findMachine(spec?.containers)?.resources?.limits?.memory;
-  if (!sizeOf(limit)) return 'The hungriest Pod has no memory limit.';
-  return sizeOf(limit) > sizeOf(highestLimit) ? `Its memory limit is ${limit}.` : undefined;
+  if (!toNanoValue(limit)) return 'The hungriest Pod has no memory limit.';
+  return toNanoValue(limit) > toNanoValue(highestLimit)
+    ? `Its memory limit is ${limit}.`
+    : undefined;
 });
 
 const checkMachines: GoalRules['check'] = async (cluster) => {
   for (const { name, load, request } of machines) {
-    const changed = await checkPodOf(name, 1, async ({ spec }) => {
+    const changed = await createPodCheck(name, 1, async ({ spec }) => {
       const machine = findMachine(spec?.containers);
       if (commandLineOf(machine) !== `stress --vm ${load} --vm-hang 0`)
         return `The command in the \`${name}\` Pod has changed.`;
       const { requests, limits } = machine?.resources ?? {};
-      const isSame = !request || (sizeOf(requests?.memory) === sizeOf(request) && !limits?.memory);
+      const isSame =
+        !request || (toNanoValue(requests?.memory) === toNanoValue(request) && !limits?.memory);
       return isSame ? undefined : `The \`${name}\` Pod must request ${request} and have no limit.`;
     })(cluster);
     if (changed) return changed;

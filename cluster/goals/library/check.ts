@@ -1,22 +1,22 @@
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { selectsNextPod } from '../engine/network/ask-plugin.ts';
-import { answersUrl, traceUrl } from '../engine/network/follow-call.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
+import { canReachUrl, traceUrl } from '../engine/network/follow-call.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
 
 const url = 'http://library:8080';
 
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.get('services', 'library'))) return 'There is no Service `library`.';
-  const stopped = await checkRunning(cluster, 'library');
-  if (stopped) return stopped;
-  const pods = await listOwnPods(cluster, 'library');
+  const problem = await checkRunning(cluster, 'library');
+  if (problem) return problem;
+  const pods = await listReadyPods(cluster, 'library');
   const visitors = pods.slice(0, 1);
   const ends = await Promise.all(visitors.map((pod) => traceUrl(cluster, pod, url, pods)));
   const reached = new Set(ends.flat().filter(Boolean)).size;
   if (reached < 2)
     return `On port 8080, the Service \`library\` reaches ${reached} of 2 Pods from the Deployment.`;
-  if (!(await answersUrl(cluster, visitors, url, pods)))
+  if (!(await canReachUrl(cluster, visitors, url, pods)))
     return `Not every visitor gets a response from the Deployment at \`${url}\`.`;
   if (await selectsNextPod(cluster, 'library')) return undefined;
   return "Visitors get a response, but the Service wouldn't select the Pods after the next rollout.";

@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const select =
-  (selector: object): Play =>
+  (selector: object): GoalAttempt =>
   (cluster) =>
     cluster.patch('services', 'library', { spec: { selector } });
 

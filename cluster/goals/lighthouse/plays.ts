@@ -1,13 +1,13 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const key = '/lighthouse/keeper';
 
-export const solution: Play = async (cluster) => {
+export const solution: GoalAttempt = async (cluster) => {
   await cluster.etcd({ call: 'grant', lease: 7, ttl: 60 });
   await cluster.etcd({ call: 'put', key, value: 'ada', options: { lease: 7 } });
 };
 
 /** The right name, and again for ever. */
-export const nearMiss: Play = async (cluster) => {
+export const nearMiss: GoalAttempt = async (cluster) => {
   await cluster.etcd({ call: 'put', key, value: 'ada' });
 };

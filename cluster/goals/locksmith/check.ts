@@ -1,11 +1,11 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const missing = await tellMissingPods(cluster, 'locksmith', 2);
-  if (missing) return missing;
-  for (const { spec } of await listOwnPods(cluster, 'locksmith'))
+  const problem = await checkReplicas(cluster, 'locksmith', 2);
+  if (problem) return problem;
+  for (const { spec } of await listReadyPods(cluster, 'locksmith'))
     for (const { name, securityContext } of [
       ...(spec?.initContainers ?? []),
       ...(spec?.containers ?? []),

@@ -1,5 +1,5 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
 
 const node = 'node-1';
 /** An annotation of the namespace with the uid of the customer, who must not be replaced. */
@@ -26,7 +26,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     const customer = pods.find(({ metadata }) => metadata.name === 'customer');
     const isThere = pods.some(({ spec }) => spec?.nodeName === node);
     const isServed = isThere && customer?.status?.phase === 'Running';
-    return isServed && !(await tellMissingPods(cluster, 'market', 1));
+    return isServed && !(await checkReplicas(cluster, 'market', 1));
   });
   if (!isOpen) throw new Error("the market didn't open.");
   const annotations = { [firstCustomer]: (await cluster.get('pods', 'customer'))?.metadata.uid };
@@ -52,5 +52,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   const machine = await cluster.get('nodes', node);
   if (!machine?.spec?.unschedulable) return `The node ${node} isn't cordoned.`;
   const deployment = await cluster.get('deployments', 'market');
-  return tellMissingPods(cluster, 'market', Math.max(1, deployment?.spec?.replicas ?? 1));
+  return checkReplicas(cluster, 'market', Math.max(1, deployment?.spec?.replicas ?? 1));
 };

@@ -1,5 +1,5 @@
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 /** As `kubectl drain node-1` does it: evicts what runs there, and asks again when it is refused. */
 async function drain(cluster: GoalCluster): Promise<void> {
@@ -25,7 +25,7 @@ async function addStall(cluster: GoalCluster): Promise<void> {
   });
 }
 
-export const solution: Play = async (cluster) => {
+export const solution: GoalAttempt = async (cluster) => {
   await addStall(cluster);
   const spec = { minAvailable: 1, selector: { matchLabels: { app: 'market' } } };
   await cluster.create('poddisruptionbudgets', { metadata: { name: 'open' }, spec });
@@ -33,7 +33,7 @@ export const solution: Play = async (cluster) => {
 };
 
 /** There are two Pods, but both are on node-1, and both are stopped at once. */
-export const nearMiss: Play = async (cluster) => {
+export const nearMiss: GoalAttempt = async (cluster) => {
   await addStall(cluster);
   await drain(cluster);
 };

@@ -1,16 +1,16 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { readVariable } from '../engine/network/app-pods.ts';
-import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { readEnvVar } from '../engine/network/app-pods.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
 
 const opening = '10:00';
 
 export const check: GoalRules['check'] = async (cluster) => {
   const wanted = (await cluster.get('deployments', 'museum'))?.spec?.replicas || 1;
-  return tellWrongPods(cluster, 'museum', wanted, knowsOpening, servesPage);
+  return checkDeploymentPods(cluster, 'museum', wanted, knowsOpening, servesPage);
 };
 
 const knowsOpening: PodCheck = async (pod, cluster) =>
-  (await readVariable(cluster, pod, 'OPEN')).trim() === opening
+  (await readEnvVar(cluster, pod, 'OPEN')).trim() === opening
     ? undefined
     : `The museum is running, but its variable \`OPEN\` isn't \`${opening}\`. A container only gets its variables when it starts.`;

@@ -1,16 +1,16 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
 
 const write =
-  (data: Record<string, string>): Play =>
+  (data: Record<string, string>): GoalAttempt =>
   (cluster) =>
     cluster.create('configmaps', { metadata: { name: 'hours' }, data });
 
 export const solution = write({ open: '10:00' });
 
 /** The Pod starts with the wrong time, and keeps it when the ConfigMap is corrected. */
-export const nearMiss: Play = async (cluster, village) => {
-  await write({ open: '11:00' })(cluster, village);
+export const nearMiss: GoalAttempt = async (cluster, harness) => {
+  await write({ open: '11:00' })(cluster, harness);
   await waitForPods(cluster, 'museum', 1);
   await cluster.patch('configmaps', 'hours', { data: { open: '10:00' } });
 };

@@ -1,9 +1,9 @@
 import type { Pod, Stored } from 'course/kit';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkPodOf } from '../engine/own-pods.ts';
+import { createPodCheck } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readFileIn, readLog } from '../engine/trials/inside.ts';
+import { readContainerFile, readLog } from '../engine/trials/inside.ts';
 
 const work =
   'sh -c mkdir -p "$POD_FILES/news"; while sleep 1; do echo story $(od -An -N4 -tx4 /dev/urandom) >> "$POD_FILES/news/news.log"; done';
@@ -25,7 +25,7 @@ async function tellSilence(pod: Stored<Pod>, cluster: GoalCluster): Promise<stri
   const run = findTicker(pod);
   if (!run) return noTicker;
   const readStories = async (): Promise<string[]> => {
-    const file = await readFileIn(cluster, { pod, container: 'editor' }, '/news/news.log');
+    const file = await readContainerFile(cluster, { pod, container: 'editor' }, '/news/news.log');
     return file?.match(/story \w{8}/g) ?? [];
   };
   const printsNextLines = async () => {
@@ -49,13 +49,13 @@ async function tellSilence(pod: Stored<Pod>, cluster: GoalCluster): Promise<stri
 }
 
 export const check = checkRequirements({
-  'Leave the command of `editor` unchanged': checkPodOf('newsroom', 1, async ({ spec }) =>
+  'Leave the command of `editor` unchanged': createPodCheck('newsroom', 1, async ({ spec }) =>
     commandLineOf(spec?.containers.find(({ name }) => name === 'editor')) === work
       ? undefined
       : 'The command of the container `editor` has changed.',
   ),
-  'Add the sidecar `ticker`': checkPodOf('newsroom', 1, async (pod) =>
+  'Add the sidecar `ticker`': createPodCheck('newsroom', 1, async (pod) =>
     findTicker(pod) ? undefined : noTicker,
   ),
-  'Show each new line in its log': checkPodOf('newsroom', 1, tellSilence),
+  'Show each new line in its log': createPodCheck('newsroom', 1, tellSilence),
 });

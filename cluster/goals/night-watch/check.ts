@@ -5,7 +5,7 @@ import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 import { readLog } from '../engine/trials/inside.ts';
-import { rememberTrial } from '../engine/trials/remember-trial.ts';
+import { cacheTrial } from '../engine/trials/remember-trial.ts';
 
 const lisbon = 'Europe/Lisbon';
 
@@ -23,7 +23,7 @@ export const check = checkRequirements({
     async ({ schedule, timeZone, suspend }, cluster) => {
       if (suspend) return "The CronJob is suspended, so it won't start any Jobs.";
       const compare = async () => tellWrongTime(schedule, timeZone);
-      return (await rememberTrial(cluster, [schedule, timeZone], compare)) || undefined;
+      return (await cacheTrial(cluster, [schedule, timeZone], compare)) || undefined;
     },
   ),
   "Don't start a Job while another is running": ofRound(async ({ concurrencyPolicy }) => {

@@ -3,7 +3,7 @@ import { readSigningRequest } from '../../kubernetes/objects/certificates/signin
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { can, type Right, tellExtraRight } from '../engine/trials/rights.ts';
+import { checkExcessPermissions, hasPermission, type Permission } from '../engine/trials/rights.ts';
 
 const requests = 'certificatesigningrequests';
 const name = 'notary-nora';
@@ -30,7 +30,7 @@ export const check = checkRequirements({
   },
   'Grant Nora her ConfigMap permissions, and nothing else': async (cluster) =>
     (await tellWrongRights(cluster)) ??
-    (await tellExtraRight(cluster, 'nora', 'Nora', isWanted)) ??
+    (await checkExcessPermissions(cluster, 'nora', 'Nora', isWanted)) ??
     tellOtherSubject(cluster),
   'Deny the request `notary-guest`': async (cluster) => {
     const request = await cluster.get(requests, 'notary-guest');
@@ -57,9 +57,9 @@ function tellWrongRequest(request: CertificateSigningRequest | undefined): strin
 
 async function tellWrongRights(cluster: GoalCluster): Promise<string | undefined> {
   for (const verb of verbs) {
-    if (!(await can(cluster, 'nora', { verb, resource })))
+    if (!(await hasPermission(cluster, 'nora', { verb, resource })))
       return `Nora isn't allowed to \`${verb}\` \`${resource}\`.`;
-    if (await can(cluster, 'any-other-user', { verb, resource }))
+    if (await hasPermission(cluster, 'any-other-user', { verb, resource }))
       return `Every other user is also allowed to \`${verb}\` \`${resource}\`.`;
   }
   return undefined;
@@ -76,6 +76,6 @@ async function tellOtherSubject(cluster: GoalCluster): Promise<string | undefine
   return undefined;
 }
 
-function isWanted(right: Right): boolean {
+function isWanted(right: Permission): boolean {
   return right.namespace === 'notary' && right.resource === resource && verbs.includes(right.verb);
 }

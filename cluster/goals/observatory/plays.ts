@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const request =
-  (memory: string): Play =>
+  (memory: string): GoalAttempt =>
   (cluster) =>
     cluster.patch('deployments', 'observatory', {
       spec: {

@@ -1,14 +1,14 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 import { treesUrl } from './trees.ts';
 
-export const solution: Play = async (cluster) => {
+export const solution: GoalAttempt = async (cluster) => {
   const body = { metadata: { finalizers: null } };
   for (const name of ['pear', 'plum'])
     await cluster.request({ method: 'PATCH', url: `${treesUrl('orchard-north')}/${name}`, body });
 };
 
 /** The namespace is forced to go, and its objects stay in etcd. */
-export const nearMiss: Play = async (cluster) => {
+export const nearMiss: GoalAttempt = async (cluster) => {
   const body = { ...(await cluster.get('namespaces', 'orchard-north')), spec: { finalizers: [] } };
   await cluster.request({ method: 'PUT', url: '/api/v1/namespaces/orchard-north/finalize', body });
 };

@@ -1,10 +1,10 @@
 import type { Container, Pod, Stored } from 'course/kit';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { readVariable } from '../engine/network/app-pods.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
+import { readEnvVar } from '../engine/network/app-pods.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readFileIn } from '../engine/trials/inside.ts';
+import { readContainerFile } from '../engine/trials/inside.ts';
 import { findMountAt } from '../engine/volume-claims.ts';
 
 const [variable, hours] = ['HOURS', '8-18'];
@@ -26,14 +26,14 @@ export const check = checkRequirements({
     askCounter(cluster, async (pod, container) => {
       if (!takesFromOpening(container, variable))
         return `The container \`counter\` doesn't get the variable \`${variable}\` from \`opening\`.`;
-      const value = await readVariable(cluster, pod, variable);
+      const value = await readEnvVar(cluster, pod, variable);
       return tellOther(`In the running container, \`${variable}\``, value, hours);
     }),
   'Mount `/etc/safe/code` from the Secret': (cluster) =>
     askCounter(cluster, async (pod, container) => {
       if (!mountsSafe(pod, container))
         return `In the container \`counter\`, \`${path}\` isn't mounted from \`safe\`.`;
-      const text = await readFileIn(cluster, { pod, container: container.name }, path);
+      const text = await readContainerFile(cluster, { pod, container: container.name }, path);
       return tellOther(`In the running container, \`${path}\``, text, code);
     }),
 });
@@ -50,7 +50,7 @@ async function askCounter(
 ): Promise<string | undefined> {
   const problem = await checkDeployment(cluster, 'pharmacy');
   if (problem) return problem;
-  const [pod] = await listOwnPods(cluster, 'pharmacy');
+  const [pod] = await listReadyPods(cluster, 'pharmacy');
   const container = pod?.spec?.containers.find(({ name }) => name === 'counter');
   return pod && container ? ask(pod, container) : 'No Pod has a container `counter`.';
 }

@@ -1,6 +1,6 @@
 import type { Stored, Unstructured } from 'course/kit';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 type Greeting = Stored<Unstructured & { spec: { to: string } }>;
 
@@ -33,10 +33,10 @@ async function listGreetings(cluster: GoalCluster): Promise<readonly Greeting[]>
 
 /** A controller that runs in every moment from now on. */
 const control =
-  (isComplete: boolean): Play =>
-  async (cluster, village) => {
+  (isComplete: boolean): GoalAttempt =>
+  async (cluster, harness) => {
     await define(cluster);
-    village.meanwhile = async () => {
+    harness.meanwhile = async () => {
       for (const { metadata, spec } of await listGreetings(cluster)) {
         const { name } = metadata;
         const data = { text: `Hello, ${spec.to}!` };

@@ -1,7 +1,7 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
-import { tellUnsteadyPods } from '../engine/steady-pods.ts';
-import { findCommand } from '../engine/trials/at-work.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
+import { checkStablePods } from '../engine/steady-pods.ts';
+import { findContainerByCommand } from '../engine/trials/at-work.ts';
 import { readLog } from '../engine/trials/inside.ts';
 
 const script =
@@ -9,11 +9,11 @@ const script =
   'sh -c echo "The wheel turns." glaze="${GLAZE_COLOR:?this variable is not set}" while true; do echo "I made a $glaze cup."; sleep 5; done';
 
 export const check: GoalRules['check'] = async (cluster) =>
-  (await tellWrongPods(cluster, 'pottery', 1, makesCups)) ??
-  tellUnsteadyPods(cluster, 'pottery', 1);
+  (await checkDeploymentPods(cluster, 'pottery', 1, makesCups)) ??
+  checkStablePods(cluster, 'pottery', 1);
 
 const makesCups: PodCheck = async (pod, cluster) => {
-  const potter = findCommand(pod, script);
+  const potter = findContainerByCommand(pod, script);
   if (!potter) return "The Pod no longer runs the potter's original script.";
   const log = await readLog(cluster, { pod, container: potter.name });
   const [, color] = /I made a (.*?) cup/s.exec(log) ?? [];

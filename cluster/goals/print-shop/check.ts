@@ -1,18 +1,18 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
-import { tellUnsteadyPods } from '../engine/steady-pods.ts';
-import { findCommand } from '../engine/trials/at-work.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
+import { checkStablePods } from '../engine/steady-pods.ts';
+import { findContainerByCommand } from '../engine/trials/at-work.ts';
 import { readLog } from '../engine/trials/inside.ts';
 
 const script =
   'sh -ec while true; do echo "News of the town" > /tmp/draft.txt echo "I printed a page." sleep 5 done';
 
 export const check: GoalRules['check'] = async (cluster) =>
-  (await tellWrongPods(cluster, 'print-shop', 1, prints)) ??
-  tellUnsteadyPods(cluster, 'print-shop', 1);
+  (await checkDeploymentPods(cluster, 'print-shop', 1, prints)) ??
+  checkStablePods(cluster, 'print-shop', 1);
 
 const prints: PodCheck = async (pod, cluster) => {
-  const press = findCommand(pod, script);
+  const press = findContainerByCommand(pod, script);
   if (!press) return "The Pod no longer runs the print shop's original script.";
   if (!press.securityContext?.readOnlyRootFilesystem)
     return 'The container no longer has the security setting `readOnlyRootFilesystem`.';

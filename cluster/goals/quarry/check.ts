@@ -2,10 +2,10 @@ import { posix } from 'node:path';
 import type { PersistentVolume } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import { goalLabel } from '../engine/goal-label.ts';
-import { checkPodOf, listOwnedPods } from '../engine/own-pods.ts';
-import { sizeOf } from '../engine/requested.ts';
+import { createPodCheck, listOwnedPods } from '../engine/own-pods.ts';
+import { toNanoValue } from '../engine/requested.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readFileIn, runIn } from '../engine/trials/inside.ts';
+import { readContainerFile, runInContainer } from '../engine/trials/inside.ts';
 import { checkClaim, findClaimAt } from '../engine/volume-claims.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
 
@@ -19,7 +19,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await waitForPods(cluster, 'quarry', 1);
   const [pod] = await listOwnedPods(cluster, await cluster.get('deployments', 'quarry'));
   const script = 'echo "40 blocks of granite" > "$POD_FILES/data/stones.txt"';
-  if (!pod || (await runIn(cluster, { pod }, script)).exitCode !== 0)
+  if (!pod || (await runInContainer(cluster, { pod }, script)).exitCode !== 0)
     throw new Error("the quarry Pod can't write to its directory.");
 };
 
@@ -41,7 +41,7 @@ function tellWrongOffer({ spec }: PersistentVolume): string | undefined {
   if (posix.join(spec?.hostPath?.path ?? '', '/') !== '/goals/quarry/')
     return "The volume doesn't use the `hostPath` `/goals/quarry`.";
   const size = String(spec?.capacity?.storage ?? 0);
-  if (sizeOf(size) !== sizeOf('2Gi')) return `The volume's capacity is ${size}, not 2Gi.`;
+  if (toNanoValue(size) !== toNanoValue('2Gi')) return `The volume's capacity is ${size}, not 2Gi.`;
   if (!spec?.accessModes?.includes('ReadWriteOnce'))
     return "The volume doesn't have the access mode `ReadWriteOnce`.";
   return spec.storageClassName === 'quarry'
@@ -61,10 +61,14 @@ export const check = checkRequirements({
       return `The claim \`stones\` is bound to a different volume: \`${bound}\`.`;
     return checkClaim(cluster, 'stones', '1Gi');
   },
-  'Mount the claim, with its stones': checkPodOf('quarry', 1, async (pod, cluster) => {
+  'Mount the claim, with its stones': createPodCheck('quarry', 1, async (pod, cluster) => {
     if (findClaimAt(pod, '/data', 'mason') !== 'stones')
       return "In the container `mason`, `/data` isn't mounted from the claim `stones`.";
-    const stones = await readFileIn(cluster, { pod, container: 'mason' }, '/data/stones.txt');
+    const stones = await readContainerFile(
+      cluster,
+      { pod, container: 'mason' },
+      '/data/stones.txt',
+    );
     return stones ? undefined : "The mason can't find `/data/stones.txt`.";
   }),
 });

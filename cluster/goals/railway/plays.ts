@@ -1,7 +1,7 @@
 import { listAppPods } from '../engine/network/app-pods.ts';
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = async (cluster) => {
+export const solution: GoalAttempt = async (cluster) => {
   const podSelector = { matchLabels: { 'railway.example/role': 'control-plane' } };
   const egress = [{ to: [{ podSelector }], ports: [{ port: 8080 }] }];
   await cluster.patch('networkpolicies', 'track-1', { spec: { egress } });
@@ -9,7 +9,7 @@ export const solution: Play = async (cluster) => {
 };
 
 /** The Pod gets its old label back by hand, which helps only until it is replaced. */
-export const nearMiss: Play = async (cluster) => {
+export const nearMiss: GoalAttempt = async (cluster) => {
   const labels = { 'railway.example/role': 'master' };
   for (const { metadata } of await listAppPods(cluster, 'signals'))
     await cluster.patch('pods', metadata.name, { metadata: { labels } });

@@ -1,5 +1,5 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { tellWrongPods } from '../engine/own-pods.ts';
+import { checkDeploymentPods } from '../engine/own-pods.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
 
@@ -26,5 +26,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (!register) return 'There is no ConfigMap `register`.';
   const found = Object.entries(tuesday).filter(([key, text]) => register.data?.[key] === text);
   if (found.length < 3) return `The register has ${found.length} of its 3 entries.`;
-  return tellWrongPods(cluster, 'clerk', 1, servesPage);
+  return checkDeploymentPods(cluster, 'clerk', 1, servesPage);
 };

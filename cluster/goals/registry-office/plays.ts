@@ -1,6 +1,6 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = async (_, village) => village.restore('tuesday.db');
+export const solution: GoalAttempt = async (_, harness) => harness.restore('tuesday.db');
 
 /** The objects are back, but the last entry is not. */
-export const nearMiss: Play = async (_, village) => village.restore('monday.db');
+export const nearMiss: GoalAttempt = async (_, harness) => harness.restore('monday.db');

@@ -6,7 +6,7 @@ import {
   type StringMap,
 } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
 
@@ -21,7 +21,7 @@ export const check: GoalRules['check'] = async (cluster) => {
     (each) => each.metadata.name !== node && spec && allowsNode(spec, each),
   );
   if (other) return `The Deployment allows its Pods to run on the node \`${other.metadata.name}\`.`;
-  return tellWrongPods(cluster, 'sawmill', 3, isAtSaw, servesPage);
+  return checkDeploymentPods(cluster, 'sawmill', 3, isAtSaw, servesPage);
 };
 
 const isAtSaw: PodCheck = ({ metadata, spec }) =>

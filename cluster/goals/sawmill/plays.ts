@@ -1,12 +1,12 @@
 import { editPods } from '../engine/testing/edit-pods.ts';
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = editPods(() => ({
+export const solution: GoalAttempt = editPods(() => ({
   nodeSelector: { 'kubernetes.io/hostname': 'node-1' },
 }));
 
 /** The Pods start on the right node, but they only prefer it. */
-export const nearMiss: Play = editPods(() => {
+export const nearMiss: GoalAttempt = editPods(() => {
   const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['node-1'] }];
   const preferred = [{ weight: 100, preference: { matchExpressions } }];
   return {

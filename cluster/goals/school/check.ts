@@ -1,15 +1,15 @@
 import type { Container, Pod } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkPodOf } from '../engine/own-pods.ts';
-import { sizeOf } from '../engine/requested.ts';
+import { createPodCheck } from '../engine/own-pods.ts';
+import { toNanoValue } from '../engine/requested.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 type Resources = NonNullable<Container['resources']>;
 type Size = Partial<Record<'millis' | 'bytes', number>>;
 
 const mebi = 2 ** 20;
-const numberOf = (quantity: string | number = 0) => Number(sizeOf(quantity));
+const numberOf = (quantity: string | number = 0) => Number(toNanoValue(quantity));
 const millisOf = ({ resources }: Container) => numberOf(resources?.requests?.cpu) / 1e6;
 const bytesOf = ({ resources }: Container) => Math.round(numberOf(resources?.limits?.memory) / 1e9);
 
@@ -117,7 +117,7 @@ export const check = checkRequirements({
     bytesOf,
     'bytes',
   ),
-  'Run `classroom` with the defaults': checkPodOf('classroom', 1, async (pod) =>
+  'Run `classroom` with the defaults': createPodCheck('classroom', 1, async (pod) =>
     tellWrongValues('The `classroom` Pod has', pod),
   ),
 });

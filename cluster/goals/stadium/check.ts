@@ -1,9 +1,9 @@
 import type { HorizontalPodAutoscaler } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
 import { listOwnedPods } from '../engine/own-pods.ts';
-import { sizeOf } from '../engine/requested.ts';
+import { toNanoValue } from '../engine/requested.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 const [fewest, most, windowSeconds] = [1, 3, 60];
@@ -25,7 +25,7 @@ const checkRequest: GoalRules['check'] = async (cluster) => {
   if (pods.length === 0) return 'No Pod belongs to a Deployment `stadium`.';
   const areRight = pods.every(({ spec }) => {
     const gate = spec?.containers.find(({ name }) => name === 'gate');
-    return sizeOf(gate?.resources?.requests?.cpu) === sizeOf('20m');
+    return toNanoValue(gate?.resources?.requests?.cpu) === toNanoValue('20m');
   });
   return areRight ? undefined : "In one of the `stadium` Pods, `gate` doesn't request 20m of CPU.";
 };
@@ -37,7 +37,7 @@ async function tellWrongAim({ spec }: HorizontalPodAutoscaler): Promise<string |
   const aimsAtHalf = metrics.map(({ resource, containerResource }) => {
     const { name, target } = resource ?? containerResource ?? {};
     const isHalf =
-      target?.averageUtilization === 50 || sizeOf(target?.averageValue) === sizeOf('10m');
+      target?.averageUtilization === 50 || toNanoValue(target?.averageValue) === toNanoValue('10m');
     return name === 'cpu' && isHalf;
   });
   if (!aimsAtHalf.includes(true)) return "The autoscaler doesn't target 50% of the CPU request.";
@@ -56,11 +56,11 @@ async function tellUngrown(
   );
   if (!isActive || !used)
     return "The autoscaler doesn't know the load. It checks every 15 seconds.";
-  const isNeeded = sizeOf(used) * BigInt(status?.currentReplicas ?? 1) > sizeOf('20m');
+  const isNeeded = toNanoValue(used) * BigInt(status?.currentReplicas ?? 1) > toNanoValue('20m');
   const { spec } = (await cluster.get('deployments', 'stadium')) ?? {};
   if (!isNeeded || status?.desiredReplicas !== most || spec?.replicas !== most)
     return `The load hasn't made the autoscaler scale to ${most} Pods. It checks every 15 seconds.`;
-  return tellMissingPods(cluster, 'stadium', most);
+  return checkReplicas(cluster, 'stadium', most);
 }
 
 export const check = checkRequirements({

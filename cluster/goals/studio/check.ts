@@ -1,10 +1,10 @@
 import type { Container, Pod, Stored } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
+import { checkAppsRunning, listAppPods } from '../engine/network/app-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 import { runConfined } from '../engine/trials/inside.ts';
-import { rememberTrial } from '../engine/trials/remember-trial.ts';
+import { cacheTrial } from '../engine/trials/remember-trial.ts';
 
 /** A container, with what it has said of itself: `user=1000`, and `writes=/tmp` for each folder where it can. */
 interface Seen {
@@ -19,8 +19,8 @@ const script =
 const ofEach =
   (tell: (seen: Seen) => string | false): GoalRules['check'] =>
   async (cluster) => {
-    const stopped = await tellStoppedApp(cluster, 'studio');
-    if (stopped) return stopped;
+    const problem = await checkAppsRunning(cluster, 'studio');
+    if (problem) return problem;
     for (const pod of await listAppPods(cluster, 'studio'))
       for (const container of [
         ...(pod.spec?.containers ?? []),
@@ -79,7 +79,7 @@ function askContainer(
   pod: Stored<Pod>,
   container: string,
 ): Promise<string[] | undefined> {
-  return rememberTrial(cluster, [pod.metadata.uid, container], async () => {
+  return cacheTrial(cluster, [pod.metadata.uid, container], async () => {
     const what = "a container's privileges";
     const { exitCode, output } = await runConfined(cluster, { pod, container }, script, what);
     return exitCode === 0 ? output.split('\n') : undefined;

@@ -1,9 +1,9 @@
 import type { Stored } from 'course/kit';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { readVariable } from '../engine/network/app-pods.ts';
-import { tellStrayCalls } from '../engine/network/spread-calls.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
+import { readEnvVar } from '../engine/network/app-pods.ts';
+import { checkServiceRouting } from '../engine/network/spread-calls.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 const name = 'wedding-fitting';
@@ -33,7 +33,7 @@ export const check = checkRequirements({
   'Set `CLOTH=silk` in the generated ConfigMap': async (cluster) => {
     const problem = await tellWrongCloth(cluster, name, 'silk');
     if (problem) return problem;
-    const [pod] = await listOwnPods(cluster, name);
+    const [pod] = await listReadyPods(cluster, name);
     const used = (pod?.spec?.containers ?? [])
       .flatMap(({ envFrom = [] }) => envFrom)
       .map(({ configMapRef }) => configMapRef?.name ?? '')
@@ -45,7 +45,7 @@ export const check = checkRequirements({
     return `The overlay generated \`${used}\` without \`CLOTH=silk\`.`;
   },
   'Make the Service select them by `line=wedding`': async (cluster) => {
-    const stray = await tellStrayCalls(cluster, name, 8080, name);
+    const stray = await checkServiceRouting(cluster, name, 8080, name);
     if (stray || (await cluster.get('services', name))?.spec?.selector?.line === 'wedding')
       return stray;
     return `The Service \`${name}\` doesn't select by \`line=wedding\`.`;
@@ -53,7 +53,7 @@ export const check = checkRequirements({
   'Leave `fitting` unchanged': async (cluster) =>
     (await checkDeployment(cluster, 'fitting', { replicas: 1, image: 'web:1' })) ??
     (await tellWrongCloth(cluster, 'fitting', 'wool')) ??
-    tellStrayCalls(cluster, 'fitting', 8080, 'fitting'),
+    checkServiceRouting(cluster, 'fitting', 8080, 'fitting'),
 });
 
 async function tellWrongCloth(
@@ -61,10 +61,10 @@ async function tellWrongCloth(
   deployment: string,
   cloth: string,
 ): Promise<string | undefined> {
-  const pods = await listOwnPods(cluster, deployment);
+  const pods = await listReadyPods(cluster, deployment);
   for (const pod of pods)
     for (const [variable, wanted] of Object.entries({ CLOTH: cloth, BUTTONS: 'horn' }))
-      if ((await readVariable(cluster, pod, variable)) !== wanted)
+      if ((await readEnvVar(cluster, pod, variable)) !== wanted)
         return `The Pod \`${pod.metadata.name}\` doesn't have \`${variable}=${wanted}\`.`;
   return pods.length > 0 ? undefined : `No Pod of \`${deployment}\` is ready.`;
 }

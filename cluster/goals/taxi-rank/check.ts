@@ -1,8 +1,8 @@
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { outside } from '../engine/network/ask-plugin.ts';
-import { countAnswers, spreadCount, tellStrayCalls } from '../engine/network/spread-calls.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
+import { externalAddress } from '../engine/network/ask-plugin.ts';
+import { checkServiceRouting, countServed, sampleCount } from '../engine/network/spread-calls.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 const nodePort = 30606;
@@ -21,7 +21,7 @@ export const check = checkRequirements({
   'Name port 8080 of the Pods `http`': async (cluster) => {
     const problem = await checkDeployment(cluster, 'dispatch', { replicas: 2, image: 'web:1' });
     if (problem) return problem;
-    const areNamed = (await listOwnPods(cluster, 'dispatch')).every(({ spec }) =>
+    const areNamed = (await listReadyPods(cluster, 'dispatch')).every(({ spec }) =>
       spec?.containers
         .flatMap(({ ports = [] }) => ports)
         .some(({ name, containerPort }) => name === 'http' && containerPort === 8080),
@@ -29,7 +29,7 @@ export const check = checkRequirements({
     return areNamed ? undefined : "In the `dispatch` Pods, port 8080 isn't named `http`.";
   },
   "Route the Service's port 80 to `dispatch` only": (cluster) =>
-    tellStrayCalls(cluster, 'dispatch', 80, 'dispatch'),
+    checkServiceRouting(cluster, 'dispatch', 80, 'dispatch'),
   'Refer to the target port by name': async (cluster) => {
     const { ports = [] } = (await cluster.get('services', 'dispatch'))?.spec ?? {};
     if (ports.some(({ port, targetPort }) => port === 80 && targetPort === 'http')) return;
@@ -38,13 +38,13 @@ export const check = checkRequirements({
   'Expose the Pods on port 30606 of every node': async (cluster) => {
     for (const { metadata, status } of await cluster.list('nodes')) {
       const { address = '' } = status?.addresses?.find(({ type }) => type === 'InternalIP') ?? {};
-      const count = await countAnswers(
+      const count = await countServed(
         cluster,
-        { address, port: nodePort, source: outside },
+        { address, port: nodePort, source: externalAddress },
         'dispatch',
       );
-      if (count < spreadCount)
-        return `The Pods of \`dispatch\` served ${count} of ${spreadCount} requests from outside the cluster to port ${nodePort} on \`${metadata.name}\`.`;
+      if (count < sampleCount)
+        return `The Pods of \`dispatch\` served ${count} of ${sampleCount} requests from outside the cluster to port ${nodePort} on \`${metadata.name}\`.`;
     }
     return undefined;
   },

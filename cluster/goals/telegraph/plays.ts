@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const allowNames =
-  (...protocols: readonly ('TCP' | 'UDP')[]): Play =>
+  (...protocols: readonly ('TCP' | 'UDP')[]): GoalAttempt =>
   (cluster) =>
     cluster.create('networkpolicies', {
       metadata: { name: 'names' },

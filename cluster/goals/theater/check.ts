@@ -1,13 +1,13 @@
 import type { Container } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
-import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
 import { fetchPage } from '../engine/trials/at-work.ts';
 
 /** The new version comes when the old one is complete. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  await cluster.waitFor(async () => !(await tellMissingPods(cluster, 'theater', 3)));
+  await cluster.waitFor(async () => !(await checkReplicas(cluster, 'theater', 3)));
   await cluster.patch('deployments', 'theater', {
     spec: { template: { spec: { containers: [{ name: 'stage', image: 'wed:2' }] } } },
   });
@@ -17,7 +17,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   const spec = await readPodSpec(cluster, 'theater');
   if (spec && !spec.containers.some(isFirstVersion))
     return "The Deployment `theater` isn't set to version 1.";
-  return tellWrongPods(cluster, 'theater', 3, showsFirstVersion);
+  return checkDeploymentPods(cluster, 'theater', 3, showsFirstVersion);
 };
 
 const showsFirstVersion: PodCheck = async (pod, cluster) =>

@@ -1,8 +1,8 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { tellWrongPods } from '../engine/own-pods.ts';
-import { isHealthy } from '../engine/part-health.ts';
+import { checkDeploymentPods } from '../engine/own-pods.ts';
+import { isComponentHealthy } from '../engine/part-health.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
-import { tryNewPod } from '../engine/trials/trial-pod.ts';
+import { requirePodStarts } from '../engine/trials/trial-pod.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
@@ -12,8 +12,8 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 };
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const problem = await tellWrongPods(cluster, 'desk', 3, servesPage);
+  const problem = await checkDeploymentPods(cluster, 'desk', 3, servesPage);
   if (problem) return problem;
-  if (await isHealthy(cluster, 'scheduler')) return tryNewPod(cluster);
+  if (await isComponentHealthy(cluster, 'scheduler')) return requirePodStarts(cluster);
   return "The Pods are ready, but the cluster wouldn't find a node for a new Pod.";
 };

@@ -1,8 +1,8 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = (cluster) =>
+export const solution: GoalAttempt = (cluster) =>
   cluster.interfere({ do: 'start-component', component: 'scheduler' });
 
 /** These Pods run, but all others still wait. */
-export const nearMiss: Play = (cluster) =>
+export const nearMiss: GoalAttempt = (cluster) =>
   cluster.patch('deployments', 'desk', { spec: { template: { spec: { nodeName: 'node-1' } } } });

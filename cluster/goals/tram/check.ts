@@ -2,8 +2,8 @@ import type { RouteResult } from '../../kubernetes/components/ingress-router/que
 import { hostClient } from '../../runtime/network/firewall.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { answers } from '../engine/network/follow-call.ts';
-import { listOwnPods } from '../engine/own-pods.ts';
+import { canReachTarget } from '../engine/network/follow-call.ts';
+import { listReadyPods } from '../engine/own-pods.ts';
 
 const host = 'tram.localhost';
 const pages = {
@@ -12,13 +12,16 @@ const pages = {
 };
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const stopped = await checkRunning(cluster, ...Object.keys(pages));
-  if (stopped) return stopped;
+  const problem = await checkRunning(cluster, ...Object.keys(pages));
+  if (problem) return problem;
   for (const [app, paths] of Object.entries(pages)) {
-    const pods = await listOwnPods(cluster, app);
+    const pods = await listReadyPods(cluster, app);
     for (const path of paths) {
-      const to = await cluster.ask<RouteResult>({ to: 'ingress router', about: { host, path } });
-      if ('status' in to || !(await answers(cluster, hostClient.ip, to, pods)))
+      const to = await cluster.queryComponent<RouteResult>({
+        to: 'ingress router',
+        about: { host, path },
+      });
+      if ('status' in to || !(await canReachTarget(cluster, hostClient.ip, to, pods)))
         return `A request for \`${host}${path}\` gets no response from \`${app}\`.`;
     }
   }

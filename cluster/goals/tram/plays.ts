@@ -1,4 +1,4 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const rule = (path: string, pathType: string, name: string) => ({
   path,
@@ -7,7 +7,7 @@ const rule = (path: string, pathType: string, name: string) => ({
 });
 
 const setLines =
-  (...lines: readonly object[]): Play =>
+  (...lines: readonly object[]): GoalAttempt =>
   (cluster) => {
     const paths = [...lines, rule('/tickets', 'Prefix', 'tickets')];
     return cluster.patch('ingresses', 'tram', {

@@ -2,7 +2,7 @@ import { apiResources, type ResourceName, type Webhook } from 'course/kit';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { tellMissingPods } from '../engine/missing-pods.ts';
+import { checkReplicas } from '../engine/missing-pods.ts';
 
 const name = 'warehouse';
 
@@ -27,7 +27,7 @@ const inspector: Webhook = {
 
 /** The Pods go when the webhook is there, as if their nodes were replaced. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  await cluster.waitFor(async () => !(await tellMissingPods(cluster, name, 2)));
+  await cluster.waitFor(async () => !(await checkReplicas(cluster, name, 2)));
   await cluster.patch('validatingwebhookconfigurations', 'warehouse-inspector', {
     webhooks: [inspector],
   });
@@ -53,7 +53,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   }
   if (await findRefusal(cluster, 'pods', { containers: [{ name: 'packer', image: 'web:1' }] }))
     return 'The warehouse rejects new Pods.';
-  return tellMissingPods(cluster, name, 2);
+  return checkReplicas(cluster, name, 2);
 };
 
 /** Why the apiserver would not create such an object. Nothing is stored. */

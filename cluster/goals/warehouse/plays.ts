@@ -1,7 +1,7 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
 const change =
-  (settings: object): Play =>
+  (settings: object): GoalAttempt =>
   async (cluster) => {
     const [resource, name] = ['validatingwebhookconfigurations', 'warehouse-inspector'] as const;
     const { webhooks = [] } = (await cluster.get(resource, name)) ?? {};

@@ -1,9 +1,9 @@
 import { isReady } from '../../diagnosis/objects.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkPods, listOwnPods } from '../engine/own-pods.ts';
+import { checkPods, listReadyPods } from '../engine/own-pods.ts';
 import { servesPage } from '../engine/trials/at-work.ts';
-import { tryNewPod } from '../engine/trials/trial-pod.ts';
+import { requirePodStarts } from '../engine/trials/trial-pod.ts';
 
 type Conditions = readonly { readonly type: string; readonly status: string }[];
 
@@ -36,12 +36,12 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 /** Anybody can write a status, but only a kubelet can start a Pod. */
 export const check: GoalRules['check'] = async (cluster) =>
   (await tellMissingGuard(cluster)) ??
-  (await checkPods(cluster, await listOwnPods(cluster, 'guard', 'daemonsets'), servesPage)) ??
-  tryNewPod(cluster, silent);
+  (await checkPods(cluster, await listReadyPods(cluster, 'guard', 'daemonsets'), servesPage)) ??
+  requirePodStarts(cluster, silent);
 
 async function tellMissingGuard(cluster: GoalCluster): Promise<string | undefined> {
   if (!(await cluster.get('daemonsets', 'guard'))) return 'There is no DaemonSet `guard`.';
-  const guards = await listOwnPods(cluster, 'guard', 'daemonsets');
+  const guards = await listReadyPods(cluster, 'guard', 'daemonsets');
   for (const name of ['node-1', 'node-2']) {
     if (!guards.some(({ spec }) => spec?.nodeName === name))
       return `There is no ready guard on \`${name}\`.`;

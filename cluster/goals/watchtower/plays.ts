@@ -1,10 +1,10 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = (cluster) =>
+export const solution: GoalAttempt = (cluster) =>
   cluster.interfere({ do: 'start-component', component: 'node-2' });
 
 /** Only a kubelet can end a Pod, or start a new one. */
-export const nearMiss: Play = async (cluster) => {
+export const nearMiss: GoalAttempt = async (cluster) => {
   for (const { metadata } of await cluster.list('pods'))
     await cluster.delete('pods', metadata.name);
 };

@@ -11,7 +11,7 @@ import { newControllerRef } from '#small-cluster';
 import { findNextTime } from '../../kubernetes/components/cronjob/find-next-time.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { findCommand } from '../engine/trials/at-work.ts';
+import { findContainerByCommand } from '../engine/trials/at-work.ts';
 
 const name = 'sample';
 const minute = 60_000;
@@ -42,7 +42,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   const { suspend, schedule, jobTemplate } = cronJob.spec;
   if (suspend || !isEachMinute(schedule))
     return "The CronJob isn't set to start a Job every minute.";
-  if (!findCommand(jobTemplate.spec?.template ?? {}, program))
+  if (!findContainerByCommand(jobTemplate.spec?.template ?? {}, program))
     return 'The Jobs no longer run the same program.';
   const isLimited = (await cluster.list('resourcequotas')).some(
     ({ spec }) =>

@@ -1,10 +1,10 @@
-import type { Play } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/play.ts';
 
-export const solution: Play = (cluster) =>
+export const solution: GoalAttempt = (cluster) =>
   cluster.patch('cronjobs', 'sample', { spec: { successfulJobsHistoryLimit: 1 } });
 
 /** There is room again, but only for three more. */
-export const nearMiss: Play = async (cluster) => {
+export const nearMiss: GoalAttempt = async (cluster) => {
   for (const { metadata } of await cluster.list('jobs'))
     await cluster.delete('jobs', metadata.name);
 };

@@ -3,7 +3,7 @@ import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listOwnedPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readFileIn, runIn } from '../engine/trials/inside.ts';
+import { readContainerFile, runInContainer } from '../engine/trials/inside.ts';
 import { withTrialPod } from '../engine/trials/trial-pod.ts';
 import { findMountAt } from '../engine/volume-claims.ts';
 
@@ -32,7 +32,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     { name: 'logs', hostPath: { path: '/goals/weather', type: 'DirectoryOrCreate' } },
   ];
   const { exitCode } = await withTrialPod(cluster, { containers, volumes }, (pod) =>
-    runIn(cluster, { pod }, `echo '${wind}' > "$POD_FILES/logs/wind.log"`),
+    runInContainer(cluster, { pod }, `echo '${wind}' > "$POD_FILES/logs/wind.log"`),
   );
   if (exitCode !== 0) throw new Error("a Pod can't write to its node's directory.");
   await setStorm(cluster, [storm]);
@@ -82,7 +82,7 @@ export const check = checkRequirements({
     const mounted = findMountAt(pod, '/logs')?.name;
     if (!pod.spec?.volumes?.some(({ name, hostPath }) => name === mounted && hostPath))
       return "doesn't mount a directory from its node at `/logs`";
-    const file = await readFileIn(cluster, { pod }, '/logs/wind.log');
+    const file = await readContainerFile(cluster, { pod }, '/logs/wind.log');
     return file?.includes(wind) ? undefined : "can't find the wind reading in `/logs/wind.log`";
   }),
   'Mount the directory read-only': checkSensors(async (pod) =>

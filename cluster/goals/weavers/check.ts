@@ -1,12 +1,12 @@
 import type { Container, PodSpec } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
 import { fetchPage } from '../engine/trials/at-work.ts';
-import { rememberTrial } from '../engine/trials/remember-trial.ts';
-import { failsAlone } from '../engine/trials/trial-pod.ts';
+import { cacheTrial } from '../engine/trials/remember-trial.ts';
+import { probeFailsInIsolation } from '../engine/trials/trial-pod.ts';
 
 export const check: GoalRules['check'] = (cluster) =>
-  tellWrongPods(cluster, 'weavers', 1, sellsCloth);
+  checkDeploymentPods(cluster, 'weavers', 1, sellsCloth);
 
 const sellsCloth: PodCheck = async (pod, cluster) => {
   const loom = pod.spec?.initContainers?.find(({ name }) => name === 'loom');
@@ -17,8 +17,9 @@ const sellsCloth: PodCheck = async (pod, cluster) => {
   if (!getsPatterns(loom, pod.spec!) || !patterns.some((text) => page.body.includes(text.trim())))
     return "The loom doesn't generate the page from the ConfigMap `patterns`.";
   const probe = page.server.readinessProbe;
-  const tryWithoutLoom = async () => probe && failsAlone(cluster, pod, page.server, probe);
-  if (await rememberTrial(cluster, pod.metadata.uid, tryWithoutLoom)) return undefined;
+  const tryWithoutLoom = async () =>
+    probe && probeFailsInIsolation(cluster, pod, page.server, probe);
+  if (await cacheTrial(cluster, pod.metadata.uid, tryWithoutLoom)) return undefined;
   return 'The Pod would be ready even if the loom generated no page.';
 };
 

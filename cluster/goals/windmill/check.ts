@@ -1,11 +1,15 @@
 import { type Container, isPodReady, type Pod, type Stored } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkPodOf } from '../engine/own-pods.ts';
+import { createPodCheck } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { rememberTrial } from '../engine/trials/remember-trial.ts';
-import { copyAlone, noticesFailure, withTrialPod } from '../engine/trials/trial-pod.ts';
+import { cacheTrial } from '../engine/trials/remember-trial.ts';
+import {
+  buildIsolatedSpec,
+  probeDetectsFailure,
+  withTrialPod,
+} from '../engine/trials/trial-pod.ts';
 
 type Look = (
   pod: Stored<Pod>,
@@ -14,7 +18,7 @@ type Look = (
 ) => Promise<string | undefined>;
 
 function checkMiller(look: Look): GoalRules['check'] {
-  return checkPodOf('windmill', 1, async (pod, cluster) => {
+  return createPodCheck('windmill', 1, async (pod, cluster) => {
     const miller = pod.spec?.containers.find(({ name }) => name === 'miller');
     if (miller?.image === 'web:1' && !commandLineOf(miller)) return look(pod, miller, cluster);
     return 'The Pod has no container `miller` running the program from the image `web:1`.';
@@ -37,7 +41,9 @@ function checkProbe(kind: 'readiness' | 'liveness', period: number, failures: nu
       return `The ${kind} probe runs every ${periodSeconds}s instead of every ${period}s.`;
     if (failureThreshold !== failures)
       return `The ${kind} probe's failure threshold is ${failureThreshold} instead of ${failures}.`;
-    return (await noticesFailure(cluster, pod, miller, `${kind}Probe`)) ? undefined : unnoticed;
+    return (await probeDetectsFailure(cluster, pod, miller, `${kind}Probe`))
+      ? undefined
+      : unnoticed;
   });
 }
 
@@ -49,7 +55,7 @@ function passesLiveness(
 ): Promise<boolean | undefined> {
   const { exec, httpGet, tcpSocket, grpc, timeoutSeconds } = miller.livenessProbe ?? {};
   const readinessProbe = { exec, httpGet, tcpSocket, grpc, timeoutSeconds, periodSeconds: 1 };
-  const copy = copyAlone(pod, miller, readinessProbe);
+  const copy = buildIsolatedSpec(pod, miller, readinessProbe);
   return withTrialPod(cluster, copy, async ({ metadata }) => {
     const isReady = async () => isPodReady((await cluster.get('pods', metadata.name)) ?? {});
     if (await cluster.waitFor(isReady, 20)) return true;
@@ -65,7 +71,7 @@ export const check = checkRequirements({
   'Restart an unresponsive miller': checkProbe('liveness', 5, 6),
   'Let a healthy miller pass both probes': checkMiller(async (pod, miller, cluster) => {
     if (!miller.readinessProbe || !miller.livenessProbe) return 'The miller is missing a probe.';
-    const passes = await rememberTrial(cluster, [pod.metadata.uid, 'healthy'], () =>
+    const passes = await cacheTrial(cluster, [pod.metadata.uid, 'healthy'], () =>
       passesLiveness(cluster, pod, miller),
     );
     if (passes === undefined) return 'The liveness probe has no result yet.';

@@ -116,7 +116,7 @@ async function playSolution(goal: Goal, trial: TrialCluster): Promise<void> {
   const player = { meanwhile: async () => {} };
   const pause = () => sleep(250).then(() => player.meanwhile());
   const rules = await loadRules(goal.name);
-  const cluster = await setUpGoal(goal, rules, { ask: request, inside: accessContainer, pause });
+  const cluster = await setUpGoal(goal, rules, { ask: request, accessContainer, pause });
   const { solution } = await import(`../../../cluster/goals/${goal.name}/plays.ts`);
   await solution(cluster, player);
   const isReached = async () => (await rules.check(cluster)) === undefined;

@@ -26,7 +26,7 @@ export async function connectGoal(options: ClusterOptions): Promise<GoalConnecti
     : withOwnCluster(options);
   return {
     ask: (request) => withCluster((cluster) => cluster.request(request)),
-    inside: (request) => withCluster((cluster) => cluster.accessContainer(request)),
+    accessContainer: (request) => withCluster((cluster) => cluster.accessContainer(request)),
     async findHttpsPort() {
       const { addons } = await withCluster((cluster) => cluster.view());
       return addons.find(({ httpsPort }) => httpsPort)?.httpsPort;

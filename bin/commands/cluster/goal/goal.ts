@@ -2,7 +2,7 @@ import {
   clearGoals,
   type Goal,
   getThrowawayCluster,
-  isStanding,
+  isGoalSetUp,
   loadRules,
   openGoalCluster,
   readGoals,
@@ -190,7 +190,7 @@ async function checkGoal(selected: Goal, _: ProgressFile, options: GoalOptions):
   // A throwaway cluster's control plane may be too broken to respond, so don't query it.
   const isSetUp = (await throwaway.isRunning())
     ? throwaway.goal === name
-    : !selected.throwaway && (await withGoalErrors(isStanding(cluster)));
+    : !selected.throwaway && (await withGoalErrors(isGoalSetUp(cluster)));
   if (!isSetUp)
     throw new UsageError(
       `The "${name}" goal isn't set up on your cluster.`,

@@ -3,7 +3,7 @@ import type { ContainerEnvQuery } from '../../../kubernetes/components/kubelet/k
 import { checkRunning } from '../check-deployment.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 
-/** The running Pods with this value of the label `app`. */
+/** Lists the running Pods with this `app` label. */
 export async function listAppPods(cluster: GoalCluster, app: string): Promise<Stored<Pod>[]> {
   return (await cluster.list('pods')).filter(
     ({ metadata, status }) =>
@@ -11,31 +11,40 @@ export async function listAppPods(cluster: GoalCluster, app: string): Promise<St
   );
 }
 
-/** What is missing until each of these Deployments runs, with one Pod or more that have its name as their label `app`. */
-export async function tellStoppedApp(
+/**
+ * Checks that each Deployment is running and has at least one Pod labeled `app=<name>`. Returns the
+ * first problem.
+ */
+export async function checkAppsRunning(
   cluster: GoalCluster,
   ...apps: readonly string[]
 ): Promise<string | undefined> {
   for (const app of apps) {
-    const stopped = await checkRunning(cluster, app);
-    if (stopped) return stopped;
+    const problem = await checkRunning(cluster, app);
+    if (problem) return problem;
     if ((await listAppPods(cluster, app)).length === 0)
       return `No running Pod has the label \`app=${app}\`.`;
   }
   return undefined;
 }
 
-/** A variable as a Pod's container got it at its start: a later change of a ConfigMap does not reach it. '' when it is not set. */
-export async function readVariable(
+/**
+ * Returns an environment variable as the container saw it at startup, unaffected by later ConfigMap
+ * changes. Returns '' if it isn't set.
+ */
+export async function readEnvVar(
   cluster: GoalCluster,
   { metadata, spec }: Stored<Pod>,
   name: string,
 ): Promise<string> {
   for (const container of spec?.containers ?? []) {
     const about: ContainerEnvQuery = { uid: metadata.uid, container: container.name };
-    const given = await cluster.ask<Container['env'] | null>({ to: spec?.nodeName ?? '', about });
-    const found = (given ?? container.env)?.findLast((each) => each.name === name);
-    if (found) return found.value ?? '';
+    const resolvedEnv = await cluster.queryComponent<Container['env'] | null>({
+      to: spec?.nodeName ?? '',
+      about,
+    });
+    const variable = (resolvedEnv ?? container.env)?.findLast((each) => each.name === name);
+    if (variable) return variable.value ?? '';
   }
   return '';
 }

@@ -1,4 +1,5 @@
-// Asks the network plugin what the policies allow. Nothing is created and no socket is opened.
+// Queries the network plugin for what the NetworkPolicies allow, without creating objects or
+// opening sockets.
 import type { Pod, Stored } from 'course/kit';
 import type {
   Destination,
@@ -7,43 +8,45 @@ import type {
   PolicyQueryResult,
 } from '../../../kubernetes/components/network-policy/query.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { CannotTry } from '../trials/cannot-try.ts';
+import { CannotTestError } from '../trials/cannot-try.ts';
 
-/** A Pod that does not exist. Its namespace need not exist either. */
-export interface MadeUpPod {
+/** A Pod that doesn't exist, for what-if queries. Its namespace doesn't have to exist either. */
+export interface HypotheticalPod {
   readonly namespace: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** For policies that name a port. */
+  /** Needed for policies that use named ports. */
   readonly spec?: Pod['spec'];
 }
 
-/** A Pod, or an address outside of the cluster. */
-export type Party = Stored<Pod> | MadeUpPod | string;
+/** One end of a connection: a real Pod, a hypothetical Pod or an external IP address. */
+export type NetworkEndpoint = Stored<Pod> | HypotheticalPod | string;
 
-/** Stands for everything outside of the cluster. RFC 5737 keeps it for examples. */
-export const outside = '192.0.2.1';
+/** Represents any address outside the cluster. RFC 5737 reserves it for documentation. */
+export const externalAddress = '192.0.2.1';
 
-/** A connection that the policies let through. */
-export interface Opening<Caller, Server> {
+export interface AllowedConnection<Caller, Server> {
   readonly caller: Caller;
   readonly server: Server;
   readonly port: number;
 }
 
-/** The first connection from one of the callers to one of these ports of one of the servers that the policies let through. */
-export async function findOpening<Caller extends Party, Server extends Party>(
+/** Returns the first combination of caller, server and port that the policies allow. */
+export async function findAllowedConnection<
+  Caller extends NetworkEndpoint,
+  Server extends NetworkEndpoint,
+>(
   cluster: GoalCluster,
   callers: readonly Caller[],
   servers: readonly Server[],
   ports: number | readonly number[],
   protocol: Destination['protocol'] = 'TCP',
-): Promise<Opening<Caller, Server> | undefined> {
-  const network = findNetwork([...callers, ...servers]);
+): Promise<AllowedConnection<Caller, Server> | undefined> {
+  const subnet = findPodSubnet([...callers, ...servers]);
   const targets = servers.flatMap((server) => [ports].flat().map((port) => ({ server, port })));
-  const denied = await askPlugin(cluster, {
-    from: callers.map((caller) => peerOf(caller, `${network}.253`)),
+  const denied = await queryNetworkPlugin(cluster, {
+    from: callers.map((caller) => toPeer(caller, `${subnet}.253`)),
     to: targets.map(({ server, port }) => ({
-      ...peerOf(server, `${network}.254`),
+      ...toPeer(server, `${subnet}.254`),
       port,
       protocol,
     })),
@@ -55,60 +58,74 @@ export async function findOpening<Caller extends Party, Server extends Party>(
   return undefined;
 }
 
-/** Whether there is such an opening. */
-export async function allowsAny(...question: Parameters<typeof findOpening>): Promise<boolean> {
-  return (await findOpening(...question)) !== undefined;
+/** Returns whether the policies allow any of these connections. */
+export async function allowsAny(
+  ...args: Parameters<typeof findAllowedConnection>
+): Promise<boolean> {
+  return (await findAllowedConnection(...args)) !== undefined;
 }
 
-/** Whether the policies let a Pod look up names. */
-export async function reachesNameServer(cluster: GoalCluster, pod: Party): Promise<boolean> {
-  return allowsAny(cluster, [pod], [await findNameServer(cluster)], 53, 'UDP');
+/** Returns whether the policies allow a Pod to reach the DNS server. */
+export async function canReachDns(cluster: GoalCluster, pod: NetworkEndpoint): Promise<boolean> {
+  return allowsAny(cluster, [pod], [await findDnsAddress(cluster)], 53, 'UDP');
 }
 
-/** The address of the name server; '' if there is none. */
-export async function findNameServer(cluster: GoalCluster): Promise<string> {
+/** Returns the DNS server's cluster IP, or '' if there is none. */
+export async function findDnsAddress(cluster: GoalCluster): Promise<string> {
   const service = await cluster.inNamespace('kube-system').get('services', 'kube-dns');
   return service?.spec?.clusterIP ?? '';
 }
 
-/** The next Pod that a Deployment will make: it has no label that was set by hand, and another address. */
-export async function foreseePod(cluster: GoalCluster, deployment: string): Promise<MadeUpPod> {
+/**
+ * Predicts the next Pod that a Deployment will create. Unlike an existing Pod, it has no manually
+ * added labels, and a different IP.
+ */
+export async function predictNextPod(
+  cluster: GoalCluster,
+  deployment: string,
+): Promise<HypotheticalPod> {
   const { metadata, spec } = (await cluster.get('deployments', deployment))?.spec?.template ?? {};
   return { namespace: cluster.namespace, labels: metadata?.labels ?? {}, spec };
 }
 
-/** Whether the Service with the name of this Deployment will find its next Pod. */
+/**
+ * Returns whether the Service named after this Deployment will select the Deployment's next Pod.
+ */
 export async function selectsNextPod(cluster: GoalCluster, name: string): Promise<boolean> {
-  const { labels } = await foreseePod(cluster, name);
-  const wanted = Object.entries((await cluster.get('services', name))?.spec?.selector ?? {});
-  return wanted.length > 0 && wanted.every(([key, value]) => labels[key] === value);
+  const { labels } = await predictNextPod(cluster, name);
+  const selector = Object.entries((await cluster.get('services', name))?.spec?.selector ?? {});
+  return selector.length > 0 && selector.every(([key, value]) => labels[key] === value);
 }
 
-async function askPlugin(cluster: GoalCluster, question: PolicyQuery) {
-  const hasMadeUp = [...question.from, ...question.to].some(({ madeUp }) => madeUp);
-  const about: PolicyQuery = hasMadeUp ? { from: [], to: [], whatIf: question } : question;
-  const denied = await cluster.ask<PolicyQueryResult>({ to: 'network plugin', about });
-  if (!denied) throw new CannotTry("test a connection, because the network plugin isn't ready.");
-  if (denied.length === question.from.length) return denied;
-  throw new CannotTry(
+async function queryNetworkPlugin(cluster: GoalCluster, query: PolicyQuery) {
+  const hasHypotheticalPod = [...query.from, ...query.to].some(({ madeUp }) => madeUp);
+  const about: PolicyQuery = hasHypotheticalPod ? { from: [], to: [], whatIf: query } : query;
+  const denied = await cluster.queryComponent<PolicyQueryResult>({ to: 'network plugin', about });
+  if (!denied)
+    throw new CannotTestError("test a connection, because the network plugin isn't ready.");
+  if (denied.length === query.from.length) return denied;
+  throw new CannotTestError(
     'test connections from other Pods, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.',
   );
 }
 
-/** Made-up Pods live next to a real one, so that an `ipBlock` for the network of the Pods covers them, too. */
-function findNetwork(parties: readonly Party[]): string {
-  const real = parties.find((each) => typeof each !== 'string' && 'metadata' in each);
-  return (real?.status?.podIP ?? '10.244.0.0').replace(/\.\d+$/, '');
+/**
+ * Returns the subnet of a real Pod. Hypothetical Pods get addresses in it, so that an `ipBlock` for
+ * the Pod network covers them too.
+ */
+function findPodSubnet(endpoints: readonly NetworkEndpoint[]): string {
+  const realPod = endpoints.find((each) => typeof each !== 'string' && 'metadata' in each);
+  return (realPod?.status?.podIP ?? '10.244.0.0').replace(/\.\d+$/, '');
 }
 
-function peerOf(party: Party, spareAddress: string): Peer {
-  if (typeof party === 'string') return { ip: party };
-  if ('metadata' in party) {
-    const { namespace = '', name } = party.metadata;
-    return { ip: party.status?.podIP ?? '', pod: { namespace, name } };
+function toPeer(endpoint: NetworkEndpoint, spareAddress: string): Peer {
+  if (typeof endpoint === 'string') return { ip: endpoint };
+  if ('metadata' in endpoint) {
+    const { namespace = '', name } = endpoint.metadata;
+    return { ip: endpoint.status?.podIP ?? '', pod: { namespace, name } };
   }
-  const { namespace, labels, spec = { containers: [] } } = party;
-  // A Pod can always call itself, so the two ends must differ.
+  const { namespace, labels, spec = { containers: [] } } = endpoint;
+  // A Pod can always connect to itself, so the two ends need different names.
   const metadata = { name: spareAddress, namespace, labels };
   return { ip: spareAddress, madeUp: { metadata, spec } };
 }

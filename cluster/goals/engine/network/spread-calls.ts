@@ -1,39 +1,44 @@
-// Asks kube-proxy where it sends the calls of a Service. No socket is opened.
+// Queries kube-proxy for how it distributes a Service's traffic, without opening sockets.
 import { matchesLabelSelector, type Service } from 'course/kit';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { listOwnPods } from '../own-pods.ts';
+import { listReadyPods } from '../own-pods.ts';
 
-/** So many calls are spread. Their dice are even, so each endpoint gets its exact share. */
-export const spreadCount = 20;
+/**
+ * The number of simulated connections. Their random values are evenly spaced, so each endpoint gets
+ * its exact share.
+ */
+export const sampleCount = 20;
 
-/** A port of a Service or of a node. */
+/** A port of a Service or node. */
 interface Target {
   readonly address: string;
   readonly port: number;
-  /** Who calls. Absent: this computer, which kube-proxy takes for a Pod. */
+  /** The source IP. Defaults to this host, which kube-proxy treats as a Pod. */
   readonly source?: string;
 }
 
-/** How many of the calls the Pods of this Deployment answer. */
-export async function countAnswers(
+/** Counts how many of the simulated connections reach this Deployment's Pods. */
+export async function countServed(
   cluster: GoalCluster,
   target: Target,
   deployment: string,
 ): Promise<number> {
-  const served = (await listOwnPods(cluster, deployment)).flatMap(({ spec, status }) =>
+  const served = (await listReadyPods(cluster, deployment)).flatMap(({ spec, status }) =>
     (spec?.containers ?? []).flatMap(listServedPorts).map((port) => `${status?.podIP}:${port}`),
   );
-  const ends = await Promise.all(
-    Array.from({ length: spreadCount }, (_, at) =>
-      cluster.dial({ ...target, dice: (at + 0.5) / spreadCount }),
+  const destinations = await Promise.all(
+    Array.from({ length: sampleCount }, (_, index) =>
+      cluster.dial({ ...target, dice: (index + 0.5) / sampleCount }),
     ),
   );
-  return ends.filter((end) => served.includes(`${end?.address}:${end?.port}`)).length;
+  return destinations.filter((destination) =>
+    served.includes(`${destination?.address}:${destination?.port}`),
+  ).length;
 }
 
-/** The address of a Service with this port, or a sentence that says why there is none. */
-export async function findTarget(
+/** Returns a Service's address with this port, or a message that explains why there is none. */
+export async function findServiceTarget(
   cluster: GoalCluster,
   service: string,
   port: number,
@@ -45,23 +50,29 @@ export async function findTarget(
   return hasPort ? { address, port } : `The Service \`${service}\` has no port ${port}.`;
 }
 
-/** What is missing until this Deployment answers each call to a port of a Service, and also would after a rollout. */
-export async function tellStrayCalls(
+/**
+ * Checks that all traffic to a Service port reaches this Deployment, and still would after a
+ * rollout. Returns the first problem.
+ */
+export async function checkServiceRouting(
   cluster: GoalCluster,
   service: string,
   port: number,
   deployment: string,
 ): Promise<string | undefined> {
-  const target = await findTarget(cluster, service, port);
+  const target = await findServiceTarget(cluster, service, port);
   if (typeof target === 'string') return target;
-  const count = await countAnswers(cluster, target, deployment);
-  if (count < spreadCount)
-    return `The Pods of \`${deployment}\` served ${count} of ${spreadCount} requests to the Service \`${service}\`.`;
-  return tellLostPods(cluster, service, deployment);
+  const count = await countServed(cluster, target, deployment);
+  if (count < sampleCount)
+    return `The Pods of \`${deployment}\` served ${count} of ${sampleCount} requests to the Service \`${service}\`.`;
+  return checkServiceSelector(cluster, service, deployment);
 }
 
-/** Says so if a Service selects by labels that only today's Pods of this Deployment have. */
-export async function tellLostPods(
+/**
+ * Reports a Service whose selector doesn't match the Deployment's Pod template, even if it matches
+ * the current Pods.
+ */
+export async function checkServiceSelector(
   cluster: GoalCluster,
   service: string,
   deployment: string,
@@ -72,7 +83,10 @@ export async function tellLostPods(
   return `The Service \`${service}\` wouldn't select the Pods of \`${deployment}\` after a rollout.`;
 }
 
-/** The Service that gets the calls to this name: an ExternalName can stand for another one of the namespace. */
+/**
+ * Finds the Service that handles this name, following an ExternalName to another Service in the
+ * namespace.
+ */
 async function findService(cluster: GoalCluster, name: string): Promise<Service | undefined> {
   const services = await cluster.list('services');
   const named = services.find(({ metadata }) => metadata.name === name);

@@ -1,30 +1,37 @@
-// Nobody can try all Pods and all ports. But policies tell them apart only by what they name, so a few stand for all.
+// We can't test every possible Pod and port. Policies can only distinguish them by the labels and
+// ports that they mention, so a few samples cover all cases.
 import type { LabelSelector, NetworkPolicy } from 'course/kit';
 import type { GoalCluster } from '../goal-cluster.ts';
-import type { MadeUpPod, Party } from './ask-plugin.ts';
+import type { HypotheticalPod, NetworkEndpoint } from './ask-plugin.ts';
 
-type Labels = MadeUpPod['labels'];
+type Labels = HypotheticalPod['labels'];
 
 /**
- * Made-up Pods in each namespace, and in one that does not exist: without labels, with those that a policy asks for, and with these
- * further ones. The plainest come first. Filter out those that are welcome.
+ * Returns hypothetical Pods in every namespace, plus one nonexistent namespace: without labels,
+ * with each of `extraLabels`, and with the labels that the policies select. The simplest come
+ * first. Callers filter out the ones that should have access.
  */
-export async function listStrangers(
+export async function listSamplePods(
   cluster: GoalCluster,
-  ...further: readonly Labels[]
-): Promise<MadeUpPod[]> {
+  ...extraLabels: readonly Labels[]
+): Promise<HypotheticalPod[]> {
   const selectors = (await listRules(cluster)).flatMap(({ peers }) => peers);
-  const asked = selectors.flatMap(({ podSelector }) => satisfy(podSelector));
-  const kinds = new Map([{}, ...further, ...asked].map((each) => [JSON.stringify(each), each]));
+  const selectedLabels = selectors.flatMap(({ podSelector }) => listMatchingLabels(podSelector));
+  const labelSets = new Map(
+    [{}, ...extraLabels, ...selectedLabels].map((each) => [JSON.stringify(each), each]),
+  );
   const existing = (await cluster.list('namespaces')).map(({ metadata }) => metadata.name);
   const namespaces = [...new Set([cluster.namespace, 'elsewhere', ...existing])];
-  return [...kinds.values()].flatMap((labels) =>
+  return [...labelSets.values()].flatMap((labels) =>
     namespaces.map((namespace) => ({ namespace, labels })),
   );
 }
 
-/** The usual ports of web servers, and those at and beside the ends of each range that a policy names. */
-export async function listPorts(cluster: GoalCluster): Promise<number[]> {
+/**
+ * Returns common web ports, plus the ports at and next to each end of the ranges that the policies
+ * mention.
+ */
+export async function listSamplePorts(cluster: GoalCluster): Promise<number[]> {
   const edges = (await listRules(cluster))
     .flatMap(({ ports }) => ports)
     .flatMap(({ port, endPort }) => [port, endPort])
@@ -32,18 +39,18 @@ export async function listPorts(cluster: GoalCluster): Promise<number[]> {
   return [...new Set([80, 443, 8080, ...edges])].filter((port) => port > 0 && port < 2 ** 16);
 }
 
-/** For the middle of a sentence. */
-export function tellParty(party: Party): string {
-  if (typeof party === 'string') return `the external address \`${party}\``;
-  if ('metadata' in party) return `the Pod \`${party.metadata.name}\``;
-  const pairs = Object.entries(party.labels).map((pair) => pair.join('='));
+/** Describes an endpoint for use in the middle of a sentence. */
+export function describeEndpoint(endpoint: NetworkEndpoint): string {
+  if (typeof endpoint === 'string') return `the external address \`${endpoint}\``;
+  if ('metadata' in endpoint) return `the Pod \`${endpoint.metadata.name}\``;
+  const pairs = Object.entries(endpoint.labels).map((pair) => pair.join('='));
   const labels = pairs.length > 0 ? `with \`${pairs}\`` : 'without labels';
-  return `a new Pod ${labels} in the namespace \`${party.namespace}\``;
+  return `a new Pod ${labels} in the namespace \`${endpoint.namespace}\``;
 }
 
 /** Describes both ends of a connection, without repeating a description that fits both. */
-export function tellRoute(caller: Party, server: Party): string {
-  const [from, to] = [tellParty(caller), tellParty(server)];
+export function describeConnection(caller: NetworkEndpoint, server: NetworkEndpoint): string {
+  const [from, to] = [describeEndpoint(caller), describeEndpoint(server)];
   return `from ${from} to ${from === to ? 'another such Pod' : to}`;
 }
 
@@ -56,8 +63,11 @@ async function listRules(cluster: GoalCluster) {
   ]);
 }
 
-/** For each value that a selector accepts, labels that it matches. */
-function satisfy({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): Labels[] {
+/** Returns label sets that match a selector, one for each combination of accepted values. */
+function listMatchingLabels({
+  matchLabels = {},
+  matchExpressions = [],
+}: LabelSelector = {}): Labels[] {
   return matchExpressions
     .filter(({ operator }) => operator === 'In' || operator === 'Exists')
     .reduce<Labels[]>(

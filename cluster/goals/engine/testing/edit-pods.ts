@@ -1,16 +1,16 @@
 import type { Container, PodSpec } from 'course/kit';
 import { readPodSpec } from '../pod-template.ts';
-import type { Play } from './play.ts';
+import type { GoalAttempt } from './play.ts';
 
-/** Merges a change into the Pods of the Deployment that has the goal's name. */
-export function editPods(change: (spec: PodSpec) => object): Play {
+/** Returns an attempt that patches the Pod template of the Deployment named after the goal. */
+export function editPods(change: (spec: PodSpec) => object): GoalAttempt {
   return async (cluster) => {
     const spec = change((await readPodSpec(cluster, cluster.namespace))!);
     await cluster.patch('deployments', cluster.namespace, { spec: { template: { spec } } });
   };
 }
 
-/** Replaces these fields in their only container. */
-export function editContainer(fields: Partial<Container>): Play {
+/** Returns an attempt that replaces these fields in the template's only container. */
+export function editContainer(fields: Partial<Container>): GoalAttempt {
   return editPods(({ containers: [container] }) => ({ containers: [{ ...container, ...fields }] }));
 }

@@ -1,38 +1,42 @@
-// What the program of a container would do, as far as its image and its command line tell it.
+// The command that starts a container. This file predicts what the container would do from its
+// image and command line, without running it.
 import { posix } from 'node:path';
 import { type Container, parseQuantity } from 'course/kit';
 import type { MachineCommand } from '../../../../exercises/small-cluster/node/machine.ts';
 import { findImage } from '../../../runtime/images/find-image.ts';
 
-export type Start = Extract<MachineCommand, { do: 'start-container' }>;
+export type StartCommand = Extract<MachineCommand, { do: 'start-container' }>;
 
-/** How a container ends by itself. */
-export interface Ending {
+/** How a container exits on its own. */
+export interface ContainerExit {
   readonly exitCode: number;
   readonly reason: string;
-  /** How long it sleeps before that. */
+  /** How long it sleeps before exiting. */
   readonly sleepSeconds?: number;
 }
 
-/** What makes a shell script fail, by the pattern that finds its subject. */
-const failures: readonly [RegExp, (subject: string, start: Start) => boolean][] = [
+/**
+ * Ways in which a shell script can fail. Each pattern captures a variable or path, and its
+ * predicate returns whether using that fails.
+ */
+const failurePatterns: readonly [RegExp, (subject: string, start: StartCommand) => boolean][] = [
   [/\$\{(\w+):\?/g, (name, start) => !hasVariable(start.container, name)],
-  [/\b(?:cp|cat) "?(?:\$POD_FILES)?(\/[\w./-]+)/g, (path, start) => !canHave(start, path)],
+  [/\b(?:cp|cat) "?(?:\$POD_FILES)?(\/[\w./-]+)/g, (path, start) => !mayHaveFile(start, path)],
   [/> *"?(?:\$POD_FILES)?(\/(?!dev\/)[\w./-]+)/g, (path, start) => !canWrite(start, path)],
 ];
 
-/** Undefined for a program that runs until it is stopped. */
-export function foreseeEnding(start: Start): Ending | undefined {
+/** Predicts how a container exits. Returns undefined if it runs until it's stopped. */
+export function predictExit(start: StartCommand): ContainerExit | undefined {
   const { command = [], args = [], resources } = start.container;
   const line = [...command, ...args].join(' ');
-  const [, taken = '0'] = /--vm-bytes[ =](\S+)/.exec(line) ?? [];
+  const [, allocated = '0'] = /--vm-bytes[ =](\S+)/.exec(line) ?? [];
   const limit = resources?.limits?.memory;
-  if (limit && parseQuantity(taken).nano >= parseQuantity(String(limit)).nano)
+  if (limit && parseQuantity(allocated).nano >= parseQuantity(String(limit)).nano)
     return { exitCode: 137, reason: 'OOMKilled' };
   const [, script] = /^\S*sh -e?c (.*)$/s.exec(line) ?? [];
   if (script === undefined) return undefined;
-  const fails = failures.some(([pattern, isBad]) =>
-    [...script.matchAll(pattern)].some(([, subject = '']) => isBad(subject, start)),
+  const fails = failurePatterns.some(([pattern, causesFailure]) =>
+    [...script.matchAll(pattern)].some(([, subject = '']) => causesFailure(subject, start)),
   );
   if (fails) return { exitCode: 1, reason: 'Error' };
   if (/\b(while|until|sleep(?! \d+;)|tail|exec)\b/.test(script)) return undefined;
@@ -42,49 +46,57 @@ export function foreseeEnding(start: Start): Ending | undefined {
   return { exitCode, reason: exitCode === 0 ? 'Completed' : 'Error', sleepSeconds };
 }
 
-/** Whether a web server has this page. Only one that serves the files of its image can lack it. */
-export function hasPage(start: Start, page: string, isAlone: boolean): boolean {
+/**
+ * Returns whether a web server has this page. Only a server that serves files from its image can be
+ * missing one.
+ */
+export function hasPage(start: StartCommand, page: string, isOnlyContainer: boolean): boolean {
   const index = listImageFiles(start).find((path) => path.endsWith('/index.html'));
   if (!index || page === '/') return true;
-  // No other container has written into the volumes of the Pod, so only those on a disk can have files.
-  const filled = Object.entries(start.shared).filter(
-    ([, name]) => !isAlone || name.startsWith('/'),
+  // If no other container has run in the Pod, only disk-backed volumes can contain files.
+  const nonEmptyVolumes = Object.entries(start.shared).filter(
+    ([, name]) => !isOnlyContainer || name.startsWith('/'),
   );
-  const shared = Object.fromEntries(filled);
-  return canHave({ ...start, shared }, posix.join(posix.dirname(index), page));
+  const shared = Object.fromEntries(nonEmptyVolumes);
+  return mayHaveFile({ ...start, shared }, posix.join(posix.dirname(index), page));
 }
 
-/** What a script echoes, with the variables that it copies from its environment. Another program prints its command line. */
-export function foreseeLog({ container: { command = [], args = [], env = [] } }: Start): string {
+/**
+ * Predicts a container's log: the script's `echo` output with environment variables expanded, or
+ * else the command line.
+ */
+export function predictLog({
+  container: { command = [], args = [], env = [] },
+}: StartCommand): string {
   const line = [...command, ...args].join(' ');
-  const fill = (_: string, name: string) => {
+  const expand = (_: string, name: string) => {
     const source = new RegExp(`\\b${name}="\\$\\{(\\w+)`).exec(line)?.[1] ?? name;
     return env.findLast((each) => each.name === source)?.value ?? '';
   };
   const echoes = Array.from(line.matchAll(/echo "([^"]*)"(?! *>)/g), ([, text]) => text);
-  return echoes.join('\n').replace(/\$(\w+)/g, fill) || line;
+  return echoes.join('\n').replace(/\$(\w+)/g, expand) || line;
 }
 
-function hasVariable({ env = [] }: Container, wanted: string): boolean {
-  return env.some(({ name, value }) => name === wanted && value);
+function hasVariable({ env = [] }: Container, variable: string): boolean {
+  return env.some(({ name, value }) => name === variable && value);
 }
 
-/** Nothing is known of what is in a shared volume, so any file can be there. */
-function canHave(start: Start, path: string): boolean {
-  const known = [...listImageFiles(start), ...start.files.map((file) => file.path)];
-  return known.includes(path) || findVolume(start, path) !== undefined;
+/** The contents of shared volumes are unknown, so any file in one is assumed to exist. */
+function mayHaveFile(start: StartCommand, path: string): boolean {
+  const knownPaths = [...listImageFiles(start), ...start.files.map((file) => file.path)];
+  return knownPaths.includes(path) || findVolume(start, path) !== undefined;
 }
 
-function canWrite(start: Start, path: string): boolean {
+function canWrite(start: StartCommand, path: string): boolean {
   const volume = findVolume(start, path);
   if (volume) return !start.readOnly?.includes(volume);
   return !start.container.securityContext?.readOnlyRootFilesystem;
 }
 
-function findVolume({ shared }: Start, path: string): string | undefined {
+function findVolume({ shared }: StartCommand, path: string): string | undefined {
   return Object.keys(shared).find((folder) => path.startsWith(posix.join(folder, '/')));
 }
 
-function listImageFiles({ container }: Start): string[] {
+function listImageFiles({ container }: StartCommand): string[] {
   return Object.keys(findImage(container.image ?? '')?.files ?? {});
 }

@@ -1,8 +1,11 @@
 import { listObjects, listResources } from '../dynamic-objects.ts';
 import { GoalCluster, type GoalConnection } from '../goal-cluster.ts';
 
-/** One line for each object but Events, for each key of etcd beside them, and for what each node says about Pods. */
-export async function listAll(connection: GoalConnection): Promise<string[]> {
+/**
+ * Summarizes the cluster's state for comparison: one line for each object except Events, each
+ * node's scheduling settings and each other etcd key.
+ */
+export async function summarizeCluster(connection: GoalConnection): Promise<string[]> {
   const cluster = new GoalCluster('', connection);
   const resources = (await listResources(cluster)).filter(({ resource }) => resource !== 'events');
   const lists = await Promise.all(

@@ -1,5 +1,8 @@
 import type { GoalCluster } from '../goal-cluster.ts';
-import type { Village } from './village.ts';
+import type { GoalHarness } from './village.ts';
 
-/** What a player does to a goal's cluster. Each goal has a `solution` and a `nearMiss` in its plays.ts. */
-export type Play = (cluster: GoalCluster, village: Village) => Promise<void>;
+/**
+ * A scripted attempt at a goal, acting as a learner would. Each goal's plays.ts exports two: a
+ * `solution` and a `nearMiss` that must not pass.
+ */
+export type GoalAttempt = (cluster: GoalCluster, harness: GoalHarness) => Promise<void>;

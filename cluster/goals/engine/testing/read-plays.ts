@@ -1,29 +1,33 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What a player types on a live cluster, and how the check must judge it. */
-export interface ShellPlay {
+/**
+ * Shell commands that a learner might run against a live cluster, and the expected result of the
+ * goal's check.
+ */
+export interface ShellAttempt {
   readonly title: string;
   readonly reaches: boolean;
-  /** A part of what the check says to a shortcut. */
+  /** For an attempt that must fail, a substring of the check's message. */
   readonly says: string | undefined;
   readonly script: string;
 }
 
 /**
- * The plays of a goal's `plays.sh`. Each begins with a line `# reaches: <title>` or `# misses: <title>`, and the second kind has a line
- * `# says: <text>`. What stands before the first play runs before each.
+ * Parses the attempts in a goal's `plays.sh`. Each starts with `# reaches: <title>` or
+ * `# misses: <title>`, and a miss also has a `# says: <text>` line. Anything before the first
+ * attempt is prepended to all of them.
  */
-export function readPlays(goal: string): ShellPlay[] {
+export function readShellAttempts(goal: string): ShellAttempt[] {
   const path = join(import.meta.dirname, '..', '..', goal, 'plays.sh');
   if (!existsSync(path)) return [];
-  const [shared, ...plays] = `\n${readFileSync(path, 'utf8')}`.split(
+  const [preamble, ...sections] = `\n${readFileSync(path, 'utf8')}`.split(
     /^(?=# (?:reaches|misses): )/m,
   );
-  return plays.map((play) => ({
-    title: /: (.*)/.exec(play)![1]!,
-    reaches: play.startsWith('# reaches'),
-    says: /^# says: (.*)/m.exec(play)?.[1],
-    script: shared + play,
+  return sections.map((section) => ({
+    title: /: (.*)/.exec(section)![1]!,
+    reaches: section.startsWith('# reaches'),
+    says: /^# says: (.*)/m.exec(section)?.[1],
+    script: preamble + section,
   }));
 }

@@ -1,11 +1,14 @@
 import type { PersistentVolumeClaim } from 'course/kit';
 import type { GoalCluster } from '../goal-cluster.ts';
 
-/** Deletes a claim and creates it again, because a player cannot edit it. It asks for 1Gi on one node, unless `wishes` differ. */
+/**
+ * Deletes and recreates a claim, because its spec can't be edited. Defaults to 1Gi and
+ * `ReadWriteOnce`.
+ */
 export async function replaceClaim(
   cluster: GoalCluster,
   name: string,
-  wishes: PersistentVolumeClaim['spec'],
+  overrides: PersistentVolumeClaim['spec'],
 ): Promise<void> {
   await cluster.delete('persistentvolumeclaims', name);
   await cluster.waitFor(async () => !(await cluster.get('persistentvolumeclaims', name)));
@@ -14,7 +17,7 @@ export async function replaceClaim(
     spec: {
       accessModes: ['ReadWriteOnce'],
       resources: { requests: { storage: '1Gi' } },
-      ...wishes,
+      ...overrides,
     },
   });
 }

@@ -1,6 +1,6 @@
 import type { ResourceName } from 'course/kit';
 import { GoalCluster, type GoalConnection } from '../goal-cluster.ts';
-import { isOfGoal } from '../goal-label.ts';
+import { hasGoalLabel } from '../goal-label.ts';
 
 const scalable: readonly ResourceName[] = ['deployments', 'statefulsets'];
 const workloads: readonly ResourceName[] = [
@@ -12,21 +12,24 @@ const workloads: readonly ResourceName[] = [
   'pods',
 ];
 
-/** Gives whether there was something to scale. */
+/** Scales the goal's workloads to zero. Returns whether there were any. */
 export function scaleToZero(connection: GoalConnection): Promise<boolean> {
   return changeAll(connection, scalable, (cluster, resource, name) =>
     cluster.patch(resource, name, { spec: { replicas: 0 } }),
   );
 }
 
-/** Gives whether there was something to delete. */
+/** Deletes the goal's workloads. Returns whether there were any. */
 export function deleteWorkloads(connection: GoalConnection): Promise<boolean> {
   return changeAll(connection, workloads, (cluster, resource, name) =>
     cluster.delete(resource, name),
   );
 }
 
-/** In all namespaces of the goal. A goal's webhook can refuse the change. */
+/**
+ * Applies a change in all of the goal's namespaces. Ignores errors, because a goal's webhook may
+ * reject the change.
+ */
 async function changeAll(
   connection: GoalConnection,
   resources: readonly ResourceName[],
@@ -34,7 +37,7 @@ async function changeAll(
 ): Promise<boolean> {
   let hasChanged = false;
   const namespaces = await new GoalCluster('', connection).list('namespaces');
-  for (const { metadata } of namespaces.filter(isOfGoal)) {
+  for (const { metadata } of namespaces.filter(hasGoalLabel)) {
     const cluster = new GoalCluster(metadata.name, connection);
     for (const resource of resources)
       for (const { metadata } of await cluster.list(resource)) {

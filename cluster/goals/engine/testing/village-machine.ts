@@ -3,12 +3,18 @@ import type {
   MachineCommand,
   MachineEvent,
 } from '../../../../exercises/small-cluster/node/machine.ts';
-import type { InsideAnswer, InsideRequest } from '../goal-cluster.ts';
-import { type Ending, foreseeEnding, foreseeLog, hasPage, type Start } from './foresee-program.ts';
+import type { ContainerRequest, ContainerResponse } from '../goal-cluster.ts';
+import {
+  type ContainerExit,
+  hasPage,
+  predictExit,
+  predictLog,
+  type StartCommand,
+} from './foresee-program.ts';
 
-type Question = Extract<MachineCommand, { do: 'probe' }>;
+type ProbeCommand = Extract<MachineCommand, { do: 'probe' }>;
 
-/** The images that there are, with the port on which they listen. */
+/** The available images, and the port that each one listens on. */
 const images: Readonly<Record<string, number>> = {
   web: 8080,
   nginx: 80,
@@ -16,17 +22,20 @@ const images: Readonly<Record<string, number>> = {
   busybox: 0,
   'polinux/stress': 0,
 };
-/** How long a program runs that ends by itself. */
+/** How long a container that exits on its own runs, not counting sleeps. */
 const shortRunMs = 1000;
 
-/** The machine of a node in tests of goals: it runs nothing, but tells what a real one would tell. */
-export class VillageMachine {
-  readonly #running = new Map<string, Start>();
-  readonly #started: Start[] = [];
+/**
+ * A fake node machine for goal tests. It runs nothing, but reports the events that a real machine
+ * would.
+ */
+export class GoalTestMachine {
+  readonly #running = new Map<string, StartCommand>();
+  readonly #started: StartCommand[] = [];
   readonly #addresses = new Map<string, string>();
-  readonly #endings = new Map<string, Ending & { readonly at: number }>();
-  #news: MachineEvent[] = [];
-  /** What each container uses. Without it, an autoscaler gets no numbers. */
+  readonly #exits = new Map<string, ContainerExit & { readonly at: number }>();
+  #events: MachineEvent[] = [];
+  /** The memory usage of each container. Autoscalers need it to get metrics. */
   readonly memoryBytes = 2 ** 20;
 
   constructor(readonly clock: Clock) {}
@@ -35,106 +44,112 @@ export class VillageMachine {
     return [...this.#running.keys()];
   }
 
-  execute(orders: readonly MachineCommand[]): void {
-    for (const order of orders) this.#news.push(...this.#carryOut(order, this.clock.now()));
+  execute(commands: readonly MachineCommand[]): void {
+    for (const command of commands) this.#events.push(...this.#apply(command, this.clock.now()));
   }
 
   takeEvents(): MachineEvent[] {
-    for (const [id, ending] of this.#endings)
-      if (ending.at <= this.clock.now()) this.#end(id, ending);
-    const news = this.#news;
-    this.#news = [];
-    return news;
+    for (const [id, exit] of this.#exits) if (exit.at <= this.clock.now()) this.#exit(id, exit);
+    const events = this.#events;
+    this.#events = [];
+    return events;
   }
 
-  /** Whether a container listens there. */
-  listens(address: string, port: number): boolean {
+  /** Returns whether a container is listening on this address and port. */
+  isListening(address: string, port: number): boolean {
     return [...this.#running.values()].some(
       ({ sandbox, container }) =>
         this.#addresses.get(sandbox) === address && portsOf(container).includes(port),
     );
   }
 
-  /** The containers of this name that run. */
-  find(name: string): Start[] {
+  /** Returns the running containers with this name. */
+  find(name: string): StartCommand[] {
     return [...this.#running.values()].filter(({ container }) => container.name === name);
   }
 
-  /** Knows a container's log, and `curl` to its own server, whose page has all files that the container was given. */
-  inside({ at, command }: InsideRequest): InsideAnswer {
+  /**
+   * Simulates reading a container's log, and a `curl` to its own server, which responds with the
+   * contents of all files mounted in the container.
+   */
+  accessContainer({ at, command }: ContainerRequest): ContainerResponse {
     const start = this.find(at.container).find(({ pod }) => pod.uid === at.uid);
-    const answer = (output: string) => ({
+    const respond = (output: string) => ({
       exitCode: start ? 0 : null,
       output,
       errors: '',
       isConfined: true,
     });
-    if (!start || !command) return answer(start ? foreseeLog(start) : '');
-    // There are no disks and no network: a volume has each file, and the trace of a call has decided already.
-    if (command[2]?.startsWith('cat "$POD_FILES')) return answer('made up');
+    if (!start || !command) return respond(start ? predictLog(start) : '');
+    // There's no disk or network. Every file in a volume exists, and a remote request succeeds
+    // because it has already been traced.
+    if (command[2]?.startsWith('cat "$POD_FILES')) return respond('made up');
     if (command[0] !== 'curl') throw new Error(`made-up machines cannot run ${command.join(' ')}`);
     const { hostname, port, pathname: path } = new URL(command.at(-1)!);
     if (!['localhost', this.#addresses.get(start.sandbox), '127.0.0.1'].includes(hostname))
-      return answer('\n200');
+      return respond('\n200');
     const failure = this.#findFailure(start, { httpGet: { port: Number(port || 80), path } });
-    return answer(failure ? '' : `${start.files.map(({ text }) => text).join('')}\n200`);
+    return respond(failure ? '' : `${start.files.map(({ text }) => text).join('')}\n200`);
   }
 
-  /** A container ends by itself with an error. */
+  /** Makes a container exit with an error. */
   fail(id: string): void {
-    this.#end(id, { exitCode: 1, reason: 'Error' });
+    this.#exit(id, { exitCode: 1, reason: 'Error' });
   }
 
-  #end(id: string, ending: Ending): void {
-    this.#endings.delete(id);
+  #exit(id: string, exit: ContainerExit): void {
+    this.#exits.delete(id);
     if (this.#running.delete(id))
-      this.#news.push({ news: 'ended', id, at: this.clock.now(), ...ending });
+      this.#events.push({ news: 'ended', id, at: this.clock.now(), ...exit });
   }
 
-  #carryOut(order: MachineCommand, at: number): MachineEvent[] {
-    switch (order.do) {
+  #apply(command: MachineCommand, at: number): MachineEvent[] {
+    switch (command.do) {
       case 'run-sandbox':
-        this.#addresses.set(order.sandbox, order.ip);
+        this.#addresses.set(command.sandbox, command.ip);
         return [];
       case 'start-container':
-        return [this.#start(order, at)];
+        return [this.#start(command, at)];
       case 'stop-container':
-        if (!this.#running.delete(order.id)) return [];
-        return [{ news: 'ended', id: order.id, at, exitCode: 0, reason: 'Completed' }];
+        if (!this.#running.delete(command.id)) return [];
+        return [{ news: 'ended', id: command.id, at, exitCode: 0, reason: 'Completed' }];
       case 'probe':
-        return [this.#answer(order)];
+        return [this.#runProbe(command)];
       default:
         return [];
     }
   }
 
-  #start(order: Start, at: number): MachineEvent {
-    const { id, container } = order;
+  #start(command: StartCommand, at: number): MachineEvent {
+    const { id, container } = command;
     const [name = ''] = (container.image ?? '').split(':');
     if (!(name in images)) return { news: 'no-image', id, at, message: `no image ${name}` };
-    this.#running.set(id, order);
-    this.#started.push(order);
-    const ending = foreseeEnding(order);
-    const runMs = shortRunMs + 1000 * (ending?.sleepSeconds ?? 0);
-    if (ending) this.#endings.set(id, { ...ending, at: at + runMs });
+    this.#running.set(id, command);
+    this.#started.push(command);
+    const exit = predictExit(command);
+    const runMs = shortRunMs + 1000 * (exit?.sleepSeconds ?? 0);
+    if (exit) this.#exits.set(id, { ...exit, at: at + runMs });
     return { news: 'started', id, at };
   }
 
-  #answer({ question, container, probe }: Question): MachineEvent {
+  #runProbe({ question, container, probe }: ProbeCommand): MachineEvent {
     const message = this.#findFailure(this.#running.get(container), probe);
     return { news: 'answered', question, result: message ? 'failure' : 'success', message };
   }
 
-  /** What a probe of this container would complain of; '' for nothing. */
-  #findFailure(asked: Start | undefined, { exec, httpGet, tcpSocket }: Probe): string {
+  /** Returns the message that this probe would fail with, or '' if it would succeed. */
+  #findFailure(target: StartCommand | undefined, { exec, httpGet, tcpSocket }: Probe): string {
     if (exec) return '';
     const { port = 0 } = httpGet ?? tcpSocket ?? {};
-    const number = asked?.container.ports?.find(({ name }) => name === port)?.containerPort ?? port;
-    if (!asked || !portsOf(asked.container).includes(Number(number))) return 'connection refused';
-    const isAlone = this.#started.every(
-      ({ pod, container }) => pod.uid !== asked.pod.uid || container.name === asked.container.name,
+    const portNumber =
+      target?.container.ports?.find(({ name }) => name === port)?.containerPort ?? port;
+    if (!target || !portsOf(target.container).includes(Number(portNumber)))
+      return 'connection refused';
+    const isOnlyContainer = this.#started.every(
+      ({ pod, container }) =>
+        pod.uid !== target.pod.uid || container.name === target.container.name,
     );
-    return hasPage(asked, httpGet?.path ?? '/', isAlone)
+    return hasPage(target, httpGet?.path ?? '/', isOnlyContainer)
       ? ''
       : 'HTTP probe failed with statuscode: 404';
   }
@@ -142,6 +157,6 @@ export class VillageMachine {
 
 function portsOf({ image = '', ports = [], command = [] }: Container): number[] {
   if (command[0] === 'sleep') return [];
-  const named = ports.map(({ containerPort }) => containerPort);
-  return named.length > 0 ? named : [images[image.split(':')[0]!] ?? 0];
+  const declared = ports.map(({ containerPort }) => containerPort);
+  return declared.length > 0 ? declared : [images[image.split(':')[0]!] ?? 0];
 }

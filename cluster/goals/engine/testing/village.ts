@@ -9,21 +9,21 @@ import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
 import type { ClusterParts } from '../../../kubernetes/parts.ts';
 import { readSnapshotFile } from '../../../servers/etcd/snapshot/read-snapshot-file.ts';
 import { saveSnapshot } from '../../../servers/etcd/snapshot/save-snapshot.ts';
-import type { GoalConnection, GoalRequest, ThrowawayPlace } from '../goal-cluster.ts';
-import { VillageMachine } from './village-machine.ts';
+import type { GoalConnection, GoalRequest, ThrowawayManager } from '../goal-cluster.ts';
+import { GoalTestMachine } from './village-machine.ts';
 
 const stepSeconds = 0.25;
 /** A customer tries again for a second. */
 const mostMisses = 4;
 
 /** A simulated cluster with customers, for tests of goals. Time passes only when somebody pauses. */
-export class Village implements GoalConnection {
+export class GoalHarness implements GoalConnection {
   /** Called at each step: the controllers and scripts of a player. */
   meanwhile: () => Promise<void> = async () => {};
   readonly #parts: ClusterParts;
   readonly #backups = new Map<string, Buffer>();
   #client!: ClusterClient;
-  #backend!: SimulatedBackend<VillageMachine>;
+  #backend!: SimulatedBackend<GoalTestMachine>;
   readonly #misses = new Map<string, number>();
   #isBusy = false;
 
@@ -33,7 +33,7 @@ export class Village implements GoalConnection {
   }
 
   /** A throwaway cluster takes the place of the one before. */
-  readonly throwaway: ThrowawayPlace = {
+  readonly throwaway: ThrowawayManager = {
     start: async (_, mistake) => this.#begin([], mistake),
     remove: async () => false,
     backUp: async (name) => void this.#backups.set(name, await saveSnapshot(this.ask)),
@@ -46,7 +46,7 @@ export class Village implements GoalConnection {
   }
 
   #begin(snapshot: readonly string[] = [], mistake?: Mistake): void {
-    const client = simulateCluster(this.#parts, VillageMachine, { snapshot, log: [] }, mistake);
+    const client = simulateCluster(this.#parts, GoalTestMachine, { snapshot, log: [] }, mistake);
     this.#client = client;
     this.#backend = client.backend;
   }
@@ -58,8 +58,8 @@ export class Village implements GoalConnection {
     return responses[0]!;
   };
 
-  readonly inside: NonNullable<GoalConnection['inside']> = async (request) =>
-    this.#backend.machines[request.at.node]?.inside(request) ?? null;
+  readonly accessContainer: NonNullable<GoalConnection['accessContainer']> = async (request) =>
+    this.#backend.machines[request.at.node]?.accessContainer(request) ?? null;
 
   /** Half a second, in which everybody has turns. */
   readonly pause = async (): Promise<void> => {
@@ -101,7 +101,9 @@ export class Village implements GoalConnection {
     const dial = { address, port: ports[0]?.port ?? 0 };
     const { dial: end } = await this.#backend.ask({ dial }, 'dial');
     if (typeof end === 'string') return false;
-    return Object.values(this.#backend.machines).some((one) => one.listens(end.address, end.port));
+    return Object.values(this.#backend.machines).some((one) =>
+      one.isListening(end.address, end.port),
+    );
   }
 
   #expectNoFault(): void {

@@ -1,30 +1,34 @@
-// Whether the application in a ready Pod does its work. A container that only sleeps is ready, too.
+// Tests whether the app in a ready Pod really works. Readiness isn't enough, because a container
+// that only sleeps is ready too.
 import type { Container, Pod, Stored } from 'course/kit';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import type { PodCheck } from '../own-pods.ts';
 import { commandLineOf } from '../pod-template.ts';
-import { callFrom } from './inside.ts';
-import { rememberTrial } from './remember-trial.ts';
+import { curlFrom } from './inside.ts';
+import { cacheTrial } from './remember-trial.ts';
 
-/** A page, and the container that has served it. */
+/** A web page and the container that served it. */
 export interface Page {
   readonly server: Container;
   readonly body: string;
 }
 
-/** Asks a Pod for a page, from inside, so that no policy is in the way. Undefined if it serves none there. */
+/**
+ * Fetches a page from inside the Pod, so that no NetworkPolicy applies. Returns undefined if no
+ * container serves it.
+ */
 export function fetchPage(
   cluster: GoalCluster,
   pod: Stored<Pod>,
   path = '/',
 ): Promise<Page | undefined> {
-  const runs = pod.status?.containerStatuses?.map(({ restartCount }) => restartCount);
-  return rememberTrial(cluster, [pod.metadata.uid, runs, path], async () => {
+  const restartCounts = pod.status?.containerStatuses?.map(({ restartCount }) => restartCount);
+  return cacheTrial(cluster, [pod.metadata.uid, restartCounts, path], async () => {
     for (const server of pod.spec?.containers ?? [])
       for (const port of listServedPorts(server)) {
         const url = `http://${pod.status?.podIP}:${port}${path}`;
-        const { status, body } = await callFrom(cluster, { pod, container: server.name }, url);
+        const { status, body } = await curlFrom(cluster, { pod, container: server.name }, url);
         if (status >= 200 && status < 400) return { server, body };
       }
     return undefined;
@@ -36,7 +40,13 @@ export const servesPage: PodCheck = async (pod, cluster) =>
     ? undefined
     : `The Pod \`${pod.metadata.name}\` is ready, but it isn't serving a web page.`;
 
-/** The container that runs this command line. It does not matter which words are `args`, nor how the lines are broken. */
-export function findCommand({ spec }: Pick<Pod, 'spec'>, line: string): Container | undefined {
+/**
+ * Finds the container that runs this command line, however it's split across `command`, `args` and
+ * lines.
+ */
+export function findContainerByCommand(
+  { spec }: Pick<Pod, 'spec'>,
+  line: string,
+): Container | undefined {
   return spec?.containers.find((each) => commandLineOf(each).endsWith(line));
 }

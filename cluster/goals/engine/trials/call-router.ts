@@ -2,25 +2,28 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { CannotTry } from './cannot-try.ts';
+import { CannotTestError } from './cannot-try.ts';
 
-/** What the router has shown and said. Both are '' if the connection has failed. */
-export interface SecureReply {
-  /** In PEM. */
+/** The router's certificate and response. Both are '' if the connection failed. */
+export interface TlsResult {
+  /** PEM-encoded. */
   readonly certificate: string;
-  /** With status and headers. */
-  readonly answer: string;
+  /** The raw HTTP response, including the status line and headers. */
+  readonly response: string;
 }
 
-/** Shakes hands with the Ingress router as a client of this host. Only with a path does it send a request, which a Pod can log. */
+/**
+ * Performs a TLS handshake with the Ingress router for this host. Sends a request, which a Pod
+ * might log, only if `path` is set.
+ */
 export async function callRouter(
   { connection }: GoalCluster,
   host: string,
   path?: string,
-): Promise<SecureReply> {
+): Promise<TlsResult> {
   const port = await connection.findHttpsPort?.();
   if (!port)
-    throw new CannotTry(
+    throw new CannotTestError(
       "test HTTPS, because this cluster's router doesn't serve it. Run `npx course cluster down`, then `npx course cluster up`.",
     );
   const socket = connect({ host: '127.0.0.1', port, servername: host, rejectUnauthorized: false });
@@ -29,9 +32,9 @@ export async function callRouter(
     await once(socket, 'secureConnect');
     const certificate = String(socket.getPeerX509Certificate());
     if (path) socket.write(`GET ${path} HTTP/1.0\r\nHost: ${host}\r\n\r\n`);
-    return { certificate, answer: path ? await text(socket) : '' };
+    return { certificate, response: path ? await text(socket) : '' };
   } catch {
-    return { certificate: '', answer: '' };
+    return { certificate: '', response: '' };
   } finally {
     socket.destroy();
   }

@@ -1,8 +1,13 @@
-/** A check cannot try something here, and must not guess. The message completes "The check can't ...", and says what to do. */
-export class CannotTry extends Error {}
+/**
+ * Thrown when a check can't test something in this environment and must not guess. The message
+ * completes "The check can't ..." and says what to do.
+ */
+export class CannotTestError extends Error {}
 
-/** For `catch`: what a check answers in place of a verdict. */
-export function tellUntried(error: unknown): string {
-  if (error instanceof CannotTry) return `The check can't ${error.message}`;
+/**
+ * Converts the error into the check's message, and rethrows any other error. Pass it to `catch`.
+ */
+export function describeCannotTest(error: unknown): string {
+  if (error instanceof CannotTestError) return `The check can't ${error.message}`;
   throw error;
 }

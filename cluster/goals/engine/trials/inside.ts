@@ -1,77 +1,90 @@
-// What a check can do inside of a running container. It needs real machines.
+// Lets checks run commands and read files and logs in running containers. Requires real machines.
 import type { Pod, Stored } from 'course/kit';
-import type { GoalCluster, InsideAnswer } from '../goal-cluster.ts';
-import { CannotTry } from './cannot-try.ts';
+import type { ContainerResponse, GoalCluster } from '../goal-cluster.ts';
+import { CannotTestError } from './cannot-try.ts';
 
-/** A container of a Pod; without a name, the first. */
-export interface Place {
+/** A container in a Pod. Defaults to the first one. */
+export interface ContainerRef {
   readonly pod: Stored<Pod>;
   readonly container?: string;
 }
 
-/** Runs a script with `sh`, as `kubectl exec` would. The path of a volume begins with `$POD_FILES`, for computers without bubblewrap. */
-export function runIn(cluster: GoalCluster, place: Place, script: string): Promise<InsideAnswer> {
-  return reach(cluster, place, ['sh', '-c', script]);
+/**
+ * Runs a script with `sh`, like `kubectl exec`. Prefix volume paths with `$POD_FILES` so that they
+ * also work without bubblewrap.
+ */
+export function runInContainer(
+  cluster: GoalCluster,
+  target: ContainerRef,
+  script: string,
+): Promise<ContainerResponse> {
+  return accessContainer(cluster, target, ['sh', '-c', script]);
 }
 
-/** The same for what only a confined container can show, such as its user. `what` ends the sentence "The check cannot try …". */
+/**
+ * Runs a script that's only meaningful in an isolated container, such as one that prints its user.
+ * `subject` completes the message "The check can't test ...".
+ */
 export async function runConfined(
   cluster: GoalCluster,
-  place: Place,
+  target: ContainerRef,
   script: string,
-  what: string,
-): Promise<InsideAnswer> {
-  if (!(await runIn(cluster, place, ':')).isConfined)
-    throw new CannotTry(
-      `test ${what} without bubblewrap. \`npx course doctor\` explains how to install it.`,
+  subject: string,
+): Promise<ContainerResponse> {
+  if (!(await runInContainer(cluster, target, ':')).isConfined)
+    throw new CannotTestError(
+      `test ${subject} without bubblewrap. \`npx course doctor\` explains how to install it.`,
     );
-  return runIn(cluster, place, script);
+  return runInContainer(cluster, target, script);
 }
 
-/** A file of a volume as the container sees it; undefined if it cannot read it. */
-export async function readFileIn(
+/** Reads a file in a volume from inside the container. Returns undefined if it's unreadable. */
+export async function readContainerFile(
   cluster: GoalCluster,
-  place: Place,
+  target: ContainerRef,
   path: string,
 ): Promise<string | undefined> {
-  const { exitCode, output } = await runIn(cluster, place, `cat "$POD_FILES${path}"`);
+  const { exitCode, output } = await runInContainer(cluster, target, `cat "$POD_FILES${path}"`);
   return exitCode === 0 ? output : undefined;
 }
 
-/** The last lines of the container's present or last run. */
-export async function readLog(cluster: GoalCluster, place: Place): Promise<string> {
-  return (await reach(cluster, place)).output;
+/** Returns the last log lines of the container's current or most recent run. */
+export async function readLog(cluster: GoalCluster, target: ContainerRef): Promise<string> {
+  return (await accessContainer(cluster, target)).output;
 }
 
-/** What a server has answered. The status is 0 if none has. */
-export interface Reply {
+/** An HTTP response. The status is 0 if the server didn't respond. */
+export interface CurlResponse {
   readonly status: number;
   readonly body: string;
 }
 
-/** Really calls a URL from a container, with `curl` and these further options. The server sees the call, and can log it. */
-export async function callFrom(
+/**
+ * Sends a real request from a container, using `curl` with these extra options. The server sees the
+ * request and may log it.
+ */
+export async function curlFrom(
   cluster: GoalCluster,
-  place: Place,
+  target: ContainerRef,
   url: string,
   ...options: readonly string[]
-): Promise<Reply> {
+): Promise<CurlResponse> {
   const curl = ['curl', '-s', '-m', '3', '-w', '\\n%{http_code}', ...options, url];
-  const { output } = await reach(cluster, place, curl);
+  const { output } = await accessContainer(cluster, target, curl);
   const [, body = '', status = 0] = /^(.*)\n(\d+)$/s.exec(output) ?? [];
   return { status: Number(status), body };
 }
 
-async function reach(
+async function accessContainer(
   cluster: GoalCluster,
-  { pod: { metadata, spec }, container = spec?.containers[0]?.name ?? '' }: Place,
+  { pod: { metadata, spec }, container = spec?.containers[0]?.name ?? '' }: ContainerRef,
   command?: readonly string[],
-): Promise<InsideAnswer> {
+): Promise<ContainerResponse> {
   const { name, namespace = '', uid } = metadata;
   const at = { node: spec?.nodeName ?? '', namespace, pod: name, uid, container };
-  const answer = await cluster.connection.inside?.({ at, command });
-  if (answer) return answer;
-  throw new CannotTry(
+  const response = await cluster.connection.accessContainer?.({ at, command });
+  if (response) return response;
+  throw new CannotTestError(
     'run a command in a Pod, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.',
   );
 }

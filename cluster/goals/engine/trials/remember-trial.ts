@@ -1,19 +1,21 @@
 import type { GoalCluster } from '../goal-cluster.ts';
 
-const results = new WeakMap<object, Map<string, unknown>>();
+const cachesByConnection = new WeakMap<object, Map<string, unknown>>();
 
 /**
- * A check looks twice a second, but a trial takes longer, and the player can see it. So it runs once for each `subject`: all on which
- * its result depends, such as the uid of a Pod. Undefined counts as no result.
+ * Caches the result of a trial: a real request or test Pod that a check uses. Checks run twice a
+ * second, but a trial is slower and visible to the learner, so it runs once per `cacheKey`. The key
+ * must include everything that the result depends on, such as a Pod's UID. An undefined result
+ * isn't cached.
  */
-export async function rememberTrial<T>(
+export async function cacheTrial<T>(
   { connection }: GoalCluster,
-  subject: unknown,
+  cacheKey: unknown,
   trial: () => Promise<T>,
 ): Promise<T> {
-  const known = results.get(connection) ?? new Map<string, unknown>();
-  results.set(connection, known);
-  const key = JSON.stringify(subject);
-  if (known.get(key) === undefined) known.set(key, await trial());
-  return known.get(key) as T;
+  const cache = cachesByConnection.get(connection) ?? new Map<string, unknown>();
+  cachesByConnection.set(connection, cache);
+  const key = JSON.stringify(cacheKey);
+  if (cache.get(key) === undefined) cache.set(key, await trial());
+  return cache.get(key) as T;
 }

@@ -1,80 +1,103 @@
-// Asks the authorizer, so it does not matter through which roles and bindings a right comes.
+// Checks permissions by querying the authorizer, so it doesn't matter which roles and bindings
+// grant them.
 import type { SelfSubjectRulesReview, SubjectAccessReview } from 'course/kit';
 import type { GoalCluster } from '../goal-cluster.ts';
 
-/** As `kubectl auth can-i` takes it: `pods`, `pods/log`, `deployments.apps`, `deployments.apps/scale`. */
+/**
+ * A resource as written for `kubectl auth can-i`: `pods`, `pods/log`, `deployments.apps` or
+ * `deployments.apps/scale`.
+ */
 type Resource = string;
 
-/** One thing that somebody can do. `*` stands for all verbs, or all resources. */
-export interface Right {
+/** One action that a user may perform. `*` matches all verbs or all resources. */
+export interface Permission {
   readonly verb: string;
   readonly resource: Resource;
-  /** Absent: each object. */
+  /** If absent, it applies to all objects. */
   readonly name?: string;
   readonly namespace: string;
 }
 
-const reviews = '/apis/authorization.k8s.io/v1';
+const reviewsUrl = '/apis/authorization.k8s.io/v1';
 const apiVersion = 'authorization.k8s.io/v1';
 
-/** The user of a ServiceAccount. */
-export function accountUser(namespace: string, name: string): string {
+/** Returns the user name of a ServiceAccount. */
+export function serviceAccountUser(namespace: string, name: string): string {
   return `system:serviceaccount:${namespace}:${name}`;
 }
 
-/** In the goal's namespace, unless the right names another. The namespace '' is the whole cluster. */
-export async function can(
+/**
+ * Returns whether the user has this permission. The namespace defaults to the goal's, and '' means
+ * cluster-wide.
+ */
+export async function hasPermission(
   cluster: GoalCluster,
   user: string,
   {
     verb,
-    resource: written,
+    resource: qualifiedResource,
     name,
     namespace = cluster.namespace,
-  }: Omit<Right, 'namespace'> & Partial<Right>,
+  }: Omit<Permission, 'namespace'> & Partial<Permission>,
 ): Promise<boolean> {
   const [, resource, group = '', subresource] = /^([^./]+)(?:\.([^/]+))?(?:\/(.+))?$/.exec(
-    written,
+    qualifiedResource,
   )!;
   const resourceAttributes = { verb, group, resource, subresource, name, namespace };
-  const spec = { user, groups: groupsOf(user), resourceAttributes };
+  const spec = { user, groups: getImplicitGroups(user), resourceAttributes };
   const body = { apiVersion, kind: 'SubjectAccessReview', spec };
-  const url = `${reviews}/subjectaccessreviews`;
+  const url = `${reviewsUrl}/subjectaccessreviews`;
   const review = await cluster.request<SubjectAccessReview>({ method: 'POST', url, body });
   return review?.status?.allowed === true;
 }
 
-/** Says which right the user has, in any namespace, that is not wanted. `who` begins the sentence. */
-export async function tellExtraRight(
+/**
+ * Reports the first permission that the user has, in any namespace, that `isAllowed` rejects.
+ * `displayName` starts the message.
+ */
+export async function checkExcessPermissions(
   cluster: GoalCluster,
   user: string,
-  who: string,
-  isWanted: (right: Right) => boolean,
+  displayName: string,
+  isAllowed: (permission: Permission) => boolean,
 ): Promise<string | undefined> {
   const names = (await cluster.list('namespaces')).map(({ metadata }) => metadata.name);
   for (const namespace of new Set([cluster.namespace, ...names])) {
-    const extra = (await listRights(cluster, user, namespace)).find((right) => !isWanted(right));
-    if (extra) return `${who} has more permissions than it needs: ${tellRight(extra)}.`;
+    const extra = (await listPermissions(cluster, user, namespace)).find(
+      (permission) => !isAllowed(permission),
+    );
+    if (extra)
+      return `${displayName} has more permissions than it needs: ${formatPermission(extra)}.`;
   }
   return undefined;
 }
 
-/** Whether it only reads, and neither shows a Secret nor opens a way into a Pod. */
-export function onlyReads({ verb, resource }: Right): boolean {
-  const opensMore = /^(\*|secrets)|\/(\*|exec|attach|portforward|proxy)$/.test(resource);
-  return ['get', 'list', 'watch'].includes(verb) && !opensMore;
+/**
+ * Returns whether a permission is read-only and gives no access to Secrets or to the inside of a
+ * Pod.
+ */
+export function isSafeReadOnly({ verb, resource }: Permission): boolean {
+  const isSensitive = /^(\*|secrets)|\/(\*|exec|attach|portforward|proxy)$/.test(resource);
+  return ['get', 'list', 'watch'].includes(verb) && !isSensitive;
 }
 
-function tellRight({ verb, resource, name, namespace }: Right): string {
+function formatPermission({ verb, resource, name, namespace }: Permission): string {
   const where = `in the namespace \`${namespace}\``;
   return `\`${verb}\` on \`${resource}\`${name ? ` named \`${name}\`` : ''} ${where}`;
 }
 
-/** As `kubectl auth can-i --list --as` does. Everybody can ask about themselves, so that does not count. */
-async function listRights(cluster: GoalCluster, user: string, namespace: string): Promise<Right[]> {
+/**
+ * Lists a user's permissions, like `kubectl auth can-i --list --as`. Omits self-reviews, which
+ * everyone may create.
+ */
+async function listPermissions(
+  cluster: GoalCluster,
+  user: string,
+  namespace: string,
+): Promise<Permission[]> {
   const review = await cluster.request<SelfSubjectRulesReview>({
     method: 'POST',
-    url: `${reviews}/selfsubjectrulesreviews`,
+    url: `${reviewsUrl}/selfsubjectrulesreviews`,
     body: { apiVersion, kind: 'SelfSubjectRulesReview', spec: { namespace } },
     as: user,
   });
@@ -82,20 +105,22 @@ async function listRights(cluster: GoalCluster, user: string, namespace: string)
     const names = rule.resourceNames?.length ? rule.resourceNames : [undefined];
     const resources = (rule.resources ?? [])
       .filter((each) => !each.startsWith('selfsubject'))
-      .flatMap((each) => (rule.apiGroups ?? []).map((group) => writeResource(each, group)));
+      .flatMap((each) => (rule.apiGroups ?? []).map((group) => formatResource(each, group)));
     return resources.flatMap((resource) =>
       rule.verbs.flatMap((verb) => names.map((name) => ({ verb, resource, name, namespace }))),
     );
   });
 }
 
-function writeResource(resource: string, group: string): Resource {
+function formatResource(resource: string, group: string): Resource {
   return group ? resource.replace(/^[^/]+/, `$&.${group}`) : resource;
 }
 
-/** The groups that the apiserver adds to this name. */
-export function groupsOf(user: string): string[] {
+/** Returns the groups that the apiserver adds for this user name. */
+export function getImplicitGroups(user: string): string[] {
   const [, namespace] = /^system:serviceaccount:([^:]+):/.exec(user) ?? [];
-  const own = namespace ? ['system:serviceaccounts', `system:serviceaccounts:${namespace}`] : [];
-  return [...own, 'system:authenticated'];
+  const accountGroups = namespace
+    ? ['system:serviceaccounts', `system:serviceaccounts:${namespace}`]
+    : [];
+  return [...accountGroups, 'system:authenticated'];
 }

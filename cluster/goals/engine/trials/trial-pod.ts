@@ -8,18 +8,20 @@ import {
 } from 'course/kit';
 import { quoteWord } from '../../../../platform/index.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { CannotTry } from './cannot-try.ts';
-import { type Place, runIn } from './inside.ts';
-import { rememberTrial } from './remember-trial.ts';
+import { CannotTestError } from './cannot-try.ts';
+import { type ContainerRef, runInContainer } from './inside.ts';
+import { cacheTrial } from './remember-trial.ts';
 
-/** Each trial has a name of its own, so two checks at once do not disturb each other. */
+/** Each trial Pod gets a unique name, so concurrent checks don't interfere with each other. */
 const generateName = 'course-trial-';
-/** The Pod of a check that was cut off ends by itself, and the next trial removes it. */
+/**
+ * If a check is interrupted, its Pod terminates after this deadline and the next trial deletes it.
+ */
 const activeDeadlineSeconds = 90;
 
 /**
- * Starts a Pod without labels, which no Service and no controller takes for its own. `use` gets it once its containers run, and it is
- * gone afterwards.
+ * Starts a temporary Pod for a check, calls `use` once its containers are running, and then deletes
+ * it. The Pod has no labels, so no Service or controller selects it.
  */
 export async function withTrialPod<T>(
   cluster: GoalCluster,
@@ -41,50 +43,53 @@ export async function withTrialPod<T>(
   const created = await cluster
     .request<Stored<Pod>>({ method: 'POST', url, body })
     .catch(({ message }: Error) => {
-      // Without the random name, the message stays the same from look to look.
+      // Strip the random suffix, so that the message stays the same between polls.
       const reason = message.replace(/(course-trial)-\w*/g, '$1');
-      throw new CannotTry(`run a test Pod, because the cluster rejected it: ${reason}`);
+      throw new CannotTestError(`run a test Pod, because the cluster rejected it: ${reason}`);
     });
-  if (!created) throw new CannotTry('run a test Pod, because the namespace is gone.');
+  if (!created) throw new CannotTestError('run a test Pod, because the namespace is gone.');
   try {
-    return await use(await awaitStart(cluster, created.metadata.name));
+    return await use(await waitForStart(cluster, created.metadata.name));
   } finally {
     await remove(created.metadata.name);
   }
 }
 
-/** Throws CannotTry unless a new Pod starts: on this node, or else on the one that the scheduler finds. */
-export function tryNewPod(cluster: GoalCluster, nodeName?: string): Promise<undefined> {
+/**
+ * Throws CannotTestError unless a new Pod starts on this node or, by default, on any node that the
+ * scheduler picks.
+ */
+export function requirePodStarts(cluster: GoalCluster, nodeName?: string): Promise<undefined> {
   const containers = [{ name: 'trial', image: 'busybox', command: ['sleep', '90'] }];
   return withTrialPod(cluster, { nodeName, containers }, async () => undefined);
 }
 
-async function awaitStart(cluster: GoalCluster, name: string): Promise<Stored<Pod>> {
+async function waitForStart(cluster: GoalCluster, name: string): Promise<Stored<Pod>> {
   let pod: Stored<Pod> | undefined;
   const hasStarted = async () => {
     pod = await cluster.get('pods', name);
     const { phase, message, conditions = [], containerStatuses = [] } = pod?.status ?? {};
-    const refusal =
+    const rejection =
       phase === 'Failed' ? { message } : conditions.find((each) => each.reason === 'Unschedulable');
-    if (refusal)
-      throw new CannotTry(
-        `run a test Pod, because no node will run it: ${refusal.message ?? phase}`,
+    if (rejection)
+      throw new CannotTestError(
+        `run a test Pod, because no node will run it: ${rejection.message ?? phase}`,
       );
-    if (!pod) throw new CannotTry('run a test Pod, because someone deleted it.');
+    if (!pod) throw new CannotTestError('run a test Pod, because someone deleted it.');
     return containerStatuses.length > 0 && containerStatuses.every(({ state }) => state?.running);
   };
   if (await cluster.waitFor(hasStarted)) return pod!;
   const where = pod?.spec?.nodeName
     ? `didn't start on \`${pod.spec.nodeName}\``
     : "wasn't scheduled";
-  throw new CannotTry(`run a test Pod, because it ${where}.`);
+  throw new CannotTestError(`run a test Pod, because it ${where}.`);
 }
 
 /**
- * Lets the application fail in a copy of the Pod: the container runs, and has the files that the probe names, but nothing in it
- * answers. Does this probe notice that?
+ * Returns whether a probe detects a dead app. It's tested in a copy of the Pod whose container is
+ * running and has the files that the probe mentions, but doesn't respond.
  */
-export async function noticesFailure(
+export async function probeDetectsFailure(
   cluster: GoalCluster,
   pod: Stored<Pod>,
   container: Container,
@@ -92,17 +97,23 @@ export async function noticesFailure(
 ): Promise<boolean> {
   const probe = container[kind];
   if (!probe) return false;
-  const failed = { ...container, command: ['sleep', '90'], args: undefined };
-  const words = probe.exec?.command;
-  return rememberTrial(cluster, [pod.metadata.uid, container.name, kind], () => {
-    if (!words) return failsAlone(cluster, pod, failed, probe);
-    return withTrialPod(cluster, copyAlone(pod, failed), async (copy) => {
-      await leaveFiles(cluster, { pod, container: container.name }, { pod: copy }, words);
-      const line = words.map(quoteWord).join(' ');
-      const { exitCode, isConfined } = await runIn(cluster, { pod: copy }, line);
-      if (exitCode === null) throw new CannotTry('test the probe, because its Pod has terminated.');
+  const deadContainer = { ...container, command: ['sleep', '90'], args: undefined };
+  const probeCommand = probe.exec?.command;
+  return cacheTrial(cluster, [pod.metadata.uid, container.name, kind], () => {
+    if (!probeCommand) return probeFailsInIsolation(cluster, pod, deadContainer, probe);
+    return withTrialPod(cluster, buildIsolatedSpec(pod, deadContainer), async (copy) => {
+      await copyStaleFiles(
+        cluster,
+        { pod, container: container.name },
+        { pod: copy },
+        probeCommand,
+      );
+      const line = probeCommand.map(quoteWord).join(' ');
+      const { exitCode, isConfined } = await runInContainer(cluster, { pod: copy }, line);
+      if (exitCode === null)
+        throw new CannotTestError('test the probe, because its Pod has terminated.');
       if (exitCode === 0 && !isConfined && /\b(curl|wget|nc)\b/.test(line))
-        throw new CannotTry(
+        throw new CannotTestError(
           'test this probe: without bubblewrap, a program on your computer might respond to it. Use `httpGet`.',
         );
       return exitCode !== 0;
@@ -110,40 +121,55 @@ export async function noticesFailure(
   });
 }
 
-/** Starts this container without the others of its Pod, and with empty volumes to write in. Is the probe's first answer a failure? */
-export function failsAlone(
+/**
+ * Runs a container without the rest of its Pod and with empty writable volumes. Returns whether the
+ * probe's first result is a failure.
+ */
+export function probeFailsInIsolation(
   cluster: GoalCluster,
   pod: Stored<Pod>,
   container: Container,
   { exec, httpGet, tcpSocket, grpc, timeoutSeconds }: Probe,
 ): Promise<boolean> {
   const probe = { exec, httpGet, tcpSocket, grpc, timeoutSeconds, periodSeconds: 1 };
-  return withTrialPod(cluster, copyAlone(pod, container, probe), async ({ metadata }) => {
+  return withTrialPod(cluster, buildIsolatedSpec(pod, container, probe), async ({ metadata }) => {
     let hasFailed = false;
-    const hasAnswered = async () => {
+    const hasResult = async () => {
       hasFailed = (await cluster.list('events')).some(
         (event) => event.reason === 'Unhealthy' && event.involvedObject.uid === metadata.uid,
       );
       return hasFailed || isPodReady((await cluster.get('pods', metadata.name)) ?? {});
     };
-    if (await cluster.waitFor(hasAnswered)) return hasFailed;
-    throw new CannotTry("test the probe, because the kubelet isn't running it.");
+    if (await cluster.waitFor(hasResult)) return hasFailed;
+    throw new CannotTestError("test the probe, because the kubelet isn't running it.");
   });
 }
 
-/** A file outlasts the application that has written it, and only gets old. */
-async function leaveFiles(cluster: GoalCluster, from: Place, to: Place, words: readonly string[]) {
-  const text = words.join(' ').replace(/"?\$\{?POD_FILES\}?"?/g, () => '$POD_FILES');
+/**
+ * Copies the data files that a probe command mentions, with an old timestamp, because files outlive
+ * the app that wrote them.
+ */
+async function copyStaleFiles(
+  cluster: GoalCluster,
+  from: ContainerRef,
+  to: ContainerRef,
+  probeCommand: readonly string[],
+) {
+  const text = probeCommand.join(' ').replace(/"?\$\{?POD_FILES\}?"?/g, () => '$POD_FILES');
   for (const path of new Set(text.match(/(?:\$POD_FILES)?\/[\w./-]+/g))) {
     const isData = `[ -f "${path}" ] && [ ! -x "${path}" ]`;
-    const read = await runIn(cluster, from, `${isData} && head -c 3000 "${path}" | base64`);
+    const read = await runInContainer(
+      cluster,
+      from,
+      `${isData} && head -c 3000 "${path}" | base64`,
+    );
     if (read.exitCode !== 0) continue;
     if (!read.isConfined && !path.startsWith('$POD_FILES'))
-      throw new CannotTry(
+      throw new CannotTestError(
         `test a probe that reads \`${path}\`: without bubblewrap, that's a file on your computer.`,
       );
     const write = `mkdir -p "$(dirname "$f")"; echo '${read.output}' | base64 -d > "$f"`;
-    await runIn(
+    await runInContainer(
       cluster,
       to,
       `f="${path}"; [ -e "$f" ] || { ${write}; touch -t 200001010000 "$f"; }`,
@@ -151,8 +177,15 @@ async function leaveFiles(cluster: GoalCluster, from: Place, to: Place, words: r
   }
 }
 
-/** The copy can run on any node, pushes no Pod out, and touches neither the player's data nor a port of the node. */
-export function copyAlone({ spec }: Pod, container: Container, readinessProbe?: Probe): PodSpec {
+/**
+ * Builds a Pod spec with just this container. The copy can run on any node, preempts nothing, and
+ * uses neither the learner's data nor a host port.
+ */
+export function buildIsolatedSpec(
+  { spec }: Pod,
+  container: Container,
+  readinessProbe?: Probe,
+): PodSpec {
   const { name, image, command, args, env, envFrom, resources, volumeMounts } = container;
   const { securityContext, serviceAccountName, tolerations, hostAliases } = spec ?? {};
   const ports = container.ports?.map((port) => ({ ...port, hostPort: undefined }));
