@@ -48,9 +48,9 @@ import { demandUnix } from './daemon/demand-unix.ts';
 
 export type { Goal, GoalNeed } from './goals/engine/goal.ts';
 export type { GoalConnection } from './goals/engine/goal-cluster.ts';
-export { isGoalSetUp } from './goals/engine/goal-standing.ts';
 export { loadRules } from './goals/engine/load-rules.ts';
 export { readGoals } from './goals/engine/read-goals.ts';
+export { isGoalSetUp } from './goals/engine/setup-marker.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { finaleId, loadScene } from './scenes/load-scene.ts';

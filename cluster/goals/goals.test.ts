@@ -9,9 +9,9 @@ import type { GoalCluster } from './engine/goal-cluster.ts';
 import { loadRules } from './engine/load-rules.ts';
 import { readGoals } from './engine/read-goals.ts';
 import { setUpGoal } from './engine/set-up-goal.ts';
-import { summarizeCluster } from './engine/testing/list-all.ts';
-import type { GoalAttempt } from './engine/testing/play.ts';
-import { deleteWorkloads, scaleToZero } from './engine/testing/take-workloads.ts';
+import type { GoalAttempt } from './engine/testing/goal-attempt.ts';
+import { deleteWorkloads, scaleToZero } from './engine/testing/remove-workloads.ts';
+import { summarizeCluster } from './engine/testing/summarize-cluster.ts';
 import { GoalHarness } from './engine/testing/village.ts';
 
 const root = join(import.meta.dirname, '..', '..');

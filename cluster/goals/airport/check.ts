@@ -1,9 +1,17 @@
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { allowsAny, externalAddress, findAllowedConnection } from '../engine/network/ask-plugin.ts';
-import { canReachUrl } from '../engine/network/follow-call.ts';
-import { describeEndpoint, listSamplePods, listSamplePorts } from '../engine/network/strangers.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import {
+  allowsAny,
+  externalAddress,
+  findAllowedConnection,
+} from '../engine/network/policy-queries.ts';
+import {
+  describeEndpoint,
+  listSamplePods,
+  listSamplePorts,
+} from '../engine/network/policy-samples.ts';
+import { canReachUrl } from '../engine/network/trace-request.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const uniforms = { pilot: 'pilot', cook: 'cook', actor: 'pilot' };
 

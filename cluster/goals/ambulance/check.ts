@@ -9,7 +9,7 @@ import { checkCaller, startCallers } from '../engine/api-callers.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { hasGoalLabel } from '../engine/goal-label.ts';
-import { getImplicitGroups, serviceAccountUser } from '../engine/trials/rights.ts';
+import { getImplicitGroups, serviceAccountUser } from '../engine/trials/permissions.ts';
 
 const urgentLevel = 'ambulance-urgent';
 const levels = { dispatch: urgentLevel, statistics: 'ambulance-slow' };

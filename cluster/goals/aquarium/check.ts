@@ -1,11 +1,11 @@
 import { isPodReady, type Pod, type Stored } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { listOwnedPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { curlFrom } from '../engine/trials/inside.ts';
-import { cacheTrial } from '../engine/trials/remember-trial.ts';
+import { cacheTrial } from '../engine/trials/cache-trial.ts';
+import { curlFrom } from '../engine/trials/container-exec.ts';
 import { checkClaim, findClaimAt, findMountAt } from '../engine/volume-claims.ts';
+import { listOwnedPods } from '../engine/workload-pods.ts';
 
 const tankCount = 3;
 

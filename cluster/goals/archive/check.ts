@@ -5,7 +5,7 @@ import {
   hasPermission,
   isSafeReadOnly,
   type Permission,
-} from '../engine/trials/rights.ts';
+} from '../engine/trials/permissions.ts';
 
 /**
  * Allows any permission that the task doesn't forbid, so the `view` ClusterRole is a valid solution

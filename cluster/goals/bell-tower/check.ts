@@ -1,9 +1,9 @@
+import { checkReplicas } from '../engine/check-replicas.ts';
+import { isComponentHealthy } from '../engine/component-health.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
-import { checkPods, listReadyPods } from '../engine/own-pods.ts';
-import { isComponentHealthy } from '../engine/part-health.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
+import { checkPods, listReadyPods } from '../engine/workload-pods.ts';
 
 export { mistake } from './mistake.ts';
 

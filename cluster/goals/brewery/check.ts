@@ -4,9 +4,9 @@ import {
   countServed,
   findServiceTarget,
   sampleCount,
-} from '../engine/network/spread-calls.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+} from '../engine/network/service-traffic.ts';
 import { checkRequirements } from '../engine/requirements.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 export const check = checkRequirements({
   'Create the Deployment `tap-canary` with `web:2`': (cluster) =>

@@ -1,5 +1,5 @@
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {

@@ -1,9 +1,9 @@
 import type { PersistentVolume } from 'course/kit';
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
-import { readContainerFile } from '../engine/trials/inside.ts';
+import { readContainerFile } from '../engine/trials/container-exec.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const isFilled = await cluster.waitFor(async () => {

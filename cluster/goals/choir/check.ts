@@ -1,7 +1,7 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { checkDeploymentPods, listReadyPods, type PodCheck } from '../engine/own-pods.ts';
-import { getPodRequest, toMilliValue } from '../engine/requested.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+import { getPodRequest, toMilliValue } from '../engine/quantities.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
+import { checkDeploymentPods, listReadyPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const cpuQuota = '2500m';
 const cpuPerPod = '250m';

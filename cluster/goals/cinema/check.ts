@@ -1,9 +1,9 @@
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkServiceRouting } from '../engine/network/spread-calls.ts';
+import { checkServiceRouting } from '../engine/network/service-traffic.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readLog } from '../engine/trials/inside.ts';
+import { readLog } from '../engine/trials/container-exec.ts';
 
 const green = 'tickets-green';
 const restartHint = 'Restart this goal to get a new one.';

@@ -1,13 +1,13 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { canReachUrl } from '../engine/network/follow-call.ts';
+import { canReachUrl } from '../engine/network/trace-request.ts';
+import { fetchPage, servesPage } from '../engine/trials/app-checks.ts';
+import { probeDetectsFailure } from '../engine/trials/trial-pod.ts';
 import {
   checkDeploymentPods,
   checkPods,
   listReadyPods,
   type PodCheck,
-} from '../engine/own-pods.ts';
-import { fetchPage, servesPage } from '../engine/trials/at-work.ts';
-import { probeDetectsFailure } from '../engine/trials/trial-pod.ts';
+} from '../engine/workload-pods.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkDeploymentPods(cluster, 'clinic', 2, servesPage);

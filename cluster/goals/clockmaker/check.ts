@@ -1,9 +1,9 @@
 import type { Probe } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
-import { checkStablePods } from '../engine/steady-pods.ts';
-import { fetchPage, servesPage } from '../engine/trials/at-work.ts';
+import { checkStablePods } from '../engine/stable-pods.ts';
+import { fetchPage, servesPage } from '../engine/trials/app-checks.ts';
 import { probeDetectsFailure } from '../engine/trials/trial-pod.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 /** Extra time for the kubelet to stop a container and report it. */
 const marginSeconds = 3;

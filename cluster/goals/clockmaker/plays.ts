@@ -1,5 +1,5 @@
 import { editContainer } from '../engine/testing/edit-pods.ts';
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 const setLivenessProbe = (path: string, failureThreshold: number): GoalAttempt =>
   editContainer({

@@ -1,7 +1,7 @@
 import type { GoalRules } from '../engine/goal.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
-import { canReachUrl } from '../engine/network/follow-call.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { canReachUrl } from '../engine/network/trace-request.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const truckCount = 3;
 

@@ -1,8 +1,8 @@
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
-import { canReachUrl } from '../engine/network/follow-call.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { canReachUrl } from '../engine/network/trace-request.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
   const office = cluster.inNamespace('courier-office');

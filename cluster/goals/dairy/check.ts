@@ -1,5 +1,5 @@
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {

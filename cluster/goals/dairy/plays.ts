@@ -1,4 +1,4 @@
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 import { replaceClaim } from '../engine/testing/replace-claim.ts';
 
 export const solution: GoalAttempt = (cluster) =>

@@ -1,8 +1,8 @@
-import { createPodCheck } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readContainerFile } from '../engine/trials/inside.ts';
+import { readContainerFile } from '../engine/trials/container-exec.ts';
 import { checkClaim, findClaimAt } from '../engine/volume-claims.ts';
+import { createPodCheck } from '../engine/workload-pods.ts';
 
 const container = 'keeper';
 const expectedCommand =

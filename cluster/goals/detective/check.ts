@@ -2,7 +2,7 @@ import type { Pod, Stored } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readLog, runInContainer } from '../engine/trials/inside.ts';
+import { readLog, runInContainer } from '../engine/trials/container-exec.ts';
 
 /** Stores the Pod's original UID. A copy of the Pod has the annotation too, but a different UID. */
 const originalUidAnnotation = 'course/original-uid';

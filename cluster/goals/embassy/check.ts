@@ -1,20 +1,20 @@
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkAppsRunning, listAppPods } from '../engine/network/app-pods.ts';
+import { listBlockAddresses } from '../engine/network/block-addresses.ts';
 import {
   allowsAny,
   externalAddress,
   findAllowedConnection,
   findDnsAddress,
   type NetworkEndpoint,
-} from '../engine/network/ask-plugin.ts';
-import { listBlockAddresses } from '../engine/network/block-addresses.ts';
-import { canReachUrl } from '../engine/network/follow-call.ts';
+} from '../engine/network/policy-queries.ts';
 import {
   describeConnection,
   describeEndpoint,
   listSamplePods,
   listSamplePorts,
-} from '../engine/network/strangers.ts';
+} from '../engine/network/policy-samples.ts';
+import { canReachUrl } from '../engine/network/trace-request.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 
 const [namespace, homeNamespace] = ['embassy', 'embassy-home'];

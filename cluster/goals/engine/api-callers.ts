@@ -2,11 +2,11 @@
 // ServiceAccount.
 import { checkRunning } from './check-deployment.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import { listReadyPods } from './own-pods.ts';
-import { findContainerByCommand } from './trials/at-work.ts';
-import { readContainerFile } from './trials/inside.ts';
-import { cacheTrial } from './trials/remember-trial.ts';
-import { hasPermission, serviceAccountUser } from './trials/rights.ts';
+import { findContainerByCommand } from './trials/app-checks.ts';
+import { cacheTrial } from './trials/cache-trial.ts';
+import { readContainerFile } from './trials/container-exec.ts';
+import { hasPermission, serviceAccountUser } from './trials/permissions.ts';
+import { listReadyPods } from './workload-pods.ts';
 
 const serviceAccountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 

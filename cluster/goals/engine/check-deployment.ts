@@ -1,9 +1,9 @@
 import type { Pod, Stored } from 'course/kit';
 import { countNoun } from '../../../text/words.ts';
 import { runsBuiltInServer } from '../../runtime/images/served-ports.ts';
+import { checkReplicas } from './check-replicas.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import { checkReplicas } from './missing-pods.ts';
-import { listReadyPods } from './own-pods.ts';
+import { listReadyPods } from './workload-pods.ts';
 
 /**
  * Checks that each Deployment has all its desired Pods ready, and at least one. Returns the first

@@ -5,7 +5,7 @@ import type { GoalRules } from './goal.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { loadRules } from './load-rules.ts';
 import { setUpGoal } from './set-up-goal.ts';
-import { summarizeCluster } from './testing/list-all.ts';
+import { summarizeCluster } from './testing/summarize-cluster.ts';
 import { GoalHarness } from './testing/village.ts';
 
 /**

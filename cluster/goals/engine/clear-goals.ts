@@ -3,8 +3,8 @@ import { namespaceFinalizer } from '../../kubernetes/apiserver/defaults-and-vali
 import { forceDelete, listObjects, listResources, type ObjectWithUrl } from './dynamic-objects.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { goalLabel, goalObjectsAnnotation, hasGoalLabel } from './goal-label.ts';
-import { withInProgressMarker } from './goal-standing.ts';
 import { loadRules } from './load-rules.ts';
+import { withInProgressMarker } from './setup-marker.ts';
 
 /**
  * A finalizer can be added back, so objects that remain after a round of polls are deleted again.

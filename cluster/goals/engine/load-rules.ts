@@ -1,6 +1,6 @@
 import type { GoalRules } from './goal.ts';
-import { isGoalSetUp } from './goal-standing.ts';
-import { describeCannotTest } from './trials/cannot-try.ts';
+import { isGoalSetUp } from './setup-marker.ts';
+import { describeCannotTest } from './trials/cannot-test.ts';
 
 /** Imports a goal's `check.ts`. The bundler includes every file that matches the dynamic import. */
 export async function loadRules(name: string): Promise<GoalRules> {

@@ -1,7 +1,7 @@
 import type { PersistentVolume } from 'course/kit';
 import type { GoalCluster } from './goal-cluster.ts';
-import { listReadyPods } from './own-pods.ts';
 import { findClaimAt } from './volume-claims.ts';
+import { listReadyPods } from './workload-pods.ts';
 
 /**
  * Returns the PersistentVolumes that a Deployment's ready Pods mount at this path. Skips ephemeral

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { GoalCluster } from './goal-cluster.ts';
 import { checkRequirements } from './requirements.ts';
-import { CannotTestError } from './trials/cannot-try.ts';
+import { CannotTestError } from './trials/cannot-test.ts';
 
 const cluster = {} as GoalCluster;
 const met = async () => undefined;

@@ -1,5 +1,5 @@
 import type { GoalRules } from './goal.ts';
-import { describeCannotTest } from './trials/cannot-try.ts';
+import { describeCannotTest } from './trials/cannot-test.ts';
 
 /**
  * Maps each requirement's title, which the learner sees, to the check that explains why it isn't

@@ -6,7 +6,7 @@ import { builtInResources } from './dynamic-objects.ts';
 import type { Goal, GoalRules } from './goal.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { goalLabel, goalObjectsAnnotation } from './goal-label.ts';
-import { withInProgressMarker } from './goal-standing.ts';
+import { withInProgressMarker } from './setup-marker.ts';
 
 /** One of a goal's initial objects, with the URL of the collection to create it in. */
 interface PlannedObject {

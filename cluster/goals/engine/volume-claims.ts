@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { PersistentVolumeClaim, Pod, Stored, VolumeMount } from 'course/kit';
 import type { GoalCluster } from './goal-cluster.ts';
-import { toNanoValue } from './requested.ts';
+import { toNanoValue } from './quantities.ts';
 
 /**
  * Finds the innermost volume mount that contains this directory. Defaults to the Pod's first

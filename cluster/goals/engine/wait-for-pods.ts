@@ -1,5 +1,5 @@
+import { checkReplicas } from './check-replicas.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import { checkReplicas } from './missing-pods.ts';
 
 /**
  * Waits until a Deployment has `count` ready Pods, and rejects on a timeout. For goals that break

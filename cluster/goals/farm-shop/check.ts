@@ -1,10 +1,10 @@
 import type { Deployment, Service } from 'course/kit';
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
-import { canReachUrl } from '../engine/network/follow-call.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { canReachUrl } from '../engine/network/trace-request.ts';
 import { findInManifest, listRevisions } from '../engine/releases.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 import { installShop } from './install-shop.ts';
 
 const name = 'farm-shop';

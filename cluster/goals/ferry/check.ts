@@ -1,7 +1,7 @@
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { canReachUrl } from '../engine/network/follow-call.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { canReachUrl } from '../engine/network/trace-request.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const url = 'http://ferry:8080';
 

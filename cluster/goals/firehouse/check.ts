@@ -1,14 +1,14 @@
 import { type Pod, quantityValue } from 'course/kit';
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
+import { getPodRequest, toMilliValue } from '../engine/quantities.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
 import {
   checkDeploymentPods,
   checkPods,
   listReadyPods,
   type PodCheck,
-} from '../engine/own-pods.ts';
-import { getPodRequest, toMilliValue } from '../engine/requested.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+} from '../engine/workload-pods.ts';
 
 const labels = { app: 'parade' };
 

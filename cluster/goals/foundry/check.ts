@@ -1,9 +1,9 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
-import { toMilliValue } from '../engine/requested.ts';
-import { checkStablePods } from '../engine/steady-pods.ts';
-import { findContainerByCommand } from '../engine/trials/at-work.ts';
-import { readLog } from '../engine/trials/inside.ts';
+import { toMilliValue } from '../engine/quantities.ts';
+import { checkStablePods } from '../engine/stable-pods.ts';
+import { findContainerByCommand } from '../engine/trials/app-checks.ts';
+import { readLog } from '../engine/trials/container-exec.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const iron = '100M';
 const command = `stress --vm 1 --vm-bytes ${iron} --vm-hang 0`;

@@ -1,8 +1,8 @@
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkDeploymentPods } from '../engine/own-pods.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
+import { checkDeploymentPods } from '../engine/workload-pods.ts';
 
 const label = 'pod-security.kubernetes.io/enforce';
 /** Before version 1.23, the standard `restricted` had fewer rules. */

@@ -2,9 +2,9 @@ import type { ConfigMap, Deployment } from 'course/kit';
 import type { Release } from '../../addons/helm/releases/release.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
 import { findInManifest, listRevisions } from '../engine/releases.ts';
 import { checkRequirements } from '../engine/requirements.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const name = 'plant-shop';
 const noRelease = `There is no deployed release \`${name}\` in this namespace.`;

@@ -1,6 +1,6 @@
 import type { Job } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { findContainerByCommand } from '../engine/trials/at-work.ts';
+import { findContainerByCommand } from '../engine/trials/app-checks.ts';
 import { startJob } from './start-job.ts';
 
 const work = 'sh -c echo "I cut the wheat."; sleep 6; echo "The wheat is in the barn."';

@@ -1,4 +1,4 @@
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 import { startJob } from './start-job.ts';
 
 const allow =

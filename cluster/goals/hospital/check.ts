@@ -2,8 +2,8 @@ import { matchesLabelSelector, type Pod, type Stored } from 'course/kit';
 import { countHealthy } from '../../kubernetes/components/disruption/count-healthy.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 export const check = checkRequirements({
   'Let a drain evict one `ward` Pod at a time': (cluster) => tellWard(cluster, 2),

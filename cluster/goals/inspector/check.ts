@@ -1,14 +1,14 @@
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readContainerFile } from '../engine/trials/inside.ts';
+import { readContainerFile } from '../engine/trials/container-exec.ts';
 import {
   checkExcessPermissions,
   hasPermission,
   type Permission,
   serviceAccountUser,
-} from '../engine/trials/rights.ts';
+} from '../engine/trials/permissions.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const name = 'inspector';
 const user = serviceAccountUser(name, name);

@@ -5,8 +5,8 @@ import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkAppsRunning } from '../engine/network/app-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
+import { cacheTrial } from '../engine/trials/cache-trial.ts';
 import { callRouter } from '../engine/trials/call-router.ts';
-import { cacheTrial } from '../engine/trials/remember-trial.ts';
 
 const host = 'jeweller.localhost';
 /** The namespace keeps the certificate, because the player deletes the ConfigMap. */

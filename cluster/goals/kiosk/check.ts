@@ -1,7 +1,7 @@
 import type { HorizontalPodAutoscaler } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkDeploymentPods } from '../engine/own-pods.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
+import { checkDeploymentPods } from '../engine/workload-pods.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
   const scalers = await cluster.list('horizontalpodautoscalers');

@@ -5,7 +5,7 @@ import {
   hasPermission,
   isSafeReadOnly,
   type Permission,
-} from '../engine/trials/rights.ts';
+} from '../engine/trials/permissions.ts';
 
 const cooks = ['grill', 'salads', 'soups'];
 /** As an informer: when the watch ends, it begins again with a list. */

@@ -2,10 +2,10 @@ import type { Container } from 'course/kit';
 import type { PodMetrics } from '../../kubernetes/node/metrics/metrics.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { createPodCheck } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
-import { toNanoValue } from '../engine/requested.ts';
+import { toNanoValue } from '../engine/quantities.ts';
 import { checkRequirements } from '../engine/requirements.ts';
+import { createPodCheck } from '../engine/workload-pods.ts';
 
 /** As objects.yaml has them. Only the dryer's request can change. */
 const machines = [

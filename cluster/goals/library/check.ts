@@ -1,8 +1,8 @@
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { selectsNextPod } from '../engine/network/ask-plugin.ts';
-import { canReachUrl, traceUrl } from '../engine/network/follow-call.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { selectsNextPod } from '../engine/network/policy-queries.ts';
+import { canReachUrl, traceUrl } from '../engine/network/trace-request.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const url = 'http://library:8080';
 

@@ -1,6 +1,6 @@
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkReplicas(cluster, 'locksmith', 2);

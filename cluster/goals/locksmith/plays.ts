@@ -1,5 +1,5 @@
 import { editContainer, editPods } from '../engine/testing/edit-pods.ts';
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 export const solution: GoalAttempt = editPods(() => ({ securityContext: { runAsUser: 1000 } }));
 

@@ -1,5 +1,5 @@
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
 
 const node = 'node-1';
 /** An annotation of the namespace with the uid of the customer, who must not be replaced. */

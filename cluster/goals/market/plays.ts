@@ -1,5 +1,5 @@
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 /** As `kubectl drain node-1` does it: evicts what runs there, and asks again when it is refused. */
 async function drain(cluster: GoalCluster): Promise<void> {

@@ -1,7 +1,7 @@
 import type { GoalRules } from '../engine/goal.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
-import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const opening = '10:00';
 

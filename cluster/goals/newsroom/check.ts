@@ -1,9 +1,9 @@
 import type { Pod, Stored } from 'course/kit';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { createPodCheck } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readContainerFile, readLog } from '../engine/trials/inside.ts';
+import { readContainerFile, readLog } from '../engine/trials/container-exec.ts';
+import { createPodCheck } from '../engine/workload-pods.ts';
 
 const work =
   'sh -c mkdir -p "$POD_FILES/news"; while sleep 1; do echo story $(od -An -N4 -tx4 /dev/urandom) >> "$POD_FILES/news/news.log"; done';

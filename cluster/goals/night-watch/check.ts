@@ -4,8 +4,8 @@ import { formatTimeInZone } from '../../kubernetes/components/cronjob/time-zone.
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readLog } from '../engine/trials/inside.ts';
-import { cacheTrial } from '../engine/trials/remember-trial.ts';
+import { cacheTrial } from '../engine/trials/cache-trial.ts';
+import { readLog } from '../engine/trials/container-exec.ts';
 
 const lisbon = 'Europe/Lisbon';
 

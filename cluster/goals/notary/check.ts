@@ -3,7 +3,11 @@ import { readSigningRequest } from '../../kubernetes/objects/certificates/signin
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { checkExcessPermissions, hasPermission, type Permission } from '../engine/trials/rights.ts';
+import {
+  checkExcessPermissions,
+  hasPermission,
+  type Permission,
+} from '../engine/trials/permissions.ts';
 
 const requests = 'certificatesigningrequests';
 const name = 'notary-nora';

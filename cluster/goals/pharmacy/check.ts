@@ -2,10 +2,10 @@ import type { Container, Pod, Stored } from 'course/kit';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readContainerFile } from '../engine/trials/inside.ts';
+import { readContainerFile } from '../engine/trials/container-exec.ts';
 import { findMountAt } from '../engine/volume-claims.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const [variable, hours] = ['HOURS', '8-18'];
 const [path, code] = ['/etc/safe/code', 'aspirin-42'];

@@ -1,6 +1,6 @@
 import type { Stored, Unstructured } from 'course/kit';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 type Greeting = Stored<Unstructured & { spec: { to: string } }>;
 

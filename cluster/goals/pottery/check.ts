@@ -1,8 +1,8 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
-import { checkStablePods } from '../engine/steady-pods.ts';
-import { findContainerByCommand } from '../engine/trials/at-work.ts';
-import { readLog } from '../engine/trials/inside.ts';
+import { checkStablePods } from '../engine/stable-pods.ts';
+import { findContainerByCommand } from '../engine/trials/app-checks.ts';
+import { readLog } from '../engine/trials/container-exec.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const script =
   // biome-ignore lint/suspicious/noTemplateCurlyInString: it is a script for the shell

@@ -2,12 +2,12 @@ import { posix } from 'node:path';
 import type { PersistentVolume } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import { goalLabel } from '../engine/goal-label.ts';
-import { createPodCheck, listOwnedPods } from '../engine/own-pods.ts';
-import { toNanoValue } from '../engine/requested.ts';
+import { toNanoValue } from '../engine/quantities.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readContainerFile, runInContainer } from '../engine/trials/inside.ts';
+import { readContainerFile, runInContainer } from '../engine/trials/container-exec.ts';
 import { checkClaim, findClaimAt } from '../engine/volume-claims.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
+import { createPodCheck, listOwnedPods } from '../engine/workload-pods.ts';
 
 const volumeName = 'quarry-stones';
 

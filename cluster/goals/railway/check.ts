@@ -9,10 +9,10 @@ import {
   type HypotheticalPod,
   predictNextPod,
   selectsNextPod,
-} from '../engine/network/ask-plugin.ts';
-import { canReachUrl } from '../engine/network/follow-call.ts';
-import { describeEndpoint, listSamplePods } from '../engine/network/strangers.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+} from '../engine/network/policy-queries.ts';
+import { describeEndpoint, listSamplePods } from '../engine/network/policy-samples.ts';
+import { canReachUrl } from '../engine/network/trace-request.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const url = 'http://signals:8080';
 const image = 'web:2';

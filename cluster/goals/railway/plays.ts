@@ -1,5 +1,5 @@
 import { listAppPods } from '../engine/network/app-pods.ts';
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 export const solution: GoalAttempt = async (cluster) => {
   const podSelector = { matchLabels: { 'railway.example/role': 'control-plane' } };

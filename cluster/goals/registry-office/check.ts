@@ -1,7 +1,7 @@
 import type { GoalRules } from '../engine/goal.ts';
-import { checkDeploymentPods } from '../engine/own-pods.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
+import { checkDeploymentPods } from '../engine/workload-pods.ts';
 
 const monday = {
   'entry-1': 'Mira Holt, born on 3 May',

@@ -1,4 +1,4 @@
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 export const solution: GoalAttempt = async (_, harness) => harness.restore('tuesday.db');
 

@@ -6,9 +6,9 @@ import {
   type StringMap,
 } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const node = 'node-1';
 

@@ -1,9 +1,9 @@
 import type { Container, Pod } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { createPodCheck } from '../engine/own-pods.ts';
-import { toNanoValue } from '../engine/requested.ts';
+import { toNanoValue } from '../engine/quantities.ts';
 import { checkRequirements } from '../engine/requirements.ts';
+import { createPodCheck } from '../engine/workload-pods.ts';
 
 type Resources = NonNullable<Container['resources']>;
 type Size = Partial<Record<'millis' | 'bytes', number>>;

@@ -1,10 +1,10 @@
 import type { HorizontalPodAutoscaler } from 'course/kit';
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
-import { listOwnedPods } from '../engine/own-pods.ts';
-import { toNanoValue } from '../engine/requested.ts';
+import { toNanoValue } from '../engine/quantities.ts';
 import { checkRequirements } from '../engine/requirements.ts';
+import { listOwnedPods } from '../engine/workload-pods.ts';
 
 const [fewest, most, windowSeconds] = [1, 3, 60];
 

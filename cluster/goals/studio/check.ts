@@ -3,8 +3,8 @@ import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkAppsRunning, listAppPods } from '../engine/network/app-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { runConfined } from '../engine/trials/inside.ts';
-import { cacheTrial } from '../engine/trials/remember-trial.ts';
+import { cacheTrial } from '../engine/trials/cache-trial.ts';
+import { runConfined } from '../engine/trials/container-exec.ts';
 
 /** A container, with what it has said of itself: `user=1000`, and `writes=/tmp` for each folder where it can. */
 interface Seen {

@@ -2,9 +2,9 @@ import type { Stored } from 'course/kit';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
-import { checkServiceRouting } from '../engine/network/spread-calls.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { checkServiceRouting } from '../engine/network/service-traffic.ts';
 import { checkRequirements } from '../engine/requirements.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const name = 'wedding-fitting';
 /** Kustomize writes its hashes with these signs. */

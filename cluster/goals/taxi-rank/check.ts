@@ -1,9 +1,13 @@
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { externalAddress } from '../engine/network/ask-plugin.ts';
-import { checkServiceRouting, countServed, sampleCount } from '../engine/network/spread-calls.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { externalAddress } from '../engine/network/policy-queries.ts';
+import {
+  checkServiceRouting,
+  countServed,
+  sampleCount,
+} from '../engine/network/service-traffic.ts';
 import { checkRequirements } from '../engine/requirements.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const nodePort = 30606;
 

@@ -1,9 +1,9 @@
 import { listServedPorts } from '../../runtime/images/served-ports.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { allowsAny, externalAddress, predictNextPod } from '../engine/network/ask-plugin.ts';
-import { canReachUrl } from '../engine/network/follow-call.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { allowsAny, externalAddress, predictNextPod } from '../engine/network/policy-queries.ts';
+import { canReachUrl } from '../engine/network/trace-request.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const url = 'http://receiver:8080';
 

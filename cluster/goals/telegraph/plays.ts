@@ -1,4 +1,4 @@
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 const allowNames =
   (...protocols: readonly ('TCP' | 'UDP')[]): GoalAttempt =>

@@ -1,9 +1,9 @@
 import type { Container } from 'course/kit';
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
-import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
-import { fetchPage } from '../engine/trials/at-work.ts';
+import { fetchPage } from '../engine/trials/app-checks.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 /** The new version comes when the old one is complete. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {

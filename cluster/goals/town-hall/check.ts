@@ -1,9 +1,9 @@
+import { isComponentHealthy } from '../engine/component-health.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkDeploymentPods } from '../engine/own-pods.ts';
-import { isComponentHealthy } from '../engine/part-health.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
 import { requirePodStarts } from '../engine/trials/trial-pod.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
+import { checkDeploymentPods } from '../engine/workload-pods.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await waitForPods(cluster, 'desk', 1);

@@ -2,8 +2,8 @@ import type { RouteResult } from '../../kubernetes/components/ingress-router/que
 import { hostClient } from '../../runtime/network/firewall.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { canReachTarget } from '../engine/network/follow-call.ts';
-import { listReadyPods } from '../engine/own-pods.ts';
+import { canReachTarget } from '../engine/network/trace-request.ts';
+import { listReadyPods } from '../engine/workload-pods.ts';
 
 const host = 'tram.localhost';
 const pages = {

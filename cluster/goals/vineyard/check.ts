@@ -2,9 +2,9 @@ import type { Job, Pod, Stored } from 'course/kit';
 import { countNoun } from '../../../text/words.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { listOwnedPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readLog } from '../engine/trials/inside.ts';
+import { readLog } from '../engine/trials/container-exec.ts';
+import { listOwnedPods } from '../engine/workload-pods.ts';
 
 const [rows, baskets, deadlineSeconds, retries] = [4, 2, 120, 2];
 /** A row takes 3 seconds, but the times of a status are rounded. */

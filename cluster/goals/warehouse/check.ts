@@ -1,8 +1,8 @@
 import { apiResources, type ResourceName, type Webhook } from 'course/kit';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
+import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkReplicas } from '../engine/missing-pods.ts';
 
 const name = 'warehouse';
 

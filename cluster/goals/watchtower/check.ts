@@ -1,9 +1,9 @@
 import { isReady } from '../../diagnosis/objects.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { checkPods, listReadyPods } from '../engine/own-pods.ts';
-import { servesPage } from '../engine/trials/at-work.ts';
+import { servesPage } from '../engine/trials/app-checks.ts';
 import { requirePodStarts } from '../engine/trials/trial-pod.ts';
+import { checkPods, listReadyPods } from '../engine/workload-pods.ts';
 
 type Conditions = readonly { readonly type: string; readonly status: string }[];
 

@@ -11,7 +11,7 @@ import { newControllerRef } from '#small-cluster';
 import { findNextTime } from '../../kubernetes/components/cronjob/find-next-time.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { findContainerByCommand } from '../engine/trials/at-work.ts';
+import { findContainerByCommand } from '../engine/trials/app-checks.ts';
 
 const name = 'sample';
 const minute = 60_000;

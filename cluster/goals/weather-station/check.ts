@@ -1,11 +1,11 @@
 import { isPodReady, type Node, type Pod, type Stored } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { listOwnedPods } from '../engine/own-pods.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { readContainerFile, runInContainer } from '../engine/trials/inside.ts';
+import { readContainerFile, runInContainer } from '../engine/trials/container-exec.ts';
 import { withTrialPod } from '../engine/trials/trial-pod.ts';
 import { findMountAt } from '../engine/volume-claims.ts';
+import { listOwnedPods } from '../engine/workload-pods.ts';
 
 const wind = 'north-west, 90 km/h';
 const stormy = 'node-2';

@@ -1,9 +1,9 @@
 import type { Container, PodSpec } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
-import { checkDeploymentPods, type PodCheck } from '../engine/own-pods.ts';
-import { fetchPage } from '../engine/trials/at-work.ts';
-import { cacheTrial } from '../engine/trials/remember-trial.ts';
+import { fetchPage } from '../engine/trials/app-checks.ts';
+import { cacheTrial } from '../engine/trials/cache-trial.ts';
 import { probeFailsInIsolation } from '../engine/trials/trial-pod.ts';
+import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 export const check: GoalRules['check'] = (cluster) =>
   checkDeploymentPods(cluster, 'weavers', 1, sellsCloth);

@@ -1,5 +1,5 @@
 import { editPods } from '../engine/testing/edit-pods.ts';
-import type { GoalAttempt } from '../engine/testing/play.ts';
+import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 const volumeMounts = ['shelf', 'patterns'].map((name) => ({ name, mountPath: `/${name}` }));
 

@@ -1,15 +1,15 @@
 import { type Container, isPodReady, type Pod, type Stored } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
-import { createPodCheck } from '../engine/own-pods.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { checkRequirements } from '../engine/requirements.ts';
-import { cacheTrial } from '../engine/trials/remember-trial.ts';
+import { cacheTrial } from '../engine/trials/cache-trial.ts';
 import {
   buildIsolatedSpec,
   probeDetectsFailure,
   withTrialPod,
 } from '../engine/trials/trial-pod.ts';
+import { createPodCheck } from '../engine/workload-pods.ts';
 
 type Look = (
   pod: Stored<Pod>,

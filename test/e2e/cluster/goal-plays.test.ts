@@ -12,7 +12,7 @@ import { findMissingPrerequisites } from '../../../bin/commands/cluster/goal/pre
 import { course } from '../../../bin/testing/course-process.ts';
 import { loadRules } from '../../../cluster/goals/engine/load-rules.ts';
 import { readGoals } from '../../../cluster/goals/engine/read-goals.ts';
-import { readShellAttempts } from '../../../cluster/goals/engine/testing/read-plays.ts';
+import { readShellAttempts } from '../../../cluster/goals/engine/testing/read-shell-attempts.ts';
 import { findCluster, getThrowawayCluster, setUpGoal } from '../../../cluster/index.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/index.ts';

@@ -1,5 +1,5 @@
 import type { GoalCluster } from '../goal-cluster.ts';
-import { externalAddress } from './ask-plugin.ts';
+import { externalAddress } from './policy-queries.ts';
 
 /**
  * Returns representative external addresses: a generic one, plus the first address of each

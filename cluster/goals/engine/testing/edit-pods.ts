@@ -1,6 +1,6 @@
 import type { Container, PodSpec } from 'course/kit';
 import { readPodSpec } from '../pod-template.ts';
-import type { GoalAttempt } from './play.ts';
+import type { GoalAttempt } from './goal-attempt.ts';
 
 /** Returns an attempt that patches the Pod template of the Deployment named after the goal. */
 export function editPods(change: (spec: PodSpec) => object): GoalAttempt {

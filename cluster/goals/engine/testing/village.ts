@@ -10,7 +10,7 @@ import type { ClusterParts } from '../../../kubernetes/parts.ts';
 import { readSnapshotFile } from '../../../servers/etcd/snapshot/read-snapshot-file.ts';
 import { saveSnapshot } from '../../../servers/etcd/snapshot/save-snapshot.ts';
 import type { GoalConnection, GoalRequest, ThrowawayManager } from '../goal-cluster.ts';
-import { GoalTestMachine } from './village-machine.ts';
+import { GoalTestMachine } from './goal-test-machine.ts';
 
 const stepSeconds = 0.25;
 /** A customer tries again for a second. */

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { CannotTestError } from './cannot-try.ts';
+import { CannotTestError } from './cannot-test.ts';
 
 /** The router's certificate and response. Both are '' if the connection failed. */
 export interface TlsResult {

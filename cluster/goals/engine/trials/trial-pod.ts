@@ -8,9 +8,9 @@ import {
 } from 'course/kit';
 import { quoteWord } from '../../../../platform/index.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { CannotTestError } from './cannot-try.ts';
-import { type ContainerRef, runInContainer } from './inside.ts';
-import { cacheTrial } from './remember-trial.ts';
+import { cacheTrial } from './cache-trial.ts';
+import { CannotTestError } from './cannot-test.ts';
+import { type ContainerRef, runInContainer } from './container-exec.ts';
 
 /** Each trial Pod gets a unique name, so concurrent checks don't interfere with each other. */
 const generateName = 'course-trial-';

@@ -2,7 +2,7 @@
 // ports that they mention, so a few samples cover all cases.
 import type { LabelSelector, NetworkPolicy } from 'course/kit';
 import type { GoalCluster } from '../goal-cluster.ts';
-import type { HypotheticalPod, NetworkEndpoint } from './ask-plugin.ts';
+import type { HypotheticalPod, NetworkEndpoint } from './policy-queries.ts';
 
 type Labels = HypotheticalPod['labels'];
 

@@ -1,7 +1,7 @@
 // Lets checks run commands and read files and logs in running containers. Requires real machines.
 import type { Pod, Stored } from 'course/kit';
 import type { ContainerResponse, GoalCluster } from '../goal-cluster.ts';
-import { CannotTestError } from './cannot-try.ts';
+import { CannotTestError } from './cannot-test.ts';
 
 /** A container in a Pod. Defaults to the first one. */
 export interface ContainerRef {

@@ -3,10 +3,10 @@
 import type { Container, Pod, Stored } from 'course/kit';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import type { PodCheck } from '../own-pods.ts';
 import { commandLineOf } from '../pod-template.ts';
-import { curlFrom } from './inside.ts';
-import { cacheTrial } from './remember-trial.ts';
+import type { PodCheck } from '../workload-pods.ts';
+import { cacheTrial } from './cache-trial.ts';
+import { curlFrom } from './container-exec.ts';
 
 /** A web page and the container that served it. */
 export interface Page {

@@ -1,5 +1,5 @@
+import { checkReplicas } from './check-replicas.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import { checkReplicas } from './missing-pods.ts';
 
 const pollsPerSecond = 4;
 

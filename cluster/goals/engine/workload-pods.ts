@@ -1,7 +1,7 @@
 import { controllerOf, isPodReady, type Pod, type Stored } from 'course/kit';
+import { checkReplicas } from './check-replicas.ts';
 import type { GoalRules } from './goal.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import { checkReplicas } from './missing-pods.ts';
 import { readPodSpec } from './pod-template.ts';
 
 /** Returns what's wrong with a ready Pod, or undefined if nothing is. */

@@ -8,7 +8,7 @@ import type {
   PolicyQueryResult,
 } from '../../../kubernetes/components/network-policy/query.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { CannotTestError } from '../trials/cannot-try.ts';
+import { CannotTestError } from '../trials/cannot-test.ts';
 
 /** A Pod that doesn't exist, for what-if queries. Its namespace doesn't have to exist either. */
 export interface HypotheticalPod {

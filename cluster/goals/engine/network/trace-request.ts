@@ -5,9 +5,9 @@ import type { Pod, Stored } from 'course/kit';
 import type { ClusterDnsResponse } from '../../../kubernetes/components/cluster-dns/query.ts';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { curlFrom } from '../trials/inside.ts';
-import { cacheTrial } from '../trials/remember-trial.ts';
-import { allowsAny, canReachDns } from './ask-plugin.ts';
+import { cacheTrial } from '../trials/cache-trial.ts';
+import { curlFrom } from '../trials/container-exec.ts';
+import { allowsAny, canReachDns } from './policy-queries.ts';
 
 /** A port of a Service, node or Pod. */
 interface Target {

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { GoalCluster } from '../goal-cluster.ts';
 import { GoalHarness } from '../testing/village.ts';
-import { findAllowedConnection } from './ask-plugin.ts';
+import { findAllowedConnection } from './policy-queries.ts';
 import {
   describeConnection,
   describeEndpoint,
   listSamplePods,
   listSamplePorts,
-} from './strangers.ts';
+} from './policy-samples.ts';
 
 const vault = { namespace: 'default', labels: { app: 'vault' } };
 

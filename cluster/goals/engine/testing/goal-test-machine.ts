@@ -10,7 +10,7 @@ import {
   predictExit,
   predictLog,
   type StartCommand,
-} from './foresee-program.ts';
+} from './predict-container.ts';
 
 type ProbeCommand = Extract<MachineCommand, { do: 'probe' }>;
 

@@ -2,7 +2,7 @@
 import { matchesLabelSelector, type Service } from 'course/kit';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { listReadyPods } from '../own-pods.ts';
+import { listReadyPods } from '../workload-pods.ts';
 
 /**
  * The number of simulated connections. Their random values are evenly spaced, so each endpoint gets
