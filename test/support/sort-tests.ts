@@ -34,7 +34,7 @@ const signsOfLoneTests = [
   /\bvi\.(mock|doMock|resetModules|stubEnv|stubGlobal)\(/,
   /\bprocess\.(chdir\(|emit\(|env(\.\w+)? = )/,
   /\bsetFlagsFromString\(/,
-  /\/(course-here|suite-require|collect-suite)\.ts'/,
+  /\/(run-course-in-process|suite-require|collect-suite)\.ts'/,
 ];
 
 /** A file of tests beside its code. */
