@@ -19,7 +19,7 @@ import { Curlrc } from '../servers/services/curlrc.ts';
 import { isFromCurrentUser } from '../servers/services/is-from-current-user.ts';
 import type { HostEndpoint, Target } from '../servers/services/service-listener.ts';
 import { ServiceListeners } from '../servers/services/service-listeners.ts';
-import type { LivingCore } from '../supervisor/living-core.ts';
+import type { CoreSupervisor } from '../supervisor/living-core.ts';
 import { queryComponent } from '../supervisor/query-component.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
 import { PolicyUpdater } from './policy-updater.ts';
@@ -35,7 +35,7 @@ export interface MachinesOptions {
   readonly disk: string;
   /** Where curl is told the places of addresses that this computer cannot have. */
   readonly curlHome: string;
-  readonly core: () => LivingCore;
+  readonly core: () => CoreSupervisor;
   /** Where the containers of a node write. */
   readonly logs: (node: string) => LogFolder;
 }
@@ -43,7 +43,7 @@ export interface MachinesOptions {
 /** The machines of a cluster, their common network, and the doors through which this computer reaches it. */
 export class ClusterMachines {
   readonly addresses: ClusterAddresses;
-  readonly #core: () => LivingCore;
+  readonly #core: () => CoreSupervisor;
   readonly #machines = new Map<string, Machine>();
   /** By node. */
   readonly logs = new Map<string, LogFolder>();
@@ -91,7 +91,7 @@ export class ClusterMachines {
         network: this.#network,
         logs: own,
       });
-      machine.onEvents = () => core().hear(node, machine.takeEvents());
+      machine.onEvents = () => core().addMachineEvents(node, machine.takeEvents());
       this.#machines.set(node, machine);
     }
   }

@@ -2,18 +2,18 @@ import type { WatchResponse } from 'course/kit';
 import type { EtcdResponse } from '../kubernetes/live/etcd-call.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { EtcdBackend } from '../servers/etcd/etcd-backend.ts';
-import type { LivingCore } from '../supervisor/living-core.ts';
+import type { CoreSupervisor } from '../supervisor/living-core.ts';
 
 /** The etcd of a live cluster, for its door. */
-export function coreEtcd(core: LivingCore): EtcdBackend {
+export function coreEtcd(core: CoreSupervisor): EtcdBackend {
   return {
     call: async (etcd) => readAnswer(await core.ask({ etcd })),
     async watch(etcd, signal) {
-      const { answer, pieces } = await core.askStream({ etcd });
+      const { response, pieces } = await core.askStream({ etcd });
       const end = () => void pieces.return?.();
       if (signal.aborted) end();
       else signal.addEventListener('abort', end, { once: true });
-      return { answer: readAnswer(answer), responses: readResponses(pieces) };
+      return { answer: readAnswer(response), responses: readResponses(pieces) };
     },
   };
 }

@@ -1,5 +1,5 @@
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
-import type { LivingCore } from '../supervisor/living-core.ts';
+import type { CoreSupervisor } from '../supervisor/living-core.ts';
 
 /** A fault as people read it. */
 export interface ToldFault {
@@ -21,9 +21,9 @@ export class Faults {
   readonly #counts = new Map<string, number>();
 
   /** Gives it in a sentence. */
-  note(fault: ComponentFailure, core: LivingCore | undefined): string {
+  note(fault: ComponentFailure, core: CoreSupervisor | undefined): string {
     const { at, component, error, request } = fault;
-    const place = core?.place(error);
+    const place = core?.locate(error);
     // A name of ours tells a learner nothing; that of an error which their code throws does.
     const [said = ''] = error.replace(/^(SubmissionProblem|CoreLost): /, '').split('\n');
     const message = [

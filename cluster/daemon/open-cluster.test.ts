@@ -105,7 +105,7 @@ it('excludes a file that hangs the whole cluster, and keeps running', async () =
   await open([part]);
   await deploy('endless', 1);
   await expect.poll(() => countRunning('endless'), pollOptions).toBe(1);
-  expect([...cluster.core.leftOut]).toEqual([part]);
+  expect([...cluster.core.excluded]).toEqual([part]);
 });
 
 it(
@@ -126,7 +126,7 @@ it(
     await cluster.core.askStream({ etcd: { call: 'watch', key: 'endless' } });
     await cluster.core.ask({ etcd: { call: 'put', key: 'endless', value: 'x' } });
     await expect
-      .poll(() => [...cluster.core.leftOut], { ...pollOptions, timeout: 60_000 })
+      .poll(() => [...cluster.core.excluded], { ...pollOptions, timeout: 60_000 })
       .toEqual([hub]);
     expect(cluster.core.own).toEqual([part]);
     expect(cluster.faults.lastOf('etcd')?.message).toContain('it never finished');

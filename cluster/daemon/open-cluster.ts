@@ -19,15 +19,15 @@ import { watchServices } from '../servers/services/watch-services.ts';
 import { AdminClient } from '../supervisor/admin-client.ts';
 import { buildCoreBundle } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
-import { LivingCore } from '../supervisor/living-core.ts';
+import { CoreSupervisor } from '../supervisor/living-core.ts';
 import { queryComponent } from '../supervisor/query-component.ts';
-import { type FollowedParts, followParts } from '../supervisor/saves/follow-parts.ts';
-import { clusterNow, continueFrom } from '../supervisor/steady-clock.ts';
-import { BookFile } from '../supervisor/store/book-file.ts';
+import { type PartsWatcher, watchParts } from '../supervisor/saves/follow-parts.ts';
+import { clusterNow, resumeClockFrom } from '../supervisor/steady-clock.ts';
+import { RuntimeStateFile } from '../supervisor/store/book-file.ts';
 import { findLastWrite } from '../supervisor/store/generations.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { StateFiles } from '../supervisor/store/state-files.ts';
-import { TakenFiles } from '../supervisor/taken-files.ts';
+import { LearnerFileCache } from '../supervisor/taken-files.ts';
 import { answerWeb } from './answer-web.ts';
 import { callOutside } from './call-outside.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
@@ -65,8 +65,8 @@ export interface OpenClusterOptions {
 /** A cluster that's running in this process and its child processes. */
 export interface OpenCluster {
   readonly exercises: readonly Exercise[];
-  readonly core: LivingCore;
-  readonly parts: Pick<FollowedParts, 'use'>;
+  readonly core: CoreSupervisor;
+  readonly parts: Pick<PartsWatcher, 'use'>;
   readonly state: StateFiles;
   readonly machines: ClusterMachines;
   readonly admin: AdminClient;
@@ -91,12 +91,12 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as never));
   const mistake = readThrowawayInfo(root)?.mistake;
   const code = await readCoreCode();
-  const files = new TakenFiles(root, debugServer !== undefined);
+  const files = new LearnerFileCache(root, debugServer !== undefined);
   const activity = new ActivityLog((part) => core?.own.includes(part) ?? false);
   const faults = new Faults();
-  continueFrom(findLastWrite(folder.state));
+  resumeClockFrom(findLastWrite(folder.state));
   const state = new StateFiles(folder.state);
-  let core: LivingCore | undefined;
+  let core: CoreSupervisor | undefined;
   const nodeNames = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
   const machines = new ClusterMachines({
     nodes: nodeNames,
@@ -110,15 +110,15 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const recordFailures = (failures: readonly ComponentFailure[]) => {
     for (const failure of failures) activity.recordFailure(failure, faults.note(failure, core));
   };
-  core = await LivingCore.start(
+  core = await CoreSupervisor.start(
     {
       files: state,
-      books: new BookFile(folder.books),
-      castOf: (ids) => buildCoreBundle(code, { exercises, learnerIds: ids, files, mistake }),
+      runtimeStateFile: new RuntimeStateFile(folder.books),
+      buildBundle: (ids) => buildCoreBundle(code, { exercises, learnerIds: ids, files, mistake }),
       own,
-      door: debugServer,
-      callOutside: (call) => callOutside(call, (...target) => machines.dialService(...target)),
-      beginning: {
+      debugPort: debugServer,
+      callExternal: (call) => callOutside(call, (...target) => machines.dialService(...target)),
+      clusterOptions: {
         nodes,
         network,
         machine: describeComputer(),
@@ -132,13 +132,13 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
       },
     },
     {
-      orders: (orders) => machines.carryOut(orders),
-      writes: (writes) => {
+      onCommands: (orders) => machines.carryOut(orders),
+      onWrites: (writes) => {
         activity.recordWrites(writes);
         machines.policies.onWrites(writes);
       },
-      work: (work) => activity.recordCallCounts(work),
-      faults: recordFailures,
+      onCallCounts: (work) => activity.recordCallCounts(work),
+      onFailures: recordFailures,
     },
   );
   const startedCore = core;
@@ -158,7 +158,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   void signRequests(admin, () => isClosed, certificates.signer, clusterNow);
   void watchEvents(admin, () => isClosed, activity);
   const partProblems = new Map<string, string>();
-  const parts = followParts({
+  const parts = watchParts({
     exercises,
     root,
     files,
@@ -183,7 +183,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     },
   });
   const metricsTimer = setInterval(
-    async () => startedCore.hearUsage(await machines.measure()),
+    async () => startedCore.setUsage(await machines.measure()),
     metricsIntervalMs,
   );
   const remarks = [...state.remarks, ...(await getEnforcementWarnings(admin, folder.policyMark))];

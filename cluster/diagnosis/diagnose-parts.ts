@@ -7,7 +7,7 @@ import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import { buildCoreBundle, type CoreBundle } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreLost, CoreProcess } from '../supervisor/core-process.ts';
-import { TakenFiles } from '../supervisor/taken-files.ts';
+import { LearnerFileCache } from '../supervisor/taken-files.ts';
 import { createDiagnosisClusterOptions } from './cluster-options.ts';
 import { diagnosisChecks } from './diagnosis.ts';
 import type { DiagnosisCheck } from './diagnosis-cluster.ts';
@@ -50,7 +50,7 @@ export async function diagnoseParts({
     const cast = await buildCoreBundle(await readCoreCode(), {
       exercises,
       learnerIds,
-      files: new TakenFiles(root),
+      files: new LearnerFileCache(root),
     });
     core = await CoreProcess.start(cast, clusterOptions);
     const failure = await runDiagnosis(core, clusterOptions, getChecksUpTo(last));
@@ -74,7 +74,7 @@ export async function diagnoseParts({
     };
   } finally {
     core?.kill();
-    await core?.gone;
+    await core?.exited;
   }
 }
 

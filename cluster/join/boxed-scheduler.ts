@@ -5,7 +5,7 @@ import { buildCoreBundle, type CoreBundle } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreProcess } from '../supervisor/core-process.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
-import type { TakenFiles } from '../supervisor/taken-files.ts';
+import type { LearnerFileCache } from '../supervisor/taken-files.ts';
 import { backOffMs } from './back-off.ts';
 import { says } from './wording.ts';
 
@@ -13,7 +13,7 @@ import { says } from './wording.ts';
 export interface BoxSettings {
   readonly exercises: readonly Exercise[];
   readonly own: readonly string[];
-  readonly files: TakenFiles;
+  readonly files: LearnerFileCache;
   readonly schedulerName: string;
   /** Answers a call from the box, which can be anything. */
   readonly serve: (call: unknown) => Promise<string>;
@@ -74,7 +74,7 @@ export class BoxedScheduler {
 
   /** Ends the process, and says why. Gives how long to wait before the next one. */
   noteFailure(error: Error): number {
-    const why = describeFailure(error, this.#process?.cast);
+    const why = describeFailure(error, this.#process?.bundle);
     this.#process?.kill();
     this.#process = undefined;
     if (this.#isClosed) return 0;

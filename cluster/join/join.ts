@@ -2,8 +2,8 @@ import { ApiError } from 'course/kit';
 import type { Exercise } from '../../exercises/index.ts';
 import { getSandboxReport } from '../../grader/hosting.ts';
 import { component } from '../kubernetes/components/scheduler/component.ts';
-import { followParts } from '../supervisor/saves/follow-parts.ts';
-import { TakenFiles } from '../supervisor/taken-files.ts';
+import { watchParts } from '../supervisor/saves/follow-parts.ts';
+import { LearnerFileCache } from '../supervisor/taken-files.ts';
 import { backOffMs, rest } from './back-off.ts';
 import { BoxedScheduler } from './boxed-scheduler.ts';
 import { Dispatcher } from './dispatcher.ts';
@@ -114,12 +114,12 @@ async function work(client: FencedClient, request: JoinRequest): Promise<void> {
 function openScheduler({ catalog, root, print, ...request }: JoinRequest, dispatcher: Dispatcher) {
   const exercises = catalog.filter(({ id }) => joinedParts.includes(id));
   const own = joinedParts.filter((id) => request.own.includes(id));
-  const files = new TakenFiles(root ?? '.');
+  const files = new LearnerFileCache(root ?? '.');
   const serve = (call: unknown) => dispatcher.serve(call);
   const scheduler = new BoxedScheduler({ exercises, own, files, schedulerName, serve, print });
   const tell = ({ file }: Exercise, problem?: string) =>
     print(problem ? says.notTaken(file, problem) : says.taken(file));
-  const saves = root ? followParts({ exercises, root, files, core: scheduler, tell }) : undefined;
+  const saves = root ? watchParts({ exercises, root, files, core: scheduler, tell }) : undefined;
   print(says.parts(joinedParts, own));
   if (root && getSandboxReport().strength !== 'bubblewrap') print(says.weakBox);
   print(says.waiting(schedulerName));

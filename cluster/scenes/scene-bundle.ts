@@ -5,7 +5,7 @@ import { loadReferenceCode, transformLearnerFile } from '../../grader/hosting.ts
 import { courseRoot } from '../../grader/index.ts';
 import { buildCoreBundle, type CoreBundle, entryFile } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
-import { TakenFiles } from '../supervisor/taken-files.ts';
+import { LearnerFileCache } from '../supervisor/taken-files.ts';
 import {
   fallbackModule,
   type InstrumentedFile,
@@ -33,15 +33,19 @@ export async function buildSceneBundle(
   fallback: FallbackMode,
 ): Promise<SceneBundle> {
   const exercises = readCatalog(courseRoot).filter(({ id }) => ids.includes(id));
-  const [core, files] = [await readCoreCode(), new TakenFiles(root)];
+  const [core, files] = [await readCoreCode(), new LearnerFileCache(root)];
   const bundle = await buildCoreBundle(core, { exercises, learnerIds: ownIds, files });
   if (fallback === 'none') return { ...bundle, ...noFallback };
   if (fallback === 'all') {
-    const { module, locate } = await buildCoreBundle(core, { exercises, learnerIds: [], files });
-    return { ...bundle, module, locate, ...noFallback };
+    const { importModule, locate } = await buildCoreBundle(core, {
+      exercises,
+      learnerIds: [],
+      files,
+    });
+    return { ...bundle, importModule, locate, ...noFallback };
   }
   const exercise = exercises.find(({ id }) => id === ownIds[0])!;
-  const { entry } = await files.take(exercise);
+  const { entry } = await files.load(exercise);
   const source = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   const instrumented = instrumentWithFallback({
     own: entry.code,
@@ -67,11 +71,11 @@ export async function buildSceneBundle(
     entryCode: `${bundle.entryCode}
       const { exchange } = exports;
       exports.exchange = (text) => (${requireRuntime}.rest(), exchange(text));`,
-    async module(from, specifier) {
+    async importModule(from, specifier) {
       if (specifier === fallbackModule) return { file: 'prompter.js', code: instrumented.runtime };
       if (from === entryFile && specifier === exercise.id) return { file: 'part.js', code: part };
       if (from === 'part.js') return { ...entry, code: instrumented.code };
-      return bundle.module(from, specifier);
+      return bundle.importModule(from, specifier);
     },
   };
 }

@@ -98,7 +98,7 @@ export class StoryRun implements SimulationRun {
     else if (seconds >= chapter.timeoutSeconds) this.#abort(`after ${seconds} seconds, ${pending}`);
     // While components are writing, a round takes one second. Otherwise the narration would report
     // a pause that didn't happen.
-    else clock.advance((writes.length > 0 ? 1 : (chapter.pace ?? 1)) * 1000);
+    else clock.advance((writes.length > 0 ? 1 : (chapter.idleRoundSeconds ?? 1)) * 1000);
   }
 
   #startChapter(): void {

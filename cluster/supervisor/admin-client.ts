@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { KeyAndCertificate } from '../servers/certificates/authority.ts';
-import type { LivingCore } from './living-core.ts';
+import type { CoreSupervisor } from './living-core.ts';
 import type { NewRequest } from './request-queue.ts';
 
 /** One event of a watch. */
@@ -18,10 +18,10 @@ const retryMs = 1000;
  * and authorization like any other client.
  */
 export class AdminClient {
-  readonly #core: LivingCore;
+  readonly #core: CoreSupervisor;
   readonly #certificate: string;
 
-  constructor(core: LivingCore, { certificate }: KeyAndCertificate) {
+  constructor(core: CoreSupervisor, { certificate }: KeyAndCertificate) {
     this.#core = core;
     this.#certificate = certificate;
   }

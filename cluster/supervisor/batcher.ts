@@ -1,7 +1,7 @@
 import type { WebCall } from '../kubernetes/live/exchange.ts';
 import { flowControlTurn, newRequestsTurn } from './blamed-parts.ts';
-import type { RequestQueue, Waiting } from './request-queue.ts';
-import type { Suspects } from './suspects.ts';
+import type { PendingRequest, RequestQueue } from './request-queue.ts';
+import type { FailureIsolator } from './suspects.ts';
 
 /**
  * Up to `maxRequests` requests are sent in full. The rest are only announced, so that flow control
@@ -11,7 +11,7 @@ const [maxRequests, maxAnnounced] = [64, 2048];
 
 /** The work for one exchange, which is one round trip to the core. */
 export interface Work {
-  readonly waiting: readonly Waiting[];
+  readonly waiting: readonly PendingRequest[];
   readonly announced?: readonly WebCall[];
   readonly turns: readonly string[];
   /**
@@ -27,11 +27,11 @@ export interface Work {
  */
 export class Batcher {
   readonly #requests: RequestQueue;
-  readonly #isolator: Suspects;
+  readonly #isolator: FailureIsolator;
   #lastWasTurn = false;
   #extraTurn: string | undefined;
 
-  constructor(requests: RequestQueue, isolator: Suspects) {
+  constructor(requests: RequestQueue, isolator: FailureIsolator) {
     this.#requests = requests;
     this.#isolator = isolator;
   }
@@ -39,7 +39,7 @@ export class Batcher {
   /** Returns the next batch, and removes its turns from `turnsLeft`. */
   next(turnsLeft: string[]): Work {
     const requests = this.#requests;
-    if (!this.#isolator.isCareful) {
+    if (!this.#isolator.isIsolating) {
       const waiting = requests.take(maxRequests);
       return { waiting, announced: requests.announce(maxAnnounced), turns: turnsLeft.splice(0) };
     }
@@ -61,8 +61,8 @@ export class Batcher {
    * new requests crashed the core, they're sent one at a time for a while.
    */
   #findExtraTurn(): string | undefined {
-    const { isHolding, isCrowded } = this.#requests;
-    if (!this.#extraTurn && isCrowded && this.#isolator.allowed([newRequestsTurn]).length > 0)
+    const { isHolding, isContended } = this.#requests;
+    if (!this.#extraTurn && isContended && this.#isolator.allowed([newRequestsTurn]).length > 0)
       return newRequestsTurn;
     return isHolding && this.#extraTurn !== flowControlTurn ? flowControlTurn : undefined;
   }

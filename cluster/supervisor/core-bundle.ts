@@ -7,7 +7,7 @@ import type {
 } from '../../grader/hosting.ts';
 import { loadReferenceCode } from '../../grader/hosting.ts';
 import { readCoreCode } from './core-code.ts';
-import type { TakenFiles } from './taken-files.ts';
+import type { LearnerFileCache } from './taken-files.ts';
 
 /** Selects the files that a cluster runs. */
 export interface CoreBundleOptions {
@@ -15,7 +15,7 @@ export interface CoreBundleOptions {
   readonly exercises: readonly Exercise[];
   /** The exercises that use the learner's file instead of the reference solution. */
   readonly learnerIds: readonly string[];
-  readonly files: TakenFiles;
+  readonly files: LearnerFileCache;
   /** The source code of a Mistake that a goal injects. */
   readonly mistake?: string | undefined;
 }
@@ -29,7 +29,7 @@ export interface CoreBundle {
    * up front.
    */
   readonly parts?: readonly string[];
-  readonly module: (from: string, specifier: string) => Promise<ModuleResponse>;
+  readonly importModule: (from: string, specifier: string) => Promise<ModuleResponse>;
   /** Maps a stack trace to a line in the learner's files. */
   readonly locate: (stack: string) => SourceLocation | null;
 }
@@ -56,14 +56,14 @@ export async function buildCoreBundle(
       parts.set(exercise.id, await readReference(exercise));
       continue;
     }
-    const { entry, submission } = await files.take(exercise);
+    const { entry, submission } = await files.load(exercise);
     parts.set(exercise.id, entry);
     readers.set(entry.file, submission);
   }
   return {
     entryCode: generateEntryCode(exercises, learnerIds, mistake),
     parts: [...parts.keys()],
-    async module(from, specifier) {
+    async importModule(from, specifier) {
       if (from === entryFile && (specifier === 'expressions' || specifier === 'yaml'))
         return { file: `${specifier}.js`, code: await readCoreCode(specifier) };
       if (from === entryFile)

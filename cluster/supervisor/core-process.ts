@@ -18,98 +18,103 @@ import type { JoinedSchedulerOptions, Turn } from '../kubernetes/joined/turn.ts'
 import type { CoreInput, CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts, LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import { type CoreBundle, entryFile } from './core-bundle.ts';
-import { cutLines } from './cut-lines.ts';
+import { chunkSavedLines } from './cut-lines.ts';
 import { FrameStream } from './frame-stream.ts';
-import { loseInTime } from './patience.ts';
+import { startWatchdog } from './patience.ts';
 
-/** The core's process is gone, or was ended because it did not answer. */
+/** The core's process exited, or was killed because it stopped responding. */
 export class CoreLost extends Error {
   override readonly name = 'CoreLost';
-  constructor(readonly why: keyof typeof reasons) {
-    super(reasons[why]);
+  constructor(readonly reason: keyof typeof lossMessages) {
+    super(lossMessages[reason]);
   }
 }
 
-const reasons = {
+const lossMessages = {
   hangs: 'it never finished, probably because of an infinite loop',
   ended: 'its process exited',
-  /** No code of the cluster does that, not even one that needs too much memory. */
+  /** Never caused by the cluster's own code, even if it runs out of memory. */
   killed: 'its process was killed',
 };
 
-/** Something that the core threw as a whole: a part that cannot even be loaded or started. */
+/** An error that took down the whole core, such as a part that fails to load or start. */
 export class CoreBroke extends Error {
   override readonly name = 'CoreBroke';
 }
 
-/** Megabytes for a cluster with many objects, or for an answer that lists them all. */
-const heap = 768;
-/** Loading and starting takes longer than any answer. */
-const startFactor = 3;
-/** What bubblewrap ends with when SIGKILL has ended the program in it. */
-const killedCode = 137;
-/** Frames have a cap, so long texts cross in pieces. */
-const pieceLength = 1_000_000;
+/** Enough for a cluster with many objects, and for a response that lists them all. */
+const heapMb = 768;
+/** Loading and starting take longer than any exchange. */
+const startTimeoutFactor = 3;
+/** Bubblewrap's exit code when its child is killed with SIGKILL. */
+const killedExitCode = 137;
+/** Frames have a size limit, so long strings are sent in chunks. */
+const maxChunkChars = 1_000_000;
 
 type Reply = { readonly value: unknown } | { readonly threw: unknown };
 
-/** Answers what a box asks of its host. If it rejects, the box is ended. */
-type Serve = (call: unknown) => Promise<string>;
+/** Handles a call from the sandbox to its host. If it rejects, the sandbox is killed. */
+type HostCallHandler = (call: unknown) => Promise<string>;
 
-/** The process in which a cluster's core runs, locked in as every learner's code is. */
+/**
+ * The process that runs a cluster's core, meaning its Kubernetes components. It's sandboxed like
+ * all learner code.
+ */
 export class CoreProcess {
   readonly pid: number | undefined;
-  /** Resolves when it is gone. */
-  readonly gone: Promise<void>;
+  /** Resolves when the process has exited. */
+  readonly exited: Promise<void>;
   readonly #child: ChildProcess;
   readonly #frames: FrameStream;
-  readonly cast: CoreBundle;
-  /** Who has turns in it. */
+  readonly bundle: CoreBundle;
+  /** The components that take turns in this core. */
   components: readonly ComponentParts[] = [];
-  /** For how long its last exchange has kept the processor busy, in milliseconds; 0 for a moment. */
-  thoughtMs = 0;
+  /** The CPU time of the last exchange. 0 if it was too short to measure. */
+  lastExchangeCpuMs = 0;
   #settle: ((reply: Reply | CoreLost) => void) | undefined;
   #lost: CoreLost | undefined;
-  #serve: Serve | undefined;
-  #isServed = false;
+  #serve: HostCallHandler | undefined;
+  #isServingCall = false;
 
-  readonly #door: DebugPort | undefined;
+  readonly #debugPort: DebugPort | undefined;
 
-  private constructor(cast: CoreBundle, door: DebugPort | undefined) {
-    this.cast = cast;
-    this.#door = door;
-    this.#child = spawnCore(door !== undefined);
+  private constructor(bundle: CoreBundle, debugPort: DebugPort | undefined) {
+    this.bundle = bundle;
+    this.#debugPort = debugPort;
+    this.#child = spawnCore(debugPort !== undefined);
     this.pid = this.#child.pid;
-    this.gone = new Promise((resolve) => this.#child.once('close', () => resolve()));
+    this.exited = new Promise((resolve) => this.#child.once('close', () => resolve()));
     const streams = this.#child.stdio as unknown as Duplex[];
-    const [asked, answers] = [streams[channelFds.requests]!, streams[channelFds.responses]!];
-    for (const socket of [asked, answers]) socket.on('error', () => {});
-    this.#frames = new FrameStream(asked, answers, (frame) => void this.#receive(frame));
-    this.#child.once('error', () => this.#lose('ended'));
+    const [requests, responses] = [streams[channelFds.requests]!, streams[channelFds.responses]!];
+    for (const socket of [requests, responses]) socket.on('error', () => {});
+    this.#frames = new FrameStream(requests, responses, (frame) => void this.#receive(frame));
+    this.#child.once('error', () => this.#terminate('ended'));
     this.#child.once('exit', (code, signal) =>
-      this.#lose(signal === 'SIGKILL' || code === killedCode ? 'killed' : 'ended'),
+      this.#terminate(signal === 'SIGKILL' || code === killedExitCode ? 'killed' : 'ended'),
     );
   }
 
   /**
-   * Starts a core with its parts. `patience` says how much longer than in a small cluster that can take. Throws CoreBroke for a
-   * part that does not load, and CoreLost. With a `door`, debuggers can reach it once it has been told to `letIn`.
+   * Starts a core with its parts. `timeoutFactor` scales the timeouts for larger clusters. Throws
+   * CoreBroke if a part fails to load, or CoreLost. With a `debugPort`, debuggers can connect after
+   * `acceptDebuggers` is called.
    */
   static async start(
-    cast: CoreBundle,
-    beginning: LiveClusterOptions,
+    bundle: CoreBundle,
+    options: LiveClusterOptions,
     {
-      patience = 1,
-      door,
-    }: { readonly patience?: number; readonly door?: DebugPort | undefined } = {},
+      timeoutFactor = 1,
+      debugPort,
+    }: { readonly timeoutFactor?: number; readonly debugPort?: DebugPort | undefined } = {},
   ): Promise<CoreProcess> {
-    const core = new CoreProcess(cast, door);
+    const core = new CoreProcess(bundle, debugPort);
     try {
       await core.#load();
-      const { saved, ...others } = beginning;
-      for (const some of cutLines(saved, pieceLength)) await core.#run('remember', some, 1);
-      const begun = await core.#run('begin', others, startFactor * patience);
-      core.components = (begun as Pick<CoreProcess, 'components'>).components;
+      const { saved, ...others } = options;
+      for (const chunk of chunkSavedLines(saved, maxChunkChars))
+        await core.#run('remember', chunk, 1);
+      const started = await core.#run('begin', others, startTimeoutFactor * timeoutFactor);
+      core.components = (started as Pick<CoreProcess, 'components'>).components;
       return core;
     } catch (error) {
       core.kill();
@@ -117,18 +122,21 @@ export class CoreProcess {
     }
   }
 
-  /** Starts a scheduler for a real cluster. The box stands still while `serve` answers a call. Throws as `start` does. */
+  /**
+   * Starts a scheduler for a real cluster. The sandbox blocks while `serve` handles a call. Throws
+   * the same errors as `start`.
+   */
   static async join(
-    cast: CoreBundle,
-    beginning: JoinedSchedulerOptions,
-    serve: Serve,
+    bundle: CoreBundle,
+    options: JoinedSchedulerOptions,
+    serve: HostCallHandler,
   ): Promise<CoreProcess> {
-    const core = new CoreProcess(cast, undefined);
+    const core = new CoreProcess(bundle, undefined);
     core.#serve = serve;
     try {
       await core.#load();
       await core.#call('connect', tagged(Tag.senderRef, 1, 'function', 'ask', [], []), 1);
-      await core.#run('begin', beginning, startFactor);
+      await core.#run('begin', options, startTimeoutFactor);
       return core;
     } catch (error) {
       core.kill();
@@ -136,45 +144,51 @@ export class CoreProcess {
     }
   }
 
-  /** A turn of a scheduler that has joined. Gives its Decision, unchecked. Throws as `exchange` does. */
-  turn(turn: Turn, patience: number): Promise<unknown> {
-    return this.#run('exchange', turn, patience);
+  /**
+   * Runs one turn of a scheduler started with `join`, and returns its Decision unvalidated. Throws
+   * the same errors as `exchange`.
+   */
+  turn(turn: Turn, timeoutFactor: number): Promise<unknown> {
+    return this.#run('exchange', turn, timeoutFactor);
   }
 
-  /** One exchange at a time. `patience` as in `start`. Throws CoreLost, and CoreBroke. */
-  exchange(input: CoreInput, patience = 1): Promise<CoreOutput> {
-    return this.#run('exchange', input, patience) as Promise<CoreOutput>;
+  /**
+   * Sends one input to the core and returns its output. Only one exchange can run at a time. Throws
+   * CoreLost or CoreBroke.
+   */
+  exchange(input: CoreInput, timeoutFactor = 1): Promise<CoreOutput> {
+    return this.#run('exchange', input, timeoutFactor) as Promise<CoreOutput>;
   }
 
-  /** From now on, debuggers talk to this one. */
-  letIn(): void {
-    this.#door?.serve((this.#child.stdio as unknown as Duplex[])[debugFd]!);
+  /** Routes debugger connections to this process from now on. */
+  acceptDebuggers(): void {
+    this.#debugPort?.serve((this.#child.stdio as unknown as Duplex[])[debugFd]!);
   }
 
   kill(): void {
-    this.#lose('ended');
+    this.#terminate('ended');
   }
 
   async #load(): Promise<void> {
-    await this.#wait(startFactor);
-    const loading = this.#wait(startFactor);
-    this.#frames.send({ do: 'load', file: entryFile, code: this.cast.entryCode });
+    await this.#wait(startTimeoutFactor);
+    const loading = this.#wait(startTimeoutFactor);
+    this.#frames.send({ do: 'load', file: entryFile, code: this.bundle.entryCode });
     readReply(await loading);
   }
 
   async #run(command: string, input: object, factor: number): Promise<unknown> {
     const text = JSON.stringify(input);
-    this.thoughtMs = 0;
-    let at = 0;
-    for (; text.length - at > pieceLength; at += pieceLength)
-      await this.#call('take', text.slice(at, at + pieceLength), factor);
-    let answer = (await this.#call(command, text.slice(at), factor)) as [string, number];
-    const pieces = [answer[0]];
-    while (answer[1] > 0) {
-      answer = (await this.#call('goOn', '', factor)) as typeof answer;
-      pieces.push(answer[0]);
+    this.lastExchangeCpuMs = 0;
+    let offset = 0;
+    for (; text.length - offset > maxChunkChars; offset += maxChunkChars)
+      await this.#call('take', text.slice(offset, offset + maxChunkChars), factor);
+    let reply = (await this.#call(command, text.slice(offset), factor)) as [string, number];
+    const chunks = [reply[0]];
+    while (reply[1] > 0) {
+      reply = (await this.#call('goOn', '', factor)) as typeof reply;
+      chunks.push(reply[0]);
     }
-    return JSON.parse(pieces.join(''));
+    return JSON.parse(chunks.join(''));
   }
 
   async #call(name: string, text: Wire, factor: number): Promise<unknown> {
@@ -186,14 +200,14 @@ export class CoreProcess {
   #wait(factor: number): Promise<Reply> {
     return new Promise((resolve, reject) => {
       if (this.#lost) return reject(this.#lost);
-      const stop = loseInTime(
+      const stop = startWatchdog(
         this.pid,
         factor,
-        () => this.#lose('hangs'),
-        () => this.#door?.hasDebugger === true || this.#isServed,
+        () => this.#terminate('hangs'),
+        () => this.#debugPort?.hasDebugger === true || this.#isServingCall,
       );
       this.#settle = (reply) => {
-        this.thoughtMs += stop();
+        this.lastExchangeCpuMs += stop();
         this.#settle = undefined;
         if (reply instanceof CoreLost) reject(reply);
         else resolve(reply);
@@ -202,27 +216,27 @@ export class CoreProcess {
   }
 
   async #receive(frame: Record<string, unknown>): Promise<void> {
-    // What a part prints needs no answer, and nobody reads it here.
+    // Console output from a part needs no reply, and is discarded.
     if ('said' in frame) return;
-    const question = frame as unknown as SandboxQuery;
-    if (question.ask === 'module')
-      this.#frames.send(await this.cast.module(question.from, question.specifier));
-    else if (question.ask === 'call' && this.#serve) await this.#answer(this.#serve, question.args);
+    const query = frame as unknown as SandboxQuery;
+    if (query.ask === 'module')
+      this.#frames.send(await this.bundle.importModule(query.from, query.specifier));
+    else if (query.ask === 'call' && this.#serve) await this.#serveCall(this.#serve, query.args);
     else this.#settle?.('ready' in frame ? { value: frame.ready } : (frame as unknown as Reply));
   }
 
-  async #answer(serve: Serve, args: Wire): Promise<void> {
-    this.#isServed = true;
+  async #serveCall(serve: HostCallHandler, args: Wire): Promise<void> {
+    this.#isServingCall = true;
     try {
       this.#frames.send({ value: await serve((args as Wire[])[0]) });
     } catch {
-      this.#lose('hangs');
+      this.#terminate('hangs');
     }
-    this.#isServed = false;
+    this.#isServingCall = false;
   }
 
-  #lose(why: CoreLost['why']): void {
-    this.#lost ??= new CoreLost(why);
+  #terminate(reason: CoreLost['reason']): void {
+    this.#lost ??= new CoreLost(reason);
     killGroup(this.#child);
     this.#settle?.(this.#lost);
   }
@@ -243,7 +257,7 @@ function spawnCore(forDebuggers: boolean): ChildProcess {
   const [command, ...args] = buildSandboxCommand({
     strength,
     cpuSeconds: 'unlimited',
-    heapMb: heap,
+    heapMb,
     debuggers,
   });
   const program = openSync(file, 'r');

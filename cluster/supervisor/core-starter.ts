@@ -3,124 +3,135 @@ import type { DebugPort } from '../../grader/hosting.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import type { CoreBundle } from './core-bundle.ts';
 import { CoreProcess } from './core-process.ts';
-import { GrowingState } from './growing-state.ts';
+import { PersistedState } from './growing-state.ts';
 import { clusterNow } from './steady-clock.ts';
 import type { StateFiles } from './store/state-files.ts';
 
-/** With what a core begins. */
-export interface StartSettings {
+export interface CoreStarterOptions {
   readonly files: StateFiles;
-  readonly beginning: Omit<
+  readonly clusterOptions: Omit<
     LiveClusterOptions,
     'now' | 'seed' | 'saved' | 'runtimeStates' | 'rebooted'
   >;
-  /** Gives the parts, with these of the learner's. */
-  readonly castOf: (own: readonly string[]) => Promise<CoreBundle>;
-  /** Where debuggers come in, if they may. */
-  readonly door?: DebugPort | undefined;
-  /** The exercises whose files are the learner's. */
+  /** Builds the bundle, using the learner's files for these exercises. */
+  readonly buildBundle: (learnerIds: readonly string[]) => Promise<CoreBundle>;
+  /** The port for debuggers, if debugging is enabled. */
+  readonly debugPort?: DebugPort | undefined;
+  /** The exercises that use the learner's file. */
   readonly own: readonly string[];
 }
 
-/** Hears of a part that does not start. */
-type TellFault = (component: string, error: Error) => void;
+/** Reports a part that fails to start. */
+type ReportFailure = (component: string, error: Error) => void;
 
-/** Starts one core after the other from what is on disk, and knows with which parts. */
+/** Starts each new core from the state on disk, and tracks which parts it runs with. */
 export class CoreStarter {
-  /** Exercises whose files stopped the whole cluster. The course's own play their parts. */
-  readonly leftOut = new Set<string>();
-  /** What each core begins with. */
-  readonly state: GrowingState;
-  readonly #settings: StartSettings;
-  readonly #books: Readonly<Record<string, string>>;
-  readonly #tellFault: TellFault;
-  #own: readonly string[];
-  /** The parts that run. A file that was saved since is not among them. */
-  #cast: CoreBundle | undefined;
-  #hasLived = false;
+  /** Exercises whose files stopped the whole cluster. Their reference solutions run instead. */
+  readonly excluded = new Set<string>();
+  /** The saved state that each core starts from. */
+  readonly state: PersistedState;
+  readonly #options: CoreStarterOptions;
+  readonly #runtimeStates: Readonly<Record<string, string>>;
+  readonly #reportFailure: ReportFailure;
+  #learnerIds: readonly string[];
+  /** The running parts. Files saved since then aren't included. */
+  #bundle: CoreBundle | undefined;
+  #hasStarted = false;
 
-  /** `books` are those of the containers, and change while the core lives. */
+  /** `runtimeStates` holds each node's container state, and is updated while the core runs. */
   constructor(
-    settings: StartSettings,
-    books: Readonly<Record<string, string>>,
-    tellFault: TellFault,
+    options: CoreStarterOptions,
+    runtimeStates: Readonly<Record<string, string>>,
+    reportFailure: ReportFailure,
   ) {
-    this.#settings = settings;
-    this.state = new GrowingState(settings.files);
-    this.#books = books;
-    this.#tellFault = tellFault;
-    this.#own = settings.own;
+    this.#options = options;
+    this.state = new PersistedState(options.files);
+    this.#runtimeStates = runtimeStates;
+    this.#reportFailure = reportFailure;
+    this.#learnerIds = options.own;
   }
 
-  /** The exercises whose files are the learner's at present. */
+  /** The exercises that currently use the learner's file. */
   get own(): readonly string[] {
-    return this.#own;
+    return this.#learnerIds;
   }
 
-  /** Starts a process with the parts that ran last. Files of the learner's with which it does not start are left out. */
+  /**
+   * Starts a process with the parts that ran last, excluding any learner's file that prevents it
+   * from starting.
+   */
   async start(): Promise<CoreProcess> {
     for (;;)
       try {
-        this.#cast ??= await this.#settings.castOf(this.#own);
-        return await this.#startProcess(this.#cast);
+        this.#bundle ??= await this.#options.buildBundle(this.#learnerIds);
+        return await this.#startProcess(this.#bundle);
       } catch (error) {
-        if (this.#own.length === 0) throw error;
-        const broken = findNamed(this.#own, (error as Error).message);
-        this.#tellFault(broken ?? 'cluster', error as Error);
-        this.leaveOut(broken ? [broken] : this.#own);
+        if (this.#learnerIds.length === 0) throw error;
+        const broken = findMentionedExercise(this.#learnerIds, (error as Error).message);
+        this.#reportFailure(broken ?? 'cluster', error as Error);
+        this.exclude(broken ? [broken] : this.#learnerIds);
       }
   }
 
-  /** Starts a process with other files of the learner's. Throws, and keeps those before, when it does not start. */
-  async startWith(own: readonly string[]): Promise<CoreProcess> {
-    const cast = await this.#settings.castOf(own);
-    const core = await this.#startProcess(cast);
-    this.#cast = cast;
-    this.#own = own;
-    for (const id of own) this.leftOut.delete(id);
+  /**
+   * Starts a process with a new set of learner's files. If it fails to start, throws and keeps the
+   * previous set.
+   */
+  async startWith(learnerIds: readonly string[]): Promise<CoreProcess> {
+    const bundle = await this.#options.buildBundle(learnerIds);
+    const core = await this.#startProcess(bundle);
+    this.#bundle = bundle;
+    this.#learnerIds = learnerIds;
+    for (const id of learnerIds) this.excluded.delete(id);
     return core;
   }
 
-  /** From the next start on, the course's own play these parts, until the learner saves them again. */
-  leaveOut(exercises: readonly string[]): void {
-    const own = exercises.filter((id) => this.#own.includes(id));
-    if (own.length === 0) return;
-    for (const id of own) this.leftOut.add(id);
-    this.#own = this.#own.filter((id) => !own.includes(id));
-    this.#cast = undefined;
+  /**
+   * Uses the reference solutions for these exercises from the next start on, until the learner
+   * saves them again.
+   */
+  exclude(exercises: readonly string[]): void {
+    const learnerIds = exercises.filter((id) => this.#learnerIds.includes(id));
+    if (learnerIds.length === 0) return;
+    for (const id of learnerIds) this.excluded.add(id);
+    this.#learnerIds = this.#learnerIds.filter((id) => !learnerIds.includes(id));
+    this.#bundle = undefined;
   }
 
-  /** A state that is damaged is mended first. */
-  async #startProcess(cast: CoreBundle): Promise<CoreProcess> {
+  /** Starts a process, repairing the saved state first if it's corrupt. */
+  async #startProcess(bundle: CoreBundle): Promise<CoreProcess> {
     try {
-      return await this.#begin(cast);
+      return await this.#spawn(bundle);
     } catch (error) {
-      const [, flaw] = /^DamagedState: (.*)/.exec((error as Error).message) ?? [];
-      if (flaw === undefined) throw error;
-      this.#settings.files.mend(flaw);
-      return this.#begin(cast);
+      const [, corruption] = /^DamagedState: (.*)/.exec((error as Error).message) ?? [];
+      if (corruption === undefined) throw error;
+      this.#options.files.mend(corruption);
+      return this.#spawn(bundle);
     }
   }
 
-  async #begin(cast: CoreBundle): Promise<CoreProcess> {
-    const beginning = {
-      ...this.#settings.beginning,
+  async #spawn(bundle: CoreBundle): Promise<CoreProcess> {
+    const clusterOptions = {
+      ...this.#options.clusterOptions,
       now: clusterNow(),
       seed: randomInt(2 ** 32),
       saved: this.state.read(),
-      runtimeStates: this.#books,
-      rebooted: !this.#hasLived,
+      runtimeStates: this.#runtimeStates,
+      rebooted: !this.#hasStarted,
     };
-    const { door } = this.#settings;
-    const core = await CoreProcess.start(cast, beginning, { patience: this.state.patience, door });
-    this.#hasLived = true;
+    const { debugPort } = this.#options;
+    const core = await CoreProcess.start(bundle, clusterOptions, {
+      timeoutFactor: this.state.timeoutFactor,
+      debugPort,
+    });
+    this.#hasStarted = true;
     return core;
   }
 }
 
-/** The exercise that the first line of a message names first, by its id or its file. */
-function findNamed(exercises: readonly string[], message: string): string | undefined {
-  const [said = ''] = message.split('\n');
-  const named = exercises.filter((id) => said.includes(id));
-  return named.sort((one, other) => said.indexOf(one) - said.indexOf(other))[0];
+/** Finds the exercise that the first line of a message mentions first, by ID or file name. */
+function findMentionedExercise(exercises: readonly string[], message: string): string | undefined {
+  const [firstLine = ''] = message.split('\n');
+  const mentioned = exercises.filter((id) => firstLine.includes(id));
+  return mentioned.sort((one, other) => firstLine.indexOf(one) - firstLine.indexOf(other))[0];
 }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { cutLines } from './cut-lines.ts';
+import { chunkSavedLines } from './cut-lines.ts';
 
-it('each piece ends with the line that makes it long enough', () => {
-  const pieces = [...cutLines({ snapshot: ['aa', 'bbbb', 'c', 'd'], log: ['e'] }, 3)];
-  expect(pieces).toEqual([
+it('ends each chunk with the line that reaches the target length', () => {
+  const chunks = [...chunkSavedLines({ snapshot: ['aa', 'bbbb', 'c', 'd'], log: ['e'] }, 3)];
+  expect(chunks).toEqual([
     { snapshot: ['aa', 'bbbb'], log: [] },
     { snapshot: ['c', 'd'], log: [] },
     { snapshot: [], log: ['e'] },
   ]);
-  expect([...cutLines({ snapshot: [], log: [] }, 3)]).toEqual([]);
+  expect([...chunkSavedLines({ snapshot: [], log: [] }, 3)]).toEqual([]);
 });

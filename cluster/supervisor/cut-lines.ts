@@ -1,12 +1,18 @@
 import type { SavedLines } from '../kubernetes/etcd/saved/saved-state.ts';
 
-/** A state in pieces of about so many characters, so that nobody has to hold all of it twice. */
-export function* cutLines({ snapshot, log }: SavedLines, length: number): Generator<SavedLines> {
-  for (const some of cut(snapshot, length)) yield { snapshot: some, log: [] };
-  for (const some of cut(log, length)) yield { snapshot: [], log: some };
+/**
+ * Splits a saved state into chunks of about `length` characters, so that it never has to be held in
+ * memory twice.
+ */
+export function* chunkSavedLines(
+  { snapshot, log }: SavedLines,
+  length: number,
+): Generator<SavedLines> {
+  for (const chunk of chunkLines(snapshot, length)) yield { snapshot: chunk, log: [] };
+  for (const chunk of chunkLines(log, length)) yield { snapshot: [], log: chunk };
 }
 
-function* cut(lines: readonly string[], length: number): Generator<readonly string[]> {
+function* chunkLines(lines: readonly string[], length: number): Generator<readonly string[]> {
   let [start, size] = [0, 0];
   for (const [i, line] of lines.entries()) {
     size += line.length;

@@ -2,21 +2,24 @@ import type { Readable, Writable } from 'node:stream';
 
 const headerBytes = 4;
 
-/** The frames of `boundary/frame.ts` without waiting: for a program that has other things to do meanwhile. */
+/**
+ * A non-blocking version of the framing in `boundary/frame.ts`, for a process that has other work
+ * to do.
+ */
 export class FrameStream {
-  readonly #asked: Writable;
+  readonly #output: Writable;
   #chunks: Buffer[] = [];
-  #held = 0;
+  #bufferedBytes = 0;
 
   constructor(
-    asked: Writable,
-    answers: Readable,
+    output: Writable,
+    input: Readable,
     receive: (frame: Record<string, unknown>) => void,
   ) {
-    this.#asked = asked;
-    answers.on('data', (chunk: Buffer) => {
+    this.#output = output;
+    input.on('data', (chunk: Buffer) => {
       this.#chunks.push(chunk);
-      this.#held += chunk.length;
+      this.#bufferedBytes += chunk.length;
       for (let frame = this.#take(); frame !== undefined; frame = this.#take())
         receive(JSON.parse(frame));
     });
@@ -28,19 +31,19 @@ export class FrameStream {
     const frame = Buffer.allocUnsafe(headerBytes + length);
     frame.writeUInt32BE(length);
     frame.write(body, headerBytes);
-    // At once: the box would wake up for the header alone.
-    this.#asked.write(frame);
+    // Write the header and body together, or the sandbox would wake up for the header alone.
+    this.#output.write(frame);
   }
 
-  /** The next whole frame; undefined while it is still on its way. */
+  /** Returns the next complete frame, or undefined if it hasn't fully arrived. */
   #take(): string | undefined {
-    if (this.#held < headerBytes) return undefined;
+    if (this.#bufferedBytes < headerBytes) return undefined;
     const length = this.#peekLength();
-    if (this.#held < headerBytes + length) return undefined;
+    if (this.#bufferedBytes < headerBytes + length) return undefined;
     const all = this.#join();
     const rest = all.subarray(headerBytes + length);
     this.#chunks = rest.length > 0 ? [rest] : [];
-    this.#held = rest.length;
+    this.#bufferedBytes = rest.length;
     return all.toString('utf8', headerBytes, headerBytes + length);
   }
 

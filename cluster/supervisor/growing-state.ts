@@ -2,17 +2,23 @@ import type { SavedLines } from '../kubernetes/etcd/saved/saved-state.ts';
 import type { CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { StateFiles } from './store/state-files.ts';
 
-/** A log of so many characters is worth a snapshot. */
-const longLog = 4 * 2 ** 20;
-/** Honest work on so much takes less than a fifth of the time after which a core is taken for lost. */
-const [manyLines, manyCharacters] = [20_000, 32 * 2 ** 20];
+/** A log of this many characters is worth replacing with a snapshot. */
+const minLogCharsForSnapshot = 4 * 2 ** 20;
+/**
+ * Each of these adds 1 to the timeout factor. Normal work on that much state takes less than a
+ * fifth of the timeout.
+ */
+const [linesPerTimeout, charsPerTimeout] = [20_000, 32 * 2 ** 20];
 
-/** What a cluster has on disk, and what follows from its size. */
-export class GrowingState {
+/**
+ * A cluster's state on disk. It tracks the size, to decide when to take a snapshot and how to scale
+ * timeouts.
+ */
+export class PersistedState {
   readonly #files: Pick<StateFiles, 'read' | 'append' | 'replace'>;
-  #snapshot = 0;
-  #log = 0;
-  #lines = 0;
+  #snapshotChars = 0;
+  #logChars = 0;
+  #lineCount = 0;
 
   constructor(files: Pick<StateFiles, 'read' | 'append' | 'replace'>) {
     this.#files = files;
@@ -24,32 +30,36 @@ export class GrowingState {
     return saved;
   }
 
-  /** Writes what a core has told. Throws when the disk takes nothing. */
-  keep({ snapshot, log }: Pick<CoreOutput, 'snapshot' | 'log'>): void {
+  /** Saves a core's output. Throws if the disk write fails. */
+  save({ snapshot, log }: Pick<CoreOutput, 'snapshot' | 'log'>): void {
     if (snapshot) {
       this.#files.replace(snapshot);
       this.#measure({ snapshot, log: [] });
       return;
     }
     this.#files.append(log);
-    this.#log += countCharacters(log);
-    this.#lines += log.length;
+    this.#logChars += countCharacters(log);
+    this.#lineCount += log.length;
   }
 
-  /** A snapshot is as long as the state, so a large one has to be worth more writes. */
+  /** A snapshot is as large as the state, so a larger state waits for more writes. */
   get isSnapshotDue(): boolean {
-    return this.#log > Math.max(longLog, this.#snapshot / 4);
+    return this.#logChars > Math.max(minLogCharsForSnapshot, this.#snapshotChars / 4);
   }
 
-  /** How much longer than in a small cluster any work can take. */
-  get patience(): number {
-    return 1 + this.#lines / manyLines + (this.#snapshot + this.#log) / manyCharacters;
+  /** How much longer than in a small cluster any work may take. */
+  get timeoutFactor(): number {
+    return (
+      1 +
+      this.#lineCount / linesPerTimeout +
+      (this.#snapshotChars + this.#logChars) / charsPerTimeout
+    );
   }
 
   #measure({ snapshot, log }: SavedLines): void {
-    this.#snapshot = countCharacters(snapshot);
-    this.#log = countCharacters(log);
-    this.#lines = snapshot.length + log.length;
+    this.#snapshotChars = countCharacters(snapshot);
+    this.#logChars = countCharacters(log);
+    this.#lineCount = snapshot.length + log.length;
   }
 }
 

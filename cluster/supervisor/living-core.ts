@@ -9,98 +9,104 @@ import { Batcher, type Work } from './batcher.ts';
 import { findBlamedParts, flowControlTurn, newRequestsTurn, watchesTurn } from './blamed-parts.ts';
 import type { CoreBundle } from './core-bundle.ts';
 import { CoreLost, type CoreProcess } from './core-process.ts';
-import { CoreStarter, type StartSettings } from './core-starter.ts';
+import { CoreStarter, type CoreStarterOptions } from './core-starter.ts';
 import { type CallExternal, sendWithExternalCalls } from './external-calls.ts';
-import { type NewRequest, RequestQueue, type StreamedAnswer } from './request-queue.ts';
+import { type NewRequest, RequestQueue, type StreamedResponse } from './request-queue.ts';
 import { clusterNow } from './steady-clock.ts';
-import type { BookFile } from './store/book-file.ts';
-import { Suspects } from './suspects.ts';
+import type { RuntimeStateFile } from './store/book-file.ts';
+import { FailureIsolator } from './suspects.ts';
 
-/** With what a living core begins. */
-export interface CoreSettings extends StartSettings {
-  readonly books: BookFile;
-  /** Asks programs outside of the cluster. Absent: there are none. */
-  readonly callOutside?: CallExternal;
+export interface CoreSupervisorOptions extends CoreStarterOptions {
+  readonly runtimeStateFile: RuntimeStateFile;
+  /** Calls servers outside the core, such as webhooks. If absent, none are reachable. */
+  readonly callExternal?: CallExternal;
 }
 
-/** Hears what the core tells. */
+/** Receives the core's output. */
 export interface CoreListener {
-  orders(orders: CoreOutput['commands']): void;
-  writes(writes: CoreOutput['writes']): void;
-  work?(work: NonNullable<CoreOutput['callCounts']>): void;
-  faults(faults: CoreOutput['failures']): void;
+  onCommands(commands: CoreOutput['commands']): void;
+  onWrites(writes: CoreOutput['writes']): void;
+  onCallCounts?(counts: NonNullable<CoreOutput['callCounts']>): void;
+  onFailures(failures: CoreOutput['failures']): void;
 }
 
-/** While something is going on, components have their turns again and again. An idle cluster needs few. */
-const [busyMs, idleMs] = [10, 500];
-/** So long components rest when the disk takes nothing. */
-const diskMs = 5000;
-/** So long after a start that failed comes the next one. */
+/** The interval between rounds of turns, for a busy and for an idle cluster. */
+const [busyIntervalMs, idleIntervalMs] = [10, 500];
+/** How long components pause after a disk write fails. */
+const diskRetryMs = 5000;
+/** The delay before retrying a failed start. */
 const retryMs = 1000;
 
-/** The components that answer for turns which are not their own. */
-const homes: Readonly<Record<string, string>> = {
+/** The real component that a failure is reported under, for each pseudo-component. */
+const failureOwners: Readonly<Record<string, string>> = {
   [watchesTurn]: 'etcd',
   [newRequestsTurn]: 'apiserver',
   [flowControlTurn]: 'apiserver',
 };
 
-/** What goes into one exchange. */
+/** The input for one exchange. */
 interface Batch extends Work {
-  readonly news: Record<string, readonly MachineEvent[]>;
+  readonly machineEvents: Record<string, readonly MachineEvent[]>;
 }
 
 /**
- * The core of a cluster that lives on: it is given time, requests and news, what it writes goes to disk before anybody hears of
- * it, and when its process is lost another one goes on from there.
+ * Keeps a live cluster's core running. It feeds the core time, requests and machine events, and
+ * saves every write to disk before anyone sees it. If the core's process dies, a new one resumes
+ * from the saved state.
  */
-export class LivingCore {
-  readonly #settings: CoreSettings;
+export class CoreSupervisor {
+  readonly #options: CoreSupervisorOptions;
   readonly #listener: CoreListener;
   readonly #requests = new RequestQueue(() => this.#wake?.());
-  readonly #suspects = new Suspects();
-  readonly #batches = new Batcher(this.#requests, this.#suspects);
-  readonly #books: Record<string, string>;
+  readonly #isolator = new FailureIsolator();
+  readonly #batcher = new Batcher(this.#requests, this.#isolator);
+  readonly #runtimeStates: Record<string, string>;
   readonly #starter: CoreStarter;
-  /** The last thing that was done to each component, member and node. Each new core hears it again. */
-  readonly #deeds = new Map<string, Interference>();
-  #news: Record<string, readonly MachineEvent[]> = {};
+  /**
+   * The latest intervention for each component, etcd member and node. They're replayed to every new
+   * core.
+   */
+  readonly #interferences = new Map<string, Interference>();
+  #machineEvents: Record<string, readonly MachineEvent[]> = {};
   #usage: readonly UsageReport[] = [];
   #process!: CoreProcess;
-  #turnAt = 0;
+  #nextTurnAt = 0;
   #turnsLeft: string[] = [];
   #wake: (() => void) | undefined;
-  #exchange:
-    | { readonly own: readonly string[]; readonly settle: (problem?: Error) => void }
+  #pendingSwap:
+    | { readonly own: readonly string[]; readonly settle: (error?: Error) => void }
     | undefined;
   #isClosing = false;
-  #life: Promise<void> = Promise.resolve();
+  #loop: Promise<void> = Promise.resolve();
 
-  private constructor(settings: CoreSettings, listener: CoreListener) {
-    this.#settings = settings;
+  private constructor(options: CoreSupervisorOptions, listener: CoreListener) {
+    this.#options = options;
     this.#listener = listener;
-    this.#books = settings.books.read();
-    this.#starter = new CoreStarter(settings, this.#books, (component, error) =>
-      this.#tellFault(component, error),
+    this.#runtimeStates = options.runtimeStateFile.read();
+    this.#starter = new CoreStarter(options, this.#runtimeStates, (component, error) =>
+      this.#reportFailure(component, error),
     );
   }
 
-  /** Starts it from what is on disk. Resolves when it can answer. */
-  static async start(settings: CoreSettings, listener: CoreListener): Promise<LivingCore> {
-    const core = new LivingCore(settings, listener);
-    core.#use(await core.#starter.start());
-    core.#life = core.#live();
+  /** Starts the core from the state on disk, and resolves when it's ready for requests. */
+  static async start(
+    options: CoreSupervisorOptions,
+    listener: CoreListener,
+  ): Promise<CoreSupervisor> {
+    const core = new CoreSupervisor(options, listener);
+    core.#adopt(await core.#starter.start());
+    core.#loop = core.#runLoop();
     return core;
   }
 
-  /** The exercises whose files are the learner's at present. */
+  /** The exercises that currently use the learner's file. */
   get own(): readonly string[] {
     return this.#starter.own;
   }
 
-  /** Exercises whose files stopped the whole cluster. The course's own play their parts. */
-  get leftOut(): ReadonlySet<string> {
-    return this.#starter.leftOut;
+  /** Exercises whose files stopped the whole cluster. Their reference solutions run instead. */
+  get excluded(): ReadonlySet<string> {
+    return this.#starter.excluded;
   }
 
   get pid(): number | undefined {
@@ -111,59 +117,65 @@ export class LivingCore {
     return this.#process.components;
   }
 
-  /** What is stopped or cut off, and what was started again. */
-  get deeds(): readonly Interference[] {
-    return [...this.#deeds.values()];
+  /** What has been stopped, disconnected or restarted. */
+  get interferences(): readonly Interference[] {
+    return [...this.#interferences.values()];
   }
 
-  /** Does something to its machines, which lasts as long as the cluster runs. */
-  async interfere(deed: Interference): Promise<void> {
-    const { do: _, ...target } = deed;
-    this.#deeds.set(JSON.stringify(target), deed);
-    await this.#requests.ask({ deed });
+  /**
+   * Stops, disconnects or restarts something in the cluster. The effect lasts as long as the
+   * cluster runs.
+   */
+  async interfere(interference: Interference): Promise<void> {
+    const { do: _, ...target } = interference;
+    this.#interferences.set(JSON.stringify(target), interference);
+    await this.#requests.ask({ deed: interference });
   }
 
   waitingUntil(component: string): number | undefined {
-    return this.#suspects.waitingUntil(component);
+    return this.#isolator.waitingUntil(component);
   }
 
-  /** Where in the learner's own lines a stack leads. */
-  place(stack: string): ReturnType<CoreBundle['locate']> {
-    return this.#process.cast.locate(stack);
+  /** Maps a stack trace to a line in the learner's files. */
+  locate(stack: string): ReturnType<CoreBundle['locate']> {
+    return this.#process.bundle.locate(stack);
   }
 
   ask(request: NewRequest): ReturnType<RequestQueue['ask']> {
-    const { callOutside } = this.#settings;
-    return sendWithExternalCalls(request, callOutside, async (each) => {
+    const { callExternal } = this.#options;
+    return sendWithExternalCalls(request, callExternal, async (each) => {
       const response = await this.#requests.ask(each);
       return { response, result: response };
     });
   }
 
-  askStream(request: NewRequest): Promise<StreamedAnswer> {
-    const { callOutside } = this.#settings;
-    return sendWithExternalCalls(request, callOutside, async (each) => {
+  askStream(request: NewRequest): Promise<StreamedResponse> {
+    const { callExternal } = this.#options;
+    return sendWithExternalCalls(request, callExternal, async (each) => {
       const result = await this.#requests.askStream(each);
-      return { response: result.answer, result };
+      return { response: result.response, result };
     });
   }
 
-  hear(node: string, news: readonly MachineEvent[]): void {
-    this.#news[node] = [...(this.#news[node] ?? []), ...news];
-    this.#turnAt = 0;
+  addMachineEvents(node: string, machineEvents: readonly MachineEvent[]): void {
+    this.#machineEvents[node] = [...(this.#machineEvents[node] ?? []), ...machineEvents];
+    this.#nextTurnAt = 0;
     this.#wake?.();
   }
 
-  /** What containers use. It can wait for the next exchange. */
-  hearUsage(usage: readonly UsageReport[]): void {
+  /** Stores the containers' resource usage for the next exchange. */
+  setUsage(usage: readonly UsageReport[]): void {
     this.#usage = usage;
   }
 
-  /** Goes on with other files of the learner's. Rejects, and goes on as before, when they do not start. */
-  exchangeParts(own: readonly string[]): Promise<void> {
+  /**
+   * Restarts the core with a new set of learner's files. If they fail to start, rejects and keeps
+   * the old core.
+   */
+  exchangeParts(learnerIds: readonly string[]): Promise<void> {
     return new Promise((resolve, reject) => {
-      const settle = (problem?: Error) => (problem ? reject(problem) : resolve());
-      this.#exchange = { own, settle };
+      const settle = (error?: Error) => (error ? reject(error) : resolve());
+      this.#pendingSwap = { own: learnerIds, settle };
       this.#wake?.();
     });
   }
@@ -171,30 +183,30 @@ export class LivingCore {
   async close(): Promise<void> {
     this.#isClosing = true;
     this.#wake?.();
-    await this.#life;
+    await this.#loop;
     this.#requests.close('the cluster is shutting down');
     this.#process.kill();
-    await this.#process.gone;
-    this.#settings.files.close();
-    this.#settings.books.flush();
+    await this.#process.exited;
+    this.#options.files.close();
+    this.#options.runtimeStateFile.flush();
   }
 
-  #use(process: CoreProcess): void {
+  #adopt(process: CoreProcess): void {
     this.#process = process;
-    process.letIn();
-    for (const deed of this.deeds) void this.#requests.ask({ deed });
+    process.acceptDebuggers();
+    for (const interference of this.interferences) void this.#requests.ask({ deed: interference });
   }
 
-  async #live(): Promise<void> {
+  async #runLoop(): Promise<void> {
     while (!this.#isClosing) {
       await this.#awaitWork();
-      if (this.#exchange) await this.#exchangeNow();
+      if (this.#pendingSwap) await this.#performSwap();
       const batch = this.#nextBatch();
       try {
-        const { patience } = this.#starter.state;
-        const output = await this.#process.exchange(this.#inputOf(batch), patience);
-        this.#suspects.noteThought(this.#process.thoughtMs);
-        if (await this.#keep(batch, output)) this.#deliver(batch, output);
+        const { timeoutFactor } = this.#starter.state;
+        const output = await this.#process.exchange(this.#toInput(batch), timeoutFactor);
+        this.#isolator.recordCpuTime(this.#process.lastExchangeCpuMs);
+        if (await this.#persist(batch, output)) this.#deliver(batch, output);
       } catch (error) {
         await this.#recover(batch, error as Error);
       }
@@ -202,8 +214,9 @@ export class LivingCore {
   }
 
   #awaitWork(): Promise<void> | undefined {
-    const ms = this.#turnAt - clusterNow();
-    if (ms <= 0 || !this.#requests.isEmpty || this.#exchange || this.#isClosing) return undefined;
+    const ms = this.#nextTurnAt - clusterNow();
+    if (ms <= 0 || !this.#requests.isEmpty || this.#pendingSwap || this.#isClosing)
+      return undefined;
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, ms);
       this.#wake = () => {
@@ -215,21 +228,21 @@ export class LivingCore {
 
   #nextBatch(): Batch {
     const names = this.components.map(({ name }) => name);
-    if (this.#turnsLeft.length === 0 && clusterNow() >= this.#turnAt)
-      // Flow control never has to wait, because no lease is renewed without it.
-      this.#turnsLeft = [...this.#suspects.allowed([watchesTurn, ...names]), flowControlTurn];
-    const news = this.#news;
-    this.#news = {};
-    return { ...this.#batches.next(this.#turnsLeft), news };
+    if (this.#turnsLeft.length === 0 && clusterNow() >= this.#nextTurnAt)
+      // Flow control is never backed off, because no lease can be renewed without it.
+      this.#turnsLeft = [...this.#isolator.allowed([watchesTurn, ...names]), flowControlTurn];
+    const machineEvents = this.#machineEvents;
+    this.#machineEvents = {};
+    return { ...this.#batcher.next(this.#turnsLeft), machineEvents };
   }
 
-  #inputOf({ waiting, announced = [], news: machineEvents, turns, extraTurn }: Batch): CoreInput {
+  #toInput({ waiting, announced = [], machineEvents, turns, extraTurn }: Batch): CoreInput {
     const requests = waiting.map(({ request }) => request);
     const snapshot = this.#starter.state.isSnapshotDue;
     const usage = this.#usage;
     this.#usage = [];
     const hasTurn = (name: string) =>
-      !this.#suspects.isCareful || name === extraTurn || turns.includes(name);
+      !this.#isolator.isIsolating || name === extraTurn || turns.includes(name);
     const others = { streams: hasTurn(watchesTurn), dispatches: hasTurn(flowControlTurn) };
     return {
       now: clusterNow(),
@@ -243,95 +256,101 @@ export class LivingCore {
     };
   }
 
-  /** First the disk, then the answers. False if the disk takes nothing: then the core has to go back to what is on it. */
-  async #keep({ waiting, news }: Batch, output: CoreOutput): Promise<boolean> {
+  /**
+   * Saves the output before any response is sent. If the write fails, restarts the core from the
+   * state on disk and returns false.
+   */
+  async #persist({ waiting, machineEvents }: Batch, output: CoreOutput): Promise<boolean> {
     try {
-      this.#starter.state.keep(output);
+      this.#starter.state.save(output);
       return true;
     } catch (error) {
-      this.#tellFault('disk', error as Error);
+      this.#reportFailure('disk', error as Error);
       const failed = `the cluster can't write to disk: ${(error as Error).message}`;
       for (const each of waiting) each.settle({ id: each.request.id, failed });
-      this.#takeBack(news);
-      await this.#beginAgain();
-      this.#turnAt = clusterNow() + diskMs;
+      this.#requeueEvents(machineEvents);
+      await this.#restart();
+      this.#nextTurnAt = clusterNow() + diskRetryMs;
       return false;
     }
   }
 
   #deliver({ waiting, turns }: Batch, output: CoreOutput): void {
     if (Object.keys(output.runtimeStates).length > 0)
-      this.#settings.books.keep(Object.assign(this.#books, output.runtimeStates));
+      this.#options.runtimeStateFile.save(Object.assign(this.#runtimeStates, output.runtimeStates));
     this.#requests.deliver(waiting, output);
-    this.#listener.orders(output.commands);
-    for (const call of output.calls ?? []) void this.#callFor(call);
-    this.#listener.writes(output.writes);
-    if (output.callCounts) this.#listener.work?.(output.callCounts);
-    this.#listener.faults(output.failures);
+    this.#listener.onCommands(output.commands);
+    for (const call of output.calls ?? []) void this.#makeExternalCall(call);
+    this.#listener.onWrites(output.writes);
+    if (output.callCounts) this.#listener.onCallCounts?.(output.callCounts);
+    this.#listener.onFailures(output.failures);
     if (this.#turnsLeft.length > 0) return;
-    if (output.busy) this.#turnAt = Math.min(this.#turnAt, clusterNow() + busyMs);
-    else if (turns.length > 0) this.#turnAt = clusterNow() + idleMs;
+    if (output.busy) this.#nextTurnAt = Math.min(this.#nextTurnAt, clusterNow() + busyIntervalMs);
+    else if (turns.length > 0) this.#nextTurnAt = clusterNow() + idleIntervalMs;
   }
 
-  /** A component has asked for it. It tries again by itself. */
-  async #callFor(call: ExternalCall): Promise<void> {
-    const externalResponse = await this.#settings.callOutside?.(call);
+  /** Makes an external call for a component, which does its own retries. */
+  async #makeExternalCall(call: ExternalCall): Promise<void> {
+    const externalResponse = await this.#options.callExternal?.(call);
     if (externalResponse) await this.#requests.ask({ externalResponse });
   }
 
-  /** What was not answered is asked again: nothing of it has reached the disk. */
+  /**
+   * Restarts the core after a crash. Unanswered requests are retried, because none of their effects
+   * reached the disk.
+   */
   async #recover(batch: Batch, error: Error): Promise<void> {
-    const { waiting, extraTurn, news } = batch;
+    const { waiting, extraTurn, machineEvents } = batch;
     const turns = extraTurn ? [extraTurn] : batch.turns;
     const requests = waiting.map(({ request }) => formatCoreRequest(request));
-    const wasKilled = error instanceof CoreLost && error.why === 'killed';
-    const culprit = wasKilled ? undefined : this.#suspects.noteLoss({ requests, turns });
+    const wasKilled = error instanceof CoreLost && error.reason === 'killed';
+    const culprit = wasKilled ? undefined : this.#isolator.recordCrash({ requests, turns });
     const request = requests[0] === culprit ? culprit : undefined;
-    const asked = request ? getTargetComponent(waiting[0]!.request) : undefined;
-    const component = asked ?? (culprit && (homes[culprit] ?? culprit)) ?? 'cluster';
-    this.#tellFault(component, error, request);
-    this.#takeBack(news);
+    const target = request ? getTargetComponent(waiting[0]!.request) : undefined;
+    const component = target ?? (culprit && (failureOwners[culprit] ?? culprit)) ?? 'cluster';
+    this.#reportFailure(component, error, request);
+    this.#requeueEvents(machineEvents);
     if (request) {
       const failed = `a cluster component failed to finish this request: ${error.message}`;
       for (const each of waiting) each.settle({ id: each.request.id, failed });
-    } else this.#requests.giveBack(waiting);
-    // Whoever asks a name once will ask again, and so lose the cluster each time.
-    const isQuestion = request !== undefined && 'question' in waiting[0]!.request;
-    if (isQuestion || turns[0] === culprit)
-      this.#starter.leaveOut(findBlamedParts(asked ?? culprit, this.components, this.own));
-    await this.#beginAgain();
+    } else this.#requests.requeue(waiting);
+    // A query such as a DNS lookup will be repeated, and would crash the core every time.
+    const isQuery = request !== undefined && 'question' in waiting[0]!.request;
+    if (isQuery || turns[0] === culprit)
+      this.#starter.exclude(findBlamedParts(target ?? culprit, this.components, this.own));
+    await this.#restart();
   }
 
-  /** The core was lost before it could tell what it makes of these. */
-  #takeBack(news: Batch['news']): void {
-    for (const [node, old] of Object.entries(news))
-      this.#news[node] = [...old, ...(this.#news[node] ?? [])];
+  /** Requeues machine events that the core didn't finish processing. */
+  #requeueEvents(machineEvents: Batch['machineEvents']): void {
+    for (const [node, old] of Object.entries(machineEvents))
+      this.#machineEvents[node] = [...old, ...(this.#machineEvents[node] ?? [])];
   }
 
-  async #beginAgain(): Promise<void> {
+  async #restart(): Promise<void> {
     this.#turnsLeft = [];
-    this.#turnAt = 0;
-    // It can still live: a part threw where nobody catches it, or the disk is full.
+    this.#nextTurnAt = 0;
+    // The process may still be alive, if a part threw an uncaught error or the disk is full.
     this.#process.kill();
     while (!this.#isClosing)
       try {
-        this.#use(await this.#starter.start());
+        this.#adopt(await this.#starter.start());
         break;
       } catch (error) {
-        // A busy computer can be too slow for a start. Clients wait, as they would for a real one.
-        this.#tellFault('cluster', error as Error);
+        // A busy host may be too slow to start it. Clients wait, as they would for a real cluster.
+        this.#reportFailure('cluster', error as Error);
         await sleep(retryMs);
       }
     this.#requests.resume();
   }
 
-  async #exchangeNow(): Promise<void> {
-    const { own, settle } = this.#exchange!;
-    this.#exchange = undefined;
-    const before = this.#process;
+  async #performSwap(): Promise<void> {
+    const { own: learnerIds, settle } = this.#pendingSwap!;
+    this.#pendingSwap = undefined;
+    const previous = this.#process;
     try {
-      this.#use(await this.#starter.startWith(own));
-      before.kill();
+      this.#adopt(await this.#starter.startWith(learnerIds));
+      previous.kill();
       this.#requests.resume();
       settle();
     } catch (error) {
@@ -339,10 +358,10 @@ export class LivingCore {
     }
   }
 
-  #tellFault(component: string, error: Error, request?: string): void {
-    const told = error.stack ?? error.message;
-    this.#listener.faults([
-      { at: clusterNow(), component, error: told, ...(request && { request }) },
+  #reportFailure(component: string, error: Error, request?: string): void {
+    const details = error.stack ?? error.message;
+    this.#listener.onFailures([
+      { at: clusterNow(), component, error: details, ...(request && { request }) },
     ]);
   }
 }

@@ -1,19 +1,19 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { loseInTime } from './patience.ts';
+import { startWatchdog } from './patience.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('who gives no answer is lost, but not while a debugger can have stopped it', () => {
-  let isExcused = true;
-  const lose = vi.fn();
-  const stop = loseInTime(undefined, 1, lose, () => isExcused);
+it('times out an unresponsive process, but not while a debugger may have paused it', () => {
+  let isPaused = true;
+  const onTimeout = vi.fn();
+  const stop = startWatchdog(undefined, 1, onTimeout, () => isPaused);
   vi.advanceTimersByTime(3_600_000);
-  expect(lose).not.toHaveBeenCalled();
-  isExcused = false;
+  expect(onTimeout).not.toHaveBeenCalled();
+  isPaused = false;
   vi.advanceTimersByTime(14_000);
-  expect(lose).not.toHaveBeenCalled();
+  expect(onTimeout).not.toHaveBeenCalled();
   vi.advanceTimersByTime(2_000);
-  expect(lose).toHaveBeenCalled();
+  expect(onTimeout).toHaveBeenCalled();
   stop();
 });

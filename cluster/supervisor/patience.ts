@@ -1,34 +1,40 @@
 import { ProcessTree } from '../../grader/hosting.ts';
 
-/** How long a process may think about one question. Its own time counts, so that a busy computer makes nobody suspicious. */
-const cpuMs = 3000;
-/** The same where the kernel does not tell, and for one that only sleeps. */
-const wallMs = 15_000;
-const lookEveryMs = 250;
+/**
+ * The CPU time allowed for one call. Measuring CPU time means that a busy host doesn't cause false
+ * timeouts.
+ */
+const cpuLimitMs = 3000;
+/**
+ * The wall-clock limit, for systems that don't report CPU time and for processes that only sleep.
+ */
+const wallLimitMs = 15_000;
+const pollIntervalMs = 250;
 
 /**
- * Calls `lose` when a process has thought for too long. Gives a function that ends the wait, and tells how many milliseconds of
- * the processor it has seen used. Nobody is lost who `isExcused`.
+ * Calls `onTimeout` when a process takes too long. Time doesn't count while `isPaused` returns
+ * true. Returns a function that stops the watchdog and returns the CPU time observed, in
+ * milliseconds.
  */
-export function loseInTime(
+export function startWatchdog(
   pid: number | undefined,
   factor: number,
-  lose: () => void,
-  isExcused: () => boolean = () => false,
+  onTimeout: () => void,
+  isPaused: () => boolean = () => false,
 ): () => number {
   let tree: ProcessTree | undefined;
-  let [used, waited] = [0, 0];
+  let [usedCpuMs, waitedMs] = [0, 0];
   const timer = setInterval(() => {
-    // Most answers come before the first look.
+    // Created lazily, because most calls finish before the first poll.
     tree ??= pid === undefined ? undefined : new ProcessTree(pid);
     const cpu = tree?.sample()?.cpuMs ?? 0;
-    if (isExcused()) return;
-    used += cpu;
-    waited += lookEveryMs;
-    if (used > cpuMs * factor || waited > wallMs * factor) lose();
-  }, lookEveryMs);
+    if (isPaused()) return;
+    usedCpuMs += cpu;
+    waitedMs += pollIntervalMs;
+    if (usedCpuMs > cpuLimitMs * factor || waitedMs > wallLimitMs * factor) onTimeout();
+  }, pollIntervalMs);
   return () => {
     clearInterval(timer);
-    return used;
+    return usedCpuMs;
   };
 }

@@ -1,37 +1,37 @@
-/** Texts that come one after the other, for somebody who waits for each. */
-export class PieceQueue implements AsyncIterableIterator<string> {
-  readonly #onLeave: () => void;
-  readonly #texts: string[] = [];
-  #isOver = false;
+/** An async iterator over strings that are pushed as they arrive. */
+export class ChunkQueue implements AsyncIterableIterator<string> {
+  readonly #onCancel: () => void;
+  readonly #chunks: string[] = [];
+  #hasEnded = false;
   #wake: (() => void) | undefined;
 
-  /** `onLeave` is called when the reader goes before the end. */
-  constructor(onLeave: () => void) {
-    this.#onLeave = onLeave;
+  /** `onCancel` is called if the reader stops before the end. */
+  constructor(onCancel: () => void) {
+    this.#onCancel = onCancel;
   }
 
   push(text: string): void {
-    if (text) this.#texts.push(text);
+    if (text) this.#chunks.push(text);
     this.#wake?.();
   }
 
   end(): void {
-    this.#isOver = true;
+    this.#hasEnded = true;
     this.#wake?.();
   }
 
   async next(): Promise<IteratorResult<string>> {
-    while (this.#texts.length === 0) {
-      if (this.#isOver) return { done: true, value: undefined };
+    while (this.#chunks.length === 0) {
+      if (this.#hasEnded) return { done: true, value: undefined };
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
     }
-    return { done: false, value: this.#texts.splice(0).join('') };
+    return { done: false, value: this.#chunks.splice(0).join('') };
   }
 
   async return(): Promise<IteratorResult<string>> {
-    if (!this.#isOver) this.#onLeave();
+    if (!this.#hasEnded) this.#onCancel();
     this.end();
     return { done: true, value: undefined };
   }

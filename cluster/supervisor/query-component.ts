@@ -1,8 +1,8 @@
-import type { LivingCore } from './living-core.ts';
+import type { CoreSupervisor } from './living-core.ts';
 
 /** Queries a component in the core. Rejects with the component's error message if it throws. */
 export async function queryComponent(
-  core: Pick<LivingCore, 'ask'>,
+  core: Pick<CoreSupervisor, 'ask'>,
   to: string,
   about: unknown,
 ): Promise<unknown> {

@@ -4,45 +4,47 @@ import type {
   CoreResponse,
   WebCall,
 } from '../kubernetes/live/exchange.ts';
-import { PieceQueue } from './piece-queue.ts';
+import { ChunkQueue } from './piece-queue.ts';
 import { type OpenStream, resumeRequest } from './stream-memory.ts';
 
-/** A request without its number. */
+/** A request that has no ID yet. */
 export type NewRequest = CoreRequest extends infer R
   ? R extends CoreRequest
     ? Omit<R, 'id'>
     : never
   : never;
 
-/** An answer, and more of it when it goes on. */
-export interface StreamedAnswer {
-  readonly answer: CoreResponse;
+/** A response, plus the chunks that follow if it's a stream. */
+export interface StreamedResponse {
+  readonly response: CoreResponse;
   readonly pieces: AsyncIterableIterator<string>;
 }
 
-/** Somebody waits for the answer to a request. */
-export interface Waiting {
+/** A request that's waiting for its response. */
+export interface PendingRequest {
   readonly request: CoreRequest;
-  readonly settle: (answer: CoreResponse) => void;
-  /** Flow control has given it a seat. */
+  readonly settle: (response: CoreResponse) => void;
+  /** True once flow control has given it a seat. */
   readonly isSeated?: boolean;
 }
 
 interface Reader extends OpenStream {
-  readonly pieces: PieceQueue;
+  readonly pieces: ChunkQueue;
 }
 
-/** Requests that wait for the core, and clients that hear more of an answer. */
+/**
+ * Holds the requests that are waiting for the core, and the open streams that clients are reading.
+ */
 export class RequestQueue {
   readonly #onRequest: () => void;
   readonly #readers = new Map<number, Reader>();
-  /** Those that are still to be sent. */
-  #waiting: Waiting[] = [];
-  /** Those that wait for a seat, by their ids. */
-  readonly #held = new Map<number, Waiting>();
-  #last = 0;
-  /** Why nobody gets an answer any more. */
-  #closed: string | undefined;
+  /** Requests that haven't been sent yet. */
+  #waiting: PendingRequest[] = [];
+  /** Requests that are waiting for a flow control seat, by ID. */
+  readonly #held = new Map<number, PendingRequest>();
+  #lastId = 0;
+  /** The reason that the queue was closed, if it was. */
+  #closeReason: string | undefined;
 
   constructor(onRequest: () => void) {
     this.#onRequest = onRequest;
@@ -52,45 +54,49 @@ export class RequestQueue {
     return this.#waiting.length === 0 && !this.isHolding;
   }
 
-  /** Whether requests wait for a seat. */
+  /** True if any request is waiting for a seat. */
   get isHolding(): boolean {
     return this.#held.size > 0;
   }
 
-  /** Whether a new request has to share the seats with another one. */
-  get isCrowded(): boolean {
+  /** True if a new request has to compete with another one for seats. */
+  get isContended(): boolean {
     return this.#waiting.filter(isNew).length > (this.isHolding ? 0 : 1);
   }
 
-  /** Settles when the core has answered. */
+  /** Queues a request and resolves with the core's response. */
   ask(body: NewRequest): Promise<CoreResponse> {
     return new Promise((settle) => {
-      const request = { ...body, id: ++this.#last } as CoreRequest;
-      if (this.#closed !== undefined) return settle({ id: request.id, failed: this.#closed });
+      const request = { ...body, id: ++this.#lastId } as CoreRequest;
+      if (this.#closeReason !== undefined)
+        return settle({ id: request.id, failed: this.#closeReason });
       this.#waiting.push({ request, settle });
       this.#onRequest();
     });
   }
 
-  /** The same for an answer that can go on. */
-  async askStream(body: NewRequest): Promise<StreamedAnswer> {
-    const pieces = new PieceQueue(() => this.#leave(id));
-    // The pieces can come together with the answer.
-    const id = this.#last + 1;
+  /** Queues a request whose response may be a stream. */
+  async askStream(body: NewRequest): Promise<StreamedResponse> {
+    const pieces = new ChunkQueue(() => this.#cancel(id));
+    // Register the reader first, because chunks may arrive together with the response.
+    const id = this.#lastId + 1;
     const request = { ...body, id } as CoreRequest;
     this.#readers.set(id, { request, pieces, lastLine: '' });
-    const answer = await this.ask(body);
-    if (!goesOn(answer)) this.#finish(id);
-    return { answer, pieces };
+    const response = await this.ask(body);
+    if (!isStreaming(response)) this.#finish(id);
+    return { response, pieces };
   }
 
-  take(most: number): Waiting[] {
-    return this.#waiting.splice(0, most);
+  take(max: number): PendingRequest[] {
+    return this.#waiting.splice(0, max);
   }
 
-  /** Gives new requests to the apiserver without their bodies. From now on they wait for a seat. */
-  announce(most: number): WebCall[] {
-    const chosen = this.#waiting.filter(isNew).slice(0, most);
+  /**
+   * Returns new requests without their bodies, for flow control to queue. From then on they wait
+   * for a seat.
+   */
+  announce(max: number): WebCall[] {
+    const chosen = this.#waiting.filter(isNew).slice(0, max);
     for (const each of chosen) this.#held.set(each.request.id, each);
     this.#waiting = this.#waiting.filter(({ request }) => !this.#held.has(request.id));
     return chosen.map(({ request }) => {
@@ -99,20 +105,25 @@ export class RequestQueue {
     });
   }
 
-  /** The core was lost before it answered these. */
-  giveBack(waiting: readonly Waiting[]): void {
+  /** Requeues requests that the core didn't respond to before it died. */
+  requeue(waiting: readonly PendingRequest[]): void {
     this.#waiting.unshift(...waiting);
   }
 
   deliver(
-    waiting: readonly Waiting[],
+    waiting: readonly PendingRequest[],
     { responses, seated = [], chunks }: Pick<CoreOutput, 'responses' | 'seated' | 'chunks'>,
   ): void {
     for (const each of waiting) this.#held.set(each.request.id, each);
-    for (const answer of responses) this.#release(answer.id).settle(answer);
-    // They pass only new requests, which would keep the seats from becoming free and are soon announced. So nobody starves.
-    const called = seated.map((id) => ({ ...this.#release(id), isSeated: true }));
-    this.#waiting.splice(this.#waiting.findLastIndex((each) => !isNew(each)) + 1, 0, ...called);
+    for (const response of responses) this.#release(response.id).settle(response);
+    // Seated requests skip ahead of only the new ones, which would otherwise keep seats occupied
+    // and will be announced soon anyway. So nothing starves.
+    const seatedRequests = seated.map((id) => ({ ...this.#release(id), isSeated: true }));
+    this.#waiting.splice(
+      this.#waiting.findLastIndex((each) => !isNew(each)) + 1,
+      0,
+      ...seatedRequests,
+    );
     for (const { id, text, ended } of chunks) {
       const reader = this.#readers.get(id);
       if (!reader) continue;
@@ -122,34 +133,37 @@ export class RequestQueue {
     }
   }
 
-  /** Another core knows nothing of the last one: requests ask for a seat again, and each stream begins again where it stood. */
+  /**
+   * Prepares for a new core, which has none of the old one's state: requests need seats again, and
+   * each stream resumes where it left off.
+   */
   resume(): void {
     this.#waiting = this.#takeAll().map(({ request, settle }) => ({ request, settle }));
-    const waiting = [...this.#readers].map(([id, reader]): Waiting => {
-      const settle = (answer: CoreResponse) => goesOn(answer) || this.#finish(id);
+    const waiting = [...this.#readers].map(([id, reader]): PendingRequest => {
+      const settle = (response: CoreResponse) => isStreaming(response) || this.#finish(id);
       const request = resumeRequest(reader);
       return { request: 'web' in request ? { ...request, isResumed: true } : request, settle };
     });
-    const asked = new Set(this.#waiting.map(({ request }) => request.id));
-    this.giveBack(waiting.filter(({ request }) => !asked.has(request.id)));
+    const queuedIds = new Set(this.#waiting.map(({ request }) => request.id));
+    this.requeue(waiting.filter(({ request }) => !queuedIds.has(request.id)));
   }
 
-  /** Nothing will be answered any more. */
-  close(why: string): void {
-    this.#closed = why;
-    for (const { request, settle } of this.#takeAll()) settle({ id: request.id, failed: why });
+  /** Fails all pending and future requests. */
+  close(reason: string): void {
+    this.#closeReason = reason;
+    for (const { request, settle } of this.#takeAll()) settle({ id: request.id, failed: reason });
     for (const id of this.#readers.keys()) this.#finish(id);
   }
 
-  /** In the order in which they came. */
-  #takeAll(): Waiting[] {
+  /** Removes and returns all pending requests, in arrival order. */
+  #takeAll(): PendingRequest[] {
     for (const each of this.#waiting.splice(0)) this.#held.set(each.request.id, each);
     const all = [...this.#held.values()];
     this.#held.clear();
     return all.sort((one, other) => one.request.id - other.request.id);
   }
 
-  #release(id: number): Waiting {
+  #release(id: number): PendingRequest {
     const waiting = this.#held.get(id)!;
     this.#held.delete(id);
     return waiting;
@@ -160,17 +174,17 @@ export class RequestQueue {
     this.#readers.delete(id);
   }
 
-  #leave(id: number): void {
+  #cancel(id: number): void {
     this.#readers.delete(id);
     void this.ask({ hangUp: id });
   }
 }
 
-function isNew({ request, isSeated }: Waiting): boolean {
+function isNew({ request, isSeated }: PendingRequest): boolean {
   return 'web' in request && !isSeated;
 }
 
-function goesOn(answer: CoreResponse): boolean {
-  if ('web' in answer) return answer.streams;
-  return 'etcd' in answer && 'value' in answer.etcd;
+function isStreaming(response: CoreResponse): boolean {
+  if ('web' in response) return response.streams;
+  return 'etcd' in response && 'value' in response.etcd;
 }

@@ -1,53 +1,60 @@
-/** Where a clock has its time from, in milliseconds. */
+/** The clocks that a SteadyClock reads, in milliseconds. */
 export interface TimeSource {
-  /** The computer's clock, which people and programs can set. */
-  readonly set: () => number;
-  /** What only runs. */
-  readonly running: () => number;
+  /** The host's wall clock, which can be changed. */
+  readonly wall: () => number;
+  /** A clock that only moves forward. */
+  readonly monotonic: () => number;
 }
 
-const year = 365 * 24 * 3_600_000;
-/** As much slower runs a clock that is ahead. */
-const pace = 0.9;
+const yearMs = 365 * 24 * 3_600_000;
+/** The speed of a clock that's ahead of the wall clock. */
+const slewRate = 0.9;
 
 /**
- * The time of a cluster. It is that of the computer, but never goes back or stands still: if somebody sets that one back, it goes
- * on a bit slower until both agree. Otherwise nothing in the cluster would ever run out meanwhile.
+ * A cluster's clock. It follows the host's, but never stops or goes backward: if the host's clock
+ * is set back, it runs slightly slower until they agree. Otherwise nothing in the cluster would
+ * expire in the meantime.
  */
 export class SteadyClock {
   readonly #source: TimeSource;
   #last: number;
-  #running: number;
+  #lastMonotonic: number;
 
   constructor(source: TimeSource) {
     this.#source = source;
-    this.#last = source.set();
-    this.#running = source.running();
+    this.#last = source.wall();
+    this.#lastMonotonic = source.monotonic();
   }
 
-  /** The cluster has been at this time before. One that is years away was a mistake, and is not waited for. */
-  goOnFrom(before: number): void {
-    if (before - this.#last < year) this.#last = Math.max(this.#last, before);
+  /**
+   * Moves forward to a time that the cluster has already reached. A time a year or more ahead is
+   * ignored as a mistake.
+   */
+  advanceTo(time: number): void {
+    if (time - this.#last < yearMs) this.#last = Math.max(this.#last, time);
   }
 
-  /** Milliseconds since 1970. */
+  /** Returns the Unix time in milliseconds. */
   now(): number {
-    // In the other order, a pause between the two would count twice.
-    const [set, running] = [this.#source.set(), this.#source.running()];
-    this.#last = Math.max(set, this.#last + (running - this.#running) * pace);
-    this.#running = running;
+    // Read in this order, or a pause between the two reads would count twice.
+    const [wall, monotonic] = [this.#source.wall(), this.#source.monotonic()];
+    this.#last = Math.max(wall, this.#last + (monotonic - this.#lastMonotonic) * slewRate);
+    this.#lastMonotonic = monotonic;
     return Math.floor(this.#last);
   }
 }
 
-const clock = new SteadyClock({ set: () => Date.now(), running: () => performance.now() });
+const clock = new SteadyClock({ wall: () => Date.now(), monotonic: () => performance.now() });
 
-/** The state of the cluster was written last at this time. */
-export function continueFrom(lastWrite: number): void {
-  clock.goOnFrom(lastWrite);
+/** Makes sure that the cluster's clock isn't behind its last saved write. */
+export function resumeClockFrom(lastWrite: number): void {
+  clock.advanceTo(lastWrite);
 }
 
-/** The time of the cluster that runs in this process, for all that its components compare with each other. */
+/**
+ * Returns the time of the cluster in this process. Use it for every timestamp that components
+ * compare.
+ */
 export function clusterNow(): number {
   return clock.now();
 }

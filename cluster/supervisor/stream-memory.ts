@@ -1,12 +1,15 @@
 import type { CoreRequest } from '../kubernetes/live/exchange.ts';
 
-/** An answer that goes on: what was asked, and the last line that came. */
+/** An open stream: its request, and the last line sent to the client. */
 export interface OpenStream {
   readonly request: CoreRequest;
   lastLine: string;
 }
 
-/** The request with which a stream goes on in another core, right after the last thing that its client has heard. */
+/**
+ * Builds the request that resumes a stream in a new core, right after the last event that its
+ * client received.
+ */
 export function resumeRequest({ request, lastLine }: OpenStream): CoreRequest {
   if (lastLine === '') return request;
   if ('etcd' in request && request.etcd.call === 'watch') {
@@ -14,27 +17,27 @@ export function resumeRequest({ request, lastLine }: OpenStream): CoreRequest {
     const options = { ...request.etcd.options, startRevision: revision + 1 };
     return { ...request, etcd: { ...request.etcd, options } };
   }
-  const revision = revisionOf(JSON.parse(lastLine));
+  const revision = getResourceVersion(JSON.parse(lastLine));
   if (!('web' in request) || !revision) return request;
   const [path = '', query = ''] = request.web.url.split('?');
   const options = new URLSearchParams(query);
   options.set('resourceVersion', revision);
-  // The list at the beginning has been told.
+  // The initial list has already been sent.
   options.delete('sendInitialEvents');
   options.delete('resourceVersionMatch');
   return { ...request, web: { ...request.web, url: `${path}?${options}` } };
 }
 
-/** A line of a watch holds an object, or a table with one row. */
-function revisionOf({ object }: WatchLine): string | undefined {
+/** A watch event holds either an object or a table with one row. */
+function getResourceVersion({ object }: WatchLine): string | undefined {
   const [row] = object?.rows ?? [];
   return (row?.object ?? object)?.metadata?.resourceVersion ?? object?.metadata?.resourceVersion;
 }
 
-interface Revised {
+interface Versioned {
   readonly metadata?: { readonly resourceVersion?: string };
 }
 
 interface WatchLine {
-  readonly object?: Revised & { readonly rows?: readonly { readonly object?: Revised }[] };
+  readonly object?: Versioned & { readonly rows?: readonly { readonly object?: Versioned }[] };
 }

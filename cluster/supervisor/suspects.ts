@@ -1,36 +1,40 @@
 import { BackOffs } from '../kubernetes/live/back-offs.ts';
 import { clusterNow } from './steady-clock.ts';
 
-/** So long after a loss everything is done one by one. */
-const carefulMs = 60_000;
-/** The same after an exchange that has kept the processor busy for longer than this, so that each has time enough. */
-const [longMs, carefulWithLongMs] = [1000, 10_000];
+/** How long work runs one item at a time after the core crashes. */
+const isolateAfterCrashMs = 60_000;
+/**
+ * An exchange that uses more CPU time than the first value switches to one item at a time for the
+ * second, so that each item gets the full timeout.
+ */
+const [slowExchangeMs, isolateAfterSlowMs] = [1000, 10_000];
 
-/** What was done when the core was lost. */
+/** The work in progress when the core crashed. */
 export interface Attempt {
   readonly requests: readonly string[];
   readonly turns: readonly string[];
 }
 
 /**
- * Finds out on what a core was lost. After a loss, or much work, everything is done one by one for a while. A loss then names who
- * is to blame: a component, which then has to wait, or a request.
+ * Finds out what crashed the core. After a crash or a slow exchange, work runs one item at a time
+ * for a while. Another crash then identifies the culprit: a request, or a component, which is
+ * backed off.
  */
-export class Suspects {
+export class FailureIsolator {
   readonly #clock = { now: clusterNow };
   readonly #backOffs = new BackOffs(this.#clock);
-  #carefulUntil = 0;
+  #isolateUntil = 0;
 
-  get isCareful(): boolean {
-    return this.#clock.now() < this.#carefulUntil;
+  get isIsolating(): boolean {
+    return this.#clock.now() < this.#isolateUntil;
   }
 
-  /** For how long an exchange has kept the processor busy. */
-  noteThought(ms: number): void {
-    if (ms > longMs) this.#beCareful(carefulWithLongMs);
+  /** Records the CPU time of an exchange. */
+  recordCpuTime(ms: number): void {
+    if (ms > slowExchangeMs) this.#isolateFor(isolateAfterSlowMs);
   }
 
-  /** Those that may have a turn now. */
+  /** Returns the components that aren't being backed off. */
   allowed(components: readonly string[]): string[] {
     return components.filter((name) => !this.#backOffs.isWaiting(name));
   }
@@ -39,16 +43,16 @@ export class Suspects {
     return this.#backOffs.waitingUntil(component);
   }
 
-  /** Who is to blame, if that is known now. */
-  noteLoss({ requests, turns }: Attempt): string | undefined {
-    const wasCareful = this.isCareful;
-    this.#beCareful(carefulMs);
-    if (!wasCareful || requests.length + turns.length !== 1) return undefined;
+  /** Records a crash, and returns the culprit if it's now known. */
+  recordCrash({ requests, turns }: Attempt): string | undefined {
+    const wasIsolating = this.isIsolating;
+    this.#isolateFor(isolateAfterCrashMs);
+    if (!wasIsolating || requests.length + turns.length !== 1) return undefined;
     for (const component of turns) this.#backOffs.recordFailure(component);
     return requests[0] ?? turns[0];
   }
 
-  #beCareful(ms: number): void {
-    this.#carefulUntil = Math.max(this.#carefulUntil, this.#clock.now() + ms);
+  #isolateFor(ms: number): void {
+    this.#isolateUntil = Math.max(this.#isolateUntil, this.#clock.now() + ms);
   }
 }

@@ -2,19 +2,19 @@ import type { Exercise } from '../../exercises/index.ts';
 import type { EntryFile } from '../../grader/hosting.ts';
 import { declaredTypes, Submission } from '../../grader/hosting.ts';
 
-/** A file of the learner's with which a cluster runs, and the files that it imports. */
-export interface TakenFile {
+/** A learner's file that a cluster runs, and the files it imports. */
+export interface CachedFile {
   readonly entry: EntryFile;
   readonly submission: Submission;
 }
 
 /**
- * The learner's files with which a cluster runs, as they were when it took them. People save files that do not work yet, and the
- * cluster must not take those when it starts anew for another reason.
+ * Caches the learner's files as they were when the cluster loaded them. Learners save files that
+ * don't work yet, and the cluster must not pick those up when it restarts for another reason.
  */
-export class TakenFiles {
+export class LearnerFileCache {
   readonly #root: string;
-  readonly #taken = new Map<string, TakenFile>();
+  readonly #files = new Map<string, CachedFile>();
 
   readonly #forDebuggers: boolean;
 
@@ -24,26 +24,32 @@ export class TakenFiles {
     this.#forDebuggers = forDebuggers;
   }
 
-  /** The file of an exercise. It is read only the first time. Throws SubmissionProblem for one that is no TypeScript. */
-  async take({ id, file, dir }: Exercise): Promise<TakenFile> {
-    const known = this.#taken.get(id);
-    if (known) return known;
+  /**
+   * Returns an exercise's file, reading it only the first time. Throws SubmissionProblem if it
+   * isn't valid TypeScript.
+   */
+  async load({ id, file, dir }: Exercise): Promise<CachedFile> {
+    const cached = this.#files.get(id);
+    if (cached) return cached;
     const submission = new Submission(this.#root, file, { forDebuggers: this.#forDebuggers });
     const entry = { ...(await submission.readPart(file)), types: declaredTypes({ dir }) };
-    const taken = { entry, submission };
-    this.#taken.set(id, taken);
-    return taken;
+    const loaded = { entry, submission };
+    this.#files.set(id, loaded);
+    return loaded;
   }
 
-  /** Takes what is saved now, from the next start on, which `start` makes. Goes back to the file before if that fails. */
-  async renew({ id }: Exercise, start: () => Promise<void>): Promise<void> {
-    const before = this.#taken.get(id);
-    this.#taken.delete(id);
+  /**
+   * Drops the cached file and calls `start`, which loads the current one. Restores the previous
+   * file if that fails.
+   */
+  async reload({ id }: Exercise, start: () => Promise<void>): Promise<void> {
+    const previous = this.#files.get(id);
+    this.#files.delete(id);
     try {
       await start();
     } catch (error) {
-      if (before) this.#taken.set(id, before);
-      else this.#taken.delete(id);
+      if (previous) this.#files.set(id, previous);
+      else this.#files.delete(id);
       throw error;
     }
   }

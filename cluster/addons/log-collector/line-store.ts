@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { LogOwner } from '../../kubernetes/components/log-collector/request.ts';
-import { appendWhole } from '../../supervisor/store/append-whole.ts';
+import { appendAtomically } from '../../supervisor/store/append-whole.ts';
 
 /** Lines of one container, as they lie in the store: one such record in each line of its files. */
 export interface Batch extends LogOwner {
@@ -46,7 +46,7 @@ export class LineStore {
 
   /** Throws when the disk is full. Then the lines have to come again. */
   add(batch: Batch): void {
-    this.#bytes += appendWhole(this.#file, `${JSON.stringify(batch)}\n`);
+    this.#bytes += appendAtomically(this.#file, `${JSON.stringify(batch)}\n`);
     if (this.#bytes >= this.#limits.fileBytes) this.#turnOver();
   }
 

@@ -21,7 +21,7 @@ export async function getClusterView(cluster: OpenCluster): Promise<ClusterView>
 
 function getPausedView(cluster: OpenCluster): ClusterView {
   const { activity, addons, core, debugServer } = cluster;
-  const location = debugServer?.pausedAt ? core.place(debugServer.pausedAt) : null;
+  const location = debugServer?.pausedAt ? core.locate(debugServer.pausedAt) : null;
   return {
     at: clusterNow(),
     objects: [],
@@ -44,7 +44,7 @@ async function observeCluster(cluster: OpenCluster): Promise<ClusterView> {
     // the view is still useful.
     listObjects(admin, at).catch(() => []),
     listNodes(admin, (name) =>
-      core.deeds.some((action) => action.do === 'cut-node' && action.node === name),
+      core.interferences.some((action) => action.do === 'cut-node' && action.node === name),
     ).catch((error: Error) => {
       apiError = error.message;
       return [];
@@ -78,7 +78,7 @@ function listParts(cluster: OpenCluster): PartView[] {
   const { exercises, core, partProblems } = cluster;
   return exercises.map(({ id, title }) => {
     const own = core.own.includes(id);
-    const note = core.leftOut.has(id) ? describeExcludedPart(id, cluster) : partProblems.get(id);
+    const note = core.excluded.has(id) ? describeExcludedPart(id, cluster) : partProblems.get(id);
     return { exercise: id, title, own, ...(note && { note }) };
   });
 }
@@ -87,7 +87,7 @@ function listComponents({ core, faults }: OpenCluster): ComponentView[] {
   return core.components.map(({ name, parts }) => {
     const until = core.waitingUntil(name);
     const fault = faults.lastOf(name)?.message;
-    const stopped = core.deeds.some(
+    const stopped = core.interferences.some(
       (action) => action.do === 'stop-component' && action.component === name,
     );
     return {

@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it, vi } from 'vitest';
-import { appendWhole } from '../../supervisor/store/append-whole.ts';
+import { appendAtomically } from '../../supervisor/store/append-whole.ts';
 import { LogWriter } from './log-writer.ts';
 
 vi.mock('../../supervisor/store/append-whole.ts', async (load) => {
   const real = await load<typeof import('../../supervisor/store/append-whole.ts')>();
-  return { appendWhole: vi.fn(real.appendWhole) };
+  return { appendWhole: vi.fn(real.appendAtomically) };
 });
 
 it('drops lines while the disk is full, then resumes writing', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'log-writer-'));
   const log = new LogWriter(join(folder, '0.log'), { maxFileBytes: () => 1000 });
-  vi.mocked(appendWhole).mockImplementationOnce(() => {
+  vi.mocked(appendAtomically).mockImplementationOnce(() => {
     throw new Error('ENOSPC');
   });
   for (const line of ['one\n', 'two\n']) {

@@ -4,7 +4,7 @@ import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { StringDecoder } from 'node:string_decoder';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
-import { appendWhole } from '../../supervisor/store/append-whole.ts';
+import { appendAtomically } from '../../supervisor/store/append-whole.ts';
 import { formatLogLine, type LogLine } from './log-line.ts';
 
 /** Longer lines are split into partial entries. */
@@ -110,7 +110,7 @@ export class LogWriter {
     const at = clusterNow();
     const text = lines.map(({ name, ...line }) => formatLogLine({ ...line, at, stream: name }));
     try {
-      this.#bytes += appendWhole(this.#file, text.join(''));
+      this.#bytes += appendAtomically(this.#file, text.join(''));
       if (this.#bytes > this.#maxFileBytes()) this.#rotate();
     } catch {
       // The disk is full. As on a real node, these lines are lost and the cluster keeps running.

@@ -156,11 +156,11 @@ describe('a watch', () => {
   const start = async () => {
     const watch = new FakeWatch();
     const port = await open(() => ({ ...ok(''), pieces: watch }));
-    return { watch, answer: await sendRequest(port, '/') };
+    return { watch, response: await sendRequest(port, '/') };
   };
 
   it('sends its headers immediately, and each chunk as it arrives', async () => {
-    const { watch, answer: response } = await start();
+    const { watch, response } = await start();
     expect(response.statusCode).toBe(200);
     for (const chunk of ['{"type":"ADDED"}\n', '{"type":"DELETED"}\n']) {
       watch.push(chunk);
@@ -170,7 +170,7 @@ describe('a watch', () => {
   });
 
   it('ends when the client disconnects', async () => {
-    const { watch, answer: response } = await start();
+    const { watch, response } = await start();
     response.destroy();
     await watch.ended;
   });
@@ -194,7 +194,7 @@ describe('a watch', () => {
   });
 
   it('ends cleanly when the server closes', async () => {
-    const { watch, answer: response } = await start();
+    const { watch, response } = await start();
     response.resume();
     // Closing must not depend on the shutdown timeout.
     stopTimers();

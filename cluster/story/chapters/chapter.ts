@@ -22,5 +22,5 @@ export interface Chapter {
   /** How long the cluster may take, in simulated time. */
   readonly timeoutSeconds: number;
   /** The simulated seconds per round while no component is writing. Defaults to 1. */
-  readonly pace?: number;
+  readonly idleRoundSeconds?: number;
 }

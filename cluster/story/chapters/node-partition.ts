@@ -32,7 +32,7 @@ export const nodePartition: Chapter = {
     ];
   },
   timeoutSeconds: 600,
-  pace: 5,
+  idleRoundSeconds: 5,
 };
 
 export const nodeReturns: Chapter = {

@@ -1,81 +1,86 @@
 import { join } from 'node:path';
 import type { Exercise } from '../../../exercises/index.ts';
 import { Grader } from '../../../grader/hosting.ts';
-import type { LivingCore } from '../living-core.ts';
-import type { TakenFiles } from '../taken-files.ts';
-import { markOf, noticeSaves } from './notice-saves.ts';
+import type { CoreSupervisor } from '../living-core.ts';
+import type { LearnerFileCache } from '../taken-files.ts';
+import { getFileVersion, watchSaves } from './notice-saves.ts';
 
-/** Whose files are followed, and who is told what becomes of them. */
-export interface PartsFollower {
+export interface WatchPartsOptions {
   readonly exercises: readonly Exercise[];
-  /** The workspace. */
+  /** The workspace directory. */
   readonly root: string;
-  readonly core: Pick<LivingCore, 'own' | 'exchangeParts'>;
-  /** The files with which it runs. */
-  readonly files: TakenFiles;
-  /** `problem` is absent when the cluster goes on with the new file. */
+  readonly core: Pick<CoreSupervisor, 'own' | 'exchangeParts'>;
+  /** The files that the core runs with. */
+  readonly files: LearnerFileCache;
+  /** Reports the outcome of a save. `problem` is absent if the cluster switched to the new file. */
   readonly tell: (exercise: Exercise, problem?: string) => void;
 }
 
-/** The files of a cluster, while they are followed. */
-export interface FollowedParts {
-  /** Goes on with these files as they are saved now. The caller knows that they pass. Rejects if they do not start. */
+/** A handle to the running file watcher. */
+export interface PartsWatcher {
+  /**
+   * Switches to these files as currently saved. The caller must know that they pass. Rejects if
+   * they fail to start.
+   */
   use(exercises: readonly string[]): Promise<void>;
   stop(): Promise<void>;
 }
 
 /**
- * Whenever the learner saves a file of theirs, it is graded, and once it passes, the cluster goes on with it. Until then it
- * goes on with what it has.
+ * Grades each of the learner's files whenever it's saved, and switches the cluster to it once it
+ * passes. Until then, the cluster keeps running what it has.
  */
-export function followParts(follower: PartsFollower): FollowedParts {
-  const { exercises, root, core, tell } = follower;
+export function watchParts(options: WatchPartsOptions): PartsWatcher {
+  const { exercises, root, core, tell: report } = options;
   const grader = Grader.open();
-  const exchange = openExchange(follower);
-  const take = async (exercise: Exercise) => {
+  const swap = createSwapper(options);
+  const handleSave = async (exercise: Exercise) => {
     const path = join(root, exercise.file);
-    const graded = markOf(path);
+    const gradedVersion = getFileVersion(path);
     const { status, points, maxPoints } = await grader.grade({ exercise, root, pointsOnly: true });
-    // It was saved again, so this verdict is of another file. The new one gets its own.
-    if (markOf(path) !== graded) return;
-    if (status === 'passed') await exchange([exercise]);
+    // The file was saved again, so this verdict is stale. The new version is graded separately.
+    if (getFileVersion(path) !== gradedVersion) return;
+    if (status === 'passed') await swap([exercise]);
     else if (core.own.includes(exercise.id)) {
       const reached = `it scored ${points} of ${maxPoints} points`;
-      tell(exercise, `${reached}, so the cluster is still using your previous version`);
+      report(exercise, `${reached}, so the cluster is still using your previous version`);
     }
   };
   const byPath = new Map(exercises.map((exercise) => [join(root, exercise.file), exercise]));
-  const stopNoticing = noticeSaves([...byPath.keys()], (path) => {
+  const stopWatching = watchSaves([...byPath.keys()], (path) => {
     const exercise = byPath.get(path)!;
-    take(exercise).catch((error: Error) => tell(exercise, error.message));
+    handleSave(exercise).catch((error: Error) => report(exercise, error.message));
   });
   return {
-    use: (ids) => exchange(exercises.filter(({ id }) => ids.includes(id))),
+    use: (ids) => swap(exercises.filter(({ id }) => ids.includes(id))),
     async stop() {
-      stopNoticing();
+      stopWatching();
       await grader.close();
     },
   };
 }
 
-/** Gives a function that lets the cluster go on with files, one call after the other. A file that runs already needs no new start. */
-function openExchange({ exercises, root, core, files, tell }: PartsFollower) {
-  const markNow = ({ file }: Exercise) => markOf(join(root, file));
-  const running = new Map(exercises.map((exercise) => [exercise.id, markNow(exercise)]));
-  const exchange = async (wanted: readonly Exercise[]) => {
+/**
+ * Returns a function that switches the cluster to new files, one call at a time. A file that's
+ * already running doesn't cause a restart.
+ */
+function createSwapper({ exercises, root, core, files, tell: report }: WatchPartsOptions) {
+  const currentVersion = ({ file }: Exercise) => getFileVersion(join(root, file));
+  const running = new Map(exercises.map((exercise) => [exercise.id, currentVersion(exercise)]));
+  const swap = async (wanted: readonly Exercise[]) => {
     for (const exercise of wanted) {
       const { id } = exercise;
-      const mark = markNow(exercise);
-      if (core.own.includes(id) && running.get(id) === mark) continue;
-      await files.renew(exercise, () => core.exchangeParts([...new Set([...core.own, id])]));
-      running.set(id, mark);
-      tell(exercise);
+      const version = currentVersion(exercise);
+      if (core.own.includes(id) && running.get(id) === version) continue;
+      await files.reload(exercise, () => core.exchangeParts([...new Set([...core.own, id])]));
+      running.set(id, version);
+      report(exercise);
     }
   };
   let last: Promise<unknown> = Promise.resolve();
   return (wanted: readonly Exercise[]): Promise<void> => {
-    const turn = last.then(() => exchange(wanted));
-    last = turn.catch(() => {});
-    return turn;
+    const result = last.then(() => swap(wanted));
+    last = result.catch(() => {});
+    return result;
   };
 }

@@ -1,29 +1,30 @@
 import { statSync } from 'node:fs';
 
-const lookEveryMs = 300;
+const pollIntervalMs = 300;
 
 /**
- * Tells which files were saved, once they rest. It looks at them again and again: that costs next to nothing for a few files, and
- * works on file systems that report no changes. Gives a function that ends it.
+ * Calls `onSave` for each changed file once it stops changing, and returns a function that stops
+ * watching. It polls, which is cheap for a few files and works on file systems without change
+ * events.
  */
-export function noticeSaves(paths: readonly string[], saved: (path: string) => void): () => void {
-  const known = new Map(paths.map((path) => [path, markOf(path)]));
-  const moving = new Set<string>();
-  const look = () => {
+export function watchSaves(paths: readonly string[], onSave: (path: string) => void): () => void {
+  const versions = new Map(paths.map((path) => [path, getFileVersion(path)]));
+  const changing = new Set<string>();
+  const poll = () => {
     for (const path of paths) {
-      const mark = markOf(path);
-      const rests = mark === known.get(path);
-      known.set(path, mark);
-      if (!rests) moving.add(path);
-      else if (moving.delete(path) && mark !== '') saved(path);
+      const version = getFileVersion(path);
+      const isStable = version === versions.get(path);
+      versions.set(path, version);
+      if (!isStable) changing.add(path);
+      else if (changing.delete(path) && version !== '') onSave(path);
     }
   };
-  const timer = setInterval(look, lookEveryMs);
+  const timer = setInterval(poll, pollIntervalMs);
   return () => clearInterval(timer);
 }
 
-/** Changes when the file is written; '' when there is none. */
-export function markOf(path: string): string {
+/** Returns a string that changes whenever the file is written, or '' if it doesn't exist. */
+export function getFileVersion(path: string): string {
   const stat = statSync(path, { throwIfNoEntry: false });
   return stat ? `${stat.mtimeMs} ${stat.size} ${stat.ino}` : '';
 }

@@ -1,16 +1,17 @@
 import { fstatSync, ftruncateSync, writeSync } from 'node:fs';
 
 /**
- * Writes a text behind what a file has, and gives its length in bytes. The file must be open for appending. Throws when the disk is
- * full: then nothing of the text is there, and what comes next does not stand behind half of it.
+ * Appends all of the text or none of it, and returns its length in bytes. The file must be open for
+ * appending. If the disk is full, it truncates the partial write and throws, so that later writes
+ * don't follow half a line.
  */
-export function appendWhole(file: number, text: string | Buffer): number {
+export function appendAtomically(file: number, text: string | Buffer): number {
   const bytes = Buffer.from(text as string);
-  const before = fstatSync(file).size;
+  const originalSize = fstatSync(file).size;
   try {
-    for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at);
+    for (let offset = 0; offset < bytes.length; ) offset += writeSync(file, bytes, offset);
   } catch (error) {
-    ftruncateSync(file, before);
+    ftruncateSync(file, originalSize);
     throw error;
   }
   return bytes.length;

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { BookFile } from './book-file.ts';
+import { RuntimeStateFile } from './book-file.ts';
 
 let folder: string;
 let path: string;
@@ -12,16 +12,16 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-it('what the disk does not take is written when it does again', async () => {
-  const books = new BookFile(path);
+it('retries a failed write until it succeeds', async () => {
+  const file = new RuntimeStateFile(path);
   mkdirSync(`${path}.part`);
-  books.keep({ 'node-1': 'a' });
+  file.save({ 'node-1': 'a' });
   await new Promise((resolve) => setTimeout(resolve, 700));
   rmSync(`${path}.part`, { recursive: true });
   await expect.poll(() => readFileSync(path, 'utf8')).toBe('{"node-1":"a"}');
 });
 
-it('half a file is none', () => {
+it('treats a truncated file as empty', () => {
   writeFileSync(path, '{"node-1":');
-  expect(new BookFile(path).read()).toEqual({});
+  expect(new RuntimeStateFile(path).read()).toEqual({});
 });

@@ -1,43 +1,49 @@
 import { readJson } from './read-json.ts';
 import { replaceFile } from './replace-file.ts';
 
-/** A crash costs at most what happened in so much time: a container's last restart, say. */
-const paceMs = 500;
+/** A crash loses at most this much history, such as a container's last restart. */
+const writeDelayMs = 500;
 
-/** What the kubelets know of their containers, on disk, so that a Pod that has ended does not run again after another start. */
-export class BookFile {
+/**
+ * Saves what the kubelets know about their containers, so that a finished Pod doesn't run again
+ * after a restart.
+ */
+export class RuntimeStateFile {
   readonly #path: string;
-  #books: Readonly<Record<string, string>> = {};
-  #writing: NodeJS.Timeout | undefined;
+  #states: Readonly<Record<string, string>> = {};
+  #writeTimer: NodeJS.Timeout | undefined;
 
   constructor(path: string) {
     this.#path = path;
   }
 
-  /** By node. A power cut can leave a file that makes no sense: then the kubelets look at their containers anew. */
+  /**
+   * Returns the states by node. A file corrupted by a power failure counts as empty, and the
+   * kubelets then inspect their containers again.
+   */
   read(): Record<string, string> {
     return (readJson(this.#path) ?? {}) as Record<string, string>;
   }
 
-  keep(books: Readonly<Record<string, string>>): void {
-    this.#books = books;
-    this.#writing ??= setTimeout(() => this.#tryFlush(), paceMs);
+  save(states: Readonly<Record<string, string>>): void {
+    this.#states = states;
+    this.#writeTimer ??= setTimeout(() => this.#tryFlush(), writeDelayMs);
   }
 
-  /** On a full disk, it tries until there is room again. */
+  /** Keeps retrying while the disk is full. */
   #tryFlush(): void {
     try {
       this.flush();
     } catch {
-      this.keep(this.#books);
+      this.save(this.#states);
     }
   }
 
-  /** Writes what is still to be written. */
+  /** Writes any pending changes. */
   flush(): void {
-    if (!this.#writing) return;
-    clearTimeout(this.#writing);
-    this.#writing = undefined;
-    replaceFile(this.#path, JSON.stringify(this.#books));
+    if (!this.#writeTimer) return;
+    clearTimeout(this.#writeTimer);
+    this.#writeTimer = undefined;
+    replaceFile(this.#path, JSON.stringify(this.#states));
   }
 }

@@ -1,43 +1,46 @@
-/** A write's place in Raft's log. Every line of a log tells it. */
-export interface WritePlace {
+/** A write's position in the Raft log. Every log line includes it. */
+export interface LogPosition {
   readonly index: number;
   readonly term: number;
 }
 
 /**
- * The lines of a damaged log that make one history behind `base`. Two programs can have written the log at once: then the one
- * that started last counts, as in Raft, where a later term wins. Behind a line that cannot be read, only what a later start has
- * written counts, if that start did not know the line either.
+ * Picks the lines of a corrupt log that form one consistent history after `base`. If two processes
+ * wrote the log at once, the one that started last wins, as a later term does in Raft. After an
+ * unreadable line, only writes from a later start count, and only if that start didn't build on the
+ * lost line.
  */
-export function chainWrites(lines: readonly string[], base: WritePlace): string[] {
-  const chain: (WritePlace & { readonly line: string })[] = [];
+export function recoverHistory(lines: readonly string[], base: LogPosition): string[] {
+  const chain: (LogPosition & { readonly line: string })[] = [];
   let isTorn = false;
   for (const line of lines) {
-    const place = readPlace(line);
+    const position = parsePosition(line);
     const last = chain.at(-1) ?? base;
-    isTorn ||= !place;
-    if (!place || place.index <= base.index || !isLater(place, last)) continue;
-    if (isTorn && !isNextStart(place, last)) continue;
-    while (chain.length > 0 && chain.at(-1)!.index >= place.index) chain.pop();
-    chain.push({ ...place, line });
+    isTorn ||= !position;
+    if (!position || position.index <= base.index || !isLater(position, last)) continue;
+    if (isTorn && !isNextStart(position, last)) continue;
+    while (chain.length > 0 && chain.at(-1)!.index >= position.index) chain.pop();
+    chain.push({ ...position, line });
     isTorn = false;
   }
   return chain.map(({ line }) => line);
 }
 
-function isLater(place: WritePlace, last: WritePlace): boolean {
-  return place.term > last.term || (place.term === last.term && place.index > last.index);
+function isLater(position: LogPosition, last: LogPosition): boolean {
+  return position.term > last.term || (position.term === last.term && position.index > last.index);
 }
 
-/** Each election takes a place in Raft's log. If there are more places between the two, a write is missing. */
-function isNextStart(place: WritePlace, last: WritePlace): boolean {
-  const elections = place.term - last.term;
-  return elections > 0 && place.index <= last.index + elections + 1;
+/**
+ * Each election uses one index in the Raft log. A larger gap than that means a write is missing.
+ */
+function isNextStart(position: LogPosition, last: LogPosition): boolean {
+  const elections = position.term - last.term;
+  return elections > 0 && position.index <= last.index + elections + 1;
 }
 
-function readPlace(line: string): WritePlace | undefined {
+function parsePosition(line: string): LogPosition | undefined {
   try {
-    const { index, term } = JSON.parse(line) as Partial<WritePlace>;
+    const { index, term } = JSON.parse(line) as Partial<LogPosition>;
     return index === undefined || term === undefined ? undefined : { index, term };
   } catch {
     return undefined;

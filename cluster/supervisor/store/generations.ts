@@ -9,69 +9,89 @@ import {
   statSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { appendWhole } from './append-whole.ts';
+import { appendAtomically } from './append-whole.ts';
 import { renameSynced } from './rename-synced.ts';
-import { isIntact, sealFile, sealOf } from './seal.ts';
+import { getChecksumPath, isIntact, writeChecksum } from './seal.ts';
 
-/** The numbers of the files of one kind in a folder of a cluster's state, the newest first: 7 for `snapshot.7`. */
-export function listNumbers(folder: string, kind: 'snapshot' | 'log'): number[] {
+/**
+ * Lists the generation numbers of the snapshots or logs in a state directory, newest first: 7 for
+ * `snapshot.7`.
+ */
+export function listGenerations(folder: string, kind: 'snapshot' | 'log'): number[] {
   return readdirSync(folder)
     .filter((name) => name.startsWith(`${kind}.`) && /\.\d+$/.test(name))
     .map((name) => Number(name.slice(kind.length + 1)))
     .sort((one, other) => other - one);
 }
 
-/** When anything in this folder was written last, in milliseconds since 1970; 0 for a new one. */
+/**
+ * Returns when anything in the directory was last written, as Unix time in milliseconds, or 0 if
+ * it's new.
+ */
 export function findLastWrite(folder: string): number {
   if (!existsSync(folder)) return 0;
   return Math.max(0, ...readdirSync(folder).map((name) => statSync(join(folder, name)).mtimeMs));
 }
 
 /**
- * Writes a snapshot and begins its log, which is given, open for appending. They count when the snapshot has its name: until
- * then, the files before are the state. Only one program can do it for a number.
+ * Writes a new generation's snapshot and log, and returns the log, open for appending. The
+ * generation takes effect when the snapshot is renamed into place. Only one process can create a
+ * given number.
  */
-export function beginGeneration(
+export function createGeneration(
   folder: string,
-  number: number,
+  generation: number,
   snapshot: readonly string[],
-  written: readonly string[] = [],
+  logLines: readonly string[] = [],
 ): number {
-  const [path, logPath] = [join(folder, `snapshot.${number}`), join(folder, `log.${number}`)];
+  const [path, logPath] = [
+    join(folder, `snapshot.${generation}`),
+    join(folder, `log.${generation}`),
+  ];
   const log = openSync(logPath, 'ax', 0o600);
   try {
-    appendWhole(log, toText(written));
+    appendAtomically(log, toText(logLines));
     writeSynced(`${path}.part`, toText(snapshot));
-    sealFile(path, toText(snapshot));
+    writeChecksum(path, toText(snapshot));
     renameSynced(`${path}.part`, path);
     return log;
   } catch (error) {
     closeSync(log);
-    for (const left of [logPath, `${path}.part`, sealOf(path)])
-      rmSync(left, { recursive: true, force: true });
+    for (const leftover of [logPath, `${path}.part`, getChecksumPath(path)])
+      rmSync(leftover, { recursive: true, force: true });
     throw error;
   }
 }
 
-/** Says what is missing or does not belong here; undefined where all is well. What the lines hold is not looked at. */
-export function findFlaw(folder: string): string | undefined {
-  const logs = listNumbers(folder, 'log');
-  const [newest = 0] = listNumbers(folder, 'snapshot');
-  // A crash can leave the empty log of a snapshot that was never finished.
-  const [last = 0] = logs.filter((number) => statSync(join(folder, `log.${number}`)).size > 0);
+/**
+ * Describes a missing or foreign state file, or returns undefined if there is none. It doesn't
+ * parse the lines.
+ */
+export function findCorruption(folder: string): string | undefined {
+  const logs = listGenerations(folder, 'log');
+  const [newest = 0] = listGenerations(folder, 'snapshot');
+  // A crash may leave behind the empty log of an unfinished snapshot.
+  const [last = 0] = logs.filter(
+    (generation) => statSync(join(folder, `log.${generation}`)).size > 0,
+  );
   if (last > newest) return `snapshot.${last} is missing`;
   if (newest === 0) return undefined;
   if (!logs.includes(newest)) return `log.${newest} is missing`;
-  const isOwn = isIntact(join(folder, `snapshot.${newest}`));
-  return isOwn ? undefined : `snapshot.${newest} isn't what this cluster wrote`;
+  const isValid = isIntact(join(folder, `snapshot.${newest}`));
+  return isValid ? undefined : `snapshot.${newest} isn't what this cluster wrote`;
 }
 
-/** Removes what is older than the snapshot before this one, and what a crash has left. */
-export function removeOthers(folder: string, number: number): void {
+/**
+ * Removes all generations but this one and the previous one, along with any leftovers from a crash.
+ */
+export function pruneGenerations(folder: string, generation: number): void {
   for (const name of readdirSync(folder)) {
-    const [, own] = /^(?:snapshot|log)\.(\d+)/.exec(name) ?? [];
-    if (own === undefined) continue;
-    const isNeeded = number - 1 <= Number(own) && Number(own) <= number && !name.endsWith('.part');
+    const [, fileGeneration] = /^(?:snapshot|log)\.(\d+)/.exec(name) ?? [];
+    if (fileGeneration === undefined) continue;
+    const isNeeded =
+      generation - 1 <= Number(fileGeneration) &&
+      Number(fileGeneration) <= generation &&
+      !name.endsWith('.part');
     if (!isNeeded) rmSync(join(folder, name), { recursive: true });
   }
 }
@@ -83,14 +103,14 @@ function toText(lines: readonly string[]): string {
 function writeSynced(path: string, text: string): void {
   const file = openSync(path, 'w', 0o600);
   try {
-    appendWhole(file, text);
+    appendAtomically(file, text);
     fsyncSync(file);
   } finally {
     closeSync(file);
   }
 }
 
-/** The whole lines of a snapshot or a log. */
+/** Reads the complete lines of a snapshot or log. */
 export function readLines(path: string): string[] {
   return readFileSync(path, 'utf8').split('\n').slice(0, -1);
 }

@@ -23,13 +23,13 @@ afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 const write = (index: number, term = 1, by = '') => JSON.stringify({ index, term, by });
 
-/** A snapshot of this many writes. */
+/** Builds a snapshot at this Raft index. */
 function snapshotAt(index: number, key = 'a'): string[] {
   const head = { term: 1, index, revision: index, leases: 0, kvs: 1 };
   return [head, { key, value: String(index) }].map((line) => JSON.stringify(line));
 }
 
-/** Two snapshots, each with a write behind it. */
+/** Writes two snapshots, each followed by one write. */
 function fill(into = folder, key = 'a'): void {
   const files = new StateFiles(into);
   files.append([write(2), write(3)]);
@@ -42,29 +42,31 @@ function fill(into = folder, key = 'a'): void {
 
 const path = (name: string) => join(folder, name);
 
-it('all is there again when the newest snapshot is missing, damaged, or that of another cluster', () => {
+it('recovers everything if the newest snapshot is missing, corrupt or from another cluster', () => {
   const other = join(root, 'other');
   fill(other, 'foreign');
-  const spoil = {
+  const corruptions = {
     missing: () => rmSync(path('snapshot.2')),
     damaged: () => writeFileSync(path('snapshot.2'), readFileSync(path('snapshot.2')).fill(0, 9)),
     foreign: () => cpSync(join(other, 'snapshot.2'), path('snapshot.2')),
   };
-  for (const [how, act] of Object.entries(spoil)) {
+  for (const [label, corrupt] of Object.entries(corruptions)) {
     rmSync(folder, { recursive: true, force: true });
     fill();
-    act();
+    corrupt();
     const files = new StateFiles(folder);
-    expect(files.read(), how).toEqual({ snapshot: snapshotAt(3), log: [write(4), write(5)] });
-    expect(files.remarks, how).toEqual([expect.stringMatching(/corrupted: snapshot\.2 is(n't)? /)]);
+    expect(files.read(), label).toEqual({ snapshot: snapshotAt(3), log: [write(4), write(5)] });
+    expect(files.remarks, label).toEqual([
+      expect.stringMatching(/corrupted: snapshot\.2 is(n't)? /),
+    ]);
     files.append([write(6)]);
-    expect(new StateFiles(folder).read().log, how).toHaveLength(3);
-    expect(new StateFiles(folder).remarks, how).toEqual([]);
+    expect(new StateFiles(folder).read().log, label).toHaveLength(3);
+    expect(new StateFiles(folder).remarks, label).toEqual([]);
   }
   expect(readdirSync(join(root, 'damaged-2'))).toContain('log.2');
 });
 
-it('without its log, a snapshot is all that there is', () => {
+it('recovers just the snapshot if its log is missing', () => {
   fill();
   for (const name of ['log.2', 'log.1', 'snapshot.1']) rmSync(path(name));
   const files = new StateFiles(folder);
@@ -72,29 +74,46 @@ it('without its log, a snapshot is all that there is', () => {
   expect(files.remarks[0]).toContain('log.2 is missing');
 });
 
-it('a snapshot that lies beside the log of a cluster without one does not take its place', () => {
+it('ignores a foreign snapshot next to the log of a cluster that has none', () => {
   new StateFiles(folder).append([write(2)]);
   writeFileSync(path('snapshot.7'), `${snapshotAt(9, 'foreign').join('\n')}\n`);
   expect(new StateFiles(folder).read()).toEqual({ snapshot: [], log: [write(2)] });
 });
 
-it('if there is no whole state, an error says what is missing, and the files stay', () => {
+it('throws and leaves the files alone if no complete state exists', () => {
   mkdirSync(folder);
   writeFileSync(path('log.3'), `${write(400)}\n`);
   expect(() => new StateFiles(folder)).toThrow('snapshot.3 is missing');
   expect(readdirSync(folder)).toEqual(['log.3']);
 });
 
-it('of two programs that have written one log, the one that started last counts', () => {
+it('prefers the later process when two wrote the same log', () => {
   const files = new StateFiles(folder);
-  const [old, young] = [(index: number) => write(index, 1), (index: number) => write(index, 2)];
-  files.append([old(2), old(3), old(4), young(5), old(5), young(6), old(6), old(7), young(7)]);
+  const [earlier, later] = [(index: number) => write(index, 1), (index: number) => write(index, 2)];
+  files.append([
+    earlier(2),
+    earlier(3),
+    earlier(4),
+    later(5),
+    earlier(5),
+    later(6),
+    earlier(6),
+    earlier(7),
+    later(7),
+  ]);
   files.mend("line 5 of etcd's log is damaged");
-  expect(files.read().log).toEqual([old(2), old(3), old(4), young(5), young(6), young(7)]);
+  expect(files.read().log).toEqual([
+    earlier(2),
+    earlier(3),
+    earlier(4),
+    later(5),
+    later(6),
+    later(7),
+  ]);
   expect(files.remarks[0]).toContain('3 changes');
 });
 
-it('behind a line that cannot be read, only what did not know that line counts', () => {
+it("keeps only writes that didn't build on an unreadable line", () => {
   const files = new StateFiles(folder);
   files.append([write(2), '{"index":3,"te', write(4)]);
   files.mend('a flaw');

@@ -2,73 +2,89 @@ import { closeSync, existsSync, mkdirSync, readdirSync, renameSync } from 'node:
 import { dirname, join } from 'node:path';
 import { MachineFault } from '../../../grader/index.ts';
 import { countNoun } from '../../../text/words.ts';
-import { chainWrites, type WritePlace } from './chain-writes.ts';
-import { beginGeneration, listNumbers, readLines } from './generations.ts';
+import { type LogPosition, recoverHistory } from './chain-writes.ts';
+import { createGeneration, listGenerations, readLines } from './generations.ts';
 import { isIntact } from './seal.ts';
 
-/** Where to begin: at a snapshot, or with nothing, and then all logs from this number on. */
-interface Start extends WritePlace {
+/**
+ * Where recovery starts: a snapshot or the empty state, followed by all logs from this generation
+ * on.
+ */
+interface RecoveryPoint extends LogPosition {
   readonly number: number;
   readonly snapshot: readonly string[];
 }
 
-/** How every cluster begins. */
-const nothing: Start = { number: 0, index: 0, term: 0, snapshot: [] };
+/** The state of a new cluster. */
+const emptyState: RecoveryPoint = { number: 0, index: 0, term: 0, snapshot: [] };
 
 /**
- * Makes the newest whole state among damaged files the state, and puts the others aside, into a folder beside this one. Gives
- * what people should know. Throws MachineFault, and changes nothing, if there is none. `flaw` says what is wrong.
+ * Recovers the newest complete state from corrupt files, and moves those into a sibling directory.
+ * Returns a notice for the user, which includes `problem`. If no state can be recovered, throws
+ * MachineFault and changes nothing.
  */
-export function mendFiles(folder: string, flaw: string): string {
-  const logs = listNumbers(folder, 'log').toReversed();
-  const start = findStart(folder, logs);
+export function repairStateFiles(folder: string, problem: string): string {
+  const logs = listGenerations(folder, 'log').toReversed();
+  const start = findRecoveryPoint(folder, logs);
   const names = readdirSync(folder);
   if (!start)
     throw new MachineFault(
-      `Your cluster's saved state is corrupted: ${flaw}, and the other files in ${folder} can't be used without it.`,
+      `Your cluster's saved state is corrupted: ${problem}, and the other files in ${folder} can't be used without it.`,
       'If you have a copy of that file, put it back. Otherwise, delete the cluster with `npx course cluster down --delete` and create a new one with `npx course cluster up`.',
     );
   const later = logs.filter((number) => number >= start.number);
   const written = later.flatMap((number) => readLines(join(folder, `log.${number}`)));
-  const log = chainWrites(written, start);
-  const next = Math.max(0, ...logs, ...listNumbers(folder, 'snapshot')) + 1;
-  closeSync(beginGeneration(folder, next, start.snapshot, log));
-  const aside = putAside(folder, names);
+  const log = recoverHistory(written, start);
+  const next = Math.max(0, ...logs, ...listGenerations(folder, 'snapshot')) + 1;
+  closeSync(createGeneration(folder, next, start.snapshot, log));
+  const backupFolder = moveAside(folder, names);
   const lost = written.length - log.length;
-  const rest = lost === 0 ? 'everything that was readable' : `all but ${countNoun(lost, 'change')}`;
-  return `Your cluster's saved state was corrupted: ${flaw}. The cluster recovered ${rest}. The corrupted files are in ${aside}.`;
+  const recovered =
+    lost === 0 ? 'everything that was readable' : `all but ${countNoun(lost, 'change')}`;
+  return `Your cluster's saved state was corrupted: ${problem}. The cluster recovered ${recovered}. The corrupted files are in ${backupFolder}.`;
 }
 
-/** The newest snapshot that is whole, and has its log. Without one, the logs from the first one on, or else any snapshot. */
-function findStart(folder: string, logs: readonly number[]): Start | undefined {
-  const snapshots = listNumbers(folder, 'snapshot').flatMap((number) => readStart(folder, number));
+/**
+ * Prefers the newest intact snapshot that has its log, then replaying all logs from the first, then
+ * any snapshot.
+ */
+function findRecoveryPoint(folder: string, logs: readonly number[]): RecoveryPoint | undefined {
+  const snapshots = listGenerations(folder, 'snapshot').flatMap((number) =>
+    readRecoveryPoint(folder, number),
+  );
   return (
-    snapshots.find(({ number, isOwn }) => isOwn && logs.includes(number)) ??
-    (logs.includes(0) ? nothing : undefined) ??
+    snapshots.find(({ number, hasValidChecksum }) => hasValidChecksum && logs.includes(number)) ??
+    (logs.includes(0) ? emptyState : undefined) ??
     snapshots[0]
   );
 }
 
-function readStart(folder: string, number: number): (Start & { readonly isOwn: boolean })[] {
+function readRecoveryPoint(
+  folder: string,
+  number: number,
+): (RecoveryPoint & { readonly hasValidChecksum: boolean })[] {
   const path = join(folder, `snapshot.${number}`);
   const snapshot = readLines(path);
-  const isOwn = isIntact(path);
-  if (snapshot.length === 0) return isOwn ? [{ ...nothing, number, isOwn }] : [];
+  const hasValidChecksum = isIntact(path);
+  if (snapshot.length === 0)
+    return hasValidChecksum ? [{ ...emptyState, number, hasValidChecksum }] : [];
   try {
-    const [head] = snapshot.map((line) => JSON.parse(line));
-    const { index, term, leases, kvs } = head;
-    return snapshot.length === 1 + leases + kvs ? [{ number, index, term, snapshot, isOwn }] : [];
+    const [header] = snapshot.map((line) => JSON.parse(line));
+    const { index, term, leases, kvs } = header;
+    return snapshot.length === 1 + leases + kvs
+      ? [{ number, index, term, snapshot, hasValidChecksum }]
+      : [];
   } catch {
     return [];
   }
 }
 
-/** Moves files into a new folder, and gives its path. */
-function putAside(folder: string, names: readonly string[]): string {
-  const place = (number: number) => join(dirname(folder), `damaged-${number}`);
+/** Moves files into a new `damaged-N` directory and returns its path. */
+function moveAside(folder: string, names: readonly string[]): string {
+  const pathFor = (number: number) => join(dirname(folder), `damaged-${number}`);
   let number = 1;
-  while (existsSync(place(number))) number++;
-  mkdirSync(place(number), { mode: 0o700 });
-  for (const name of names) renameSync(join(folder, name), join(place(number), name));
-  return place(number);
+  while (existsSync(pathFor(number))) number++;
+  mkdirSync(pathFor(number), { mode: 0o700 });
+  for (const name of names) renameSync(join(folder, name), join(pathFor(number), name));
+  return pathFor(number);
 }

@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
 
-/** Undefined for what is no JSON, as after a power cut. */
+/**
+ * Reads a JSON file. Returns undefined if it's missing or invalid, for example after a power
+ * failure.
+ */
 export function readJson(path: string): unknown {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));

@@ -1,20 +1,22 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 
-/** Notes beside a file what is in it, so that damage is noticed, and a file of another cluster. */
-export function sealFile(path: string, text: string): void {
-  writeFileSync(sealOf(path), hash(text), { mode: 0o600, flush: true });
+/** Writes a checksum next to a file, to detect corruption or a file from another cluster. */
+export function writeChecksum(path: string, text: string): void {
+  writeFileSync(getChecksumPath(path), hash(text), { mode: 0o600, flush: true });
 }
 
-/** Whether a file has what it was sealed with. One of an older course has no seal, and is believed unless it is empty. */
+/**
+ * Returns true if a file matches its checksum. Files from older versions have none, and are trusted
+ * unless they're empty.
+ */
 export function isIntact(path: string): boolean {
-  const seal = sealOf(path);
-  if (!existsSync(seal)) return statSync(path).size > 0;
-  return readFileSync(seal, 'utf8') === hash(readFileSync(path));
+  const checksumPath = getChecksumPath(path);
+  if (!existsSync(checksumPath)) return statSync(path).size > 0;
+  return readFileSync(checksumPath, 'utf8') === hash(readFileSync(path));
 }
 
-/** Where the seal of a file lies. */
-export function sealOf(path: string): string {
+export function getChecksumPath(path: string): string {
   return `${path}.sha256`;
 }
 

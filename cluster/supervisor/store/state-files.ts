@@ -1,9 +1,15 @@
 import { closeSync, existsSync, fdatasync, fsyncSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SavedLines } from '../../kubernetes/etcd/saved/saved-state.ts';
-import { appendWhole } from './append-whole.ts';
-import { beginGeneration, findFlaw, listNumbers, readLines, removeOthers } from './generations.ts';
-import { mendFiles } from './mend-files.ts';
+import { appendAtomically } from './append-whole.ts';
+import {
+  createGeneration,
+  findCorruption,
+  listGenerations,
+  pruneGenerations,
+  readLines,
+} from './generations.ts';
+import { repairStateFiles } from './mend-files.ts';
 import { isLost, LogLost, takeLog } from './take-log.ts';
 
 /** How long what was written may wait for the disk. A crash of the program loses nothing, one of the machine so much. */
@@ -25,8 +31,8 @@ export class StateFiles {
   constructor(folder: string) {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     this.#folder = folder;
-    const flaw = findFlaw(folder);
-    if (flaw) this.remarks.push(mendFiles(folder, flaw));
+    const flaw = findCorruption(folder);
+    if (flaw) this.remarks.push(repairStateFiles(folder, flaw));
     this.#open();
   }
 
@@ -46,14 +52,14 @@ export class StateFiles {
   /** Goes back to the newest whole state, because what was read has this flaw. Throws MachineFault. */
   mend(flaw: string): void {
     this.close();
-    this.remarks.push(mendFiles(this.#folder, flaw));
+    this.remarks.push(repairStateFiles(this.#folder, flaw));
     this.#open();
   }
 
   /** When it returns, a crash of this program loses none of the lines. */
   append(lines: readonly string[]): void {
     if (lines.length === 0) return;
-    appendWhole(this.#log, `${lines.join('\n')}\n`);
+    appendAtomically(this.#log, `${lines.join('\n')}\n`);
     if (this.isLost) throw new LogLost();
     this.#syncing ??= setTimeout(() => this.#sync(), syncEveryMs).unref();
   }
@@ -62,11 +68,11 @@ export class StateFiles {
   replace(snapshot: readonly string[]): void {
     if (this.isLost) throw new LogLost();
     const next = this.#number + 1;
-    const log = beginGeneration(this.#folder, next, snapshot);
+    const log = createGeneration(this.#folder, next, snapshot);
     this.close();
     this.#log = log;
     this.#number = next;
-    removeOthers(this.#folder, next);
+    pruneGenerations(this.#folder, next);
   }
 
   close(): void {
@@ -77,8 +83,8 @@ export class StateFiles {
   }
 
   #open(): void {
-    [this.#number = 0] = listNumbers(this.#folder, 'snapshot');
-    removeOthers(this.#folder, this.#number);
+    [this.#number = 0] = listGenerations(this.#folder, 'snapshot');
+    pruneGenerations(this.#folder, this.#number);
     this.#log = takeLog(this.#path('log'));
   }
 

@@ -8,7 +8,7 @@ import {
   rmSync,
   statSync,
 } from 'node:fs';
-import { appendWhole } from './append-whole.ts';
+import { appendAtomically } from './append-whole.ts';
 import { renameSynced } from './rename-synced.ts';
 
 /** Another program has taken the log of a cluster, or its folder was deleted: what is written here, nobody reads again. */
@@ -43,11 +43,11 @@ function copyLog(old: number, path: string): number {
   rmSync(fresh, { force: true });
   const log = openSync(fresh, 'ax', 0o600);
   try {
-    const copied = appendWhole(log, readLines(old, 0));
+    const copied = appendAtomically(log, readLines(old, 0));
     fsyncSync(log);
     renameSynced(fresh, path);
     // What was written meanwhile.
-    appendWhole(log, readLines(old, copied));
+    appendAtomically(log, readLines(old, copied));
     return log;
   } catch (error) {
     closeSync(log);
