@@ -1,6 +1,6 @@
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { HttpReply } from '../servers/http/send-reply.ts';
-import type { CoreSupervisor } from '../supervisor/living-core.ts';
+import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 
 /** Has the core answer a request that came over the network. */
 export async function answerWeb(core: CoreSupervisor, request: WebRequest): Promise<HttpReply> {

@@ -19,7 +19,7 @@ import { Curlrc } from '../servers/services/curlrc.ts';
 import { isFromCurrentUser } from '../servers/services/is-from-current-user.ts';
 import type { HostEndpoint, Target } from '../servers/services/service-listener.ts';
 import { ServiceListeners } from '../servers/services/service-listeners.ts';
-import type { CoreSupervisor } from '../supervisor/living-core.ts';
+import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 import { queryComponent } from '../supervisor/query-component.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
 import { PolicyUpdater } from './policy-updater.ts';

@@ -2,7 +2,7 @@ import type { WatchResponse } from 'course/kit';
 import type { EtcdResponse } from '../kubernetes/live/etcd-call.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { EtcdBackend } from '../servers/etcd/etcd-backend.ts';
-import type { CoreSupervisor } from '../supervisor/living-core.ts';
+import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 
 /** The etcd of a live cluster, for its door. */
 export function coreEtcd(core: CoreSupervisor): EtcdBackend {

@@ -1,5 +1,5 @@
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
-import type { CoreSupervisor } from '../supervisor/living-core.ts';
+import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 
 /** A fault as people read it. */
 export interface ToldFault {

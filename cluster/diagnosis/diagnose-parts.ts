@@ -7,7 +7,7 @@ import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import { buildCoreBundle, type CoreBundle } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreLost, CoreProcess } from '../supervisor/core-process.ts';
-import { LearnerFileCache } from '../supervisor/taken-files.ts';
+import { LearnerFileCache } from '../supervisor/learner-file-cache.ts';
 import { createDiagnosisClusterOptions } from './cluster-options.ts';
 import { diagnosisChecks } from './diagnosis.ts';
 import type { DiagnosisCheck } from './diagnosis-cluster.ts';

@@ -4,8 +4,8 @@ import type { Change } from '../kubernetes/joined/turn.ts';
 import { buildCoreBundle, type CoreBundle } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreProcess } from '../supervisor/core-process.ts';
+import type { LearnerFileCache } from '../supervisor/learner-file-cache.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
-import type { LearnerFileCache } from '../supervisor/taken-files.ts';
 import { backOffMs } from './back-off.ts';
 import { says } from './wording.ts';
 

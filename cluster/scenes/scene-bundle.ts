@@ -5,7 +5,7 @@ import { loadReferenceCode, transformLearnerFile } from '../../grader/hosting.ts
 import { courseRoot } from '../../grader/index.ts';
 import { buildCoreBundle, type CoreBundle, entryFile } from '../supervisor/core-bundle.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
-import { LearnerFileCache } from '../supervisor/taken-files.ts';
+import { LearnerFileCache } from '../supervisor/learner-file-cache.ts';
 import {
   fallbackModule,
   type InstrumentedFile,

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { KeyAndCertificate } from '../servers/certificates/authority.ts';
-import type { CoreSupervisor } from './living-core.ts';
+import type { CoreSupervisor } from './core-supervisor.ts';
 import type { NewRequest } from './request-queue.ts';
 
 /** One event of a watch. */

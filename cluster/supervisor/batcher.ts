@@ -1,7 +1,7 @@
 import type { WebCall } from '../kubernetes/live/exchange.ts';
 import { flowControlTurn, newRequestsTurn } from './blamed-parts.ts';
+import type { FailureIsolator } from './failure-isolator.ts';
 import type { PendingRequest, RequestQueue } from './request-queue.ts';
-import type { FailureIsolator } from './suspects.ts';
 
 /**
  * Up to `maxRequests` requests are sent in full. The rest are only announced, so that flow control

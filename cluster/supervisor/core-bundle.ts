@@ -7,7 +7,7 @@ import type {
 } from '../../grader/hosting.ts';
 import { loadReferenceCode } from '../../grader/hosting.ts';
 import { readCoreCode } from './core-code.ts';
-import type { LearnerFileCache } from './taken-files.ts';
+import type { LearnerFileCache } from './learner-file-cache.ts';
 
 /** Selects the files that a cluster runs. */
 export interface CoreBundleOptions {

@@ -17,10 +17,10 @@ import {
 import type { JoinedSchedulerOptions, Turn } from '../kubernetes/joined/turn.ts';
 import type { CoreInput, CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts, LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
+import { chunkSavedLines } from './chunk-saved-lines.ts';
 import { type CoreBundle, entryFile } from './core-bundle.ts';
-import { chunkSavedLines } from './cut-lines.ts';
 import { FrameStream } from './frame-stream.ts';
-import { startWatchdog } from './patience.ts';
+import { startWatchdog } from './watchdog.ts';
 
 /** The core's process exited, or was killed because it stopped responding. */
 export class CoreLost extends Error {

@@ -3,7 +3,7 @@ import type { DebugPort } from '../../grader/hosting.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import type { CoreBundle } from './core-bundle.ts';
 import { CoreProcess } from './core-process.ts';
-import { PersistedState } from './growing-state.ts';
+import { PersistedState } from './persisted-state.ts';
 import { clusterNow } from './steady-clock.ts';
 import type { StateFiles } from './store/state-files.ts';
 

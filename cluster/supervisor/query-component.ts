@@ -1,4 +1,4 @@
-import type { CoreSupervisor } from './living-core.ts';
+import type { CoreSupervisor } from './core-supervisor.ts';
 
 /** Queries a component in the core. Rejects with the component's error message if it throws. */
 export async function queryComponent(

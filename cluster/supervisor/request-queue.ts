@@ -4,8 +4,8 @@ import type {
   CoreResponse,
   WebCall,
 } from '../kubernetes/live/exchange.ts';
-import { ChunkQueue } from './piece-queue.ts';
-import { type OpenStream, resumeRequest } from './stream-memory.ts';
+import { ChunkQueue } from './chunk-queue.ts';
+import { type OpenStream, resumeRequest } from './resume-request.ts';
 
 /** A request that has no ID yet. */
 export type NewRequest = CoreRequest extends infer R

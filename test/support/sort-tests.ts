@@ -15,7 +15,7 @@ export const players = {
     'cluster/runtime/testing/test-machine.ts',
     'cluster/scenes/check-scene.ts',
     'cluster/scenes/testing/unfinished-files.ts',
-    'cluster/supervisor/living-core.ts',
+    'cluster/supervisor/core-supervisor.ts',
     'web/front/playground/playground.ts',
   ],
   class: [

@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { LogOwner } from '../../kubernetes/components/log-collector/request.ts';
-import { appendAtomically } from '../../supervisor/store/append-whole.ts';
+import { appendAtomically } from '../../supervisor/store/append-atomically.ts';
 
 /** Lines of one container, as they lie in the store: one such record in each line of its files. */
 export interface Batch extends LogOwner {

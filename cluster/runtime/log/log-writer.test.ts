@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it, vi } from 'vitest';
-import { appendAtomically } from '../../supervisor/store/append-whole.ts';
+import { appendAtomically } from '../../supervisor/store/append-atomically.ts';
 import { LogWriter } from './log-writer.ts';
 
-vi.mock('../../supervisor/store/append-whole.ts', async (load) => {
-  const real = await load<typeof import('../../supervisor/store/append-whole.ts')>();
+vi.mock('../../supervisor/store/append-atomically.ts', async (load) => {
+  const real = await load<typeof import('../../supervisor/store/append-atomically.ts')>();
   return { appendWhole: vi.fn(real.appendAtomically) };
 });
 

@@ -4,7 +4,7 @@ import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { StringDecoder } from 'node:string_decoder';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
-import { appendAtomically } from '../../supervisor/store/append-whole.ts';
+import { appendAtomically } from '../../supervisor/store/append-atomically.ts';
 import { formatLogLine, type LogLine } from './log-line.ts';
 
 /** Longer lines are split into partial entries. */

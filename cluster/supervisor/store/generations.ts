@@ -9,9 +9,9 @@ import {
   statSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { appendAtomically } from './append-whole.ts';
+import { appendAtomically } from './append-atomically.ts';
+import { getChecksumPath, isIntact, writeChecksum } from './checksum.ts';
 import { renameSynced } from './rename-synced.ts';
-import { getChecksumPath, isIntact, writeChecksum } from './seal.ts';
 
 /**
  * Lists the generation numbers of the snapshots or logs in a state directory, newest first: 7 for

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, fdatasync, fsyncSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SavedLines } from '../../kubernetes/etcd/saved/saved-state.ts';
-import { appendAtomically } from './append-whole.ts';
+import { appendAtomically } from './append-atomically.ts';
 import {
   createGeneration,
   findCorruption,
@@ -9,7 +9,7 @@ import {
   pruneGenerations,
   readLines,
 } from './generations.ts';
-import { repairStateFiles } from './mend-files.ts';
+import { repairStateFiles } from './repair-state-files.ts';
 import { isLost, LogLost, takeLog } from './take-log.ts';
 
 /** How long what was written may wait for the disk. A crash of the program loses nothing, one of the machine so much. */

@@ -8,7 +8,7 @@ import {
   rmSync,
   statSync,
 } from 'node:fs';
-import { appendAtomically } from './append-whole.ts';
+import { appendAtomically } from './append-atomically.ts';
 import { renameSynced } from './rename-synced.ts';
 
 /** Another program has taken the log of a cluster, or its folder was deleted: what is written here, nobody reads again. */

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import type { Exercise } from '../../../exercises/index.ts';
 import { Grader } from '../../../grader/hosting.ts';
-import type { CoreSupervisor } from '../living-core.ts';
-import type { LearnerFileCache } from '../taken-files.ts';
-import { getFileVersion, watchSaves } from './notice-saves.ts';
+import type { CoreSupervisor } from '../core-supervisor.ts';
+import type { LearnerFileCache } from '../learner-file-cache.ts';
+import { getFileVersion, watchSaves } from './watch-saves.ts';
 
 export interface WatchPartsOptions {
   readonly exercises: readonly Exercise[];

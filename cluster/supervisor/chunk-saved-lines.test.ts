@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chunkSavedLines } from './cut-lines.ts';
+import { chunkSavedLines } from './chunk-saved-lines.ts';
 
 it('ends each chunk with the line that reaches the target length', () => {
   const chunks = [...chunkSavedLines({ snapshot: ['aa', 'bbbb', 'c', 'd'], log: ['e'] }, 3)];

@@ -2,9 +2,9 @@ import { closeSync, existsSync, mkdirSync, readdirSync, renameSync } from 'node:
 import { dirname, join } from 'node:path';
 import { MachineFault } from '../../../grader/index.ts';
 import { countNoun } from '../../../text/words.ts';
-import { type LogPosition, recoverHistory } from './chain-writes.ts';
+import { isIntact } from './checksum.ts';
 import { createGeneration, listGenerations, readLines } from './generations.ts';
-import { isIntact } from './seal.ts';
+import { type LogPosition, recoverHistory } from './recover-history.ts';
 
 /**
  * Where recovery starts: a snapshot or the empty state, followed by all logs from this generation

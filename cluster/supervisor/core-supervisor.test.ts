@@ -13,10 +13,10 @@ import { largeState } from '../kubernetes/testing/large-state.ts';
 import { createCertificates } from '../servers/certificates/certificates.ts';
 import { buildCoreBundle } from './core-bundle.ts';
 import { readCoreCode } from './core-code.ts';
-import { CoreSupervisor } from './living-core.ts';
-import { RuntimeStateFile } from './store/book-file.ts';
+import { CoreSupervisor } from './core-supervisor.ts';
+import { LearnerFileCache } from './learner-file-cache.ts';
+import { RuntimeStateFile } from './store/runtime-state-file.ts';
 import { StateFiles } from './store/state-files.ts';
-import { LearnerFileCache } from './taken-files.ts';
 
 const { admin, authority } = createCertificates(Date.now());
 const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as never));

@@ -11,10 +11,10 @@ import type { CoreBundle } from './core-bundle.ts';
 import { CoreLost, type CoreProcess } from './core-process.ts';
 import { CoreStarter, type CoreStarterOptions } from './core-starter.ts';
 import { type CallExternal, sendWithExternalCalls } from './external-calls.ts';
+import { FailureIsolator } from './failure-isolator.ts';
 import { type NewRequest, RequestQueue, type StreamedResponse } from './request-queue.ts';
 import { clusterNow } from './steady-clock.ts';
-import type { RuntimeStateFile } from './store/book-file.ts';
-import { FailureIsolator } from './suspects.ts';
+import type { RuntimeStateFile } from './store/runtime-state-file.ts';
 
 export interface CoreSupervisorOptions extends CoreStarterOptions {
   readonly runtimeStateFile: RuntimeStateFile;

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import type { CoreSupervisor } from '../living-core.ts';
-import { LearnerFileCache } from '../taken-files.ts';
-import { watchParts } from './follow-parts.ts';
+import type { CoreSupervisor } from '../core-supervisor.ts';
+import { LearnerFileCache } from '../learner-file-cache.ts';
+import { watchParts } from './watch-parts.ts';
 
 const exercise = readCatalog(courseRoot).find(({ id }) => id === 'addons/cluster-dns')!;
 const reference = join(courseRoot, 'grader/answer-keys', exercise.id, 'reference.ts');

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { RuntimeStateFile } from './book-file.ts';
+import { RuntimeStateFile } from './runtime-state-file.ts';
 
 let folder: string;
 let path: string;

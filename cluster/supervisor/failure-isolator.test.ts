@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FailureIsolator } from './suspects.ts';
+import { FailureIsolator } from './failure-isolator.ts';
 
 it('blames nothing for the first crash, but identifies the culprit of the second', () => {
   const isolator = new FailureIsolator();

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { buildCoreBundle, entryFile } from './core-bundle.ts';
-import { LearnerFileCache } from './taken-files.ts';
+import { LearnerFileCache } from './learner-file-cache.ts';
 
 const exercises = readCatalog(courseRoot).filter(({ id }) =>
   ['controllers/replicaset', 'scheduler/taints-tolerations'].includes(id),
