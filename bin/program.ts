@@ -5,9 +5,9 @@ import type { SetExitCode } from './exit-code.ts';
 import { addAuthorCommands } from './program/author-commands.ts';
 import { addClassCommands } from './program/class-commands.ts';
 import { addClusterCommands } from './program/cluster-commands.ts';
-import { groups } from './program/help-groups.ts';
-import { workspace } from './program/options.ts';
-import { collect, interference, wholeNumber } from './program/read-values.ts';
+import { helpGroups } from './program/help-groups.ts';
+import { workspaceOption } from './program/options.ts';
+import { collect, collectChoice, parseNonNegativeInt } from './program/read-values.ts';
 import { pager } from './terminal.ts';
 
 /** Defines the whole CLI. Each command's code is loaded only when it runs. */
@@ -37,8 +37,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
       .addHelpText('after', `\nExample:\n  ${example}`);
 
   command('launch', 'open the course in the terminal', 'npx course launch')
-    .helpGroup(groups.start)
-    .addOption(workspace())
+    .helpGroup(helpGroups.start)
+    .addOption(workspaceOption())
     .action(async (options) =>
       setExitCode(await (await import('./commands/launch.ts')).launch(options)),
     );
@@ -48,7 +48,7 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'create a workspace (default: my-cluster/); never overwrites files',
     'npx course init my-cluster',
   )
-    .helpGroup(groups.start)
+    .helpGroup(helpGroups.start)
     .action(async (dir) => (await import('./commands/init.ts')).init(dir));
 
   command(
@@ -56,14 +56,14 @@ export function createProgram(setExitCode: SetExitCode): Command {
     "list lessons and exercises, with what's done and what's next",
     'npx course list --json',
   )
-    .helpGroup(groups.start)
-    .addOption(workspace())
+    .helpGroup(helpGroups.start)
+    .addOption(workspaceOption())
     .option('--all', "list the full course, even if you're on the core path")
     .option('--json', 'print JSON')
     .action(async (options) => (await import('./commands/list.ts')).list(options));
 
   command('read <lesson>', 'print a lesson', `npx course read etcd/revisions | ${pager}`)
-    .helpGroup(groups.learn)
+    .helpGroup(helpGroups.learn)
     .action(async (lesson) => (await import('./commands/read.ts')).read(lesson));
 
   command(
@@ -71,7 +71,7 @@ export function createProgram(setExitCode: SetExitCode): Command {
     "print an exercise's brief",
     `npx course brief etcd/mvcc-store | ${pager}`,
   )
-    .helpGroup(groups.learn)
+    .helpGroup(helpGroups.learn)
     .action(async (exercise) => (await import('./commands/brief.ts')).brief(exercise));
 
   command(
@@ -79,7 +79,7 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'print a guide to the upstream code, to read after you pass',
     `npx course guide etcd/mvcc-store | ${pager}`,
   )
-    .helpGroup(groups.learn)
+    .helpGroup(helpGroups.learn)
     .option('--answer', "include the answer to the guide's question")
     .action(async (exercise, options) =>
       (await import('./commands/guide.ts')).guide(exercise, options),
@@ -90,8 +90,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     "show a type or function from the kit, or list an exercise's imports",
     'npx course types TxnRequest',
   )
-    .helpGroup(groups.learn)
-    .addOption(workspace())
+    .helpGroup(helpGroups.learn)
+    .addOption(workspaceOption())
     .option('--json', 'print JSON')
     .action(async (name, options) => (await import('./commands/types.ts')).types(name, options));
 
@@ -100,8 +100,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     "take a lesson's quiz, one question at a time",
     'npx course quiz etcd/revisions',
   )
-    .helpGroup(groups.learn)
-    .addOption(workspace())
+    .helpGroup(helpGroups.learn)
+    .addOption(workspaceOption())
     .option('--answers', 'print the questions with their answers')
     .action(async (lesson, options) => (await import('./commands/quiz.ts')).quiz(lesson, options));
 
@@ -110,8 +110,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     "open an exercise's file in your editor",
     'npx course open etcd/mvcc-store',
   )
-    .helpGroup(groups.learn)
-    .addOption(workspace())
+    .helpGroup(helpGroups.learn)
+    .addOption(workspaceOption())
     .action(async (exercise, options) =>
       (await import('./commands/open.ts')).open(exercise, options),
     );
@@ -121,14 +121,14 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'grade your work (default: the current exercise)',
     'npx course grade etcd/mvcc-store --watch',
   )
-    .helpGroup(groups.learn)
-    .addOption(workspace())
+    .helpGroup(helpGroups.learn)
+    .addOption(workspaceOption())
     .option('--all', 'grade every exercise')
     .option('--watch', 'regrade on every save until you press Ctrl+C')
     .option('--json', 'print JSON (same as --reporter json)')
     .addOption(new Option('--reporter <form>', 'output format').choices(reporters).default('text'))
     .option('--unfold', 'show every failure in full, not just the first')
-    .option('--seed <n>', 'reuse the random input from an earlier run', wholeNumber)
+    .option('--seed <n>', 'reuse the random input from an earlier run', parseNonNegativeInt)
     .addOption(
       new Option('--view <view>', "show the full result, or only what's visible in a class")
         .choices(['practice', 'class'])
@@ -148,8 +148,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'watch your code in action, even before it passes; takes a ★ exercise or finale (default: your latest ★)',
     'npx course scene controllers/replicaset',
   )
-    .helpGroup(groups.watch)
-    .addOption(workspace())
+    .helpGroup(helpGroups.watch)
+    .addOption(workspaceOption())
     .option('--json', 'print JSON, one event per line')
     .action(async (name, options) =>
       setExitCode(await (await import('./commands/scene/scene.ts')).scene(name, options)),
@@ -160,17 +160,22 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'run a simulation and print what happens',
     'npx course simulate etcd/mvcc-store --steps 10 --do 4:delete-web',
   )
-    .helpGroup(groups.watch)
-    .addOption(workspace())
+    .helpGroup(helpGroups.watch)
+    .addOption(workspaceOption())
     .option(
       '--with <exercise>',
       'use your solution to this exercise; repeatable (default: all that have passed)',
       collect,
     )
     .option('--references', 'use only the reference solutions')
-    .option('--seed <n>', 'random seed; each seed produces different events', wholeNumber, 1)
-    .option('--steps <n>', 'number of steps to run', wholeNumber, 12)
-    .option('--do <step:choice>', 'make a choice after the given step; repeatable', interference)
+    .option(
+      '--seed <n>',
+      'random seed; each seed produces different events',
+      parseNonNegativeInt,
+      1,
+    )
+    .option('--steps <n>', 'number of steps to run', parseNonNegativeInt, 12)
+    .option('--do <step:choice>', 'make a choice after the given step; repeatable', collectChoice)
     .option('--pictures', 'draw every frame (a terminal always shows the last one)')
     .option('--json', 'print JSON')
     .action(async (name, options) =>
@@ -182,15 +187,20 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'simulate a whole cluster, using your solutions that have passed',
     'npx course story --with controllers/replicaset --bisect',
   )
-    .helpGroup(groups.watch)
-    .addOption(workspace())
+    .helpGroup(helpGroups.watch)
+    .addOption(workspaceOption())
     .option(
       '--with <exercise...>',
       'use your solutions to these exercises (default: all that have passed)',
     )
     .option('--references', 'use only the reference solutions')
     .option('--bisect', 'if the story stops early, find which of your files causes it')
-    .option('--seed <n>', 'random seed; each seed delays different messages', wholeNumber, 1)
+    .option(
+      '--seed <n>',
+      'random seed; each seed delays different messages',
+      parseNonNegativeInt,
+      1,
+    )
     .option('--pictures', 'draw every frame (a terminal always shows the last one)')
     .option('--json', 'print JSON')
     .action(async (options) =>
@@ -202,10 +212,10 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'replay a failing test step by step to see what your code did',
     'npx course trace etcd/raft-leader-election',
   )
-    .helpGroup(groups.stuck)
-    .addOption(workspace())
+    .helpGroup(helpGroups.stuck)
+    .addOption(workspaceOption())
     .option('--test <name>', 'part of a test name (default: the first failing test)')
-    .option('--seed <n>', 'reuse the random input from an earlier run', wholeNumber)
+    .option('--seed <n>', 'reuse the random input from an earlier run', parseNonNegativeInt)
     .option('--json', 'print JSON')
     .action(async (exercise, options) =>
       setExitCode(await (await import('./commands/trace.ts')).trace(exercise, options)),
@@ -216,11 +226,11 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'debug a failing test, with breakpoints in your own file',
     'npx course debug etcd/mvcc-store',
   )
-    .helpGroup(groups.stuck)
-    .addOption(workspace())
+    .helpGroup(helpGroups.stuck)
+    .addOption(workspaceOption())
     .option('--test <name>', 'part of a test name (default: the first failing test)')
-    .option('--seed <n>', 'reuse the random input from an earlier run', wholeNumber)
-    .option('--port <n>', 'port for the debugger to attach to', wholeNumber, exercisePort)
+    .option('--seed <n>', 'reuse the random input from an earlier run', parseNonNegativeInt)
+    .option('--port <n>', 'port for the debugger to attach to', parseNonNegativeInt, exercisePort)
     .addOption(new Option('--stay', 'wait for Enter before exiting').hideHelp())
     .action(async (exercise, options) =>
       setExitCode(await (await import('./commands/debug.ts')).debug(exercise, options)),
@@ -231,8 +241,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     "summarize what you've built, as Markdown for a README",
     'npx course built --save',
   )
-    .helpGroup(groups.watch)
-    .addOption(workspace())
+    .helpGroup(helpGroups.watch)
+    .addOption(workspaceOption())
     .option('--save', 'save it as what-i-built.md in your workspace; never overwrites')
     .action(async (options) => (await import('./commands/built.ts')).built(options));
 
@@ -241,8 +251,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'package your work as a single file to submit',
     'npx course hand-in --assignment week-1.json',
   )
-    .helpGroup(groups.school)
-    .addOption(workspace())
+    .helpGroup(helpGroups.school)
+    .addOption(workspaceOption())
     .option(
       '--assignment <json>',
       "the assignment file from your teacher (default: assignment.json in your workspace, or else every exercise you've started)",
@@ -261,8 +271,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'show the next hint for the first failing test group',
     'npx course hint etcd/mvcc-store',
   )
-    .helpGroup(groups.stuck)
-    .addOption(workspace())
+    .helpGroup(helpGroups.stuck)
+    .addOption(workspaceOption())
     .option('--group <title>', 'show hints for a different test group')
     .action(async (exercise, n, options) =>
       (await import('./commands/hint.ts')).hint(exercise, n, options),
@@ -273,8 +283,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'compare your file with the stub and, once you pass, with the reference solution',
     'npx course diff etcd/mvcc-store',
   )
-    .helpGroup(groups.stuck)
-    .addOption(workspace())
+    .helpGroup(helpGroups.stuck)
+    .addOption(workspaceOption())
     .action(async (exercise, options) =>
       (await import('./commands/diff.ts')).diff(exercise, options),
     );
@@ -284,8 +294,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     "show the reference solution once you've passed",
     'npx course solution etcd/mvcc-store',
   )
-    .helpGroup(groups.stuck)
-    .addOption(workspace())
+    .helpGroup(helpGroups.stuck)
+    .addOption(workspaceOption())
     .option('--unlock', 'for teachers: show it without passing first')
     .action(async (exercise, options) =>
       (await import('./commands/solution.ts')).solution(exercise, options),
@@ -296,16 +306,16 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'back up your file and restore the stub',
     'npx course reset etcd/mvcc-store',
   )
-    .helpGroup(groups.workspace)
-    .addOption(workspace())
+    .helpGroup(helpGroups.workspace)
+    .addOption(workspaceOption())
     .option('--yes', 'skip the confirmation prompt')
     .action(async (exercise, options) =>
       (await import('./commands/reset.ts')).reset(exercise, options),
     );
 
   command('undo', 'restore the file that the last reset or update replaced', 'npx course undo')
-    .helpGroup(groups.workspace)
-    .addOption(workspace())
+    .helpGroup(helpGroups.workspace)
+    .addOption(workspaceOption())
     .option('--redo', 'reverse the last undo')
     .action(async (options) => (await import('./commands/undo.ts')).undo(options));
 
@@ -314,8 +324,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'merge new course content into your workspace, keeping your work; backs up each file first',
     'npx course update --dry-run',
   )
-    .helpGroup(groups.workspace)
-    .addOption(workspace())
+    .helpGroup(helpGroups.workspace)
+    .addOption(workspaceOption())
     .option('--dry-run', 'show what would change without changing anything')
     .action(async (options) => (await import('./commands/update.ts')).update(options));
 
@@ -324,8 +334,8 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'show or set the language of lessons, briefs and hints; auto follows your locale',
     'npx course language zh-CN',
   )
-    .helpGroup(groups.workspace)
-    .addOption(workspace())
+    .helpGroup(helpGroups.workspace)
+    .addOption(workspaceOption())
     .action(async (tag, options) =>
       (await import('./commands/language.ts')).language(tag, options),
     );
@@ -335,20 +345,20 @@ export function createProgram(setExitCode: SetExitCode): Command {
     'print a shell completion script for bash, zsh or fish',
     'npx course completion bash > ~/.course.bash && source ~/.course.bash',
   )
-    .helpGroup(groups.workspace)
+    .helpGroup(helpGroups.workspace)
     .addOption(new Option('--words', 'list completions for these words').hideHelp())
     .action(async (words, options) =>
       (await import('./commands/completion.ts')).completion(program, words, options),
     );
 
   command('doctor', 'check your setup and suggest fixes', 'npx course doctor')
-    .helpGroup(groups.workspace)
-    .addOption(workspace())
+    .helpGroup(helpGroups.workspace)
+    .addOption(workspaceOption())
     .option('--json', 'print JSON')
     .action(async (options) => (await import('./commands/doctor.ts')).doctor(options));
 
   addClusterCommands(program, setExitCode);
   addClassCommands(program, setExitCode);
   addAuthorCommands(program, setExitCode);
-  return program.commandsGroup(groups.other).helpCommand(true);
+  return program.commandsGroup(helpGroups.other).helpCommand(true);
 }

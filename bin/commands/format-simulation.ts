@@ -9,7 +9,7 @@ import {
   wrapLine,
 } from '../../text/index.ts';
 import { listNames } from '../../text/words.ts';
-import { pictureLines } from '../pictures/picture-lines.ts';
+import { renderPicture } from '../pictures/picture-lines.ts';
 
 /**
  * One frame of a simulation run, with the step it follows and the label of the choice that caused
@@ -69,7 +69,7 @@ export function formatSimulationText(
     sentenceNumber += frame.sentences.length;
     const drawn =
       style.pictures === 'all' || (style.pictures === 'last' && index === frames.length - 1);
-    if (drawn) lines.push([], ...pictureLines(frame), []);
+    if (drawn) lines.push([], ...renderPicture(frame), []);
   }
   return printLines([...lines, [], ...formatFooter(frames.at(-1)!.frame, style.width)], style);
 }
@@ -90,7 +90,7 @@ export function formatSimulationJson(
     step,
     did,
     ...frame,
-    picture: pictureLines(frame).map((row) => plainText(row).trimEnd()),
+    picture: renderPicture(frame).map((row) => plainText(row).trimEnd()),
   }));
   return `${JSON.stringify({ format: 'course/simulation/v1', ...info, moments }, null, 2)}\n`;
 }

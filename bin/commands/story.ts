@@ -30,17 +30,17 @@ export async function story(options: StoryOptions): Promise<ExitCode> {
   const { id } = getStoryOwner(courseRoot);
   const catalog = readCatalog(courseRoot);
   const parts = chooseOwnParts({ id, label: 'the story' }, catalog, options);
-  const cast = { catalog, seed: options.seed, ...parts };
+  const config = { catalog, seed: options.seed, ...parts };
   try {
-    const result = await playStory(cast);
-    const info = { simulation: id, own: cast.own, seed: cast.seed };
+    const result = await playStory(config);
+    const info = { simulation: id, own: config.own, seed: config.seed };
     const frames = result.frames.map((frame, step) => ({ step, did: null, frame }));
     printSimulation({ ...info, title: result.title, about: result.about }, frames, {
       ...options,
       footer: howToSeeAll,
     });
     if (!result.frames.at(-1)!.failed) return exitCode.success;
-    if (cast.own.length > 0) await explainFailure(cast, result.frames, options);
+    if (config.own.length > 0) await explainFailure(config, result.frames, options);
     return exitCode.notPassed;
   } catch (error) {
     reportMissingPart(error);
@@ -50,18 +50,18 @@ export async function story(options: StoryOptions): Promise<ExitCode> {
 
 /** Explains why the story stopped early. Writes to stderr so that --json output stays valid. */
 async function explainFailure(
-  cast: StoryConfig,
-  moments: PlayedStory['frames'],
+  config: StoryConfig,
+  frames: PlayedStory['frames'],
   { bisect }: StoryOptions,
 ): Promise<void> {
-  const chapters = countChapters(moments);
-  const referenceRun = await playStory({ ...cast, own: [] }, chapters);
-  const divergence = findDivergence(referenceRun.frames, moments);
-  if (divergence) printText(formatDivergence(divergence, cast.own, bisect), process.stderr);
+  const chapters = countChapters(frames);
+  const referenceRun = await playStory({ ...config, own: [] }, chapters);
+  const divergence = findDivergence(referenceRun.frames, frames);
+  if (divergence) printText(formatDivergence(divergence, config.own, bisect), process.stderr);
   if (!bisect) return;
   const failsWithin = (maxChapters?: number) => async (own: readonly string[]) =>
     // The full set is already known to fail.
-    own === cast.own || (await playStory({ ...cast, own }, maxChapters)).frames.at(-1)!.failed;
+    own === config.own || (await playStory({ ...config, own }, maxChapters)).frames.at(-1)!.failed;
   const hints = { suspect: divergence?.part ?? undefined, failsEarly: failsWithin(chapters) };
-  printText(formatCulprits(await findCulprits(cast.own, failsWithin(), hints)), process.stderr);
+  printText(formatCulprits(await findCulprits(config.own, failsWithin(), hints)), process.stderr);
 }

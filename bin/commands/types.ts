@@ -9,7 +9,7 @@ import { type Line, line, printLines } from '../../text/index.ts';
 import { findExercise } from '../find-exercise.ts';
 import { type KitType, type KitTypes, listKitImports, searchKit } from '../kit-types/kit-type.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
-import { declarationLines, listLines } from '../kit-types/type-lines.ts';
+import { renderDeclaration, renderTypeList } from '../kit-types/type-lines.ts';
 import { openSession } from '../session.ts';
 import { getPageStyle, printColored, printJson } from '../terminal.ts';
 
@@ -48,14 +48,14 @@ function findExerciseOrSuggestType(name: string, kit: KitTypes): Exercise {
 function printType(type: KitType, kit: KitTypes): void {
   const used = type.uses.map((name) => kit.get(name)!);
   const related = used.length > 0 ? [[], ...formatTypeList('Related types:', used)] : [];
-  print([...declarationLines(type, getPageStyle().width), ...related]);
+  print([...renderDeclaration(type, getPageStyle().width), ...related]);
 }
 
 /** Formats a list of types, followed by the command that shows one of them. */
 function formatTypeList(heading: string, listed: readonly KitType[]): Line[] {
   const [first] = listed;
   if (!first) return [line(`${heading} nothing`)];
-  const lines = listLines(heading, listed, getPageStyle().width);
+  const lines = renderTypeList(heading, listed, getPageStyle().width);
   return [...lines, [], line(`To see one of them: npx course types ${first.name}`)];
 }
 

@@ -1,51 +1,57 @@
 import { dirname, join } from 'node:path';
 
-/** A name in another file; `*` stands for the whole file. */
-export interface Link {
+/** A reference to a name in a declaration file. The name `*` means the whole module. */
+export interface SymbolRef {
   readonly path: string;
   readonly name: string;
 }
 
 /** What a `.d.ts` file declares, imports and exports. */
 export interface DeclarationFile {
-  /** The text of each name, with its comment. Overloads stand together. */
+  /** The source text of each declaration, including its doc comment. Overloads are joined. */
   readonly declared: ReadonlyMap<string, string>;
-  readonly imported: ReadonlyMap<string, Link>;
-  readonly exported: ReadonlyMap<string, Link>;
-  /** The files of `export *`. */
-  readonly passedOn: readonly string[];
+  readonly imported: ReadonlyMap<string, SymbolRef>;
+  readonly exported: ReadonlyMap<string, SymbolRef>;
+  /** The files re-exported with `export *`. */
+  readonly starExports: readonly string[];
 }
 
-/** The compiler begins each statement at the margin, and indents or closes with all its other lines. */
-const statements = /^(\/\*\*(?:[^*]|\*(?!\/))*\*\/\n)?([a-z].*(?:\n[ \t})\]>].*)*)/gm;
-const declaration =
+/**
+ * Matches a top-level statement. The compiler starts each at column 0, and its other lines are
+ * indented or start with a closing bracket.
+ */
+const statementPattern = /^(\/\*\*(?:[^*]|\*(?!\/))*\*\/\n)?([a-z].*(?:\n[ \t})\]>].*)*)/gm;
+const declarationPattern =
   /^(export )?(?:declare )?(?:abstract )?(?:interface|type|class|function|const) (\w+)/;
-const link = /^(import|export) (?:type )?(?:\{([^}]*)\}|\*(?: as (\w+))?) from ['"](.+)\.js['"]/;
+const importExportPattern =
+  /^(import|export) (?:type )?(?:\{([^}]*)\}|\*(?: as (\w+))?) from ['"](.+)\.js['"]/;
 
-/** Reads a `.d.ts` file as the compiler writes it. */
+/** Parses a `.d.ts` file. Relies on the compiler's output formatting. */
 export function parseDeclarationFile(path: string, text: string): DeclarationFile {
   const declared = new Map<string, string>();
-  const links = { import: new Map<string, Link>(), export: new Map<string, Link>() };
-  const passedOn: string[] = [];
-  for (const [, comment = '', code = ''] of text.matchAll(statements)) {
-    const [, isExported, name] = declaration.exec(code) ?? [];
+  const links = { import: new Map<string, SymbolRef>(), export: new Map<string, SymbolRef>() };
+  const starExports: string[] = [];
+  for (const [, comment = '', code = ''] of text.matchAll(statementPattern)) {
+    const [, isExported, name] = declarationPattern.exec(code) ?? [];
     if (name) {
-      const plain = comment + code.replace(/^(export )?(declare )?/, '');
-      declared.set(name, declared.has(name) ? `${declared.get(name)}\n${plain}` : plain);
+      const source = comment + code.replace(/^(export )?(declare )?/, '');
+      declared.set(name, declared.has(name) ? `${declared.get(name)}\n${source}` : source);
       if (isExported) links.export.set(name, { path, name });
     }
-    const [, way, list, whole, from] = link.exec(code) ?? [];
+    const [, keyword, list, namespace, from] = importExportPattern.exec(code) ?? [];
     if (!from) continue;
     const target = join(dirname(path), `${from}.d.ts`);
-    if (list === undefined && !whole) passedOn.push(target);
-    for (const [there, here] of whole ? [['*', whole] as const] : listNames(list ?? ''))
-      links[way as keyof typeof links].set(here, { path: target, name: there });
+    if (list === undefined && !namespace) starExports.push(target);
+    for (const [sourceName, localName] of namespace
+      ? [['*', namespace] as const]
+      : parseSpecifiers(list ?? ''))
+      links[keyword as keyof typeof links].set(localName, { path: target, name: sourceName });
   }
-  return { declared, imported: links.import, exported: links.export, passedOn };
+  return { declared, imported: links.import, exported: links.export, starExports };
 }
 
-/** `type A, B as C` gives `[A, A]` and `[B, C]`. */
-function listNames(list: string): (readonly [string, string])[] {
+/** Parses an import or export list: `type A, B as C` returns `[A, A]` and `[B, C]`. */
+function parseSpecifiers(list: string): (readonly [string, string])[] {
   const items = list.matchAll(/(?:\btype )?(\w+)(?: as (\w+))?/g);
-  return Array.from(items, ([, there, here = there]) => [there!, here!]);
+  return Array.from(items, ([, sourceName, localName = sourceName]) => [sourceName!, localName!]);
 }

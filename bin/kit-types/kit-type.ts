@@ -1,21 +1,24 @@
 import { foldForSearch } from '../../text/index.ts';
 
-/** A name that `course/kit` exports: a type, a class, a function or a constant. */
+/** One export of `course/kit`: a type, class, function or constant. */
 export interface KitType {
   readonly name: string;
   readonly kind: 'type' | 'class' | 'function' | 'const';
-  /** The first sentence of its comment; empty if it has none. */
+  /** The first sentence of its doc comment, or an empty string. */
   readonly summary: string;
-  /** Its declaration with all comments, and then those that it needs and that the kit does not export. */
+  /**
+   * Its declaration with comments, followed by the declarations it depends on that the kit doesn't
+   * export.
+   */
   readonly declaration: string;
-  /** The exported names that the declaration uses, in its order. */
+  /** The kit exports that the declaration uses, in order of appearance. */
   readonly uses: readonly string[];
 }
 
-/** All of the kit, by name. */
+/** All of the kit's exports, by name. */
 export type KitTypes = ReadonlyMap<string, KitType>;
 
-/** The names of the kit that a file imports, sorted. */
+/** Returns the names that a file imports from the kit, sorted. */
 export function listKitImports(code: string): string[] {
   const lists = code.matchAll(/^(?:import|export) (?:type )?\{([^}]*)\} from 'course\/kit'/gm);
   const names = [...lists].flatMap(([, list]) =>
@@ -24,14 +27,17 @@ export function listKitImports(code: string): string[] {
   return [...new Set(names)].sort((a, b) => a.localeCompare(b, 'en'));
 }
 
-/** The names that contain a word, the shortest first; then those that have a field or a method of that name. */
-export function searchKit(kit: KitTypes, word: string): string[] {
-  const wanted = foldForSearch(word).trim();
-  const all = [...kit.values()];
-  const byName = all
-    .filter(({ name }) => name.toLowerCase().includes(wanted))
+/**
+ * Returns the names that contain the query, shortest first, followed by the types that have a field
+ * or method of that name.
+ */
+export function searchKit(kit: KitTypes, query: string): string[] {
+  const needle = foldForSearch(query).trim();
+  const types = [...kit.values()];
+  const byName = types
+    .filter(({ name }) => name.toLowerCase().includes(needle))
     .sort((a, b) => a.name.length - b.name.length);
-  const member = new RegExp(`^ +(readonly )?${wanted.replace(/\W/g, '\\$&')}[?:(<]`, 'im');
-  const byMember = all.filter(({ declaration }) => member.test(declaration));
+  const memberPattern = new RegExp(`^ +(readonly )?${needle.replace(/\W/g, '\\$&')}[?:(<]`, 'im');
+  const byMember = types.filter(({ declaration }) => memberPattern.test(declaration));
   return [...new Set([...byName, ...byMember].map(({ name }) => name))];
 }

@@ -7,11 +7,11 @@ import { courseRoot, kitTypes } from '../../grader/index.ts';
 import { lineWidth } from '../../text/line.ts';
 import { listKitImports, searchKit } from './kit-type.ts';
 import { readKitTypes } from './read-kit-types.ts';
-import { declarationLines } from './type-lines.ts';
+import { renderDeclaration } from './type-lines.ts';
 
 const kit = readKitTypes(kitTypes);
 
-it('knows each value of the kit, and each name that a stub imports', () => {
+it('includes every value in the kit and every name that a stub imports', () => {
   const imported = readCatalog(courseRoot).flatMap(({ dir }) =>
     listKitImports(readFileSync(join(dir, publicFiles.stub), 'utf8')),
   );
@@ -19,15 +19,15 @@ it('knows each value of the kit, and each name that a stub imports', () => {
   expect([...Object.keys(values), ...imported].filter((name) => !kit.has(name))).toEqual([]);
 });
 
-it('gives each declaration whole, and it fits a narrow screen', () => {
+it('returns complete declarations that fit a narrow screen', () => {
   for (const type of kit.values()) {
     const code = type.declaration.replace(/\/\*[\s\S]*?\*\//g, '');
     expect(code.split('{').length, type.name).toBe(code.split('}').length);
-    expect(Math.max(...declarationLines(type, 56).map(lineWidth)), type.name).toBeLessThan(57);
+    expect(Math.max(...renderDeclaration(type, 56).map(lineWidth)), type.name).toBeLessThan(57);
   }
 });
 
-it('follows a name to the type that is meant in its own file', () => {
+it('resolves each name in the scope of its own file', () => {
   expect(kit.get('TxnRequest')?.uses).toEqual(['Compare', 'RequestOp']);
   expect(kit.get('ErrorEvent')?.uses).toEqual(['ApiStatus']);
   expect(kit.get('EndpointPort')?.declaration).toContain('EndpointSlice');
@@ -35,7 +35,7 @@ it('follows a name to the type that is meant in its own file', () => {
   expect(kit.get('RegistryWatch')?.declaration).toContain('type Event = WatchEvent');
 });
 
-it('finds names by a part, and types by a field', () => {
+it('searches by part of a name, and by field name', () => {
   expect(searchKit(kit, 'txnreq')).toEqual(['TxnRequest', 'checkTxnRequest']);
   expect(searchKit(kit, 'hasBookmarks')).toEqual(['RegistryWatchParts']);
 });

@@ -1,39 +1,42 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type DeclarationFile, type Link, parseDeclarationFile } from './declaration-file.ts';
+import { type DeclarationFile, parseDeclarationFile, type SymbolRef } from './declaration-file.ts';
 import type { KitType, KitTypes } from './kit-type.ts';
 
-/** Reads the declarations that the build wrote to `dir`, the same that editors show. It starts no compiler. */
+/**
+ * Reads the kit's declarations from the `.d.ts` files that the build wrote to `dir`, which editors
+ * also use. Doesn't start a compiler.
+ */
 export function readKitTypes(dir: string): KitTypes {
   const files = new DeclarationFiles();
   const exported = files.exportsOf(join(dir, 'index.d.ts'));
-  const publicNames = new Map([...exported].map(([name, link]) => [idOf(link), name]));
+  const publicNames = new Map([...exported].map(([name, ref]) => [getRefId(ref), name]));
   return new Map(
-    [...exported].map(([name, link]) => [name, describe(name, link, files, publicNames)]),
+    [...exported].map(([name, ref]) => [name, createKitType(name, ref, files, publicNames)]),
   );
 }
 
-function idOf({ path, name }: Link): string {
+function getRefId({ path, name }: SymbolRef): string {
   return `${path}#${name}`;
 }
 
-function describe(
+function createKitType(
   name: string,
-  link: Link,
+  ref: SymbolRef,
   files: DeclarationFiles,
   publicNames: ReadonlyMap<string, string>,
 ): KitType {
-  const shown = new Map([[idOf(link), link]]);
+  const included = new Map([[getRefId(ref), ref]]);
   const uses = new Set<string>();
-  for (const each of shown.values())
-    for (const used of files.usedBy(each)) {
-      const known = publicNames.get(idOf(used));
-      if (known === undefined) shown.set(idOf(used), used);
-      else if (known !== name) uses.add(known);
+  for (const current of included.values())
+    for (const used of files.usedBy(current)) {
+      const publicName = publicNames.get(getRefId(used));
+      if (publicName === undefined) included.set(getRefId(used), used);
+      else if (publicName !== name) uses.add(publicName);
     }
-  const declaration = Array.from(shown.values(), (each) => files.textOf(each))
+  const declaration = Array.from(included.values(), (current) => files.textOf(current))
     .join('\n\n')
-    .replace(new RegExp(`^(\\w+) ${link.name}\\b`, 'm'), `$1 ${name}`)
+    .replace(new RegExp(`^(\\w+) ${ref.name}\\b`, 'm'), `$1 ${name}`)
     .replace(/^ +(#private|private .*);\n/gm, '');
   const kind = /^(?:abstract )?(class|function|const) /.exec(withoutComments(declaration).trim());
   return {
@@ -47,56 +50,59 @@ function describe(
 
 function summarize(declaration: string): string {
   const [, comment = ''] = /^\/\*\*([\s\S]*?)\*\//.exec(declaration) ?? [];
-  const words = comment.replace(/\s*\n\s*\*?\s*/g, ' ').trim();
-  return /^.*?[.?](?= [A-Z`]|$)/.exec(words)?.[0] ?? words;
+  const text = comment.replace(/\s*\n\s*\*?\s*/g, ' ').trim();
+  return /^.*?[.?](?= [A-Z`]|$)/.exec(text)?.[0] ?? text;
 }
 
 function withoutComments(code: string): string {
   return code.replace(/\/\*[\s\S]*?\*\//g, '');
 }
 
-/** A quoted text, or a name that is no field and no parameter, perhaps behind that of a whole file. */
-const mentions = /'[^']*'|"[^"]*"|\b(\w+)(?:\.(\w+))?\b(?!\??[:(])/g;
+/**
+ * Matches a string literal, or an identifier (optionally namespace-qualified) that isn't a field or
+ * parameter name.
+ */
+const referencePattern = /'[^']*'|"[^"]*"|\b(\w+)(?:\.(\w+))?\b(?!\??[:(])/g;
 
-/** The files, each read once, and where their names lead. */
+/** Caches parsed declaration files and resolves names across them. */
 class DeclarationFiles {
   readonly #files = new Map<string, DeclarationFile>();
-  readonly #exports = new Map<string, Map<string, Link>>();
+  readonly #exports = new Map<string, Map<string, SymbolRef>>();
 
-  /** Where each name that a file exports is declared. */
-  exportsOf(path: string): ReadonlyMap<string, Link> {
-    const known = this.#exports.get(path);
-    if (known) return known;
-    const { exported, passedOn } = this.#file(path);
-    const all = new Map(passedOn.flatMap((other) => [...this.exportsOf(other)]));
-    this.#exports.set(path, all);
-    for (const [name, link] of exported) {
-      const home = link.path === path ? link : this.#follow(link);
-      if (home) all.set(name, home);
+  /** Maps each name that a file exports to its declaration. */
+  exportsOf(path: string): ReadonlyMap<string, SymbolRef> {
+    const cached = this.#exports.get(path);
+    if (cached) return cached;
+    const { exported, starExports } = this.#load(path);
+    const exports = new Map(starExports.flatMap((other) => [...this.exportsOf(other)]));
+    this.#exports.set(path, exports);
+    for (const [name, ref] of exported) {
+      const declaredAt = ref.path === path ? ref : this.#resolve(ref);
+      if (declaredAt) exports.set(name, declaredAt);
     }
-    return all;
+    return exports;
   }
 
-  textOf({ path, name }: Link): string {
-    return this.#file(path).declared.get(name)!;
+  textOf({ path, name }: SymbolRef): string {
+    return this.#load(path).declared.get(name)!;
   }
 
-  /** The declarations that this one names. */
-  usedBy(link: Link): Link[] {
-    const { declared, imported } = this.#file(link.path);
-    const found = withoutComments(this.textOf(link)).matchAll(mentions);
-    return [...found].flatMap(([, name = '', member = '']) => {
-      if (declared.has(name)) return { path: link.path, name };
+  /** Returns the declarations that this one refers to. */
+  usedBy(ref: SymbolRef): SymbolRef[] {
+    const { declared, imported } = this.#load(ref.path);
+    const matches = withoutComments(this.textOf(ref)).matchAll(referencePattern);
+    return [...matches].flatMap(([, name = '', member = '']) => {
+      if (declared.has(name)) return { path: ref.path, name };
       const from = imported.get(name);
-      return (from && this.#follow(from.name === '*' ? { ...from, name: member } : from)) ?? [];
+      return (from && this.#resolve(from.name === '*' ? { ...from, name: member } : from)) ?? [];
     });
   }
 
-  #follow({ path, name }: Link): Link | undefined {
+  #resolve({ path, name }: SymbolRef): SymbolRef | undefined {
     return this.exportsOf(path).get(name);
   }
 
-  #file(path: string): DeclarationFile {
+  #load(path: string): DeclarationFile {
     const file = this.#files.get(path) ?? parseDeclarationFile(path, readFileSync(path, 'utf8'));
     this.#files.set(path, file);
     return file;

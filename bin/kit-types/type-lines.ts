@@ -1,51 +1,56 @@
 import { cutAtWord, fillLine, indentLines, type Line, span, wrapLine } from '../../text/index.ts';
 import type { KitType } from './kit-type.ts';
 
-/** A comment with its indentation, or a line of code. */
-const parts = /^( *)(?:\/\*\*([\s\S]*?)\*\/|(.*))$/gm;
+/** Matches indentation followed by a doc comment or a line of code. */
+const segmentPattern = /^( *)(?:\/\*\*([\s\S]*?)\*\/|(.*))$/gm;
 
-/** A declaration in lines of this width. The types that can be looked up from it stand out. */
-export function declarationLines({ declaration, uses }: KitType, width: number): Line[] {
-  return [...declaration.matchAll(parts)].flatMap(([, spaces = '', comment, code = '']) => {
-    const indent = spaces.slice(spaces.length / 2);
-    if (comment !== undefined) return commentLines(comment, indent, width);
-    const words = code
-      .split(/\b/)
-      .map((word) => (uses.includes(word) ? span(word, 'accent') : span(word)));
-    const [first = [], ...rest] = wrapLine(words, width - indent.length - 4);
-    return [[span(indent), ...first], ...rest.map((row) => [span(`${indent}    `), ...row])];
-  });
+/** Renders a declaration at this width, highlighting the types that can be looked up. */
+export function renderDeclaration({ declaration, uses }: KitType, width: number): Line[] {
+  return [...declaration.matchAll(segmentPattern)].flatMap(
+    ([, spaces = '', comment, code = '']) => {
+      const indent = spaces.slice(spaces.length / 2);
+      if (comment !== undefined) return renderComment(comment, indent, width);
+      const words = code
+        .split(/\b/)
+        .map((word) => (uses.includes(word) ? span(word, 'accent') : span(word)));
+      const [first = [], ...rest] = wrapLine(words, width - indent.length - 4);
+      return [[span(indent), ...first], ...rest.map((row) => [span(`${indent}    `), ...row])];
+    },
+  );
 }
 
-/** Paragraphs and the items of a list each begin a line. Upstream's links would take more rows than its words. */
-function commentLines(comment: string, indent: string, width: number): Line[] {
-  const mark = span(`${indent}// `, 'muted');
+/**
+ * Renders a doc comment, starting a new line for each paragraph and list item. Drops upstream's
+ * "More info" links, which would take more rows than the text.
+ */
+function renderComment(comment: string, indent: string, width: number): Line[] {
+  const prefix = span(`${indent}// `, 'muted');
   return comment
     .replace(/^ *\* ?/gm, '')
     .replace(/ More info: http\S+/g, '')
     .trim()
     .split(/\n\s*\n|\n(?=- )/)
     .flatMap((text) =>
-      wrapLine([span(text.replace(/\s+/g, ' '), 'muted')], width - mark.text.length),
+      wrapLine([span(text.replace(/\s+/g, ' '), 'muted')], width - prefix.text.length),
     )
-    .map((row) => [mark, ...row]);
+    .map((row) => [prefix, ...row]);
 }
 
-const widestName = 26;
+const maxNameWidth = 26;
 
-/** One line for each: the name, and as much of what it is as has room. */
-export function summaryLines(types: readonly KitType[], width: number): Line[] {
-  const column = Math.min(widestName, Math.max(0, ...types.map(({ name }) => name.length)));
+/** Renders one line per type: its name and as much of its summary as fits. */
+export function renderTypeSummaries(types: readonly KitType[], width: number): Line[] {
+  const column = Math.min(maxNameWidth, Math.max(0, ...types.map(({ name }) => name.length)));
   return types.map(({ name, summary }) => {
-    const room = Math.max(column, name.length) + 2;
+    const nameWidth = Math.max(column, name.length) + 2;
     return [
-      ...fillLine([span(name, 'strong')], room),
-      ...cutAtWord([span(summary, 'muted')], width - room),
+      ...fillLine([span(name, 'strong')], nameWidth),
+      ...cutAtWord([span(summary, 'muted')], width - nameWidth),
     ];
   });
 }
 
-/** A heading with such lines below it. */
-export function listLines(heading: string, types: readonly KitType[], width: number): Line[] {
-  return [[span(heading, 'heading')], ...indentLines(summaryLines(types, width - 2), '  ')];
+/** Renders a heading followed by the types' summaries. */
+export function renderTypeList(heading: string, types: readonly KitType[], width: number): Line[] {
+  return [[span(heading, 'heading')], ...indentLines(renderTypeSummaries(types, width - 2), '  ')];
 }

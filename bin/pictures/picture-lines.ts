@@ -4,7 +4,7 @@ import { type Line, span } from '../../text/index.ts';
 
 type Tone = SimulationFrame['picture'][number][number]['tone'];
 
-const meanings: Readonly<Record<Tone, Meaning | null>> = {
+const stylesByTone: Readonly<Record<Tone, Meaning | null>> = {
   plain: null,
   dim: 'muted',
   accent: 'accent',
@@ -14,9 +14,9 @@ const meanings: Readonly<Record<Tone, Meaning | null>> = {
   strong: 'strong',
 };
 
-/** The picture of a simulation's moment. */
-export function pictureLines({ picture }: Pick<SimulationFrame, 'picture'>): Line[] {
+/** Converts a simulation frame's picture to styled lines. */
+export function renderPicture({ picture }: Pick<SimulationFrame, 'picture'>): Line[] {
   return picture.map((row) =>
-    row.map(({ text, tone }) => (meanings[tone] ? span(text, meanings[tone]) : span(text))),
+    row.map(({ text, tone }) => (stylesByTone[tone] ? span(text, stylesByTone[tone]) : span(text))),
   );
 }

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { plainText } from '../../text/line.ts';
-import { commandLines } from './scene-lines.ts';
+import { renderCommand } from './scene-lines.ts';
 
-it('a long command of a scene runs when its rows are copied together', () => {
+it('wraps a long command so that it still runs when copied', () => {
   const commands = ['kubectl run big --image=web -o yaml | kubectl create -f -'];
-  const rows = commands.flatMap((command) => commandLines(command, 44)).map(plainText);
+  const rows = commands.flatMap((command) => renderCommand(command, 44)).map(plainText);
   expect(rows).toEqual([
     '  $ kubectl run big --image=web -o yaml | \\',
     '      kubectl create -f -',

@@ -2,11 +2,11 @@ import { type ClusterPicture, drawCluster, narrateCluster } from '#simulation';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { breakCommand } from '../../content/index.ts';
 import { indentLines, type Line, line, span, wrapLine } from '../../text/index.ts';
-import { pictureLines } from './picture-lines.ts';
+import { renderPicture } from './picture-lines.ts';
 
-/** The words of one event of a scene, for the plain command and for the screen. */
-export function sceneLines(event: SceneEvent, columns: number): Line[] {
-  const hang = (head: Line, text: Line): Line[] => {
+/** Renders the text of one scene event, for both the plain command and the terminal UI. */
+export function renderSceneEvent(event: SceneEvent, columns: number): Line[] {
+  const hangingIndent = (head: Line, text: Line): Line[] => {
     const width = head.reduce((sum, each) => sum + each.text.length, 0);
     const [first = [], ...others] = wrapLine(text, columns - width);
     return [[...head, ...first], ...indentLines(others, ' '.repeat(width))];
@@ -20,49 +20,54 @@ export function sceneLines(event: SceneEvent, columns: number): Line[] {
       return wrapLine(line(event.text, 'strong'), columns);
     case 'call': {
       const { stoodIn } = event;
-      const who = stoodIn === 'all' ? 'The reference' : 'Your code';
-      const label = (text: string) => line(`  ${text}`.padEnd(who.length + 12), 'muted');
-      const helped = Array.isArray(stoodIn) ? ` (with the reference's ${stoodIn.join(', ')})` : '';
+      const subject = stoodIn === 'all' ? 'The reference' : 'Your code';
+      const label = (text: string) => line(`  ${text}`.padEnd(subject.length + 12), 'muted');
+      const fallbackNote = Array.isArray(stoodIn)
+        ? ` (with the reference's ${stoodIn.join(', ')})`
+        : '';
       return [
-        ...hang(label(`${who} runs`), line(event.asked)),
-        ...hang(label('and returns'), [
+        ...hangingIndent(label(`${subject} runs`), line(event.asked)),
+        ...hangingIndent(label('and returns'), [
           span(event.answered, 'accent', 'strong'),
-          span(helped, 'muted'),
+          span(fallbackNote, 'muted'),
         ]),
-        ...(event.meaning ? hang(line('  → '), line(event.meaning)) : []),
+        ...(event.meaning ? hangingIndent(line('  → '), line(event.meaning)) : []),
       ];
     }
     case 'seen':
-      return hang(line('  → '), line(event.text));
+      return hangingIndent(line('  → '), line(event.text));
     case 'end': {
-      const isWell = event.ok || event.outcome === 'right';
-      return hang(isWell ? line('✓ ', 'pass') : line('✗ ', 'fail'), line(event.text));
+      const succeeded = event.ok || event.outcome === 'right';
+      return hangingIndent(succeeded ? line('✓ ', 'pass') : line('✗ ', 'fail'), line(event.text));
     }
   }
 }
 
-/** How a scene's picture is shown. */
-export interface PictureSetting {
+/** The options for rendering a scene's picture. */
+export interface ScenePictureOptions {
   readonly columns: number;
   readonly rows: number;
   readonly travel?: number | undefined;
-  /** A screen reader gets sentences. */
+  /** Whether to describe the picture in sentences, for a screen reader. */
   readonly spoken: boolean;
 }
 
-/** The picture of a scene's cluster. */
-export function scenePictureLines(picture: ClusterPicture, setting: PictureSetting): Line[] {
-  // Only the rows that change are read again, so each sentence begins its own.
-  if (setting.spoken)
-    return narrateCluster(picture).flatMap((told) => wrapLine(line(told), setting.columns));
-  const { columns, rows, travel: callProgress } = setting;
-  return pictureLines({ picture: drawCluster(picture, { columns, rows, callProgress }) });
+/** Renders the picture of a scene's cluster. */
+export function renderScenePicture(picture: ClusterPicture, options: ScenePictureOptions): Line[] {
+  // A screen reader only rereads the rows that change, so each sentence starts on its own row.
+  if (options.spoken)
+    return narrateCluster(picture).flatMap((sentence) => wrapLine(line(sentence), options.columns));
+  const { columns, rows, travel: callProgress } = options;
+  return renderPicture({ picture: drawCluster(picture, { columns, rows, callProgress }) });
 }
 
-/** Rows that run when they are copied together. A word that is wider than the screen is still seen whole. */
-export function commandLines(command: string, columns: number): Line[] {
+/**
+ * Wraps a command so that it still runs when its rows are copied together. A word wider than the
+ * screen is wrapped rather than cut off.
+ */
+export function renderCommand(command: string, columns: number): Line[] {
   const prompt = '  $ ';
-  const room = columns - prompt.length;
-  const rows = breakCommand(command, room).flatMap((row) => wrapLine(line(row, 'muted'), room));
+  const width = columns - prompt.length;
+  const rows = breakCommand(command, width).flatMap((row) => wrapLine(line(row, 'muted'), width));
   return indentLines(rows, line(prompt, 'muted'));
 }

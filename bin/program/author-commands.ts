@@ -1,12 +1,12 @@
 import { type Command, Option } from 'commander';
 import type { SetExitCode } from '../exit-code.ts';
-import { groups } from './help-groups.ts';
+import { helpGroups } from './help-groups.ts';
 
-/** `course author`: for those who write lessons and exercises. */
-export function addAuthorCommands(program: Command, endWith: SetExitCode): void {
+/** Adds `course author`, for people who write lessons and exercises. */
+export function addAuthorCommands(program: Command, setExitCode: SetExitCode): void {
   const author = program
     .command('author')
-    .helpGroup(groups.other)
+    .helpGroup(helpGroups.other)
     .description('for authors: create and check lessons and exercises (requires a clone)');
   author
     .command('new <exercise>')
@@ -33,7 +33,9 @@ export function addAuthorCommands(program: Command, endWith: SetExitCode): void 
       '\nExamples:\n  npx course author check etcd/mvcc-store\n  npx course author check lessons',
     )
     .action(async (exercises, options) =>
-      endWith(await (await import('../commands/author-check.ts')).authorCheck(exercises, options)),
+      setExitCode(
+        await (await import('../commands/author-check.ts')).authorCheck(exercises, options),
+      ),
     );
   author
     .command('mutate [exercises...]')
@@ -49,7 +51,7 @@ export function addAuthorCommands(program: Command, endWith: SetExitCode): void 
       '\nExamples:\n  npx course author mutate etcd/mvcc-store\n  npx course author mutate --accepted etcd/mvcc-store',
     )
     .action(async (exercises, options) =>
-      endWith(
+      setExitCode(
         await (await import('../commands/author-mutate.ts')).authorMutate(exercises, options),
       ),
     );

@@ -2,31 +2,40 @@ import { type Command, Option } from 'commander';
 import { exportFormats } from '../../classroom/index.ts';
 import type { SetExitCode } from '../exit-code.ts';
 import { addFillOptions } from './fill-options.ts';
-import { classGroups, groups } from './help-groups.ts';
-import { answer, collect, percent, positive, wholeNumber } from './read-values.ts';
+import { classGroups, helpGroups } from './help-groups.ts';
+import {
+  collect,
+  collectAnswer,
+  parseNonNegativeInt,
+  parsePercent,
+  parsePositiveInt,
+} from './read-values.ts';
 import { addTermCommand } from './term-command.ts';
 
-const out = () => new Option('--out <dir>', "the class's output folder").makeOptionMandatory();
+const outOption = () =>
+  new Option('--out <dir>', "the class's output folder").makeOptionMandatory();
 
-/** Also from the environment, so that no password stands in a list of processes. */
-const database = (what: string) =>
-  new Option('--database <address>', `${what}: postgres://USER@HOST/NAME`).env('COURSE_DATABASE');
-const sandbox = () =>
+/** Also reads COURSE_DATABASE, which keeps a password out of the process list. */
+const databaseOption = (description: string) =>
+  new Option('--database <address>', `${description}: postgres://USER@HOST/NAME`).env(
+    'COURSE_DATABASE',
+  );
+const sandboxOption = () =>
   new Option('--sandbox <how>', 'required: bubblewrap only; auto: the best available sandbox')
     .choices(['required', 'auto'])
     .default('required');
 
-/** `course class`: for teachers. */
-export function addClassCommands(program: Command, endWith: SetExitCode): void {
-  const course = program
+/** Adds `course class`, for teachers. */
+export function addClassCommands(program: Command, setExitCode: SetExitCode): void {
+  const classCommand = program
     .command('class')
-    .helpGroup(groups.school)
+    .helpGroup(helpGroups.school)
     .description('for teachers: grade a whole class');
-  course
+  classCommand
     .command('grade [submissions]')
     .helpGroup(classGroups.grade)
     .description('grade a download or a folder; settings are remembered for the next run')
-    .addOption(out())
+    .addOption(outOption())
     .option(
       '--roster <file>',
       'the student list, as CSV or .xlsx: id, name, email, group, extension',
@@ -46,11 +55,13 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
     .option(
       '--answer <subject=meaning>',
       'answer a question about a column or a kind of file; remembered',
-      answer,
+      collectAnswer,
     )
     .option('--forget <subject>', 'forget an earlier answer', collect)
-    .option('--jobs <n>', 'parallel grading jobs (default: one per core)', positive)
-    .addOption(database('store the class in PostgreSQL so that other computers can help grade'))
+    .option('--jobs <n>', 'parallel grading jobs (default: one per core)', parsePositiveInt)
+    .addOption(
+      databaseOption('store the class in PostgreSQL so that other computers can help grade'),
+    )
     .addOption(
       new Option(
         '--preview',
@@ -62,41 +73,43 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
       "replace another assignment's grades, or drop work missing from a new download",
     )
     .option('--dry-run', 'show which work is matched to which student, and why, without grading')
-    .addOption(sandbox())
+    .addOption(sandboxOption())
     .addHelpText(
       'after',
       '\nExamples:\n  npx course class grade download.zip --out results --roster roster.csv\n  npx course class grade --out results',
     )
     .action(async (dir, options) =>
-      endWith(await (await import('../commands/class/class-grade.ts')).classGrade(dir, options)),
+      setExitCode(
+        await (await import('../commands/class/class-grade.ts')).classGrade(dir, options),
+      ),
     );
-  course
+  classCommand
     .command('work')
     .helpGroup(classGroups.database)
     .description('run a worker that grades the classes in a database until none are left')
-    .addOption(database('the database with the classes').makeOptionMandatory())
-    .option('--jobs <n>', 'parallel grading jobs (default: one per core)', positive)
+    .addOption(databaseOption('the database with the classes').makeOptionMandatory())
+    .option('--jobs <n>', 'parallel grading jobs (default: one per core)', parsePositiveInt)
     .option('--assignment <json>', "the class's assignment, if it has custom tests")
-    .addOption(sandbox())
+    .addOption(sandboxOption())
     .addHelpText(
       'after',
       '\nExample:\n  npx course class work --database postgres://teacher@db.example/school',
     )
     .action(async (options) =>
-      endWith(await (await import('../commands/class/class-work.ts')).classWork(options)),
+      setExitCode(await (await import('../commands/class/class-work.ts')).classWork(options)),
     );
-  course
+  classCommand
     .command('mark')
-    .helpGroup(classGroups.byHand)
+    .helpGroup(classGroups.manual)
     .description('comment on code and adjust points in your browser')
-    .addOption(out())
-    .option('--port <n>', 'local port to listen on; 0 picks a free one', wholeNumber, 0)
+    .addOption(outOption())
+    .option('--port <n>', 'local port to listen on; 0 picks a free one', parseNonNegativeInt, 0)
     .option('--no-browser', 'print the link without opening a browser')
     .addHelpText('after', '\nExample:\n  npx course class mark --out results')
     .action(async (options) =>
       (await import('../commands/class/class-mark.ts')).classMark(options),
     );
-  course
+  classCommand
     .command('plan')
     .helpGroup(classGroups.grade)
     .description('show a twelve-week plan; with --start, write its assignments')
@@ -106,7 +119,7 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
     )
     .option('--skip <date>', 'skip the week that contains this date; repeatable', collect)
     .option('--time-zone <name>', "such as Europe/Berlin (default: this computer's time zone)")
-    .option('--late <percent>', 'penalty per day late (default: none)', percent)
+    .option('--late <percent>', 'penalty per day late (default: none)', parsePercent)
     .addOption(
       new Option('--count <what>', 'what earns points (default: tests)').choices([
         'tests',
@@ -123,7 +136,7 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
     .action(async (options) =>
       (await import('../commands/class/class-plan.ts')).classPlan(options),
     );
-  course
+  classCommand
     .command('assignment <json>')
     .helpGroup(classGroups.grade)
     .description(
@@ -136,11 +149,11 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
     .action(async (path) =>
       (await import('../commands/class/class-assignment.ts')).classAssignment(path),
     );
-  course
+  classCommand
     .command('status')
     .helpGroup(classGroups.database)
     .description('show grading progress and active workers for the classes in a database')
-    .addOption(database('the database with the classes').makeOptionMandatory())
+    .addOption(databaseOption('the database with the classes').makeOptionMandatory())
     .option('--json', 'print JSON')
     .addHelpText(
       'after',
@@ -149,11 +162,11 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
     .action(async (options) =>
       (await import('../commands/class/class-status.ts')).classStatus(options),
     );
-  course
+  classCommand
     .command('remove <class>')
     .helpGroup(classGroups.database)
     .description('delete a class and all its student data from a database')
-    .addOption(database('the database with the class').makeOptionMandatory())
+    .addOption(databaseOption('the database with the class').makeOptionMandatory())
     .addHelpText(
       'after',
       '\nExample:\n  npx course class remove week-1-3f2a --database postgres://teacher@db.example/school',
@@ -161,22 +174,22 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
     .action(async (id, options) =>
       (await import('../commands/class/class-remove.ts')).classRemove(id, options),
     );
-  course
+  classCommand
     .command('report')
     .helpGroup(classGroups.results)
     .description("regenerate the class report and each student's feedback")
-    .addOption(out())
+    .addOption(outOption())
     .addHelpText('after', '\nExample:\n  npx course class report --out results')
     .action(async (options) =>
       (await import('../commands/class/class-report.ts')).classReport(options),
     );
-  const exporting = course
+  const exportCommand = classCommand
     .command('export')
     .helpGroup(classGroups.results)
     .description('export grades or feedback for another system')
-    .addOption(out())
+    .addOption(outOption())
     .addOption(new Option('--format <form>', 'output format').choices(exportFormats));
-  addFillOptions(exporting)
+  addFillOptions(exportCommand)
     .option('--zeros', "count submissions that couldn't be graded as 0")
     .option('--learner <id>', 'export only this student')
     .addHelpText(
@@ -184,24 +197,24 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
       '\nExamples:\n  npx course class export --out results --into grades.xlsx --to filled.xlsx\n  npx course class export --out results --format moodle-feedback --to back.zip',
     )
     .action(async (options) =>
-      endWith(await (await import('../commands/class/class-export.ts')).classExport(options)),
+      setExitCode(await (await import('../commands/class/class-export.ts')).classExport(options)),
     );
-  addTermCommand(course, endWith);
-  course
+  addTermCommand(classCommand, setExitCode);
+  classCommand
     .command('similar')
     .helpGroup(classGroups.results)
     .description('find similar submissions; requires the @dodona/dolos-lib package')
-    .addOption(out())
-    .option('--least <percent>', 'list pairs that are at least this similar', percent, 70)
+    .addOption(outOption())
+    .option('--least <percent>', 'list pairs that are at least this similar', parsePercent, 70)
     .addHelpText('after', '\nExample:\n  npx course class similar --out results --least 80')
     .action(async (options) =>
       (await import('../commands/class/class-similar.ts')).classSimilar(options),
     );
-  course
+  classCommand
     .command('override <student> <exercise> <points>')
-    .helpGroup(classGroups.byHand)
+    .helpGroup(classGroups.manual)
     .description('set points manually (none removes the override); survives regrading')
-    .addOption(out())
+    .addOption(outOption())
     .requiredOption('--reason <text>', 'the reason, shown to the student')
     .option(
       '--group <name>',
@@ -221,54 +234,54 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
         options,
       ),
     );
-  course
+  classCommand
     .command('excuse <student>')
-    .helpGroup(classGroups.byHand)
+    .helpGroup(classGroups.manual)
     .description('excuse a student, who then gets no grade; survives regrading')
-    .addOption(out())
+    .addOption(outOption())
     .option('--reason <text>', 'the reason, visible only to you', '')
     .option('--undo', 'restore the grade, even if the roster or assignment excuses the student')
     .addHelpText('after', '\nExample:\n  npx course class excuse ada --out results --reason "ill"')
     .action(async (learner, options) =>
       (await import('../commands/class/class-excuse.ts')).classExcuse(learner, options),
     );
-  course
+  classCommand
     .command('extend <student> <time>')
-    .helpGroup(classGroups.byHand)
+    .helpGroup(classGroups.manual)
     .description('grant an extension: 48h, 2d or a date (none removes it); survives regrading')
-    .addOption(out())
+    .addOption(outOption())
     .option('--reason <text>', 'the reason, visible only to you', '')
     .addHelpText('after', '\nExample:\n  npx course class extend ada 2d --out results')
     .action(async (learner, time, options) =>
       (await import('../commands/class/class-extend.ts')).classExtend(learner, time, options),
     );
-  course
+  classCommand
     .command('attempt <student> <number>')
-    .helpGroup(classGroups.byHand)
+    .helpGroup(classGroups.manual)
     .description(
       "choose which attempt counts (none follows the assignment's rule); survives regrading",
     )
-    .addOption(out())
+    .addOption(outOption())
     .option('--reason <text>', 'the reason, visible only to you', '')
     .addHelpText('after', '\nExample:\n  npx course class attempt ada 1 --out results')
     .action(async (learner, number, options) =>
       (await import('../commands/class/class-attempt.ts')).classAttempt(learner, number, options),
     );
-  course
+  classCommand
     .command('history [student]')
-    .helpGroup(classGroups.byHand)
+    .helpGroup(classGroups.manual)
     .description('list manual grade changes, who made them, and when')
-    .addOption(out())
+    .addOption(outOption())
     .addHelpText('after', '\nExample:\n  npx course class history ada --out results')
     .action(async (learner, options) =>
       (await import('../commands/class/class-history.ts')).classHistory(learner, options),
     );
-  course
+  classCommand
     .command('comment <student> [exercise] [line] [text]')
     .usage('[options] <student> [<exercise> <line>] <text>')
-    .helpGroup(classGroups.byHand)
+    .helpGroup(classGroups.manual)
     .description('comment on a line or on the whole submission (none removes the comment)')
-    .addOption(out())
+    .addOption(outOption())
     .addHelpText(
       'after',
       '\nExample:\n  npx course class comment ada "Clear and well tested." --out results\n  npx course class comment ada etcd/mvcc-store 12 "A Map keeps this sorted for you." --out results',
@@ -280,5 +293,5 @@ export function addClassCommands(program: Command, endWith: SetExitCode): void {
         options,
       ),
     );
-  course.commandsGroup(groups.other).helpCommand(true);
+  classCommand.commandsGroup(helpGroups.other).helpCommand(true);
 }

@@ -1,15 +1,15 @@
 import { type Command, Option } from 'commander';
 import { clusterPort } from '../../learner/index.ts';
 import type { SetExitCode } from '../exit-code.ts';
-import { clusterGroups, groups } from './help-groups.ts';
-import { workspace } from './options.ts';
-import { collect, nodes, positive, wholeNumber } from './read-values.ts';
+import { clusterGroups, helpGroups } from './help-groups.ts';
+import { workspaceOption } from './options.ts';
+import { collect, parseNodeCount, parseNonNegativeInt, parsePositiveInt } from './read-values.ts';
 
-/** `course cluster`: the learner's cluster. */
-export function addClusterCommands(program: Command, endWith: SetExitCode): void {
+/** Adds `course cluster`, which manages the learner's live cluster. */
+export function addClusterCommands(program: Command, setExitCode: SetExitCode): void {
   const cluster = program
     .command('cluster')
-    .helpGroup(groups.watch)
+    .helpGroup(helpGroups.watch)
     .description(
       'run your components as a live cluster that works with the real kubectl and etcdctl',
     )
@@ -18,7 +18,7 @@ export function addClusterCommands(program: Command, endWith: SetExitCode): void
     cluster
       .command(words)
       .description(description)
-      .addOption(workspace())
+      .addOption(workspaceOption())
       .addHelpText('after', `\nExample:\n  ${example}`);
   command('up', 'start the cluster in the background', 'npx course cluster up')
     .helpGroup(clusterGroups.run)
@@ -27,8 +27,12 @@ export function addClusterCommands(program: Command, endWith: SetExitCode): void
       'use your solutions to these exercises (default: all that have passed)',
     )
     .option('--references', 'use only the reference solutions')
-    .option('--nodes <n>', 'number of nodes in a new cluster, 1 to 5 (default: 2)', nodes)
-    .option('--debug [port]', `let a debugger attach (default port: ${clusterPort})`, wholeNumber)
+    .option('--nodes <n>', 'number of nodes in a new cluster, 1 to 5 (default: 2)', parseNodeCount)
+    .option(
+      '--debug [port]',
+      `let a debugger attach (default port: ${clusterPort})`,
+      parseNonNegativeInt,
+    )
     .action(async (options) => (await import('../commands/cluster/up.ts')).up(options));
   command('down', 'stop the cluster but keep its objects', 'npx course cluster down')
     .helpGroup(clusterGroups.run)
@@ -87,7 +91,7 @@ export function addClusterCommands(program: Command, endWith: SetExitCode): void
     )
     .option('--json', 'print JSON')
     .action(async (options) =>
-      endWith(await (await import('../commands/cluster/blame.ts')).blame(options)),
+      setExitCode(await (await import('../commands/cluster/blame.ts')).blame(options)),
     );
   command(
     'check',
@@ -104,7 +108,7 @@ export function addClusterCommands(program: Command, endWith: SetExitCode): void
     .option('--references', 'check a new cluster that uses only the reference solutions')
     .option('--json', 'print JSON')
     .action(async (options) =>
-      endWith(await (await import('../commands/cluster/check.ts')).check(options)),
+      setExitCode(await (await import('../commands/cluster/check.ts')).check(options)),
     );
   command(
     'shell',
@@ -139,7 +143,7 @@ export function addClusterCommands(program: Command, endWith: SetExitCode): void
     .option('-l, --selector <labels>', 'filter by Pod label, such as app=web')
     .option('--grep <text>', 'show only lines that contain this text')
     .option('--since <time>', 'show only lines newer than a duration, such as 30s, 10m or 2h')
-    .option('--tail <n>', 'show only the last n lines', positive)
+    .option('--tail <n>', 'show only the last n lines', parsePositiveInt)
     .option('-f, --follow', 'keep streaming new lines')
     .option('--timestamps', 'show a timestamp on each line')
     .option('--json', 'print JSON, one object per log line')
@@ -212,7 +216,7 @@ export function addClusterCommands(program: Command, endWith: SetExitCode): void
     .option('--leave', 'remove the goal from your cluster, keeping your own objects')
     .option('--domain <name>', 'list only one CKA or CKAD domain, such as storage')
     .action(async (name, options) =>
-      endWith(await (await import('../commands/cluster/goal/goal.ts')).goal(name, options)),
+      setExitCode(await (await import('../commands/cluster/goal/goal.ts')).goal(name, options)),
     );
   command(
     'drill',
@@ -222,11 +226,11 @@ export function addClusterCommands(program: Command, endWith: SetExitCode): void
     .helpGroup(clusterGroups.use)
     .option('--exam <name>', 'pick goals using the domain weights of cka or ckad (default: cka)')
     .option('--domain <name>', 'use only goals from this domain, such as storage or networking')
-    .option('--goals <n>', 'number of goals', positive, 5)
-    .option('--minutes <n>', 'total time limit (default: 6 minutes per goal)', positive)
-    .option('--seed <n>', 'repeat the drill with this seed', wholeNumber)
+    .option('--goals <n>', 'number of goals', parsePositiveInt, 5)
+    .option('--minutes <n>', 'total time limit (default: 6 minutes per goal)', parsePositiveInt)
+    .option('--seed <n>', 'repeat the drill with this seed', parseNonNegativeInt)
     .action(async (options) =>
-      endWith(await (await import('../commands/cluster/drill/drill.ts')).drill(options)),
+      setExitCode(await (await import('../commands/cluster/drill/drill.ts')).drill(options)),
     );
-  cluster.commandsGroup(groups.other).helpCommand(true);
+  cluster.commandsGroup(helpGroups.other).helpCommand(true);
 }

@@ -1,16 +1,18 @@
 import { type Command, InvalidArgumentError } from 'commander';
 
-/** The options with which `class export` and `class term` fill in a teacher's own table. */
+/**
+ * Adds the options that let `class export` and `class term` fill in a teacher's own spreadsheet.
+ */
 export function addFillOptions(command: Command): Command {
   return command
     .option('--into <file>', 'fill in your own spreadsheet (CSV or .xlsx)')
     .option('--column <name>', 'the column for the grades (default: the title)')
     .option('--sheet <name>', 'the sheet to use, if several have that column')
-    .option('--out-of <points>', 'the maximum points for that column', fullPoints)
+    .option('--out-of <points>', 'the maximum points for that column', parseMaxPoints)
     .option('--to <file>', 'write to this file instead of printing');
 }
 
-function fullPoints(text: string): number {
+function parseMaxPoints(text: string): number {
   const points = /^\d{1,6}(?:[.,]\d+)?$/.test(text) ? Number(text.replace(',', '.')) : 0;
   if (points > 0) return points;
   throw new InvalidArgumentError('Expected a number above 0, such as 100.');

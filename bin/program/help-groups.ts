@@ -1,5 +1,8 @@
-/** The headings of `course --help`. A command names its own with `.helpGroup()`; the first command of a group gives it its place. */
-export const groups = {
+/**
+ * The section headings of `course --help`. A command picks one with `.helpGroup()`, and sections
+ * appear in the order of their first command.
+ */
+export const helpGroups = {
   start: 'Start here:',
   learn: 'Lessons and exercises:',
   watch: 'Watch your code in action:',
@@ -9,17 +12,17 @@ export const groups = {
   other: 'Other:',
 } as const;
 
-/** The headings of `course cluster --help`. */
+/** The section headings of `course cluster --help`. */
 export const clusterGroups = {
   run: 'Start and stop:',
   check: 'Check your components:',
   use: 'Use the cluster:',
 } as const;
 
-/** The headings of `course class --help`. */
+/** The section headings of `course class --help`. */
 export const classGroups = {
   grade: 'Grade:',
-  byHand: 'Change by hand:',
+  manual: 'Change by hand:',
   database: 'With a database:',
   results: 'Results:',
 } as const;

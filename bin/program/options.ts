@@ -1,7 +1,7 @@
 import { Option } from 'commander';
 
-/** In which workspace a command works. */
-export const workspace = () =>
+/** Creates the `--workspace` option. */
+export const workspaceOption = () =>
   new Option(
     '--workspace <dir>',
     'the workspace directory (default: the nearest parent with .course/, or else ./my-cluster)',

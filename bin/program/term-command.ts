@@ -3,11 +3,11 @@ import { type TermRequest, termFormats } from '../../classroom/index.ts';
 import type { SetExitCode } from '../exit-code.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups } from './help-groups.ts';
-import { percent, wholeNumber } from './read-values.ts';
+import { parseNonNegativeInt, parsePercent } from './read-values.ts';
 
-/** `course class term`: one gradebook of several weeks. */
-export function addTermCommand(course: Command, endWith: SetExitCode): void {
-  const term = course
+/** Adds `course class term`, which combines several weeks into one gradebook. */
+export function addTermCommand(classCommand: Command, setExitCode: SetExitCode): void {
+  const term = classCommand
     .command('term <folders...>')
     .helpGroup(classGroups.results)
     .description('combine weekly results into one gradebook and show who is falling behind')
@@ -18,7 +18,7 @@ export function addTermCommand(course: Command, endWith: SetExitCode): void {
       "a week's weight (default: its assignment's weight, or 1)",
       weight,
     )
-    .option('--drop <n>', "how many of each student's lowest weeks to drop", wholeNumber, 0)
+    .option('--drop <n>', "how many of each student's lowest weeks to drop", parseNonNegativeInt, 0)
     .addOption(
       new Option('--absent <how>', 'how to count weeks before a student joined or after they left')
         .choices(['skip', 'zero'])
@@ -27,7 +27,7 @@ export function addTermCommand(course: Command, endWith: SetExitCode): void {
     .option(
       '--behind <percent>',
       'flag students below this percentage as falling behind',
-      percent,
+      parsePercent,
       50,
     )
     .addOption(
@@ -37,12 +37,17 @@ export function addTermCommand(course: Command, endWith: SetExitCode): void {
     .option('--zeros', 'count ungraded work as 0')
     .addHelpText('after', '\nExample:\n  npx course class term results/week-* --drop 1 --out term')
     .action(async (folders, options) =>
-      endWith(await (await import('../commands/class/class-term.ts')).classTerm(folders, options)),
+      setExitCode(
+        await (await import('../commands/class/class-term.ts')).classTerm(folders, options),
+      ),
     );
 }
 
-function weight(text: string, before: TermRequest['weights'] = []): TermRequest['weights'] {
+function collectWeight(
+  text: string,
+  previous: TermRequest['weights'] = [],
+): TermRequest['weights'] {
   const [, folder, number] = /^(.+)=(\d{1,6}(?:\.\d+)?)$/.exec(text) ?? [];
   if (!folder) throw new InvalidArgumentError('expected a folder and a number, such as week-3=2.');
-  return [...before, { folder, weight: Number(number) }];
+  return [...previous, { folder, weight: Number(number) }];
 }

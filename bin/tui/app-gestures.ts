@@ -3,11 +3,11 @@ import { drawFrame } from './app-frame.ts';
 import {
   type AppState,
   activeScreen,
+  applyOutcome,
   frontScreen,
-  modeOf,
+  getActiveMode,
   pressKey,
-  type Step,
-  takeOutcome,
+  type Transition,
 } from './app-state.ts';
 import { type Cell, type Gesture, linesPerWheelNotch, textSelectionHint } from './input/gesture.ts';
 import { getActiveKeymap, getKeyDisabledReason, isKeyBound } from './input/handle-key-press.ts';
@@ -16,23 +16,23 @@ import { getScreen } from './screens.ts';
 import type { Outcome } from './session/outcome.ts';
 import { removeControlCharacters } from './text/paint.ts';
 
-type Move = (state: AppState) => Step;
+type Reducer = (state: AppState) => Transition;
 
-/** Keys that people click quickly on purpose, and that do no harm twice. */
-const repeatable = new Set(['up', 'down', 'left', 'right', 'space']);
+/** Keys that users deliberately click in quick succession, and that are harmless to repeat. */
+const repeatableKeys = new Set(['up', 'down', 'left', 'right', 'space']);
 
-/** No search needs more, and a pasted file would fill the line. */
-const longestPaste = 200;
+/** Long enough for any search, and keeps a pasted file from flooding the line. */
+const maxPasteLength = 200;
 
-/** The state after a click, a turn of the wheel, a drag or a paste. */
-export function takeGesture(state: AppState, gesture: Gesture): Step {
+/** Applies a click, scroll, drag or paste to the state. */
+export function handleGesture(state: AppState, gesture: Gesture): Transition {
   switch (gesture.type) {
     case 'click':
       return click(state, gesture);
     case 'wheel':
       return scroll(state, gesture.at, gesture.by);
     case 'drag':
-      return say(textSelectionHint)(state);
+      return showMessage(textSelectionHint)(state);
     case 'paste':
       return paste(state, gesture.text);
   }
@@ -43,83 +43,94 @@ function findSpan(state: AppState, { column, row }: Cell): Span | undefined {
   return spanAt(part?.lines[row - part.top] ?? [], column);
 }
 
-function click(state: AppState, gesture: Extract<Gesture, { type: 'click' }>): Step {
-  const { click: meant = {}, pane } = findSpan(state, gesture.at) ?? {};
-  const { key, pick } = meant;
-  const isInFooter = gesture.at.row === state.world.size.rows - 2;
-  if (gesture.isDoubleClick && !(isInFooter && key && repeatable.has(key))) return stay(state);
-  const act = gesture.focusesWindow ? say('The window is now focused. Click again.') : press(key);
-  if (isInFooter) return key ? act(state) : stay(state);
-  if (!isReachable(state) || !(key || pick || pane)) return stay(state);
-  const ready = modeOf(state) === 'search' ? press('enter')(state) : say(null)(state);
-  // An empty search takes with it what only a search shows.
-  if (findSpan(ready.state, gesture.at)?.click?.pick?.id !== pick?.id) return ready;
-  return chain(state, [() => ready, focus(pane), choose(pick), key ? act : stay]);
+function click(state: AppState, gesture: Extract<Gesture, { type: 'click' }>): Transition {
+  const { click: target = {}, pane } = findSpan(state, gesture.at) ?? {};
+  const { key, pick } = target;
+  const isInFooter = gesture.at.row === state.context.size.rows - 2;
+  if (gesture.isDoubleClick && !(isInFooter && key && repeatableKeys.has(key)))
+    return unchanged(state);
+  const activate = gesture.focusesWindow
+    ? showMessage('The window is now focused. Click again.')
+    : press(key);
+  if (isInFooter) return key ? activate(state) : unchanged(state);
+  if (!acceptsClicks(state) || !(key || pick || pane)) return unchanged(state);
+  const prepared =
+    getActiveMode(state) === 'search' ? press('enter')(state) : showMessage(null)(state);
+  // Closing an empty search removes whatever only the search displayed, so the click's target may
+  // be gone.
+  if (findSpan(prepared.state, gesture.at)?.click?.pick?.id !== pick?.id) return prepared;
+  return chain(state, [() => prepared, focus(pane), choose(pick), key ? activate : unchanged]);
 }
 
-/** Below the help or a question, a screen takes no clicks. */
-function isReachable(state: AppState): boolean {
-  return activeScreen(state) === frontScreen(state) && modeOf(state) !== 'confirm';
+/** Returns false while the help or a confirmation covers the screen, which then ignores clicks. */
+function acceptsClicks(state: AppState): boolean {
+  return activeScreen(state) === frontScreen(state) && getActiveMode(state) !== 'confirm';
 }
 
-function scroll(state: AppState, at: Cell, by: 1 | -1): Step {
+function scroll(state: AppState, at: Cell, by: 1 | -1): Transition {
   const key = by > 0 ? 'down' : 'up';
-  const move: Move = (now) =>
-    getKeyDisabledReason(activeScreen(now), now.world, key) ? stay(now) : press(key)(now);
-  const byKeys = Array.from({ length: linesPerWheelNotch }, () => move);
-  if (!isReachable(state)) return chain(state, byKeys);
-  const own = getScreen(frontScreen(state)).mouse?.scroll;
-  const moves = own
-    ? [inFront((front) => own(front, state.world, by * linesPerWheelNotch))]
-    : byKeys;
-  return chain(state, [say(null), focus(findSpan(state, at)?.pane), ...moves]);
+  const reducer: Reducer = (current) =>
+    getKeyDisabledReason(activeScreen(current), current.context, key)
+      ? unchanged(current)
+      : press(key)(current);
+  const arrowPresses = Array.from({ length: linesPerWheelNotch }, () => reducer);
+  if (!acceptsClicks(state)) return chain(state, arrowPresses);
+  const screenScroll = getScreen(frontScreen(state)).mouse?.scroll;
+  const reducers = screenScroll
+    ? [updateFrontScreen((front) => screenScroll(front, state.context, by * linesPerWheelNotch))]
+    : arrowPresses;
+  return chain(state, [showMessage(null), focus(findSpan(state, at)?.pane), ...reducers]);
 }
 
-function paste(state: AppState, text: string): Step {
+function paste(state: AppState, text: string): Transition {
   const { onTextInput } = getActiveKeymap(activeScreen(state));
-  if (!onTextInput) return say("Paste ignored: there's no text field here.")(state);
-  const words = removeControlCharacters(text.replace(/\s+/g, ' ')).trim();
-  const kept = [...words].slice(0, longestPaste).join('');
+  if (!onTextInput) return showMessage("Paste ignored: there's no text field here.")(state);
+  const sanitized = removeControlCharacters(text.replace(/\s+/g, ' ')).trim();
+  const truncated = [...sanitized].slice(0, maxPasteLength).join('');
   return chain(state, [
-    say(kept === words ? null : `Only the first ${longestPaste} characters were pasted.`),
-    inFront((front) => onTextInput(front, state.world, (before) => before + kept)),
+    showMessage(
+      truncated === sanitized ? null : `Only the first ${maxPasteLength} characters were pasted.`,
+    ),
+    updateFrontScreen((front) => onTextInput(front, state.context, (before) => before + truncated)),
   ]);
 }
 
-function stay(state: AppState): Step {
+function unchanged(state: AppState): Transition {
   return { state, effects: [] };
 }
 
-function say(says: string | null): Move {
-  return (state) => stay({ ...state, says, refused: null });
+function showMessage(message: string | null): Reducer {
+  return (state) => unchanged({ ...state, message, disabledKey: null });
 }
 
-/** Only a key of the table: any other would be typed into a field. */
-function press(key: string | undefined): Move {
+/** Presses a key only if it's bound. Any other key would be typed into a text field. */
+function press(key: string | undefined): Reducer {
   return (state) =>
-    key && isKeyBound(activeScreen(state), key) ? pressKey(state, key) : stay(state);
+    key && isKeyBound(activeScreen(state), key) ? pressKey(state, key) : unchanged(state);
 }
 
-function focus(pane: string | undefined): Move {
-  return inFront((front) => ({
+function focus(pane: string | undefined): Reducer {
+  return updateFrontScreen((front) => ({
     state: (pane && getScreen(front).mouse?.focus?.(front, pane)) || front,
   }));
 }
 
-function choose(pick: Click['pick']): Move {
-  return inFront((front, { world }) => {
-    const take = pick && getScreen(front).mouse?.onClick?.[pick.what];
-    return take ? take(front, world, pick.id) : { state: front };
+function choose(pick: Click['pick']): Reducer {
+  return updateFrontScreen((front, { context }) => {
+    const onClick = pick && getScreen(front).mouse?.onClick?.[pick.what];
+    return onClick ? onClick(front, context, pick.id) : { state: front };
   });
 }
 
-function inFront(act: (front: ScreenState, state: AppState) => Outcome<ScreenState>): Move {
-  return (state) => takeOutcome(state, act(frontScreen(state), state));
+function updateFrontScreen(
+  update: (front: ScreenState, state: AppState) => Outcome<ScreenState>,
+): Reducer {
+  return (state) => applyOutcome(state, update(frontScreen(state), state));
 }
 
-function chain(state: AppState, moves: readonly Move[]): Step {
-  return moves.reduce((before, move) => {
-    const after = move(before.state);
+function chain(state: AppState, reducers: readonly Reducer[]): Transition {
+  return reducers.reduce((before, reducer) => {
+    const after = reducer(before.state);
     return { state: after.state, effects: [...before.effects, ...after.effects] };
-  }, stay(state));
+  }, unchanged(state));
 }

@@ -14,131 +14,146 @@ import { navigate, restoreScreens } from './session/navigation.ts';
 import type { Outcome } from './session/outcome.ts';
 import type { ScreenContext } from './session/screen-context.ts';
 
-/** Everything that decides what the terminal shows. */
+/** All the state that determines what the terminal UI shows. */
 export interface AppState {
-  readonly world: ScreenContext;
-  /** What is open, the outermost first; the last one is seen. */
+  readonly context: ScreenContext;
+  /** The stack of open screens. The last one is visible. */
   readonly screens: readonly ScreenState[];
-  /** The first visible line of the help, while it lies over the screens. */
+  /** The help overlay's scroll position, or null if it's closed. */
   readonly help: Pick<HelpState, 'top'> | null;
-  /** One line to the learner, until the next key. */
-  readonly says: string | null;
-  /** The last key, if it cannot work. The reason is looked up anew for each picture, so it is never old news. */
-  readonly refused: string | null;
-  /** Printed when the course is left. */
+  /** A one-line message, shown until the next key press. */
+  readonly message: string | null;
+  /**
+   * The last key pressed, if it's disabled. The reason is looked up again for each frame, so it's
+   * never stale.
+   */
+  readonly disabledKey: string | null;
+  /** Printed when the UI exits. */
   readonly lastVerdict: ResultRecord | null;
 }
 
-/** A new state, and what is to be done outside. */
-export interface Step {
+/** A new state and the side effects to run. */
+export interface Transition {
   readonly state: AppState;
   readonly effects: readonly Effect[];
 }
 
-/** The first state: where the learner left, or the first start. */
-export function firstState(world: ScreenContext, hasWorkspace: boolean): Step {
-  const way = hasWorkspace
-    ? restoreScreens(world)
+/**
+ * Returns the initial state: the screens that the learner last had open, or the first-run screen.
+ */
+export function createInitialState(context: ScreenContext, hasWorkspace: boolean): Transition {
+  const restored = hasWorkspace
+    ? restoreScreens(context)
     : { screens: [initialFirstRunState], effects: [] };
   const state = {
-    world,
-    screens: way.screens,
+    world: context,
+    screens: restored.screens,
     help: null,
     says: null,
     refused: null,
     lastVerdict: null,
   };
-  return { state, effects: way.effects };
+  return { state, effects: restored.effects };
 }
 
-/** The state with this screen in front. */
-export function openDestination(state: AppState, destination: Destination): Step {
-  const quiet = { ...state, help: null, says: null, refused: null };
-  return takeOutcome(quiet, { state: frontScreen(state), ...destination.open(state.world) });
+/** Navigates to a destination, closing the help and clearing any message. */
+export function openDestination(state: AppState, destination: Destination): Transition {
+  const cleared = { ...state, help: null, message: null, disabledKey: null };
+  return applyOutcome(cleared, { state: frontScreen(state), ...destination.open(state.context) });
 }
 
-/** The first state where an address asks for a screen. What was open last is not run, unless it is that screen. */
-export function firstStateAt(world: ScreenContext, destination: Destination): Step {
-  const resumed = firstState(world, true);
+/**
+ * Returns the initial state for a deep link. The previously open screen isn't resumed unless it's
+ * the linked one.
+ */
+export function createInitialStateAt(context: ScreenContext, destination: Destination): Transition {
+  const resumed = createInitialState(context, true);
   const { screens } = resumed.state;
-  if (findDestination(screens, world).address === destination.address) return resumed;
+  if (findDestination(screens, context).address === destination.address) return resumed;
   return openDestination({ ...resumed.state, screens: screens.slice(0, 1) }, destination);
 }
 
-/** The screen in front; the help can lie over it. */
+/** Returns the top screen of the stack, which the help may be covering. */
 export function frontScreen(state: AppState): ScreenState {
   return state.screens.at(-1)!;
 }
 
-/** The screen that has the keys: a message in a terminal that is too small, else the help, else the one in front. */
+/**
+ * Returns the screen that receives keys: the "too small" notice, or else the help, or else the
+ * front screen.
+ */
 export function activeScreen(state: AppState): ScreenState {
-  if (isTooSmall(state.world.size)) return tooSmallState;
-  return openHelp(state) ?? frontScreen(state);
+  if (isTooSmall(state.context.size)) return tooSmallState;
+  return getHelpScreen(state) ?? frontScreen(state);
 }
 
-function openHelp(state: AppState): HelpState | null {
-  const { help, world } = state;
-  return help && { kind: 'help', top: help.top, page: helpPage(frontScreen(state), world) };
+function getHelpScreen(state: AppState): HelpState | null {
+  const { help, context } = state;
+  return help && { kind: 'help', top: help.top, page: helpPage(frontScreen(state), context) };
 }
 
-/** The name of the table of keys that is in use. */
-export function modeOf(state: AppState): Mode {
+/** Returns the name of the active keymap. */
+export function getActiveMode(state: AppState): Mode {
   const screen = activeScreen(state);
   return getScreen(screen).mode(screen);
 }
 
-/** What decides which of these keys work now. */
-export function factsOf(state: AppState): object {
+/** Returns the values that determine which of the active keymap's keys are enabled. */
+export function getKeyContext(state: AppState): object {
   const screen = activeScreen(state);
-  return getScreen(screen).keyContext(screen, state.world);
+  return getScreen(screen).keyContext(screen, state.context);
 }
 
-/** The state after a key. */
-export function pressKey(state: AppState, key: string): Step {
-  const { world } = state;
-  const quiet = { ...state, says: null, refused: null };
-  if (isTooSmall(world.size))
-    return { state: quiet, effects: handleKeyPress(tooSmallState, world, key).effects ?? [] };
-  if (getKeyDisabledReason(activeScreen(state), world, key))
-    return { state: { ...quiet, refused: key }, effects: [] };
-  const help = openHelp(state);
-  if (help) return takeHelp(quiet, handleKeyPress(help, world, key));
-  return takeOutcome(quiet, handleKeyPress(frontScreen(state), world, key));
+/** Applies a key press to the state. */
+export function pressKey(state: AppState, key: string): Transition {
+  const { context } = state;
+  const cleared = { ...state, message: null, disabledKey: null };
+  if (isTooSmall(context.size))
+    return { state: cleared, effects: handleKeyPress(tooSmallState, context, key).effects ?? [] };
+  if (getKeyDisabledReason(activeScreen(state), context, key))
+    return { state: { ...cleared, disabledKey: key }, effects: [] };
+  const help = getHelpScreen(state);
+  if (help) return applyHelpOutcome(cleared, handleKeyPress(help, context, key));
+  return applyOutcome(cleared, handleKeyPress(frontScreen(state), context, key));
 }
 
-/** What was just said to the learner, or why the last key cannot work. */
-export function messageOf(state: AppState): string | null {
-  const { says, refused, world } = state;
+/** Returns the current message, or else the reason why the last key is disabled. */
+export function getStatusMessage(state: AppState): string | null {
+  const { message, disabledKey, context } = state;
   return (
-    says ?? (refused === null ? null : getKeyDisabledReason(activeScreen(state), world, refused))
+    message ??
+    (disabledKey === null ? null : getKeyDisabledReason(activeScreen(state), context, disabledKey))
   );
 }
 
-/** The state after the clock of a running simulation has ticked. */
-export function tickClock(state: AppState): Step {
+/** Advances a running simulation by one tick. */
+export function tickClock(state: AppState): Transition {
   const front = frontScreen(state);
   const outcome = getScreen(front).tick?.(front);
   if (!outcome) return { state, effects: [{ effect: 'run-simulation', everyMs: null }] };
-  return takeOutcome(state, outcome);
+  return applyOutcome(state, outcome);
 }
 
-/** The help scrolls or is closed; the screen below stays as it is. */
-function takeHelp(state: AppState, outcome: Outcome<HelpState>): Step {
+/** Scrolls or closes the help, leaving the screen below it unchanged. */
+function applyHelpOutcome(state: AppState, outcome: Outcome<HelpState>): Transition {
   const { state: help, navigation, message = null, effects = [] } = outcome;
   return {
-    state: { ...state, says: message, help: navigation ? null : { top: help.top } },
+    state: { ...state, message, help: navigation ? null : { top: help.top } },
     effects,
   };
 }
 
-/** Takes over what a key led to: the screen's new state, its words, its effects, its way. */
-export function takeOutcome(state: AppState, outcome: Outcome<ScreenState>): Step {
-  const { navigation, message = state.says, effects = [] } = outcome;
-  const world = outcome.context ? { ...state.world, ...outcome.context } : state.world;
+/** Applies a screen's outcome to the app: its new state, message, effects and navigation. */
+export function applyOutcome(state: AppState, outcome: Outcome<ScreenState>): Transition {
+  const { navigation, message = state.message, effects = [] } = outcome;
+  const context = outcome.context ? { ...state.context, ...outcome.context } : state.context;
   const screens = [...state.screens.slice(0, -1), outcome.state];
-  const after = { ...state, world, screens, says: message };
+  const after = { ...state, context, screens, message };
   if (!navigation) return { state: after, effects };
   if (navigation.to === 'help') return { state: { ...after, help: { top: 0 } }, effects };
-  const way = navigate(screens, navigation, world);
-  return { state: { ...after, screens: way.screens }, effects: [...effects, ...way.effects] };
+  const navigated = navigate(screens, navigation, context);
+  return {
+    state: { ...after, screens: navigated.screens },
+    effects: [...effects, ...navigated.effects],
+  };
 }

@@ -1,7 +1,7 @@
 import { useInput } from 'ink';
 import { useSyncExternalStore } from 'react';
 import { drawFrame } from './app-frame.ts';
-import { type AppState, modeOf } from './app-state.ts';
+import { type AppState, getActiveMode } from './app-state.ts';
 import { type FrameBuffer, FrameBufferContext } from './components/frame-buffer.ts';
 import { FrameRoot } from './components/frame-root.tsx';
 import { Lines, ThemeContext } from './components/lines.tsx';
@@ -9,9 +9,9 @@ import type { Gesture } from './input/gesture.ts';
 import { keyNames } from './input/key-names.ts';
 import type { Theme } from './theme.ts';
 
-/** What the app is drawn from: a state that tells when it changes, and takes keys and gestures. */
+/** The store that the app renders from and sends its input to. */
 export interface AppSource {
-  subscribe(changed: () => void): () => void;
+  subscribe(onChange: () => void): () => void;
   current(): AppState;
   press(key: string): void;
   gesture(gesture: Gesture): void;
@@ -20,29 +20,30 @@ export interface AppSource {
 export interface AppProps {
   readonly source: AppSource;
   readonly theme: Theme;
-  readonly paper: FrameBuffer;
+  readonly frameBuffer: FrameBuffer;
 }
 
-/** Draws the screens and listens to the keys. */
-export function App({ source, theme, paper }: AppProps) {
+/** The root component, which draws the screens and handles key presses. */
+export function App({ source, theme, frameBuffer }: AppProps) {
   const state = useSyncExternalStore(source.subscribe, source.current);
   useInput((input, key) => {
     for (const name of keyNames(input, key)) {
       source.press(name);
-      // Where a paste comes as keys, a word must not answer the question that one of its letters has opened.
-      if (modeOf(source.current()) === 'confirm') break;
+      // A paste can arrive as key presses. If one of its letters opens a confirmation, the rest
+      // must not answer it.
+      if (getActiveMode(source.current()) === 'confirm') break;
     }
   });
   return (
     <ThemeContext.Provider value={theme}>
-      <FrameBufferContext.Provider value={paper}>
-        <Picture state={state} />
+      <FrameBufferContext.Provider value={frameBuffer}>
+        <FrameView state={state} />
       </FrameBufferContext.Provider>
     </ThemeContext.Provider>
   );
 }
 
-function Picture({ state }: { readonly state: AppState }) {
+function FrameView({ state }: { readonly state: AppState }) {
   const { rows, parts } = drawFrame(state);
   return (
     <FrameRoot rows={rows}>

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { type AppState, factsOf, frontScreen, modeOf, pressKey } from './app-state.ts';
+import { type AppState, frontScreen, getActiveMode, getKeyContext, pressKey } from './app-state.ts';
 import { fixtureCluster } from './fixture/cluster.ts';
 import { begunProgress, type FixtureFacts } from './fixture/ports.ts';
 import { begunRecord, brokenRecord, failedRecord, passedRecord } from './fixture/records.ts';
@@ -9,39 +9,41 @@ import { stripStyles } from './testing/recording-frame-buffer.ts';
 import { large, narrow, renderApp, small, type TestApp } from './testing/render-app.tsx';
 import { createStateRenderer } from './testing/state-renderer.tsx';
 
-let stage: TestApp;
+let app: TestApp;
 let canvas: ReturnType<typeof createStateRenderer> | undefined;
 afterEach(() => {
   canvas?.unmount();
   canvas = undefined;
 });
 
-const at = (screen: 'lesson' | 'exercise', id: string, passed = false) => ({
+const startAt = (screen: 'lesson' | 'exercise', id: string, passed = false) => ({
   progress: {
     ...begunProgress,
-    // Who has finished what is at hand would see what comes next.
+    // Otherwise a learner who has finished the current item would be taken to the next one.
     current: null,
     ...(passed ? {} : { exercises: {} }),
     place: { screen, id },
   },
 });
-const exercise = (passed = false) => at('exercise', 'etcd/mvcc-store', passed);
-const lesson = at('lesson', 'etcd/revisions');
-type Press = string | (() => void);
+const exercise = (passed = false) => startAt('exercise', 'etcd/mvcc-store', passed);
+const lesson = startAt('lesson', 'etcd/revisions');
+type Input = string | (() => void);
 const saveAndGrade = (record: typeof failedRecord) => () => {
-  stage.ports.save();
-  stage.ports.verdict(record);
+  app.ports.save();
+  app.ports.verdict(record);
 };
 
 const reachGoal = () => {
-  stage.ports.goals.missing = undefined;
-  stage.ports.pass();
+  app.ports.goals.missing = undefined;
+  app.ports.pass();
 };
 
 const cluster = fixtureCluster();
 
-/** Where a walk begins, and what is done; each key leads to a state that is looked at. */
-const walks: readonly (readonly [FixtureFacts, ...Press[]])[] = [
+/**
+ * Each scenario is a starting fixture followed by inputs. The state after every input is checked.
+ */
+const scenarios: readonly (readonly [FixtureFacts, ...Input[]])[] = [
   [{ hasWorkspace: false }, '?', 'G', 'esc', 'enter', 'G', 'I', 'esc', 'i', 'c'],
   [{ progress: begunProgress }, 'right', 'right', 'i'],
   [{ progress: begunProgress }, 'a', 'G', 'enter'],
@@ -111,8 +113,8 @@ const walks: readonly (readonly [FixtureFacts, ...Press[]])[] = [
     'enter',
     'w',
   ],
-  [exercise(true), 'w', ...Array(3).fill(() => stage.ports.pass()), 'r', 'esc'],
-  [at('exercise', 'addons/cluster-dns'), 'tab', 'esc', 'esc'],
+  [exercise(true), 'w', ...Array(3).fill(() => app.ports.pass()), 'r', 'esc'],
+  [startAt('exercise', 'addons/cluster-dns'), 'tab', 'esc', 'esc'],
   [{ ...exercise(), editor: null }, 'tab'],
   [{ progress: begunProgress }, 'K', 'enter', 'esc'],
   [
@@ -139,16 +141,16 @@ const walks: readonly (readonly [FixtureFacts, ...Press[]])[] = [
   ],
 ];
 
-async function statesOf([facts, ...presses]: (typeof walks)[number], size: typeof small) {
-  stage = renderApp(facts, size);
-  const states = [stage.session.current()];
-  for (const press of presses) {
-    if (typeof press === 'string') stage.press(press);
-    else press();
-    await stage.lastFrame();
-    states.push(stage.session.current());
+async function collectStates([fixture, ...inputs]: (typeof scenarios)[number], size: typeof small) {
+  app = renderApp(fixture, size);
+  const states = [app.session.current()];
+  for (const input of inputs) {
+    if (typeof input === 'string') app.press(input);
+    else input();
+    await app.lastFrame();
+    states.push(app.session.current());
   }
-  stage.unmount();
+  app.unmount();
   return states;
 }
 
@@ -156,15 +158,18 @@ it.each([
   ['60x20', narrow],
   ['80x24', small],
   ['120x40', large],
-])('every key in the footer of every screen is seen to work, at %s', async (_, size) => {
-  const seen = new Set<Mode>();
-  for (const [index, walk] of walks.entries())
-    for (const [step, state] of (await statesOf(walk, size)).entries()) {
+])("every key in every screen's footer has a visible effect, at %s", async (_, size) => {
+  const visitedModes = new Set<Mode>();
+  for (const [index, scenario] of scenarios.entries())
+    for (const [step, state] of (await collectStates(scenario, size)).entries()) {
       canvas ??= createStateRenderer(state);
-      seen.add(modeOf(state));
-      await expectKeysToWork(state, `walk ${index}, after ${String(walk[step] ?? 'its start')}`);
+      visitedModes.add(getActiveMode(state));
+      await expectKeysToWork(
+        state,
+        `walk ${index}, after ${String(scenario[step] ?? 'its start')}`,
+      );
     }
-  expect([...seen].sort()).toEqual([
+  expect([...visitedModes].sort()).toEqual([
     'cluster',
     'confirm',
     'exercise',
@@ -186,44 +191,49 @@ it.each([
   ]);
 });
 
-const cutShort = /\S…[\p{L}\p{N}]/u;
-const twins: Readonly<Record<string, string>> = { '↑↓': 'up', '←→': 'left' };
+const textAfterEllipsis = /\S…[\p{L}\p{N}]/u;
+const secondKeys: Readonly<Record<string, string>> = { '↑↓': 'up', '←→': 'left' };
 
-/** Each changes the picture by more than a sentence that says why not, or has something done outside. */
+/**
+ * Expects each footer key to change the frame (by more than a message that it's disabled) or to
+ * trigger a side effect.
+ */
 async function expectKeysToWork(state: AppState, where: string): Promise<void> {
-  const quiet = { ...state, says: null, refused: null };
-  const before = await canvas!.render(quiet);
-  expect(stripStyles(before), `a word begins right behind a cut: ${where}`).not.toMatch(cutShort);
+  const cleared = { ...state, message: null, disabledKey: null };
+  const before = await canvas!.render(cleared);
+  expect(stripStyles(before), `a word starts right after an ellipsis: ${where}`).not.toMatch(
+    textAfterEllipsis,
+  );
   for (const { binding, footer } of footerBindings(
-    modeOf(state),
-    factsOf(state),
-    state.world.size.columns - 2,
+    getActiveMode(state),
+    getKeyContext(state),
+    state.context.size.columns - 2,
   )) {
-    const keys = [binding.keys[0]!, twins[footer.keys]].filter((key) => key !== undefined);
+    const keys = [binding.keys[0]!, secondKeys[footer.keys]].filter((key) => key !== undefined);
     const works: boolean[] = [];
-    for (const key of keys) works.push(await isSeen(quiet, key, before));
+    for (const key of keys) works.push(await hasVisibleEffect(cleared, key, before));
     expect(works, `${footer.keys} ${footer.label}: ${where}`).toContain(true);
   }
 }
 
-async function isSeen(state: AppState, key: string, before: string): Promise<boolean> {
+async function hasVisibleEffect(state: AppState, key: string, before: string): Promise<boolean> {
   const step = pressKey(state, key);
   if (step.effects.some(({ effect }) => !effect.startsWith('keep-') && effect !== 'watch'))
     return true;
-  return (await canvas!.render({ ...step.state, says: null, refused: null })) !== before;
+  return (await canvas!.render({ ...step.state, message: null, disabledKey: null })) !== before;
 }
 
-it('Esc leads out of every state, and home', async () => {
-  for (const [index, walk] of walks.entries())
-    for (const [step, state] of (await statesOf(walk, small)).entries()) {
-      const ends = ['first-run', 'home'];
-      let now = state;
+it('Esc leads from every state back to the home screen', async () => {
+  for (const [index, scenario] of scenarios.entries())
+    for (const [step, state] of (await collectStates(scenario, small)).entries()) {
+      const rootScreens = ['first-run', 'home'];
+      let current = state;
       for (
         let presses = 0;
-        presses < 9 && !(ends.includes(frontScreen(now).kind) && !now.help);
+        presses < 9 && !(rootScreens.includes(frontScreen(current).kind) && !current.help);
         presses++
       )
-        now = pressKey(now, 'esc').state;
-      expect(ends, `walk ${index}, step ${step}`).toContain(frontScreen(now).kind);
+        current = pressKey(current, 'esc').state;
+      expect(rootScreens, `walk ${index}, step ${step}`).toContain(frontScreen(current).kind);
     }
 });

@@ -19,7 +19,7 @@ const stub = readFileSync(join(warmUp.dir, 'stub.ts'), 'utf8');
 
 let folder: string;
 let grader: Grader;
-let stage: TestApp;
+let app: TestApp;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'course-first-evening-'));
   grader = await openGrader();
@@ -29,7 +29,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The file as it is with another last line in its function, really graded. */
+/** Replaces the stub's return statement with this line and grades it with the real grader. */
 async function gradeWith(line: string): Promise<ResultRecord> {
   const path = join(folder, warmUp.file);
   mkdirSync(dirname(path), { recursive: true });
@@ -37,22 +37,22 @@ async function gradeWith(line: string): Promise<ResultRecord> {
   return grader.grade({ exercise: warmUp, root: folder });
 }
 
-/** The picture once nothing in it changes any more. */
-async function stillPicture(): Promise<string> {
+/** Waits until the frame stops changing and returns it. */
+async function waitForStableFrame(): Promise<string> {
   for (let before = ''; ; ) {
-    const now = await stage.lastFrame();
-    if (now === before) return now;
-    before = now;
+    const frame = await app.lastFrame();
+    if (frame === before) return frame;
+    before = frame;
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
 }
 
-/** What the file does is played after its verdict, in a moment of its own. */
-async function showsPods(says: string): Promise<void> {
-  await expect.poll(() => stage.lastFrame()).toContain(says);
+/** Waits for the picture of the Pods, which is computed after the verdict. */
+async function waitForPods(text: string): Promise<void> {
+  await expect.poll(() => app.lastFrame()).toContain(text);
 }
 
-function openDesk() {
+function createContext() {
   return {
     course: { catalog, outline },
     exercise: (id: string) => findExercise(catalog, id),
@@ -60,60 +60,60 @@ function openDesk() {
   };
 }
 
-const fewest = 'toSorted((a, b) => a.pods - b.pods)[0]?.name ?? null;';
+const pickEmptiestNode = 'toSorted((a, b) => a.pods - b.pods)[0]?.name ?? null;';
 
-it('the first evening of a new learner: little to read and few keys before the first line of code', async () => {
-  const desk = openDesk();
-  const content = createContentPort(desk);
+it('a new learner reads little and presses few keys before writing the first line of code', async () => {
+  const context = createContext();
+  const content = createContentPort(context);
   await content.prepare();
-  const real = { content, simulator: createSimulatorPort(desk) };
-  stage = renderApp({ real, hasWorkspace: false, untouched: true }, small);
-  onTestFinished(() => stage.unmount());
+  const real = { content, simulator: createSimulatorPort(context) };
+  app = renderApp({ real, hasWorkspace: false, untouched: true }, small);
+  onTestFinished(() => app.unmount());
   const frames: string[] = [];
   let keys = 0;
-  const see = async (says: string, ...pressed: string[]) => {
-    stage.press(...pressed);
+  const capture = async (caption: string, ...pressed: string[]) => {
+    app.press(...pressed);
     keys += pressed.length;
-    frames.push(`##### ${frames.length + 1}. ${says}\n${await stillPicture()}\n~`);
+    frames.push(`##### ${frames.length + 1}. ${caption}\n${await waitForStableFrame()}\n~`);
   };
-  const save = async (line: string, shows: string) => {
+  const save = async (line: string, expectedText: string) => {
     const record = await gradeWith(line);
-    stage.ports.save();
-    stage.ports.verdict(record);
-    await showsPods(shows);
+    app.ports.save();
+    app.ports.verdict(record);
+    await waitForPods(expectedText);
   };
 
-  await see('The first launch');
-  stage.press('enter');
+  await capture('The first launch');
+  app.press('enter');
   keys += 1;
-  stage.ports.start();
-  stage.ports.verdict(await gradeWith('$&'));
-  await showsPods('6 Pods, overloaded');
-  await see('Enter makes the workspace, and the warm-up opens');
-  await see('e opens the file', 'e');
-  expect(stage.ports.done.join()).toContain('edit /home/ada/my-cluster/start/warm-up.ts');
+  app.ports.start();
+  app.ports.verdict(await gradeWith('$&'));
+  await waitForPods('6 Pods, overloaded');
+  await capture('Enter makes the workspace, and the warm-up opens');
+  await capture('e opens the file', 'e');
+  expect(app.ports.done.join()).toContain('edit /home/ada/my-cluster/start/warm-up.ts');
   expect(countWords([...frames, stub])).toBeLessThanOrEqual(400);
   expect(keys).toBeLessThanOrEqual(10);
 
-  await save(`return nodes.${fewest}`, 'not ready, 2 Pods cannot run');
-  await see('The first save is half right');
-  await save(`return nodes.filter(({ ready }) => ready).${fewest}`, 'All 6 Pods run');
-  await see('The second one passes');
+  await save(`return nodes.${pickEmptiestNode}`, 'not ready, 2 Pods cannot run');
+  await capture('The first save is half right');
+  await save(`return nodes.filter(({ ready }) => ready).${pickEmptiestNode}`, 'All 6 Pods run');
+  await capture('The second one passes');
   expect(frames.at(-1)).toContain('Your function works.');
-  await see('] shows the map', ']');
+  await capture('] shows the map', ']');
   expect(frames.at(-1)).toContain('kube-apiserver');
-  await see('The map offers the scene', 'down');
+  await capture('The map offers the scene', 'down');
   expect(frames.at(-1)).toContain('New scene: press w to watch');
-  await see('] opens the first lesson', ']');
-  expect(await stage.lastFrame()).toContain('The whole picture ›');
+  await capture('] opens the first lesson', ']');
+  expect(await app.lastFrame()).toContain('The whole picture ›');
   expectGolden(import.meta.dirname, 'walk-first-evening', frames.join('\n\n'));
 });
 
-it('after the warm-up, little is read before the first step decides where a Pod goes', async () => {
+it('little reading separates the warm-up from the first step that schedules a Pod', async () => {
   const [, first] = catalog
     .filter(({ heart }) => heart)
     .toSorted((a, b) => a.heartOrder! - b.heartOrder!) as [Exercise, Exercise];
-  const content = createContentPort(openDesk());
+  const content = createContentPort(createContext());
   await content.prepare();
   const lessons = await Promise.all([warmUp.lesson, first.lesson].map((id) => content.lesson(id)));
   const read = (name: string) => readFileSync(join(first.dir, name), 'utf8');
@@ -126,20 +126,22 @@ it('after the warm-up, little is read before the first step decides where a Pod 
   ).toBeLessThan(25);
 
   const words = step.match(/\S+/g)!.length;
-  const toWrite = Number(/rules 1 to (\d+)/.exec(read('stub.ts'))![1]);
+  const ruleCount = Number(/rules 1 to (\d+)/.exec(read('stub.ts'))![1]);
   const [, code] = /```ts\n([^`]*)```/.exec(read('hints.md'))!;
   const stepMinutes = estimateMinutes({
     words,
-    rules: toWrite,
+    rules: ruleCount,
     lines: code!.match(/^.*\w.*$/gm)!.length,
   });
-  const [whole, own] = lessons.map(measureLesson) as [LessonSize, LessonSize];
-  expect(whole.words + own.words + words).toBeLessThanOrEqual(1250);
-  expect(minutesToRead(own) + stepMinutes).toBeLessThanOrEqual(16);
-  expect(minutesToRead(whole) + minutesToRead(own) + stepMinutes).toBeLessThanOrEqual(25);
+  const [overview, exerciseLesson] = lessons.map(measureLesson) as [LessonSize, LessonSize];
+  expect(overview.words + exerciseLesson.words + words).toBeLessThanOrEqual(1250);
+  expect(minutesToRead(exerciseLesson) + stepMinutes).toBeLessThanOrEqual(16);
+  expect(minutesToRead(overview) + minutesToRead(exerciseLesson) + stepMinutes).toBeLessThanOrEqual(
+    25,
+  );
 });
 
-it('the first step passes by itself, and a file in the older order of steps keeps its points', async () => {
+it('the first step passes on its own, and a solution written for the old step order keeps its points', async () => {
   const exercise = findExercise(catalog, 'scheduler/node-resources-fit');
   const pointsOf = async (text: string) => {
     const path = join(folder, exercise.file);
@@ -148,8 +150,11 @@ it('the first step passes by itself, and a file in the older order of steps keep
     return (await grader.grade({ exercise, root: folder })).points;
   };
   const [, code] = /```ts\n([^`]*)```/.exec(readFileSync(join(exercise.dir, 'hints.md'), 'utf8'))!;
-  const begun = readFileSync(join(exercise.dir, 'stub.ts'), 'utf8').replace(/throw new .*/, code!);
-  expect(await pointsOf(begun)).toBe(30);
+  const firstStepOnly = readFileSync(join(exercise.dir, 'stub.ts'), 'utf8').replace(
+    /throw new .*/,
+    code!,
+  );
+  expect(await pointsOf(firstStepOnly)).toBe(30);
 
   const older = readFileSync(join(exercise.answerKey, 'released', 'reference-9298a763.ts'), 'utf8');
   const withoutScore = older.replace('return nodeInfos.map', 'throw new Error(); $&');
@@ -158,19 +163,19 @@ it('the first step passes by itself, and a file in the older order of steps keep
 });
 
 it.each(catalog.filter(({ heart }) => heart))(
-  'no hint of $id leads with a signature that is given, or with "read the rules"',
+  'no hint for $id starts with a signature from the stub, or with "read the rules"',
   ({ dir }) => {
-    const given = readFileSync(join(dir, 'stub.ts'), 'utf8')
+    const stubLines = readFileSync(join(dir, 'stub.ts'), 'utf8')
       .split('\n')
       .map((line) => line.trim());
     const hints = readFileSync(join(dir, 'hints.md'), 'utf8');
-    const leads = [...hints.matchAll(/```ts\n\s*(.*)/g)].map(([, line]) => line!);
-    expect(leads.filter((line) => /[{(]$/.test(line) && given.includes(line))).toEqual([]);
+    const firstLines = [...hints.matchAll(/```ts\n\s*(.*)/g)].map(([, line]) => line!);
+    expect(firstLines.filter((line) => /[{(]$/.test(line) && stubLines.includes(line))).toEqual([]);
     expect(hints).not.toMatch(/^1\. Read rule/m);
   },
 );
 
-/** The words that a person reads: a line that stays from one picture to the next is read once. */
+/** Counts the words that the learner reads. A line that appears in several frames counts once. */
 function countWords(texts: readonly string[]): number {
   const lines = new Set(
     texts.flatMap((text) => text.split('\n')).filter((line) => !/^#####/.test(line)),

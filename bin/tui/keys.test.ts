@@ -4,76 +4,76 @@ import { expect, it } from 'vitest';
 import { lineWidth, plainText } from '../../text/line.ts';
 import type { Keymap } from './input/key-binding.ts';
 import { footerLine, getDisabledReason, keysAsMarkdown } from './input/key-help.ts';
-import { keyTables } from './keys.ts';
+import { keymaps } from './keys.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { screens } from './screens.ts';
 
-/** Facts of any screen: each is `value`, but for those that are given. */
-function factsWith(value: unknown, given: object = {}): object {
-  return new Proxy(given, { get: (_, name) => Reflect.get(given, name) ?? value });
+/** Creates a key context for any screen, in which every property is `value` unless overridden. */
+function createKeyContext(value: unknown, overrides: object = {}): object {
+  return new Proxy(overrides, { get: (_, name) => Reflect.get(overrides, name) ?? value });
 }
 
-const noFacts = factsWith(undefined);
+const emptyContext = createKeyContext(undefined);
 
-/** What a key does, as the help says it. */
-function doesOf(mode: string, key: string): string | undefined {
-  return keyTables.get(mode)?.keys.find(({ keys }) => keys.includes(key))?.description;
+/** Returns a key's description from the help. */
+function getDescription(mode: string, key: string): string | undefined {
+  return keymaps.get(mode)?.keys.find(({ keys }) => keys.includes(key))?.description;
 }
 
-it('a key means one thing in each mode', () => {
-  for (const [mode, table] of keyTables) {
-    const keys = table.keys.flatMap((row) => row.keys);
+it('no key is bound twice in the same mode', () => {
+  for (const [mode, keymap] of keymaps) {
+    const keys = keymap.keys.flatMap((row) => row.keys);
     expect(keys, mode).toEqual([...new Set(keys)]);
   }
 });
 
-it('screens with a mode of the same name say the same about its keys', () => {
-  const textOf = ({ title, keys }: Keymap<ScreenState, object>) =>
+it('screens that share a mode describe its keys identically', () => {
+  const formatKeymap = ({ title, keys }: Keymap<ScreenState, object>) =>
     [title, ...keys.map((row) => `${row.keys} ${row.description}`)].join('\n');
   for (const { kind, modes } of screens)
-    for (const [mode, table] of Object.entries(modes))
-      expect(textOf(table), `${mode} of ${kind}`).toBe(textOf(keyTables.get(mode)!));
+    for (const [mode, keymap] of Object.entries(modes))
+      expect(formatKeymap(keymap), `${mode} of ${kind}`).toBe(formatKeymap(keymaps.get(mode)!));
 });
 
-it('Ctrl+C quits everywhere, and q wherever no letters are typed', () => {
-  for (const [mode, { onTextInput }] of keyTables) {
-    expect(doesOf(mode, 'ctrl+c'), mode).toMatch(/^Quit/);
-    if (!onTextInput) expect(doesOf(mode, 'q'), mode).toMatch(/^Quit/);
+it("Ctrl+C quits everywhere, and q quits wherever there's no text input", () => {
+  for (const [mode, { onTextInput }] of keymaps) {
+    expect(getDescription(mode, 'ctrl+c'), mode).toMatch(/^Quit/);
+    if (!onTextInput) expect(getDescription(mode, 'q'), mode).toMatch(/^Quit/);
   }
 });
 
-it('Esc leaves every state but the first start', () => {
-  for (const mode of keyTables.keys())
+it('Esc goes back from every mode except the first run', () => {
+  for (const mode of keymaps.keys())
     if (mode !== 'first-run' && mode !== 'too-small')
-      expect(doesOf(mode, 'esc'), mode).toMatch(/^(Back|No)\b/);
+      expect(getDescription(mode, 'esc'), mode).toMatch(/^(Back|No)\b/);
 });
 
-it('the footer never grows over its line, and keeps the way out longest', () => {
-  for (const mode of keyTables.keys())
+it('the footer always fits on one line, and drops the help and quit keys last', () => {
+  for (const mode of keymaps.keys())
     for (const columns of [20, 40, 58, 78, 118])
-      expect(lineWidth(footerLine(mode, noFacts, columns)), mode).toBeLessThanOrEqual(columns);
-  expect(plainText(footerLine('lesson', noFacts, 20))).toContain('? keys');
-  expect(plainText(footerLine('lesson', noFacts, 20))).toContain('q quit');
+      expect(lineWidth(footerLine(mode, emptyContext, columns)), mode).toBeLessThanOrEqual(columns);
+  expect(plainText(footerLine('lesson', emptyContext, 20))).toContain('? keys');
+  expect(plainText(footerLine('lesson', emptyContext, 20))).toContain('q quit');
 });
 
-it('a key that cannot work is not in the footer', () => {
+it('the footer omits disabled keys', () => {
   const footer = (passed: boolean) =>
-    plainText(footerLine('exercise', factsWith(undefined, { passed }), 200));
+    plainText(footerLine('exercise', createKeyContext(undefined, { passed }), 200));
   expect(footer(false)).not.toContain('solution');
   expect(footer(true)).toContain('solution');
 });
 
-it('every reason is a sentence', () => {
+it('every reason for a disabled key is a full sentence', () => {
   const reasons = [true, false, 0, null].flatMap((value) =>
-    [...keyTables.values()].flatMap(({ keys }) =>
-      keys.map((key) => getDisabledReason(key, factsWith(value))),
+    [...keymaps.values()].flatMap(({ keys }) =>
+      keys.map((key) => getDisabledReason(key, createKeyContext(value))),
     ),
   );
   expect(new Set(reasons).size).toBeGreaterThan(20);
   for (const reason of reasons) if (reason) expect(reason).toMatch(/^[A-Z].*\.$/);
 });
 
-it('the docs are made from the same tables, and are current (RECORD=1 writes them)', () => {
+it('docs/keys.md matches the keymaps (RECORD=1 regenerates it)', () => {
   const path = join(import.meta.dirname, '../../docs/keys.md');
   const docs = `# Keys\n\nIn the terminal UI, \`?\` shows the keys of the screen. This page is generated from \`bin/tui/keys.ts\`.\n\n${keysAsMarkdown()}`;
   if (process.env.RECORD === '1') writeFileSync(path, docs);

@@ -3,15 +3,15 @@ import type { Mode } from './input/key-context.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { screens } from './screens.ts';
 
-/** Every table of keys by its mode, in the order of the help. */
-export const keyTables: ReadonlyMap<Mode, Keymap<ScreenState, object>> = collectTables();
+/** Every keymap by mode, in the order that the help lists them. */
+export const keymaps: ReadonlyMap<Mode, Keymap<ScreenState, object>> = collectKeymaps();
 
-/** The search, which several screens have, comes once, after the last of them. */
-function collectTables() {
-  const tables = new Map<Mode, Keymap<ScreenState, object>>();
-  for (const [mode, table] of screens.flatMap(({ modes }) => Object.entries(modes))) {
-    tables.delete(mode);
-    tables.set(mode, table);
+/** Several screens share the search keymap. It's listed once, after the last of them. */
+function collectKeymaps() {
+  const byMode = new Map<Mode, Keymap<ScreenState, object>>();
+  for (const [mode, keymap] of screens.flatMap(({ modes }) => Object.entries(modes))) {
+    byMode.delete(mode);
+    byMode.set(mode, keymap);
   }
-  return tables;
+  return byMode;
 }

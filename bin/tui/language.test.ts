@@ -62,15 +62,15 @@ function open(item: ItemRef): void {
 }
 
 function currentPage(): Page {
-  const [screen, { world }] = [frontScreen(session.current()), session.current()];
-  if (screen.kind === 'exercise') return exercisePages(screen as never, world).brief;
-  if (screen.kind === 'lesson') return lessonPage(screen as never, world);
+  const [screen, { context }] = [frontScreen(session.current()), session.current()];
+  if (screen.kind === 'exercise') return exercisePages(screen as never, context).brief;
+  if (screen.kind === 'lesson') return lessonPage(screen as never, context);
   throw new Error(`${screen.kind} is in front`);
 }
 
 async function switchLanguage(name: string): Promise<void> {
   session.press('A');
-  await expect.poll(() => session.current().says).toContain(`Language: ${name}.`);
+  await expect.poll(() => session.current().message).toContain(`Language: ${name}.`);
 }
 
 it('fits every translated core path text on the screen, with as many blocks as the English original', async () => {
@@ -110,7 +110,7 @@ it("pressing A switches the open lesson's language, keeps the quiz answers and s
 it.each(['墓碑', 'tombstone'])(
   'searching for %s finds the glossary term and a lesson that uses it',
   (query) => {
-    const [first] = searchDocuments(session.current().world.documents(), query);
+    const [first] = searchDocuments(session.current().context.documents(), query);
     expect(first).toMatchObject({ doc: { title: '墓碑 (tombstone)' }, opens: { kind: 'lesson' } });
   },
 );
@@ -118,7 +118,7 @@ it.each(['墓碑', 'tombstone'])(
 it('opens a multi-word term at the spelling that the lesson uses', () => {
   const state = { ...initialFindState, query: 'Pod 反亲和性' };
   const enter = findKeys.find(({ keys }) => keys.includes('enter'))!;
-  expect(enter.press(state, session.current().world, 'enter')).toMatchObject({
+  expect(enter.press(state, session.current().context, 'enter')).toMatchObject({
     navigation: { scrollTo: expect.stringMatching(/^pod (反亲和性|anti-affinity)$/i) },
   });
 });
@@ -130,5 +130,5 @@ it("restores a cloned workspace's language from its progress", async () => {
 });
 
 it('finds words typed without a space between them', () => {
-  expect(searchDocuments(session.current().world.documents(), '墓碑压缩')).not.toEqual([]);
+  expect(searchDocuments(session.current().context.documents(), '墓碑压缩')).not.toEqual([]);
 });

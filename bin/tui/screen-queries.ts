@@ -6,9 +6,9 @@ import { drawFrame } from './app-frame.ts';
 import {
   type AppState,
   activeScreen,
-  factsOf,
   frontScreen,
-  modeOf,
+  getActiveMode,
+  getKeyContext,
   pressKey,
 } from './app-state.ts';
 import type { StepKeyContext } from './input/key-context.ts';
@@ -31,18 +31,18 @@ export interface NextStep {
  * current lesson is read.
  */
 export function findNextStep(state: AppState): NextStep | null {
-  if (!(factsOf(state) as Partial<StepKeyContext>).done) return null;
+  if (!(getKeyContext(state) as Partial<StepKeyContext>).done) return null;
   const press = (keys: string[]) =>
     keys.reduce((before, key) => pressKey(before, key).state, state);
-  const firstKeys = modeOf(state) === 'sheet' ? ['esc', ']'] : [']'];
+  const firstKeys = getActiveMode(state) === 'sheet' ? ['esc', ']'] : [']'];
   const keys = frontScreen(press(firstKeys)).kind === 'home' ? [...firstKeys, ']'] : firstKeys;
   const nextState = press(keys);
-  if (nextState.refused) return null;
+  if (nextState.disabledKey) return null;
   const screen = frontScreen(nextState);
-  const [header] = getScreen(screen).view.header(screen, nextState.world);
+  const [header] = getScreen(screen).view.header(screen, nextState.context);
   const headerTitle = plainText(header.filter(({ as }) => as?.includes('title')));
   // A lesson has no header until it has loaded.
-  return { screen, keys, title: headerTitle || findDestination([screen], nextState.world).title };
+  return { screen, keys, title: headerTitle || findDestination([screen], nextState.context).title };
 }
 
 /**
@@ -54,7 +54,7 @@ export function describeVerdict(state: AppState): string {
   if (!isExercise(screen) || !screen.record) return '';
   const { record } = screen;
   const failure = record.problem ?? firstFailure(record);
-  const points = `${verdictHeadline(record)}: ${scoreText(scoreRecord(state.world.outline, record))}.`;
+  const points = `${verdictHeadline(record)}: ${scoreText(scoreRecord(state.context.outline, record))}.`;
   if (!failure) return points;
   const line = failure.at ? ` on line ${failure.at.line}` : '';
   const test = 'name' in failure ? `“${failure.name}”. ` : '';
@@ -69,11 +69,9 @@ const unclippedSize = { columns: 400, rows: 1000 };
  * For an exercise, that's both the brief and the verdict.
  */
 export function getScreenReaderLines(state: AppState): string[] {
-  const context = { ...state.world, spoken: true, ticks: false, size: unclippedSize };
-  const screen = activeScreen({ ...state, world: context });
-  const [header, body, footer] = drawFrame({ ...state, world: context }).parts.map(
-    ({ lines }) => lines,
-  );
+  const context = { ...state.context, spoken: true, ticks: false, size: unclippedSize };
+  const screen = activeScreen({ ...state, context });
+  const [header, body, footer] = drawFrame({ ...state, context }).parts.map(({ lines }) => lines);
   const bodies =
     isExercise(screen) && !screen.overlay
       ? (['brief', 'verdict'] as const).map((pane) =>

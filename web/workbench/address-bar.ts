@@ -25,8 +25,8 @@ export function readAddress(course: Pick<ScreenContext, 'outline'>): Destination
 export function followAddress(session: Session, signal: AbortSignal): void {
   let isArriving = true;
   const show = () => {
-    const { screens, world } = session.current();
-    const { address, title } = findDestination(screens, world);
+    const { screens, context } = session.current();
+    const { address, title } = findDestination(screens, context);
     document.title = `${title} · ${siteName}`;
     if (location.hash === `#${address}`) return;
     // An address that led elsewhere must not stay in the history, or Back could never pass it.
@@ -42,7 +42,7 @@ export function followAddress(session: Session, signal: AbortSignal): void {
   arrive();
   signal.addEventListener('abort', session.subscribe(show));
   // It comes before hashchange, and so before a tick of the screen could write the old address again.
-  addEventListener('popstate', () => arrive(readAddress(session.current().world)), { signal });
+  addEventListener('popstate', () => arrive(readAddress(session.current().context)), { signal });
 }
 
 function decode(text: string): string {

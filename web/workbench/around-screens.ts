@@ -92,7 +92,7 @@ function followFocus(session: Session, signal: AbortSignal): void {
   let isPressed = false;
   const tell = () => {
     const isTyping = element('editor').contains(document.activeElement);
-    if (!isPressed && isTyping !== !!session.current().world.isTyping)
+    if (!isPressed && isTyping !== !!session.current().context.isTyping)
       session.dispatch({ type: 'focus-moved', isTyping });
   };
   const press = (isDown: boolean) => () => {

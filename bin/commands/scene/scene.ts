@@ -5,7 +5,7 @@ import { UsageError } from '../../../platform/index.ts';
 import { type Line, makeVisible, plainText, printLines } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { findExercise } from '../../find-exercise.ts';
-import { commandLines, sceneLines, scenePictureLines } from '../../pictures/scene-lines.ts';
+import { renderCommand, renderSceneEvent, renderScenePicture } from '../../pictures/scene-lines.ts';
 import { openSession } from '../../session.ts';
 import { getPageStyle, getTerminalInfo, printColored, printData } from '../../terminal.ts';
 import { playScene } from './play.ts';
@@ -60,8 +60,8 @@ async function printEvent(
   const lines = [
     ...(isBreak ? [[]] : []),
     ...(isBreak && lastPicture ? [...drawPicture(lastPicture, width), []] : []),
-    ...sceneLines(event, width),
-    ...(event.kind === 'step' ? event.commands.flatMap((each) => commandLines(each, width)) : []),
+    ...renderSceneEvent(event, width),
+    ...(event.kind === 'step' ? event.commands.flatMap((each) => renderCommand(each, width)) : []),
   ];
   printColored(printLines(lines, { color }));
   const shouldPause = event.kind === 'step' || event.kind === 'call';
@@ -71,7 +71,7 @@ async function printEvent(
 
 function drawPicture(picture: NonNullable<SceneEvent['picture']>, columns: number): Line[] {
   const layout = { columns, rows: 24, spoken: process.env.ACCESSIBLE === '1' };
-  const lines = scenePictureLines({ ...picture, call: undefined }, layout);
+  const lines = renderScenePicture({ ...picture, call: undefined }, layout);
   return lines.filter((row) => plainText(row).trim() !== '');
 }
 

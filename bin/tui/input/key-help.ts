@@ -1,5 +1,5 @@
 import { clickable, type Line, lineWidth, span } from '../../../text/index.ts';
-import { keyTables } from '../keys.ts';
+import { keymaps } from '../keys.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { FooterHint, KeyBinding, Keymap } from './key-binding.ts';
 import type { Mode } from './key-context.ts';
@@ -73,7 +73,7 @@ export function footerBindings(
   columns: number,
   noShellMessage?: string,
 ): FooterEntry[] {
-  let entries = keyTables
+  let entries = keymaps
     .get(mode)!
     .keys.flatMap((key) => toFooterEntries(key, keyContext, noShellMessage));
   while (entries.length > 1 && lineWidth(renderFooter(entries)) > columns) {
@@ -117,7 +117,7 @@ function renderFooter(entries: readonly FooterEntry[]): Line {
 
 /** Formats all keymaps as Markdown, for the docs. */
 export function keysAsMarkdown(): string {
-  return [...keyTables.values()].map(keymapAsMarkdown).join('\n');
+  return [...keymaps.values()].map(keymapAsMarkdown).join('\n');
 }
 
 function keymapAsMarkdown({ title, keys }: AnyKeymap): string {

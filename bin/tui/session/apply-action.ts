@@ -7,13 +7,13 @@ import type { ScreenContext } from './screen-context.ts';
 
 /** The root reducer. Applies an action to the shared context and to every open screen. */
 export function applyAction(state: AppState, action: Action): AppState {
-  const context = contextReducer(state.world, action);
+  const context = contextReducer(state.context, action);
   return {
     ...state,
-    world: context,
+    context,
     screens: state.screens.map((screen) => applyActionToScreen(screen, action, context)),
-    says: isPass(action) ? null : (getMessage(action) ?? state.says),
-    refused: action.type === 'graded' ? null : state.refused,
+    message: isPass(action) ? null : (getMessage(action) ?? state.message),
+    disabledKey: action.type === 'graded' ? null : state.disabledKey,
     lastVerdict: action.type === 'graded' ? action.record : state.lastVerdict,
   };
 }

@@ -56,11 +56,11 @@ it('resumes at the next item if the current one was finished', () => {
 
 it('announces newer stubs once at startup', () => {
   const { session, press } = open({ outdated: ['etcd/watch', 'etcd/lease'] });
-  expect(session.current().says).toMatch(/^2 newer stubs are available\. Run npx course update/);
+  expect(session.current().message).toMatch(/^2 newer stubs are available\. Run npx course update/);
   press('j');
-  expect(session.current().says).toBeNull();
-  expect(session.current().world.notices).toHaveLength(1);
-  expect(open().session.current().says).toBeNull();
+  expect(session.current().message).toBeNull();
+  expect(session.current().context.notices).toHaveLength(1);
+  expect(open().session.current().message).toBeNull();
 });
 
 it('falls back to home, with the next item selected, if the saved place no longer exists', () => {
@@ -105,7 +105,7 @@ it('opens the warm-up on the first launch, and goes through the map to the first
   expect(topScreen()).toBe('exercise start/warm-up');
   ports.save();
   ports.verdict({ ...passedRecord, exercise: 'start/warm-up' });
-  expect(session.current().world.completed).toBeNull();
+  expect(session.current().context.completed).toBeNull();
   press(']');
   expect(topScreen()).toBe('home');
   press(']');
@@ -116,7 +116,7 @@ it('opens the warm-up on the first launch, and goes through the map to the first
 
 it("browsing doesn't change the next item or the default exercise for commands", () => {
   const { press, ports, session, topScreen } = open({ untouched: true });
-  const before = session.current().world.progress.current;
+  const before = session.current().context.progress.current;
   press('f', ...'tombstone', 'enter');
   expect(topScreen()).toBe('lesson etcd/revisions');
   press('esc', 'esc', 'a', '/', ...'dns', 'enter', 'enter');
@@ -124,7 +124,7 @@ it("browsing doesn't change the next item or the default exercise for commands",
   ports.start();
   ports.verdict({ ...failedRecord, exercise: 'addons/cluster-dns' });
   press('esc');
-  expect(session.current().world.progress.current).toBe(before);
+  expect(session.current().context.progress.current).toBe(before);
   press('c');
   expect(topScreen()).toBe('lesson etcd/watching');
 });
@@ -147,7 +147,7 @@ it('saves a verdict before showing it, and stays on the exercise', () => {
   ports.save();
   ports.verdict({ ...passedRecord, exercise: 'etcd/watch' });
   expect(ports.done.at(-1)).toBe('keep verdict passed');
-  expect(hasPassed(session.current().world.progress, 'etcd/watch')).toBe(true);
+  expect(hasPassed(session.current().context.progress, 'etcd/watch')).toBe(true);
   expect(topScreen()).toBe('exercise etcd/watch');
   expect(session.current().lastVerdict?.status).toBe('passed');
 });
@@ -176,7 +176,7 @@ it("shows the error and stays on the previous screen when a lesson can't be read
   };
   press('g', 'j', 'j', 'enter');
   expect(topScreen()).toBe('home');
-  expect(session.current().says).toBe('lessons/etcd/01-revisions/en.md: is missing.');
+  expect(session.current().message).toBe('lessons/etcd/01-revisions/en.md: is missing.');
   expect(ports.done).toContain('log Error: lessons/etcd/01-revisions/en.md: is missing.');
 });
 
@@ -192,7 +192,7 @@ it('asks for a restart when the course was updated while it was running', async 
   press('g', 'j', 'j', 'enter');
   await new Promise((resolve) => setImmediate(resolve));
   expect(topScreen()).toBe('home');
-  expect(session.current().says).toBe(
+  expect(session.current().message).toBe(
     'The course was updated. Press q and launch it again. Your work is safe.',
   );
   expect(ports.done.join()).toContain('log Error: Cannot find module');

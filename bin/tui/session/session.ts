@@ -1,12 +1,12 @@
-import { takeGesture } from '../app-gestures.ts';
+import { handleGesture } from '../app-gestures.ts';
 import {
   type AppState,
-  firstState,
-  firstStateAt,
+  createInitialState,
+  createInitialStateAt,
   frontScreen,
   openDestination,
   pressKey,
-  type Step,
+  type Transition,
   tickClock,
 } from '../app-state.ts';
 import type { Gesture } from '../input/gesture.ts';
@@ -68,14 +68,14 @@ export class Session {
       ),
       scenes: new ScenePlayer(ports, dispatch),
       clusterWatcher: new ClusterWatcher(ports, dispatch),
-      openFirstScreen: () => this.applyStep(firstState(this.current().world, true)),
+      openFirstScreen: () => this.applyStep(createInitialState(this.current().context, true)),
       closeFailedScreen: () => this.leaveScreen(),
       screens: () => this.current().screens,
     };
     const context = createScreenContext(ports, settings);
     const initial = start
-      ? firstStateAt(context, start)
-      : firstState(context, ports.workspace.exists());
+      ? createInitialStateAt(context, start)
+      : createInitialState(context, ports.workspace.exists());
     this.store = new Store(initial.state);
     this.store.subscribe(() => {
       const screen = frontScreen(this.current());
@@ -108,7 +108,7 @@ export class Session {
   }
 
   gesture(gesture: Gesture): void {
-    if (!this.stopped) this.applyStep(takeGesture(this.current(), gesture));
+    if (!this.stopped) this.applyStep(handleGesture(this.current(), gesture));
   }
 
   open(destination: Destination): void {
@@ -134,7 +134,7 @@ export class Session {
     this.stopped = true;
   }
 
-  private applyStep(step: Step): void {
+  private applyStep(step: Transition): void {
     this.store.batch(() => {
       this.store.set(step.state);
       for (const effect of step.effects)
@@ -146,7 +146,7 @@ export class Session {
   private leaveScreen(): void {
     const state = this.current();
     if (state.screens.length < 2) return;
-    const result = navigate(state.screens, { to: 'back' }, state.world);
+    const result = navigate(state.screens, { to: 'back' }, state.context);
     this.applyStep({ state: { ...state, screens: result.screens }, effects: result.effects });
   }
 }

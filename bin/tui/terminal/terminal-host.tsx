@@ -66,7 +66,7 @@ export class TerminalHost {
     for (const signal of stopSignals) process.on(signal, this.onStop);
     if (!spoken) this.screen.enter();
     this.frameBuffer.invalidate();
-    this.instance = render(<App source={source} theme={theme} paper={this.frameBuffer} />, {
+    this.instance = render(<App source={source} theme={theme} frameBuffer={this.frameBuffer} />, {
       stdin: bufferEscapeSequences(stdin, source),
       stdout: createNullStdout(stdout),
       // Debug mode disables Ink's throttling, so each frame is written as soon as React commits it.

@@ -58,7 +58,11 @@ export function renderApp(
   const frameBuffer = createRecordingFrameBuffer(size);
   const keyboard = fakeKeyboard();
   const instance = render(
-    <App source={session} theme={detectTheme({ NO_COLOR: '1', ...env })} paper={frameBuffer} />,
+    <App
+      source={session}
+      theme={detectTheme({ NO_COLOR: '1', ...env })}
+      frameBuffer={frameBuffer}
+    />,
     {
       stdin: keyboard.stdin,
       stdout: frameBuffer.stdout,

@@ -12,20 +12,23 @@ import { createRecordingFrameBuffer, waitForRender } from './recording-frame-buf
  */
 export function createStateRenderer(initialState: AppState) {
   const store = new Store(initialState);
-  const frameBuffer = createRecordingFrameBuffer(initialState.world.size);
+  const frameBuffer = createRecordingFrameBuffer(initialState.context.size);
   const source = {
     subscribe: store.subscribe,
     current: store.current,
     press: () => {},
     gesture: () => {},
   };
-  const { unmount } = render(<App source={source} theme={detectTheme({})} paper={frameBuffer} />, {
-    stdin: fakeKeyboard().stdin,
-    stdout: frameBuffer.stdout,
-    debug: true,
-    exitOnCtrlC: false,
-    patchConsole: false,
-  });
+  const { unmount } = render(
+    <App source={source} theme={detectTheme({})} frameBuffer={frameBuffer} />,
+    {
+      stdin: fakeKeyboard().stdin,
+      stdout: frameBuffer.stdout,
+      debug: true,
+      exitOnCtrlC: false,
+      patchConsole: false,
+    },
+  );
   return {
     render: async (state: AppState) => {
       store.set(state);

@@ -12,7 +12,7 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { pictureLines } from '../../../pictures/picture-lines.ts';
+import { renderPicture } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import type { ClusterView } from '../../ports.ts';
@@ -130,7 +130,7 @@ function drawClusterPicture(state: ClusterState, columns: number, rows: number):
   const { nodes, waiting } = fullPicture;
   const fits = pictureRowNames.length + nodes.length + 2 <= rows;
   const shown = fits ? fullPicture : { parts: [], nodes, waiting };
-  return pictureLines({ picture: drawCluster(shown, { columns, rows }) });
+  return renderPicture({ picture: drawCluster(shown, { columns, rows }) });
 }
 
 /** Describes which Pods are on which node, for screen readers. */

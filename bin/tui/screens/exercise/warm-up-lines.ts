@@ -1,5 +1,5 @@
 import { type Line, span, wrapLine } from '../../../../text/index.ts';
-import { pictureLines } from '../../../pictures/picture-lines.ts';
+import { renderPicture } from '../../../pictures/picture-lines.ts';
 import type { SimulationPreview } from './exercise-state.ts';
 import { messages } from './wording.ts';
 
@@ -15,7 +15,7 @@ export function warmUpLines(preview: SimulationPreview, width: number, isCompact
 
 function previewLines(preview: SimulationPreview, width: number, spacing: readonly Line[]): Line[] {
   return [
-    ...pictureLines(preview),
+    ...renderPicture(preview),
     ...spacing,
     ...preview.sentences.flatMap((sentence) => wrapLine([span(` ${sentence}`, 'strong')], width)),
     ...spacing,

@@ -1,5 +1,9 @@
 import { type Line, line, plainText, wrapLine } from '../../../../text/index.ts';
-import { commandLines, sceneLines, scenePictureLines } from '../../../pictures/scene-lines.ts';
+import {
+  renderCommand,
+  renderSceneEvent,
+  renderScenePicture,
+} from '../../../pictures/scene-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import type { SceneEvent } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -24,7 +28,7 @@ export function scenePage(state: SceneState, context: ScreenContext): Line[] {
   const shown = shownEvents(state);
   const head = [...wrapLine(line(describeWhoseCode(shown), 'muted'), columns), []];
   if (state.showsCommands) return [...head, ...listCommands(state, columns)];
-  const caption = captionEvents(shown).flatMap((event) => sceneLines(event, columns));
+  const caption = captionEvents(shown).flatMap((event) => renderSceneEvent(event, columns));
   const picture = shownPicture(state);
   if (!picture) return [...head, ...caption];
   if (context.isPictureVisible?.() && !context.spoken)
@@ -34,7 +38,7 @@ export function scenePage(state: SceneState, context: ScreenContext): Line[] {
   const rows = Math.max(3, Math.min(maxPictureRows, available));
   const isMoving = !state.paused && !state.reducedMotion && state.beats < travelBeats;
   const travel = isMoving ? state.beats / travelBeats : undefined;
-  const pictureLines = scenePictureLines(picture, {
+  const pictureLines = renderScenePicture(picture, {
     columns,
     rows,
     travel,
@@ -65,7 +69,7 @@ function captionEvents(shown: readonly SceneEvent[]): SceneEvent[] {
 function recentEventLines(shown: readonly SceneEvent[], columns: number, rows: number): Line[] {
   const textEvents = shown.filter(({ kind }) => kind !== 'picture' && kind !== 'preparing');
   const blocks = textEvents.map((event, index) => {
-    const lines = [...sceneLines(event, columns), []];
+    const lines = [...renderSceneEvent(event, columns), []];
     return index === textEvents.length - 1
       ? lines
       : lines.map((each) => line(plainText(each), 'muted'));
@@ -80,6 +84,6 @@ function listCommands({ events }: SceneState, columns: number): Line[] {
   );
   return [
     ...wrapLine(line(messages.commands, 'strong'), columns),
-    ...[...commands].flatMap((command) => commandLines(command, columns)),
+    ...[...commands].flatMap((command) => renderCommand(command, columns)),
   ];
 }

@@ -8,7 +8,7 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { pictureLines } from '../../../pictures/picture-lines.ts';
+import { renderPicture } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import type { SimulationMoment } from '../../ports.ts';
@@ -94,9 +94,9 @@ function drawMoment(
   { picture: rows }: SimulationLayout,
 ): Line[] {
   const cluster = markedCluster(moment, learnerParts);
-  if (!cluster) return pictureLines(moment);
+  if (!cluster) return renderPicture(moment);
   const animation = callProgress === undefined ? {} : { callProgress };
-  return pictureLines({ picture: drawCluster(cluster, { columns, rows, ...animation }) });
+  return renderPicture({ picture: drawCluster(cluster, { columns, rows, ...animation }) });
 }
 
 function drawPlaceholder({ error, learnerParts }: SimulationState, context: ScreenContext): Line[] {

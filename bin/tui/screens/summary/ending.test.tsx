@@ -140,5 +140,5 @@ it("doesn't offer a summary that was already seen after a restart", async () => 
   app.unmount();
   app = renderApp({ progress });
   expect(await app.lastFrame()).not.toContain('The end of the core path');
-  expect(app.session.current().world.completed).toBeNull();
+  expect(app.session.current().context.completed).toBeNull();
 });

@@ -1,6 +1,6 @@
 import { fillBlock, fillLine, type Line, meaning, pickable, span } from '../../../../text/index.ts';
 import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
-import { declarationLines, summaryLines } from '../../../kit-types/type-lines.ts';
+import { renderDeclaration, renderTypeSummaries } from '../../../kit-types/type-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
@@ -43,7 +43,7 @@ export function listRows({ size }: ScreenContext): number {
 }
 
 export function typePage({ name }: TypeView, { size, kitTypes }: ScreenContext): Page {
-  const lines = declarationLines(kitTypes().get(name)!, size.columns - panelBorder.columns);
+  const lines = renderDeclaration(kitTypes().get(name)!, size.columns - panelBorder.columns);
   return createPage([lines], bodyRows(size) - panelBorder.rows);
 }
 
@@ -52,7 +52,7 @@ function drawList(state: TypesState, view: ListView, context: ScreenContext): Li
   const [types, rows] = [listedTypes(state, view, context), listRows(context)];
   const width = size.columns - panelBorder.columns;
   const top = view.selected - (view.selected % rows);
-  const lines = summaryLines(types.slice(top, top + rows), width - 2).map((row, index) =>
+  const lines = renderTypeSummaries(types.slice(top, top + rows), width - 2).map((row, index) =>
     pickable(
       top + index === view.selected
         ? meaning(fillLine([span('▸ ', 'accent'), ...row], width), 'selected')
