@@ -6,8 +6,8 @@ import { addAuthorCommands } from './program/author-commands.ts';
 import { addClassCommands } from './program/class-commands.ts';
 import { addClusterCommands } from './program/cluster-commands.ts';
 import { helpGroups } from './program/help-groups.ts';
+import { collect, collectChoice, parseNonNegativeInt } from './program/option-parsers.ts';
 import { workspaceOption } from './program/options.ts';
-import { collect, collectChoice, parseNonNegativeInt } from './program/read-values.ts';
 import { pager } from './terminal.ts';
 
 /** Defines the whole CLI. Each command's code is loaded only when it runs. */

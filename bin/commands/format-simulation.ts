@@ -9,7 +9,7 @@ import {
   wrapLine,
 } from '../../text/index.ts';
 import { listNames } from '../../text/words.ts';
-import { renderPicture } from '../pictures/picture-lines.ts';
+import { renderPicture } from '../pictures/render-picture.ts';
 
 /**
  * One frame of a simulation run, with the step it follows and the label of the choice that caused

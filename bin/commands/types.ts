@@ -9,7 +9,7 @@ import { type Line, line, printLines } from '../../text/index.ts';
 import { findExercise } from '../find-exercise.ts';
 import { type KitType, type KitTypes, listKitImports, searchKit } from '../kit-types/kit-type.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
-import { renderDeclaration, renderTypeList } from '../kit-types/type-lines.ts';
+import { renderDeclaration, renderTypeList } from '../kit-types/render-types.ts';
 import { openSession } from '../session.ts';
 import { getPageStyle, printColored, printJson } from '../terminal.ts';
 

@@ -7,7 +7,7 @@ import { courseRoot, kitTypes } from '../../grader/index.ts';
 import { lineWidth } from '../../text/line.ts';
 import { listKitImports, searchKit } from './kit-type.ts';
 import { readKitTypes } from './read-kit-types.ts';
-import { renderDeclaration } from './type-lines.ts';
+import { renderDeclaration } from './render-types.ts';
 
 const kit = readKitTypes(kitTypes);
 

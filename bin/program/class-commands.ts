@@ -9,7 +9,7 @@ import {
   parseNonNegativeInt,
   parsePercent,
   parsePositiveInt,
-} from './read-values.ts';
+} from './option-parsers.ts';
 import { addTermCommand } from './term-command.ts';
 
 const outOption = () =>

@@ -2,8 +2,13 @@ import { type Command, Option } from 'commander';
 import { clusterPort } from '../../learner/index.ts';
 import type { SetExitCode } from '../exit-code.ts';
 import { clusterGroups, helpGroups } from './help-groups.ts';
+import {
+  collect,
+  parseNodeCount,
+  parseNonNegativeInt,
+  parsePositiveInt,
+} from './option-parsers.ts';
 import { workspaceOption } from './options.ts';
-import { collect, parseNodeCount, parseNonNegativeInt, parsePositiveInt } from './read-values.ts';
 
 /** Adds `course cluster`, which manages the learner's live cluster. */
 export function addClusterCommands(program: Command, setExitCode: SetExitCode): void {

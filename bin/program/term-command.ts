@@ -3,7 +3,7 @@ import { type TermRequest, termFormats } from '../../classroom/index.ts';
 import type { SetExitCode } from '../exit-code.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups } from './help-groups.ts';
-import { parseNonNegativeInt, parsePercent } from './read-values.ts';
+import { parseNonNegativeInt, parsePercent } from './option-parsers.ts';
 
 /** Adds `course class term`, which combines several weeks into one gradebook. */
 export function addTermCommand(classCommand: Command, setExitCode: SetExitCode): void {

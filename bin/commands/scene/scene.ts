@@ -5,7 +5,11 @@ import { UsageError } from '../../../platform/index.ts';
 import { type Line, makeVisible, plainText, printLines } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { findExercise } from '../../find-exercise.ts';
-import { renderCommand, renderSceneEvent, renderScenePicture } from '../../pictures/scene-lines.ts';
+import {
+  renderCommand,
+  renderSceneEvent,
+  renderScenePicture,
+} from '../../pictures/render-scene.ts';
 import { openSession } from '../../session.ts';
 import { getPageStyle, getTerminalInfo, printColored, printData } from '../../terminal.ts';
 import { playScene } from './play.ts';

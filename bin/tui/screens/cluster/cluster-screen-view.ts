@@ -12,7 +12,7 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { renderPicture } from '../../../pictures/picture-lines.ts';
+import { renderPicture } from '../../../pictures/render-picture.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import type { ClusterView } from '../../ports.ts';

@@ -1,5 +1,5 @@
 import { type Line, span, wrapLine } from '../../../../text/index.ts';
-import { renderPicture } from '../../../pictures/picture-lines.ts';
+import { renderPicture } from '../../../pictures/render-picture.ts';
 import type { SimulationPreview } from './exercise-state.ts';
 import { messages } from './wording.ts';
 

@@ -3,7 +3,7 @@ import {
   renderCommand,
   renderSceneEvent,
   renderScenePicture,
-} from '../../../pictures/scene-lines.ts';
+} from '../../../pictures/render-scene.ts';
 import { bodyRows } from '../../components/layout.ts';
 import type { SceneEvent } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';

@@ -1,6 +1,6 @@
 import { fillBlock, fillLine, type Line, meaning, pickable, span } from '../../../../text/index.ts';
 import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
-import { renderDeclaration, renderTypeSummaries } from '../../../kit-types/type-lines.ts';
+import { renderDeclaration, renderTypeSummaries } from '../../../kit-types/render-types.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';

@@ -2,7 +2,7 @@ import { type ClusterPicture, drawCluster, narrateCluster } from '#simulation';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { breakCommand } from '../../content/index.ts';
 import { indentLines, type Line, line, span, wrapLine } from '../../text/index.ts';
-import { renderPicture } from './picture-lines.ts';
+import { renderPicture } from './render-picture.ts';
 
 /** Renders the text of one scene event, for both the plain command and the terminal UI. */
 export function renderSceneEvent(event: SceneEvent, columns: number): Line[] {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { plainText } from '../../text/line.ts';
-import { renderCommand } from './scene-lines.ts';
+import { renderCommand } from './render-scene.ts';
 
 it('wraps a long command so that it still runs when copied', () => {
   const commands = ['kubectl run big --image=web -o yaml | kubectl create -f -'];
