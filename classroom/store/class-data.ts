@@ -46,12 +46,12 @@ const workBatchSize = 500;
 const formerColumns = ['learner', 'exercise', 'job', 'missing', 'since_ms', 'until_ms'];
 
 /**
- * Reads and writes a class's students, their work and the grading results. A "work" is one
- * student's attempt at one exercise, and points to the job that grades it. Grades are computed from
- * this data and never stored.
+ * Reads and writes a class's students, their work and the grading results. A `StoredWork` is one
+ * student's attempt at one exercise and points to the job that grades it. A tree is a submission's
+ * files, identified by their hash. Grades are computed from this data and never stored.
  */
 export class ClassData {
-  /** SQLite's limit on the number of value lists in one statement. */
+  /** The teacher's manual adjustments. */
   readonly adjustments: AdjustmentLog;
   readonly #database: Database;
   readonly #now: () => number;

@@ -23,7 +23,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(out, { recursive: true }));
 
-it('opens a class from an older version with the same grades, both before and after it is migrated', async () => {
+it('gives the same grades for a class from an older version each time it is opened', async () => {
   for (const time of ['first', 'second']) {
     const course = await CourseClass.open(out, readCatalog(courseRoot));
     const grades = JSON.parse((await course.exportAs('json', {})).data as string);

@@ -307,7 +307,7 @@ function schemaOf(id: string): string {
   return `"class_${id}"`;
 }
 
-/** In which a regrade is tried. */
+/** Returns the id of the copy in which a regrade is previewed. */
 function previewIdOf(id: string): string {
   return `${id}-preview`;
 }
