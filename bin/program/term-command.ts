@@ -16,7 +16,7 @@ export function addTermCommand(classCommand: Command, setExitCode: SetExitCode):
     .option(
       '--weight <folder=n>',
       "a week's weight (default: its assignment's weight, or 1)",
-      weight,
+      collectWeight,
     )
     .option('--drop <n>', "how many of each student's lowest weeks to drop", parseNonNegativeInt, 0)
     .addOption(

@@ -46,11 +46,11 @@ export function createInitialState(context: ScreenContext, hasWorkspace: boolean
     ? restoreScreens(context)
     : { screens: [initialFirstRunState], effects: [] };
   const state = {
-    world: context,
+    context,
     screens: restored.screens,
     help: null,
-    says: null,
-    refused: null,
+    message: null,
+    disabledKey: null,
     lastVerdict: null,
   };
   return { state, effects: restored.effects };
