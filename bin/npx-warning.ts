@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { defaultWorkspace, formatCd, leadsToCourse } from '../learner/index.ts';
+import { defaultWorkspace, formatCd, npxResolvesCourse } from '../learner/index.ts';
 import { quoteWord } from '../platform/index.ts';
 
 /**
@@ -8,9 +8,9 @@ import { quoteWord } from '../platform/index.ts';
  * `npx my-cluster-course`.
  */
 export function getNpxWarning(folder: string, program: string): string | undefined {
-  if (leadsToCourse(folder)) return undefined;
+  if (npxResolvesCourse(folder)) return undefined;
   const workspace = resolve(folder, defaultWorkspace);
-  const advice = leadsToCourse(workspace)
+  const advice = npxResolvesCourse(workspace)
     ? `Go to your workspace first: ${formatCd(workspace, folder)}`
     : `Run it from your workspace, or use this here instead: node ${quoteWord(program)}`;
   return `In this directory, \`npx course\` runs an unrelated npm package, not this course.\n${advice}\n`;

@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander';
 import { courseVersion, reporters } from '../grader/index.ts';
-import { exercisePort } from '../learner/index.ts';
+import { exerciseDebugPort } from '../learner/index.ts';
 import type { SetExitCode } from './exit-code.ts';
 import { addAuthorCommands } from './program/author-commands.ts';
 import { addClassCommands } from './program/class-commands.ts';
@@ -230,7 +230,12 @@ export function createProgram(setExitCode: SetExitCode): Command {
     .addOption(workspaceOption())
     .option('--test <name>', 'part of a test name (default: the first failing test)')
     .option('--seed <n>', 'reuse the random input from an earlier run', parseNonNegativeInt)
-    .option('--port <n>', 'port for the debugger to attach to', parseNonNegativeInt, exercisePort)
+    .option(
+      '--port <n>',
+      'port for the debugger to attach to',
+      parseNonNegativeInt,
+      exerciseDebugPort,
+    )
     .addOption(new Option('--stay', 'wait for Enter before exiting').hideHelp())
     .action(async (exercise, options) =>
       setExitCode(await (await import('./commands/debug.ts')).debug(exercise, options)),

@@ -3,10 +3,10 @@ import { courseRoot, courseVersion } from '../grader/index.ts';
 import {
   completeClone,
   courseOutline,
+  createLearnerSession,
   findWorkspace,
   followAssignment,
   type LearnerSession,
-  sessionWith,
 } from '../learner/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { printText } from './terminal.ts';
@@ -19,8 +19,8 @@ export async function openSession(flag: string | undefined): Promise<LearnerSess
   const course = await courseOutline(courseRoot);
   const search = { from: process.cwd(), flag, courseVersion };
   const workspace = findWorkspace(search);
-  const session = sessionWith(await followAssignment(course, workspace.dir), workspace);
-  const { created, notice } = session.news;
+  const session = createLearnerSession(await followAssignment(course, workspace.dir), workspace);
+  const { created, notice } = session.notices;
   for (const file of created) printNotice(`New in this version of the course: ${file}`);
   if (notice) printNotice(notice);
   return session;
@@ -32,9 +32,9 @@ export function repairClonedWorkspace(flag: string | undefined): void {
   try {
     const completed = completeClone(search, () => readCatalog(courseRoot));
     if (!completed) return;
-    const { workspace, progressNews } = completed;
+    const { workspace, progressNotice } = completed;
     printNotice(`${workspace.dir} was missing .course/, which git ignores. It has been recreated.`);
-    printNotice(progressNews);
+    printNotice(progressNotice);
   } catch (error) {
     // Not fatal, because some commands work without .course/, for example in a read-only workspace.
     if (!(error instanceof UsageError)) throw error;

@@ -3,26 +3,32 @@ import { join, resolve } from 'node:path';
 import { unlessMissing } from './disk/disk-trouble.ts';
 import {
   defaultWorkspace,
-  listFoldersUpward,
+  listAncestorDirs,
   statePath,
   type WorkspaceSearch,
 } from './workspace.ts';
 import { packageDescription } from './workspace-files.ts';
 
 /**
- * A workspace that came by `git clone`: git leaves out `.course/`, with the progress and the types. It is the nearest one
- * upward, else `./my-cluster`, or the one that `--workspace` names. Null where there is none.
+ * Finds a workspace that came from `git clone` and therefore lacks the git-ignored `.course/`
+ * (progress and types). Checks the `--workspace` directory if given, and otherwise the nearest
+ * ancestor and then `./my-cluster`. Returns null if there is none.
  */
 export function findClonedWorkspace({ from, flag }: WorkspaceSearch): string | null {
-  const near =
+  const candidates =
     flag === undefined
-      ? [...listFoldersUpward(from), join(from, defaultWorkspace)]
+      ? [...listAncestorDirs(from), join(from, defaultWorkspace)]
       : [resolve(from, flag)];
-  return near.find((dir) => isOurs(dir) && !existsSync(statePath(dir))) ?? null;
+  return (
+    candidates.find((dir) => hasWorkspacePackageJson(dir) && !existsSync(statePath(dir))) ?? null
+  );
 }
 
-/** Its package.json was given with the workspace, and no learner has a reason to change this line. */
-function isOurs(dir: string): boolean {
+/**
+ * Recognizes a workspace by the description in its generated package.json, which learners have no
+ * reason to change.
+ */
+function hasWorkspacePackageJson(dir: string): boolean {
   const text = unlessMissing(() => readFileSync(join(dir, 'package.json'), 'utf8'), '');
   return text.includes(JSON.stringify(packageDescription));
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { getNpxWarning } from '../bin/npx-warning.ts';
-import { formatCd, leadsToCourse } from './command-folder.ts';
+import { formatCd, npxResolvesCourse } from './command-folder.ts';
 import { workspaceFiles } from './workspace-files.ts';
 
 let home: string;
@@ -27,30 +27,30 @@ afterEach(() => {
   rmSync(home, { recursive: true });
 });
 
-it('npx finds the course in a workspace and below it, but not beside it', () => {
+it('resolves the course in a workspace and its subdirectories, but not in its parent', () => {
   makeWorkspace('my-cluster');
   write('my-cluster/etcd/watch.ts');
-  expect(leadsToCourse(join(home, 'my-cluster'))).toBe(true);
-  expect(leadsToCourse(join(home, 'my-cluster', 'etcd'))).toBe(true);
-  expect(leadsToCourse(home)).toBe(false);
+  expect(npxResolvesCourse(join(home, 'my-cluster'))).toBe(true);
+  expect(npxResolvesCourse(join(home, 'my-cluster', 'etcd'))).toBe(true);
+  expect(npxResolvesCourse(home)).toBe(false);
 });
 
-it('npx finds a course that is installed above the folder, or globally', () => {
+it('resolves a course that is installed in an ancestor directory or globally', () => {
   write('school/node_modules/.bin/course');
   write('school/week-1/package.json', '{}');
-  expect(leadsToCourse(join(home, 'school', 'week-1'))).toBe(true);
+  expect(npxResolvesCourse(join(home, 'school', 'week-1'))).toBe(true);
   write('global/bin/course');
-  expect(leadsToCourse(home)).toBe(true);
+  expect(npxResolvesCourse(home)).toBe(true);
 });
 
-it('a package of the learner inside a workspace hides the course', () => {
+it("does not resolve the course inside a learner's nested package", () => {
   makeWorkspace('my-cluster');
   write('my-cluster/notes/package.json', '{ broken');
-  expect(leadsToCourse(join(home, 'my-cluster', 'notes'))).toBe(false);
+  expect(npxResolvesCourse(join(home, 'my-cluster', 'notes'))).toBe(false);
 });
 
 it.each(['my-cluster', "Ada's work/集群", '-x', '../elsewhere'])(
-  'the printed cd takes a shell from anywhere to %s',
+  'prints a cd command that reaches %s from anywhere',
   (name) => {
     vi.stubEnv('HOME', join(home, 'ada'));
     const workspace = makeWorkspace(join('ada', name));
@@ -59,13 +59,13 @@ it.each(['my-cluster', "Ada's work/集群", '-x', '../elsewhere'])(
   },
 );
 
-it("where the workspace has the learner's own package.json, the cd leads to the installed course", () => {
+it("prints a cd to the installed course if the workspace has the learner's own package.json", () => {
   write('own/package.json', '{}');
   write('course/node_modules/.bin/course');
   expect(formatCd(join(home, 'own'), join(home, 'course'))).toBe('cd ~/course');
 });
 
-it('who came by another way is told that `npx course` is not the course in this folder', () => {
+it('warns when `npx course` would not run the course in the current directory', () => {
   expect(getNpxWarning(home, '/opt/course.js')).toContain('node /opt/course.js');
   const workspace = makeWorkspace('my-cluster');
   expect(getNpxWarning(home, '/opt/course.js')).toContain('cd ~/my-cluster');

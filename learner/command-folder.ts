@@ -1,29 +1,39 @@
-// The name `course` on npm is somebody else's. In a folder that does not lead to this course, npx offers that package.
+// The npm package named `course` isn't ours. In a directory where npx can't resolve this course, it
+// offers to install that package instead.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { courseRoot } from '../grader/index.ts';
 import { isWindows, quoteWord } from '../platform/index.ts';
-import { listFoldersUpward } from './workspace.ts';
+import { listAncestorDirs } from './workspace.ts';
 
-/** Whether `npx course` in this folder runs the course: by the nearest package, by one that is installed above it, or globally. */
-export function leadsToCourse(folder: string): boolean {
-  const upward = listFoldersUpward(folder);
-  const nearest = upward.find((dir) => ['package.json', 'node_modules'].some(has(dir)));
-  const bins = [...upward.map((dir) => join(dir, 'node_modules', '.bin')), globalBin()];
-  return (nearest !== undefined && namesCourse(nearest)) || bins.some((dir) => has(dir)('course'));
+/**
+ * Returns whether `npx course` in `folder` runs this course, via the nearest package, an ancestor's
+ * node_modules or a global install.
+ */
+export function npxResolvesCourse(folder: string): boolean {
+  const ancestors = listAncestorDirs(folder);
+  const nearest = ancestors.find((dir) => ['package.json', 'node_modules'].some(existsIn(dir)));
+  const bins = [...ancestors.map((dir) => join(dir, 'node_modules', '.bin')), globalBin()];
+  return (
+    (nearest !== undefined && declaresCourseBin(nearest)) ||
+    bins.some((dir) => existsIn(dir)('course'))
+  );
 }
 
-/** What takes a new terminal to where `npx course` runs the course: to the workspace, unless its package.json is the learner's own. */
+/**
+ * Returns a `cd` command to a directory where `npx course` works. That's the workspace, unless the
+ * learner has their own package.json there.
+ */
 export function formatCd(workspace: string, from: string = process.cwd()): string {
-  const folder = [workspace, from, courseRoot].find(leadsToCourse) ?? workspace;
-  const below = relative(homedir(), folder);
-  const isShort = /^[\w/-][\w./-]*$/.test(below) && homedir() !== '/' && !isWindows;
-  return `cd ${isShort ? `~/${below}` : quoteWord(folder)}`;
+  const folder = [workspace, from, courseRoot].find(npxResolvesCourse) ?? workspace;
+  const homeRelative = relative(homedir(), folder);
+  const canUseTilde = /^[\w/-][\w./-]*$/.test(homeRelative) && homedir() !== '/' && !isWindows;
+  return `cd ${canUseTilde ? `~/${homeRelative}` : quoteWord(folder)}`;
 }
 
-function has(dir: string): (name: string) => boolean {
+function existsIn(dir: string): (name: string) => boolean {
   return (name) => existsSync(join(dir, name));
 }
 
@@ -32,11 +42,11 @@ function globalBin(): string {
   return prefix ? join(prefix, isWindows ? '' : 'bin') : dirname(process.execPath);
 }
 
-function namesCourse(dir: string): boolean {
+function declaresCourseBin(dir: string): boolean {
   try {
     return JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8')).bin?.course !== undefined;
   } catch {
-    // npx finds no command in a package that it cannot read, either.
+    // npx can't find a bin in an unreadable package.json either.
     return false;
   }
 }

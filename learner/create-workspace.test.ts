@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../platform/usage-error.ts';
-import { createWorkspace, freshenWorkspace } from './create-workspace.ts';
+import { createWorkspace, refreshWorkspace } from './create-workspace.ts';
 import {
   smallCourse,
   smallWorkspace,
@@ -13,7 +13,7 @@ import {
 import { findWorkspace } from './workspace.ts';
 
 describe('creating a workspace', () => {
-  it('lays out the stubs as the source tree of a cluster', () => {
+  it("lays out the stubs like a cluster's source tree", () => {
     const { workspace } = smallWorkspace();
     expect(readdirSync(workspace.dir).sort()).toEqual([
       '.course',
@@ -32,7 +32,7 @@ describe('creating a workspace', () => {
     );
   });
 
-  it('leaves nothing temporary behind', () => {
+  it('leaves no temporary files behind', () => {
     const { workspace } = smallWorkspace();
     expect(readdirSync(join(workspace.dir, '.course')).sort()).toEqual([
       'run.mjs',
@@ -42,7 +42,7 @@ describe('creating a workspace', () => {
     ]);
   });
 
-  it('maps course/kit to the types that it brings', () => {
+  it('maps course/kit to the installed types', () => {
     const { workspace } = smallWorkspace();
     const { compilerOptions } = JSON.parse(
       readFileSync(join(workspace.dir, 'tsconfig.json'), 'utf8'),
@@ -53,9 +53,9 @@ describe('creating a workspace', () => {
     );
   });
 
-  it('says what it made', () => {
+  it('reports the files it created', () => {
     const dir = temporaryFolder();
-    const { created, kept } = createWorkspace(join(dir, 'c'), smallCourse(dir));
+    const { created, unchanged } = createWorkspace(join(dir, 'c'), smallCourse(dir));
     expect(created).toEqual([
       'etcd/mvcc-store.ts',
       'proxy/proxy-rules.ts',
@@ -68,20 +68,20 @@ describe('creating a workspace', () => {
       'examples/gateway-kinds.yaml',
       'examples/gateway-route.yaml',
     ]);
-    expect(kept).toEqual([]);
+    expect(unchanged).toEqual([]);
   });
 
-  it('never overwrites what is there, and says so', () => {
+  it('leaves existing files unchanged and reports them', () => {
     const dir = temporaryFolder();
     write(join(dir, 'c/etcd/mvcc-store.ts'), 'my work');
     write(join(dir, 'c/package.json'), '{}');
-    const { kept } = createWorkspace(join(dir, 'c'), smallCourse(dir));
-    expect(kept).toEqual(['etcd/mvcc-store.ts', 'package.json']);
+    const { unchanged } = createWorkspace(join(dir, 'c'), smallCourse(dir));
+    expect(unchanged).toEqual(['etcd/mvcc-store.ts', 'package.json']);
     expect(readFileSync(join(dir, 'c/etcd/mvcc-store.ts'), 'utf8')).toBe('my work');
     expect(readFileSync(join(dir, 'c/package.json'), 'utf8')).toBe('{}');
   });
 
-  it('brings back what was deleted when run again, with the same id', () => {
+  it('restores deleted files and keeps the workspace id when run again', () => {
     const { workspace, contents } = smallWorkspace();
     rmSync(join(workspace.dir, 'etcd'), { recursive: true });
     rmSync(join(workspace.dir, '.course/types'), { recursive: true });
@@ -91,7 +91,7 @@ describe('creating a workspace', () => {
     expect(existsSync(join(workspace.dir, '.course/types/index.d.ts'))).toBe(true);
   });
 
-  it('gives again the stub that was given first, not a newer one', () => {
+  it('restores the originally installed stub, not a newer one', () => {
     const { workspace, exercise, contents } = smallWorkspace();
     writeFileSync(join(exercise.dir, 'stub.ts'), 'newer');
     rmSync(join(workspace.dir, exercise.file));
@@ -99,7 +99,7 @@ describe('creating a workspace', () => {
     expect(readFileSync(join(workspace.dir, exercise.file), 'utf8')).toBe(stub);
   });
 
-  it('refuses a file, a place inside another workspace, and a file called .course', () => {
+  it('rejects a file, a directory inside another workspace, and a file named .course', () => {
     const { workspace, contents } = smallWorkspace();
     const inside = join(workspace.dir, 'etcd');
     expect(() => createWorkspace(join(workspace.dir, 'package.json'), contents)).toThrow(
@@ -113,21 +113,21 @@ describe('creating a workspace', () => {
     expect(() => createWorkspace(dir, contents)).toThrow(UsageError);
   });
 
-  it('makes one beside another one', () => {
+  it('creates a workspace next to another one', () => {
     const { workspace, contents } = smallWorkspace();
-    const beside = join(workspace.dir, '..', 'my-cluster');
-    createWorkspace(beside, contents);
-    expect(createWorkspace(join(beside, '..', 'third'), contents).kept).toEqual([]);
+    const sibling = join(workspace.dir, '..', 'my-cluster');
+    createWorkspace(sibling, contents);
+    expect(createWorkspace(join(sibling, '..', 'third'), contents).unchanged).toEqual([]);
   });
 
-  it('refuses a workspace of a newer course', () => {
+  it('rejects a workspace from a newer course version', () => {
     const dir = temporaryFolder();
     createWorkspace(join(dir, 'c'), smallCourse(dir, '2.1.0'));
     const older = () => createWorkspace(join(dir, 'c'), smallCourse(dir, '2.0.9'));
     expect(older).toThrow(/is for course version 2\.1\.0, but you're running 2\.0\.9/);
   });
 
-  it('says that the course is not whole when its own files are missing', () => {
+  it("reports an incomplete installation if the course's own files are missing", () => {
     const dir = temporaryFolder();
     const contents = { ...smallCourse(dir), kitTypesDir: join(dir, 'nowhere') };
     expect(() => createWorkspace(join(dir, 'c'), contents)).toThrow(
@@ -137,35 +137,35 @@ describe('creating a workspace', () => {
   });
 });
 
-describe('freshening an old workspace', () => {
+describe('refreshing an old workspace', () => {
   const threeExercises = ['etcd/mvcc-store', 'etcd/watch', 'proxy/proxy-rules'];
 
-  it('brings new exercises and the new types, and remembers the version', () => {
+  it('adds new exercises and types, and records the version', () => {
     const { workspace } = smallWorkspace();
     const newer = smallCourse(join(workspace.dir, '..'), '1.1.0', threeExercises);
-    expect(freshenWorkspace(workspace, newer)).toEqual({ created: ['etcd/watch.ts'] });
+    expect(refreshWorkspace(workspace, newer)).toEqual({ created: ['etcd/watch.ts'] });
     const again = findWorkspace({ from: workspace.dir });
     expect(again).toEqual({ ...workspace, courseVersion: '1.1.0' });
     expect(readFileSync(join(workspace.dir, '.course/types/index.d.ts'), 'utf8')).toContain(
       '1.1.0',
     );
-    expect(freshenWorkspace(again, newer)).toEqual({ created: [] });
+    expect(refreshWorkspace(again, newer)).toEqual({ created: [] });
   });
 
-  it('leaves alone what the learner wrote, and what the learner deleted', () => {
+  it("neither overwrites the learner's files nor restores deleted ones", () => {
     const { workspace } = smallWorkspace();
     write(join(workspace.dir, 'etcd/watch.ts'), 'ahead of you');
     rmSync(join(workspace.dir, 'proxy'), { recursive: true });
     const newer = smallCourse(join(workspace.dir, '..'), '1.1.0', threeExercises);
-    expect(freshenWorkspace(workspace, newer)).toEqual({ created: [] });
+    expect(refreshWorkspace(workspace, newer)).toEqual({ created: [] });
     expect(readFileSync(join(workspace.dir, 'etcd/watch.ts'), 'utf8')).toBe('ahead of you');
     expect(existsSync(join(workspace.dir, 'proxy/proxy-rules.ts'))).toBe(false);
   });
 
-  it('does not bring a workspace back that was moved away', () => {
+  it('does not recreate a workspace that was moved', () => {
     const { workspace, contents } = smallWorkspace();
     renameSync(workspace.dir, `${workspace.dir} moved`);
-    expect(() => freshenWorkspace(workspace, contents)).toThrow(UsageError);
+    expect(() => refreshWorkspace(workspace, contents)).toThrow(UsageError);
     expect(existsSync(workspace.dir)).toBe(false);
   });
 });

@@ -9,112 +9,123 @@ import { onDisk } from './disk/disk-trouble.ts';
 import { withLock } from './disk/lock.ts';
 import { giveToOwner, makeFolder, ownerAt } from './disk/owner.ts';
 import { replaceOwnFile } from './disk/replace-file.ts';
-import { hasTodaysFiles, renewGivenFiles } from './given-files.ts';
-import { bringBackProgress } from './second-copy.ts';
+import { areScaffoldFilesCurrent, upgradeScaffoldFiles } from './given-files.ts';
+import { restoreFromMirror } from './second-copy.ts';
 import {
   enclosingWorkspace,
-  givenStub,
   infoPath,
   learnerFile,
+  savedStubPath,
   statePath,
   type Workspace,
 } from './workspace.ts';
-import { laterFiles, workspaceFiles } from './workspace-files.ts';
-import { checkVersion, infoText, readInfo } from './workspace-info.ts';
-import { hasLauncher, putLauncher } from './workspace-launcher.ts';
+import { filesAddedLater, workspaceFiles } from './workspace-files.ts';
+import { checkVersion, readWorkspaceInfo, serializeWorkspaceInfo } from './workspace-info.ts';
+import { hasLauncher, writeLauncher } from './workspace-launcher.ts';
 
-/** What the course puts into a workspace. */
+/** Everything that the course installs in a workspace. */
 export interface CourseContents {
-  readonly exercises: readonly GivenExercise[];
-  /** Folder with the declarations of `course/kit`, index.d.ts among them. */
+  readonly exercises: readonly WorkspaceExercise[];
+  /** The directory with the type declarations for `course/kit`, including index.d.ts. */
   readonly kitTypesDir: string;
   readonly courseVersion: string;
-  /** The course's own program, absolute: `npx course` in the workspace runs it. */
+  /** The absolute path of the course's entry script, which `npx course` runs in the workspace. */
   readonly program: string;
 }
 
-/** What a workspace needs to know of an exercise; one of the catalog can be given as it is. */
-export interface GivenExercise {
+/** The fields of a catalog exercise that a workspace needs. */
+export interface WorkspaceExercise {
   readonly id: string;
-  /** Folder of the public half, absolute; stub.ts is in it. */
+  /** The absolute path of the exercise's public directory, which contains stub.ts. */
   readonly dir: string;
-  /** The learner's file, relative to the workspace, with `/`. */
+  /** The learner's file, relative to the workspace, with forward slashes. */
   readonly file: string;
 }
 
-/** What creating a workspace did; paths are relative to it, with `/`. */
+/**
+ * The result of `createWorkspace`. File paths are relative to the workspace, with forward slashes.
+ */
 export interface CreatedWorkspace {
   readonly workspace: Workspace;
   readonly created: readonly string[];
-  /** What was there already and was left as it is. */
-  readonly kept: readonly string[];
-  /** The folder from which the progress came back, if the workspace had lost it. */
+  /** Files that already existed and were left unchanged. */
+  readonly unchanged: readonly string[];
+  /** The directory that lost progress was restored from, if any. */
   readonly progressFrom: string | null;
 }
 
 /**
- * Makes the folder a workspace. What exists is never overwritten, so it also completes an interrupted or damaged one.
- * Throws UsageError when the folder is a file, lies in another workspace, cannot be written to or belongs to a newer course.
+ * Creates a workspace in `dir`. It never overwrites existing files, so it can also repair an
+ * incomplete or damaged workspace. Throws UsageError if `dir` is a file, is inside another
+ * workspace, isn't writable or belongs to a newer course version.
  */
 export function createWorkspace(dir: string, contents: CourseContents): CreatedWorkspace {
   const path = resolve(dir);
-  checkContents(contents);
-  checkPlace(path);
+  assertCourseFilesExist(contents);
+  validateLocation(path);
   return onDisk(path, () => {
     const isClone = findClonedWorkspace({ from: path, flag: path }) !== null;
     makeFolder(statePath(path));
     return withLock(statePath(path, 'workspace.lock'), () => {
-      const progressFrom = isClone ? bringBackProgress(path) : null;
-      return { ...fillIn(path, contents), progressFrom };
+      const progressRestoredFrom = isClone ? restoreFromMirror(path) : null;
+      return { ...populateWorkspace(path, contents), progressFrom: progressRestoredFrom };
     });
   });
 }
 
-/** Brings new exercises and types into a workspace that an older course made. A file that the learner deleted stays away. */
-export function freshenWorkspace(
+/**
+ * Adds new exercises and types to a workspace created by an older course version. Doesn't restore
+ * files that the learner deleted.
+ */
+export function refreshWorkspace(
   workspace: Workspace,
   contents: CourseContents,
 ): { created: string[] } {
   const missing = contents.exercises.filter(
-    (exercise) => !existsSync(givenStub(workspace, exercise)),
+    (exercise) => !existsSync(savedStubPath(workspace, exercise)),
   );
-  const later = laterFiles.filter((file) => !existsSync(givenStub(workspace, { file })));
-  const isFresh =
+  const missingFiles = filesAddedLater.filter(
+    (file) => !existsSync(savedStubPath(workspace, { file })),
+  );
+  const isUpToDate =
     hasLauncher(workspace.dir, contents.program) &&
-    hasTodaysFiles(workspace.dir) &&
+    areScaffoldFilesCurrent(workspace.dir) &&
     workspace.courseVersion === contents.courseVersion &&
-    existsSync(kitTypes(workspace.dir));
-  if (isFresh && missing.length + later.length === 0) return { created: [] };
-  checkContents(contents);
+    existsSync(kitTypesPath(workspace.dir));
+  if (isUpToDate && missing.length + missingFiles.length === 0) return { created: [] };
+  assertCourseFilesExist(contents);
   return onDisk(workspace.dir, () =>
     withLock(statePath(workspace.dir, 'workspace.lock'), () => {
-      renewGivenFiles(workspace.dir);
-      putLauncher(workspace.dir, contents.program);
-      putTypes(workspace.dir, contents.kitTypesDir);
+      upgradeScaffoldFiles(workspace.dir);
+      writeLauncher(workspace.dir, contents.program);
+      installKitTypes(workspace.dir, contents.kitTypesDir);
       const created = missing
-        .filter((exercise) => giveStub(workspace, exercise))
+        .filter((exercise) => installStub(workspace, exercise))
         .map(({ file }) => file);
-      for (const file of later) giveFile(workspace, file);
-      putInfo(workspace.dir, contents.courseVersion);
+      for (const file of missingFiles) installFile(workspace, file);
+      writeWorkspaceInfo(workspace.dir, contents.courseVersion);
       return { created };
     }),
   );
 }
 
-/** What is missing here is the course's own: no advice about the workspace would help. */
-function checkContents({ exercises, kitTypesDir }: CourseContents): void {
-  const own = [
+/**
+ * Checks that the course's own files exist. Throws a plain Error, because no advice about the
+ * workspace would help.
+ */
+function assertCourseFilesExist({ exercises, kitTypesDir }: CourseContents): void {
+  const requiredPaths = [
     join(kitTypesDir, 'index.d.ts'),
     ...exercises.map(({ dir }) => join(dir, publicFiles.stub)),
   ];
-  const missing = own.find((path) => !existsSync(path));
+  const missing = requiredPaths.find((path) => !existsSync(path));
   if (missing)
     throw new Error(
       `${missing} is missing: the course isn't built, or the installation is incomplete`,
     );
 }
 
-function checkPlace(dir: string): void {
+function validateLocation(dir: string): void {
   if (existsSync(dir) && !statSync(dir).isDirectory())
     throw new UsageError(
       `${dir} is a file.`,
@@ -126,70 +137,87 @@ function checkPlace(dir: string): void {
       `${state} is a file.`,
       'Move it somewhere else. The course needs that name for its own directory.',
     );
-  const around = enclosingWorkspace(dirname(dir));
-  if (around)
+  const enclosing = enclosingWorkspace(dirname(dir));
+  if (enclosing)
     throw new UsageError(
-      `${dir} would be inside the existing workspace ${around}.`,
+      `${dir} would be inside the existing workspace ${enclosing}.`,
       'Choose a directory outside it, or use that workspace.',
     );
 }
 
-function fillIn(dir: string, contents: CourseContents): Omit<CreatedWorkspace, 'progressFrom'> {
-  const before = readInfo(infoPath(dir));
-  if (before) checkVersion(dir, before, contents.courseVersion);
-  const workspace = { dir, id: before?.id ?? randomUUID(), courseVersion: contents.courseVersion };
+function populateWorkspace(
+  dir: string,
+  contents: CourseContents,
+): Omit<CreatedWorkspace, 'progressFrom'> {
+  const existing = readWorkspaceInfo(infoPath(dir));
+  if (existing) checkVersion(dir, existing, contents.courseVersion);
+  const workspace = {
+    dir,
+    id: existing?.id ?? randomUUID(),
+    courseVersion: contents.courseVersion,
+  };
   const isNew: Record<string, boolean> = {};
-  for (const exercise of contents.exercises) isNew[exercise.file] = giveStub(workspace, exercise);
-  for (const file of Object.keys(workspaceFiles)) isNew[file] = giveFile(workspace, file);
-  putLauncher(dir, contents.program);
-  putTypes(dir, contents.kitTypesDir);
+  for (const exercise of contents.exercises)
+    isNew[exercise.file] = installStub(workspace, exercise);
+  for (const file of Object.keys(workspaceFiles)) isNew[file] = installFile(workspace, file);
+  writeLauncher(dir, contents.program);
+  installKitTypes(dir, contents.kitTypesDir);
   rmSync(statePath(dir, 'tmp'), { recursive: true, force: true });
-  putInfo(dir, contents.courseVersion, workspace.id);
+  writeWorkspaceInfo(dir, contents.courseVersion, workspace.id);
   const files = Object.keys(isNew);
   return {
     workspace,
     created: files.filter((file) => isNew[file]),
-    kept: files.filter((file) => !isNew[file]),
+    unchanged: files.filter((file) => !isNew[file]),
   };
 }
 
-/** Gives the stub, then remembers it: the memory says that it was given. One given before is given again. */
-function giveStub(workspace: Workspace, exercise: GivenExercise): boolean {
-  const memory = givenStub(workspace, exercise);
-  const stub = readFileSync(existsSync(memory) ? memory : join(exercise.dir, publicFiles.stub));
-  const isNew = create(workspace.dir, learnerFile(workspace, exercise), stub);
-  create(workspace.dir, memory, stub);
+/**
+ * Writes the learner's file, then saves a copy of the stub, which marks it as installed. If a saved
+ * stub already exists, it's used instead of the current one.
+ */
+function installStub(workspace: Workspace, exercise: WorkspaceExercise): boolean {
+  const savedStub = savedStubPath(workspace, exercise);
+  const stub = readFileSync(
+    existsSync(savedStub) ? savedStub : join(exercise.dir, publicFiles.stub),
+  );
+  const isNew = createIfMissing(workspace.dir, learnerFile(workspace, exercise), stub);
+  createIfMissing(workspace.dir, savedStub, stub);
   return isNew;
 }
 
-/** Gives a file that is no exercise, then remembers a later one. */
-function giveFile(workspace: Workspace, file: string): boolean {
+/** Writes a file other than an exercise. One of `filesAddedLater` is also marked as installed. */
+function installFile(workspace: Workspace, file: string): boolean {
   const text = workspaceFiles[file]!;
-  const isNew = create(workspace.dir, join(workspace.dir, file), text);
-  if (laterFiles.includes(file)) create(workspace.dir, givenStub(workspace, { file }), text);
+  const isNew = createIfMissing(workspace.dir, join(workspace.dir, file), text);
+  if (filesAddedLater.includes(file))
+    createIfMissing(workspace.dir, savedStubPath(workspace, { file }), text);
   return isNew;
 }
 
-function create(dir: string, path: string, data: string | Uint8Array): boolean {
+function createIfMissing(dir: string, path: string, data: string | Uint8Array): boolean {
   return createFile(path, data, statePath(dir, 'tmp'));
 }
 
-function kitTypes(dir: string): string {
+function kitTypesPath(dir: string): string {
   return statePath(dir, 'types', 'index.d.ts');
 }
 
-/** Brings the types of the kit: they are the course's own, so they are replaced as a whole. Call it under the lock. */
-export function putTypes(dir: string, from: string): void {
-  const [types, fresh] = [statePath(dir, 'types'), statePath(dir, 'tmp', 'types')];
-  rmSync(fresh, { recursive: true, force: true });
-  cpSync(from, fresh, { recursive: true });
-  giveToOwner(fresh, ownerAt(types));
+/**
+ * Installs the kit's types, replacing the whole directory because the course owns it. The caller
+ * must hold the workspace lock.
+ */
+export function installKitTypes(dir: string, from: string): void {
+  const [types, staging] = [statePath(dir, 'types'), statePath(dir, 'tmp', 'types')];
+  rmSync(staging, { recursive: true, force: true });
+  cpSync(from, staging, { recursive: true });
+  giveToOwner(staging, ownerAt(types));
   rmSync(types, { recursive: true, force: true });
-  renameSync(fresh, types);
+  renameSync(staging, types);
 }
 
-function putInfo(dir: string, courseVersion: string, id: string = randomUUID()): void {
-  const before = readInfo(infoPath(dir));
-  if (before?.courseVersion === courseVersion) return;
-  replaceOwnFile(infoPath(dir), infoText({ id, ...before, courseVersion }));
+function writeWorkspaceInfo(dir: string, courseVersion: string, id: string = randomUUID()): void {
+  const existing = readWorkspaceInfo(infoPath(dir));
+  if (existing?.courseVersion === courseVersion) return;
+  replaceOwnFile(infoPath(dir), serializeWorkspaceInfo({ id, ...existing, courseVersion }));
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot, getExerciseSteps } from '../grader/index.ts';
-import { definitionLine, lineToEdit } from './definition-line.ts';
+import { findDefinitionLine, findLineToEdit } from './definition-line.ts';
 
 const text = `import { put } from './put.ts';
 export class Store {
@@ -30,8 +30,8 @@ it.each([
   ['matches', 15],
   ['helper', 16],
   ['deleteRange', null],
-])('finds where %s is defined, not where it is called', (name, line) => {
-  expect(definitionLine(text, name)).toBe(line);
+])('finds the definition of %s, not its call sites', (name, line) => {
+  expect(findDefinitionLine(text, name)).toBe(line);
 });
 
 const steps = `function compare() {
@@ -47,24 +47,24 @@ it.each([
   ['the first TODO of the step, not of the file', null, 1, 'Containers', 3],
   ['the TODO in the function that was called', 'actions', 1, 'Containers', 6],
   ['a TODO above the function that was called', 'actions', 2, 'Killing', 2],
-  ['a TODO without a title by its number', null, 3, 'Rest', 7],
-  ['the title in a file whose steps have older numbers', null, 1, 'Killing', 2],
+  ['an untitled TODO with the matching number', null, 3, 'Rest', 7],
+  ['the matching title if the file has older step numbers', null, 1, 'Killing', 2],
   ['the function, when the TODO was removed', 'actions', 4, 'Sidecars', 5],
-])('the editor opens at %s', (_, name, number, title, line) => {
-  expect(lineToEdit('a/b', steps, name, { number, title })).toBe(line);
+])('opens the editor at %s', (_, name, number, title, line) => {
+  expect(findLineToEdit('a/b', steps, name, { number, title })).toBe(line);
 });
 
 it('falls back to the earliest step that still has a TODO', () => {
-  expect(lineToEdit('a/b', steps, null, null)).toBe(3);
+  expect(findLineToEdit('a/b', steps, null, null)).toBe(3);
   const withoutSecond = steps.replace(/\/\/ TODO step 2.*/, '');
-  expect(lineToEdit('a/b', withoutSecond, null, { number: 2, title: 'Killing' })).toBe(7);
+  expect(findLineToEdit('a/b', withoutSecond, null, { number: 2, title: 'Killing' })).toBe(7);
 });
 
-it('opens a stub without TODOs at its first unwritten function', () => {
+it('opens a stub without TODOs at its first unimplemented function', () => {
   expect(
-    lineToEdit('a/b', "function sync() {\n  throw new NotImplemented('sync');\n}", null, null),
+    findLineToEdit('a/b', "function sync() {\n  throw new NotImplemented('sync');\n}", null, null),
   ).toBe(2);
-  expect(lineToEdit('a/b', 'function sync() {}', null, null)).toBeNull();
+  expect(findLineToEdit('a/b', 'function sync() {}', null, null)).toBeNull();
 });
 
 it('finds the TODO of every step in every stub that has TODOs', () => {
@@ -73,7 +73,8 @@ it('finds the TODO of every step in every stub that has TODOs', () => {
     const lineOf = (line: number | null) => stub.split('\n')[(line ?? 0) - 1] ?? '';
     return (stub.includes('TODO') ? getExerciseSteps(exercise) : [])
       .filter(
-        (step) => !lineOf(lineToEdit('a/b', stub, null, step)).includes(`TODO step ${step.number}`),
+        (step) =>
+          !lineOf(findLineToEdit('a/b', stub, null, step)).includes(`TODO step ${step.number}`),
       )
       .map((step) => `${exercise.id}: ${step.title}`);
   });

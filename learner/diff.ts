@@ -3,74 +3,94 @@ import { structuredPatch } from 'diff';
 import { maxFileBytes } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { removeSourceLinks } from '../text/index.ts';
-import { readGivenStub } from './given-stub.ts';
+import { readSavedStub } from './given-stub.ts';
 import { checkLearnerFile, learnerFile, type Workspace } from './workspace.ts';
 
-/** One line of a comparison; `place` tells which lines follow: `@@ -1,4 +1,6 @@`. */
+/** One line of a diff. The kind `place` is a hunk header, such as `@@ -1,4 +1,6 @@`. */
 export interface DiffLine {
   readonly kind: 'same' | 'added' | 'removed' | 'place';
-  /** Without the sign in front. */
+  /** The line without its leading `+`, `-` or space. */
   readonly text: string;
 }
 
-/** What an exercise is, to a comparison. */
-interface Compared {
+interface ExerciseRef {
   readonly id: string;
   readonly file: string;
 }
 
-/** What the learner changed in the stub; empty when nothing. Throws UsageError when the file or the stub is missing. */
-export function diffWithStub(workspace: Workspace, exercise: Compared): DiffLine[] {
+/** Diffs the learner's file against its stub. Throws UsageError if either is missing. */
+export function diffWithStub(workspace: Workspace, exercise: ExerciseRef): DiffLine[] {
   checkLearnerFile(workspace, exercise);
   return diffTexts(
-    readGivenStub(workspace, exercise).toString('utf8'),
-    learnerText(workspace, exercise),
+    readSavedStub(workspace, exercise).toString('utf8'),
+    readLearnerFile(workspace, exercise),
   );
 }
 
-/** What the learner's file has otherwise than another text, such as the reference. Throws UsageError when the file is missing. */
-export function diffWithText(workspace: Workspace, exercise: Compared, text: string): DiffLine[] {
+/**
+ * Diffs the learner's file against another text, such as the reference solution. Throws UsageError
+ * if the file is missing.
+ */
+export function diffWithText(
+  workspace: Workspace,
+  exercise: ExerciseRef,
+  text: string,
+): DiffLine[] {
   checkLearnerFile(workspace, exercise);
-  return diffTexts(removeSourceLinks(text), removeSourceLinks(learnerText(workspace, exercise)));
+  return diffTexts(
+    removeSourceLinks(text),
+    removeSourceLinks(readLearnerFile(workspace, exercise)),
+  );
 }
 
-/** The changed lines with three around them; empty when the texts are equal but for line ends. */
+/** Returns the changed lines with three lines of context. Ignores differences in line endings. */
 export function diffTexts(before: string, after: string): DiffLine[] {
   const options = { context: 3, stripTrailingCr: true };
   const { hunks } = structuredPatch('', '', before, after, '', '', options);
   return hunks.flatMap(({ oldStart, oldLines, newStart, newLines, lines }) => [
     { kind: 'place' as const, text: `@@ -${oldStart},${oldLines} +${newStart},${newLines} @@` },
-    ...lines.flatMap(diffLine),
+    ...lines.flatMap(parseDiffLine),
   ]);
 }
 
-/** A comparison as unified text; `paint` colors a line by what it is. */
-export function unifiedText(
+/** Formats a unified diff. `colorize` styles each line by its kind. */
+export function formatUnifiedDiff(
   lines: readonly DiffLine[],
   names: { readonly before: string; readonly after: string },
-  paint: (kind: DiffLine['kind'], line: string) => string = (_, line) => line,
+  colorize: (kind: DiffLine['kind'], line: string) => string = (_, line) => line,
 ): string {
   if (lines.length === 0) return '';
-  const head = [paint('removed', `--- ${names.before}`), paint('added', `+++ ${names.after}`)];
-  const body = lines.map(({ kind, text }) => paint(kind, signs[kind] + text));
-  return `${[...head, ...body].join('\n')}\n`;
+  const header = [
+    colorize('removed', `--- ${names.before}`),
+    colorize('added', `+++ ${names.after}`),
+  ];
+  const body = lines.map(({ kind, text }) => colorize(kind, prefixesByKind[kind] + text));
+  return `${[...header, ...body].join('\n')}\n`;
 }
 
-const signs: Record<DiffLine['kind'], string> = { same: ' ', added: '+', removed: '-', place: '' };
-const kinds: Readonly<Record<string, DiffLine['kind']>> = {
+const prefixesByKind: Record<DiffLine['kind'], string> = {
+  same: ' ',
+  added: '+',
+  removed: '-',
+  place: '',
+};
+const kindsByPrefix: Readonly<Record<string, DiffLine['kind']>> = {
   ' ': 'same',
   '+': 'added',
   '-': 'removed',
 };
 
-/** `\ No newline at end of file` is left out: it says nothing about the code. */
-function diffLine(line: string): DiffLine[] {
-  const kind = kinds[line[0] ?? ''];
+/** Parses a line of a hunk, dropping the irrelevant `\ No newline at end of file`. */
+function parseDiffLine(line: string): DiffLine[] {
+  const kind = kindsByPrefix[line[0] ?? ''];
   return kind ? [{ kind, text: line.slice(1) }] : [];
 }
 
-/** Throws UsageError for a file that is no exercise: to compare a long one takes minutes. */
-function learnerText(workspace: Workspace, exercise: Compared): string {
+/**
+ * Reads the learner's file. Throws UsageError if it's too large to be an exercise, because diffing
+ * it could take minutes.
+ */
+function readLearnerFile(workspace: Workspace, exercise: ExerciseRef): string {
   const path = learnerFile(workspace, exercise);
   const { size } = statSync(path);
   if (size > maxFileBytes)

@@ -1,38 +1,43 @@
-/** Where `course debug` waits for a debugger, as node's own programs do. */
-export const exercisePort = 9229;
-/** Where a live cluster does. */
-export const clusterPort = 9230;
+/** The port where `course debug` waits for a debugger. It's Node's default inspector port. */
+export const exerciseDebugPort = 9229;
+/** The port where a live cluster accepts a debugger. */
+export const clusterDebugPort = 9230;
 
-const common = {
+const sharedConfig = {
   type: 'node',
-  // Without it, VS Code comes too late for breakpoints in code that runs at once.
+  // Without this, VS Code misses breakpoints in code that runs immediately.
   pauseForSourceMap: true,
   skipFiles: ['<node_internals>/**'],
 };
 
-/** The file of the workspace that tells VS Code, and editors made from it, what F5 does. */
-export const editorLaunch = {
+/** The workspace's `.vscode/launch.json`, which configures F5 in VS Code and its forks. */
+export const vscodeLaunchConfig = {
   version: '0.2.0',
   configurations: [
     {
       name: 'Debug this exercise',
       request: 'launch',
       runtimeExecutable: 'npx',
-      // biome-ignore lint/suspicious/noTemplateCurlyInString: the editor fills it in
+      // biome-ignore lint/suspicious/noTemplateCurlyInString: VS Code substitutes this variable
       runtimeArgs: ['course', 'debug', '${relativeFile}'],
-      attachSimplePort: exercisePort,
+      attachSimplePort: exerciseDebugPort,
       console: 'internalConsole',
       outputCapture: 'std',
-      ...common,
+      ...sharedConfig,
     },
-    { name: 'Attach to a waiting test', request: 'attach', port: exercisePort, ...common },
+    {
+      name: 'Attach to a waiting test',
+      request: 'attach',
+      port: exerciseDebugPort,
+      ...sharedConfig,
+    },
     {
       name: 'Attach to my cluster',
       request: 'attach',
-      port: clusterPort,
-      // A saved file makes a new cluster of all parts; VS Code comes back to it by itself.
+      port: clusterDebugPort,
+      // Saving a file restarts all of the cluster's parts, so VS Code must reattach automatically.
       restart: true,
-      ...common,
+      ...sharedConfig,
     },
   ],
 };

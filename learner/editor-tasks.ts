@@ -1,5 +1,8 @@
-/** The file of the workspace that tells VS Code, and editors made from it, to show failures at their lines. */
-export const editorTasks = {
+/**
+ * The workspace's `.vscode/tasks.json`, which makes VS Code and its forks show test failures
+ * inline.
+ */
+export const vscodeTasksConfig = {
   version: '2.0.0',
   tasks: [
     {
@@ -11,7 +14,7 @@ export const editorTasks = {
       runOptions: { runOn: 'folderOpen' },
       problemMatcher: {
         owner: 'course',
-        // biome-ignore lint/suspicious/noTemplateCurlyInString: the editor fills it in
+        // biome-ignore lint/suspicious/noTemplateCurlyInString: VS Code substitutes this variable
         fileLocation: ['relative', '${workspaceFolder}'],
         pattern: {
           regexp: '^(.+?):(\\d+):(\\d+): (error|warning): (.*)$',

@@ -7,39 +7,44 @@ import {
   windowsAdvice,
   withEndings,
 } from '../platform/index.ts';
-import { type EditorPlace, lookUpEditor } from './known-editors.ts';
+import { type EditorPosition, lookUpEditor } from './known-editors.ts';
 
 /** The editor that opens the learner's files. */
 export interface Editor {
-  /** As a person knows it: `Vim`, `VS Code`. */
+  /** The display name, such as `Vim` or `VS Code`. */
   readonly name: string;
-  /** The program, then what always stands behind it: `code`, `--wait`. */
+  /** The executable and its fixed arguments, such as `code` and `--wait`. */
   readonly command: string;
   readonly args: readonly string[];
-  /** Why this one: `from $EDITOR`. */
-  readonly why: string;
-  /** Does it need the terminal for itself while it runs? */
+  /** Why this editor was chosen, such as `from $EDITOR`. */
+  readonly reason: string;
+  /** Whether it takes over the terminal while it runs. */
   readonly inTerminal: boolean;
 }
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Tried in this order when nothing else says which; nano says how to leave it. */
-const common = ['nano', 'vim', 'vi', 'nvim', 'micro', 'hx', 'emacs'];
+/** Fallback editors, in order of preference. nano comes first because it shows how to exit. */
+const fallbackEditors = ['nano', 'vim', 'vi', 'nvim', 'micro', 'hx', 'emacs'];
 
 /**
- * Chooses the editor: $VISUAL, $EDITOR, VS Code from a terminal inside of it, else a common one.
- * Throws UsageError when there is none; `path` is then said, so that it can be opened by hand.
+ * Chooses an editor: $VISUAL, $EDITOR, VS Code if we're in its terminal, or else a common one on
+ * PATH. Throws UsageError if there is none. The message includes `path` so that the user can open
+ * it manually.
  */
-export function chooseEditor(env: Environment, path?: string, isThere = programOn(env)): Editor {
+export function chooseEditor(
+  env: Environment,
+  path?: string,
+  canRun = createPathLookup(env),
+): Editor {
   for (const variable of ['VISUAL', 'EDITOR'] as const)
     if (env[variable]?.trim())
-      return noticeWindow(editorFrom(env[variable], `from $${variable}`, isThere), env);
-  const around = isInVsCode(env) && nameAround(env).find(isThere);
-  if (around) return editor(around, [], 'this is its integrated terminal');
-  // That it is installed does not say that it is used: it comes last.
-  const found = [...common, 'code', ...(isWindows ? ['notepad'] : [])].find(isThere);
-  if (found) return editor(found, [], 'found on PATH');
+      return detectGuiEmacs(parseEditorCommand(env[variable], `from $${variable}`, canRun), env);
+  const hostEditor = isInVsCode(env) && getHostEditorCommands(env).find(canRun);
+  if (hostEditor) return editor(hostEditor, [], 'this is its integrated terminal');
+  // VS Code comes last here, because having it installed doesn't mean that the user works in it.
+  const fallback = [...fallbackEditors, 'code', ...(isWindows ? ['notepad'] : [])].find(canRun);
+  if (fallback) return editor(fallback, [], 'found on PATH');
   throw new UsageError(
     path ? `Couldn't find an editor to open ${path}.` : "Couldn't find an editor.",
     isWindows
@@ -48,73 +53,90 @@ export function chooseEditor(env: Environment, path?: string, isThere = programO
   );
 }
 
-/** VS Code sets both for its own terminal, the second one also on a machine that it is connected to. */
+/**
+ * VS Code sets both variables in its integrated terminal, and the second one on remote hosts too.
+ */
 function isInVsCode(env: Environment): boolean {
   return env.TERM_PROGRAM === 'vscode' || Boolean(env.VSCODE_IPC_HOOK_CLI);
 }
 
-/** Cursor and Windsurf are made from VS Code, and their terminals look like its own but for the paths in this variable. */
-function nameAround({ VSCODE_GIT_ASKPASS_NODE: node = '' }: Environment): string[] {
-  const own = ['cursor', 'windsurf'].filter((name) => node.toLowerCase().includes(name));
-  return [...own, 'code'];
+/**
+ * Returns the commands to try for the editor that hosts this terminal. Cursor and Windsurf are VS
+ * Code forks, distinguishable only by the path in this variable.
+ */
+function getHostEditorCommands({ VSCODE_GIT_ASKPASS_NODE: node = '' }: Environment): string[] {
+  const forks = ['cursor', 'windsurf'].filter((name) => node.toLowerCase().includes(name));
+  return [...forks, 'code'];
 }
 
-/** Emacs has a window of its own where there is a desktop, unless it is told to stay in the terminal. */
-function noticeWindow(chosen: Editor, env: Environment): Editor {
+/** On a desktop, Emacs opens its own window unless a flag keeps it in the terminal. */
+function detectGuiEmacs(chosen: Editor, env: Environment): Editor {
   const hasDesktop = Boolean(env.DISPLAY || env.WAYLAND_DISPLAY);
-  const staysHere = chosen.args.some((arg) => /^(?:-nw|-t|-tty|--no-window-system)$/.test(arg));
-  const isWindow = /(?:^|\/)emacs$/.test(chosen.command) && hasDesktop && !staysHere;
-  return isWindow ? { ...chosen, inTerminal: false } : chosen;
+  const forcesTerminal = chosen.args.some((arg) =>
+    /^(?:-nw|-t|-tty|--no-window-system)$/.test(arg),
+  );
+  const isGui = /(?:^|\/)emacs$/.test(chosen.command) && hasDesktop && !forcesTerminal;
+  return isGui ? { ...chosen, inTerminal: false } : chosen;
 }
 
 /**
- * Opens a file. Resolves when a terminal editor was left, or when a window was told to open it.
- * Throws UsageError when the editor cannot be started.
+ * Opens a file. Resolves when a terminal editor exits, or as soon as a GUI editor has spawned.
+ * Throws UsageError if the editor can't be started.
  */
 export async function openInEditor(
   editor: Editor,
   path: string,
-  place?: EditorPlace,
+  position?: EditorPosition,
 ): Promise<void> {
-  const args = [...editor.args, ...lookUpEditor(editor.command).open(path, place)];
+  const args = [...editor.args, ...lookUpEditor(editor.command).open(path, position)];
   const { execa } = await import('execa');
   const options = editor.inTerminal
     ? ({ stdio: 'inherit', reject: false } as const)
     : ({ stdio: 'ignore', detached: true, cleanup: false, reject: false } as const);
-  const running = execa(editor.command, args, options);
-  if (editor.inTerminal) return checkStarted(await running, editor, path);
-  const started = new Promise<void>((resolve) => running.once('spawn', () => resolve()));
-  await Promise.race([started, running.then((result) => checkStarted(result, editor, path))]);
-  running.unref();
+  const subprocess = execa(editor.command, args, options);
+  if (editor.inTerminal) return assertStarted(await subprocess, editor, path);
+  const started = new Promise<void>((resolve) => subprocess.once('spawn', () => resolve()));
+  await Promise.race([started, subprocess.then((result) => assertStarted(result, editor, path))]);
+  subprocess.unref();
 }
 
-/** How a person leaves an editor is no error, so exit codes do not count; that it never ran does. */
-function checkStarted(
+/**
+ * Throws only if the editor failed to spawn. Exit codes are ignored, because how the user quits
+ * isn't an error.
+ */
+function assertStarted(
   result: { readonly code?: string | undefined },
   editor: Editor,
   path: string,
 ): void {
   if (result.code === undefined) return;
   throw new UsageError(
-    `Couldn't start ${editor.name} (${editor.command}, ${editor.why}): ${result.code}.`,
+    `Couldn't start ${editor.name} (${editor.command}, ${editor.reason}): ${result.code}.`,
     `Set $EDITOR to your editor, or open ${path} yourself.`,
   );
 }
 
-/** `code --wait`, `"/opt/My Editor/run" -n`; a path with blanks works without quotes when it is a program. */
-function editorFrom(text: string, why: string, isThere: (program: string) => boolean): Editor {
-  if (isThere(text.trim())) return editor(text.trim(), [], why);
-  const [command = '', ...args] = isWindows ? splitWindowsWords(text) : wordsOf(text);
-  return editor(command, args, why);
+/**
+ * Parses a command such as `code --wait` or `"/opt/My Editor/run" -n`. An unquoted path with spaces
+ * works if it's an executable.
+ */
+function parseEditorCommand(
+  text: string,
+  reason: string,
+  canRun: (program: string) => boolean,
+): Editor {
+  if (canRun(text.trim())) return editor(text.trim(), [], reason);
+  const [command = '', ...args] = isWindows ? splitWindowsWords(text) : splitShellWords(text);
+  return editor(command, args, reason);
 }
 
-function editor(command: string, args: readonly string[], why: string): Editor {
+function editor(command: string, args: readonly string[], reason: string): Editor {
   const { name, inTerminal } = lookUpEditor(command);
-  return { name, command, args, why, inTerminal };
+  return { name, command, args, reason, inTerminal };
 }
 
-/** As a shell would cut it, quotes and backslashes understood, nothing else. */
-function wordsOf(text: string): string[] {
+/** Splits text into words like a shell, handling only quotes and backslashes. */
+function splitShellWords(text: string): string[] {
   const words = text.match(/(?:"(?:\\.|[^"])*"|'[^']*'|\\.|[^\s"'\\])+/g) ?? [];
   return words.map((word) =>
     word.replace(/"((?:\\.|[^"])*)"|'([^']*)'|\\(.)/g, (_, double, single, escaped) =>
@@ -123,17 +145,20 @@ function wordsOf(text: string): string[] {
   );
 }
 
-/** Tells whether a program can be run, looking along PATH unless it is a path itself. */
-function programOn(env: Environment): (program: string) => boolean {
+/**
+ * Returns a function that checks whether a command is executable, searching PATH unless it's a
+ * path.
+ */
+function createPathLookup(env: Environment): (program: string) => boolean {
   const folders = (env.PATH ?? '').split(delimiter).filter(Boolean);
-  const isThere = (path: string) => (isWindows ? withEndings(path, env) : [path]).some(isProgram);
+  const canRun = (path: string) => (isWindows ? withEndings(path, env) : [path]).some(isExecutable);
   return (program) =>
     basename(program) === program
-      ? folders.some((dir) => isThere(join(dir, program)))
-      : isThere(program);
+      ? folders.some((dir) => canRun(join(dir, program)))
+      : canRun(program);
 }
 
-function isProgram(path: string): boolean {
+function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
     return statSync(path).isFile();

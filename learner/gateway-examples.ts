@@ -1,4 +1,4 @@
-const define = (kind: string, plural: string) => `apiVersion: apiextensions.k8s.io/v1
+const formatCrd = (kind: string, plural: string) => `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: ${plural}.gateway.networking.k8s.io
@@ -18,13 +18,13 @@ spec:
           x-kubernetes-preserve-unknown-fields: true
 `;
 
-/** The files that readers of the lesson about Ingresses apply, path -> text. */
+/** Example manifests for the Ingress lesson, as a map from path to content. */
 export const gatewayExamples = {
   'examples/gateway-kinds.yaml': `# Simplified definitions of two Gateway API kinds, with no field validation.
 # On a real cluster, use the project's official definitions:
 # https://gateway-api.sigs.k8s.io
-${define('Gateway', 'gateways')}---
-${define('HTTPRoute', 'httproutes')}`,
+${formatCrd('Gateway', 'gateways')}---
+${formatCrd('HTTPRoute', 'httproutes')}`,
   'examples/gateway-route.yaml': `# The team that runs the cluster provides the entry point.
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway

@@ -5,8 +5,11 @@ import { unlessMissing } from './disk/disk-trouble.ts';
 import { replaceOwnFile } from './disk/replace-file.ts';
 import { workspaceFiles } from './workspace-files.ts';
 
-/** SHA-256 of what earlier courses gave. A file that still says just that is nobody's work, and can be renewed. */
-const former: Readonly<Record<string, readonly string[]>> = {
+/**
+ * SHA-256 hashes of the files that earlier course versions generated. A file that still matches has
+ * no learner edits and is safe to replace.
+ */
+const outdatedHashes: Readonly<Record<string, readonly string[]>> = {
   'package.json': ['4b049aad5addfe3e8888decd17a6013fd532b54305f02f9a8162a8a4033abc69'],
   'README.md': [
     '1abb27d6ce8a26f57f8004f07358fa45584a440d14660ce4aadb912364d8074e',
@@ -15,18 +18,18 @@ const former: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Whether no file of the workspace is an untouched one of an earlier course. */
-export function hasTodaysFiles(dir: string): boolean {
-  return formerFiles(dir).length === 0;
+/** Returns true unless the workspace has an unmodified file from an earlier course version. */
+export function areScaffoldFilesCurrent(dir: string): boolean {
+  return findOutdatedFiles(dir).length === 0;
 }
 
-/** Replaces untouched files of an earlier course by today's. */
-export function renewGivenFiles(dir: string): void {
-  for (const file of formerFiles(dir)) replaceOwnFile(join(dir, file), workspaceFiles[file]!);
+/** Replaces unmodified files from earlier course versions with the current ones. */
+export function upgradeScaffoldFiles(dir: string): void {
+  for (const file of findOutdatedFiles(dir)) replaceOwnFile(join(dir, file), workspaceFiles[file]!);
 }
 
-function formerFiles(dir: string): string[] {
-  return Object.entries(former).flatMap(([file, hashes]) => {
+function findOutdatedFiles(dir: string): string[] {
+  return Object.entries(outdatedHashes).flatMap(([file, hashes]) => {
     const text = unlessMissing(() => readFileSync(join(dir, file)), null);
     const hash = text && createHash('sha256').update(text).digest('hex');
     return hash && hashes.includes(hash) ? [file] : [];

@@ -2,14 +2,17 @@ import { readFileSync } from 'node:fs';
 import { UsageError } from '../platform/index.ts';
 import { isSameCode } from '../text/index.ts';
 import { unlessMissing } from './disk/disk-trouble.ts';
-import { givenStub, learnerFile, type Workspace } from './workspace.ts';
+import { learnerFile, savedStubPath, type Workspace } from './workspace.ts';
 
-/** Reads the stub as it was given to the learner. Throws UsageError when it never was, or was deleted. */
-export function readGivenStub(
+/**
+ * Reads the saved copy of the stub that the learner started from. Throws UsageError if it's
+ * missing.
+ */
+export function readSavedStub(
   workspace: Workspace,
   exercise: { readonly id: string; readonly file: string },
 ): Buffer {
-  const stub = unlessMissing(() => readFileSync(givenStub(workspace, exercise)), null);
+  const stub = unlessMissing(() => readFileSync(savedStubPath(workspace, exercise)), null);
   if (stub) return stub;
   throw new UsageError(
     `The stub for ${exercise.id} is missing from the workspace ${workspace.dir}.`,
@@ -17,11 +20,11 @@ export function readGivenStub(
   );
 }
 
-/** Is the learner's file still the stub, apart from what a formatter changes? */
+/** Returns whether the learner's file still equals the stub, ignoring formatting. */
 export function isUntouched(workspace: Workspace, exercise: { readonly file: string }): boolean {
-  const [mine, stub] = [learnerFile(workspace, exercise), givenStub(workspace, exercise)];
+  const [file, stub] = [learnerFile(workspace, exercise), savedStubPath(workspace, exercise)];
   return unlessMissing(
-    () => isSameCode(readFileSync(mine, 'utf8'), readFileSync(stub, 'utf8')),
+    () => isSameCode(readFileSync(file, 'utf8'), readFileSync(stub, 'utf8')),
     false,
   );
 }

@@ -1,15 +1,15 @@
-// The public API for a learner's workspace, progress and place in the course.
+// The public API for a learner's workspace, progress and position in the course.
 
 export { canUndo, redo, resetExercise, undo } from './backups/backups.ts';
-export { formatCd, leadsToCourse } from './command-folder.ts';
+export { formatCd, npxResolvesCourse } from './command-folder.ts';
 export { createWorkspace } from './create-workspace.ts';
-export { lineToEdit } from './definition-line.ts';
-export { type DiffLine, diffWithStub, diffWithText, unifiedText } from './diff.ts';
+export { findLineToEdit } from './definition-line.ts';
+export { type DiffLine, diffWithStub, diffWithText, formatUnifiedDiff } from './diff.ts';
 export { createFile } from './disk/create-file.ts';
 export { onDisk, unlessMissing } from './disk/disk-trouble.ts';
 export { commandForRights, findUnwritable, isInOwnFolder } from './disk/rights.ts';
 export { chooseEditor, type Editor, openInEditor } from './editor.ts';
-export { clusterPort, exercisePort } from './editor-launch.ts';
+export { clusterDebugPort, exerciseDebugPort } from './editor-launch.ts';
 export { isUntouched } from './given-stub.ts';
 export { chooseFailing, chooseTest } from './grading/choose-test.ts';
 export { keepGrading } from './grading/keep-grading.ts';
@@ -117,9 +117,9 @@ export { lastVerdict } from './progress/verdicts.ts';
 export {
   completeClone,
   courseContents,
+  createLearnerSession,
   findCurrentExercise,
   type LearnerSession,
-  sessionWith,
 } from './session.ts';
 export type { LineRange } from './update/three-way-merge.ts';
 export type { UpdateStep } from './update/update-plan.ts';

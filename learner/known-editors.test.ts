@@ -13,14 +13,14 @@ it.each([
   ['subl', ['a.ts:12:3']],
   ['webstorm', ['--line', '12', '--column', '3', 'a.ts']],
   ['constructor', ['a.ts']],
-])('goes to a line and a column in %s', (program, args) => {
+])('builds the arguments to open %s at a position', (program, args) => {
   expect(lookUpEditor(program).open('a.ts', { line: 12, column: 3 })).toEqual(args);
 });
 
-it('opens a file at its start when no place is given', () => {
+it('passes only the file if no position is given', () => {
   expect(lookUpEditor('code').open('a.ts')).toEqual(['a.ts']);
 });
 
-it('goes to the first column when only the line is known', () => {
+it('defaults to column 1 if only the line is given', () => {
   expect(lookUpEditor('nano').open('a.ts', { line: 12 })).toEqual(['+12,1', 'a.ts']);
 });

@@ -1,103 +1,108 @@
-/** A place in a file; both count from 1. */
-export interface EditorPlace {
+/** A position in a file. Lines and columns are 1-based. */
+export interface EditorPosition {
   readonly line: number;
   readonly column?: number;
 }
 
-/** What is known about an editor. */
+/** Describes how to launch an editor. */
 export interface KnownEditor {
-  /** As a person knows it. */
+  /** The display name. */
   readonly name: string;
-  /** Does it need the terminal for itself while it runs? */
+  /** Whether it takes over the terminal while it runs. */
   readonly inTerminal: boolean;
-  /** Arguments that open a file, at a place if the editor can go there. */
-  open(path: string, place?: EditorPlace): string[];
+  /** Returns the arguments that open a file, at `position` if the editor supports that. */
+  open(path: string, position?: EditorPosition): string[];
 }
 
-/** Programs by name. Sources: each one's manual page or documentation of its command line. */
+/**
+ * Editors by executable name. The arguments come from each editor's man page or CLI documentation.
+ */
 const editors: Readonly<Record<string, KnownEditor>> = {
-  nano: terminal('nano', (path, { line, column }) => [`+${line},${column}`, path]),
-  vim: terminal('Vim', atCursor),
-  nvim: terminal('Neovim', atCursor),
-  vi: terminal('vi', atLine),
-  // Debian's names. The tiny Vim has no functions, so it can't go to a column.
-  'vim.basic': terminal('Vim', atCursor),
-  'vim.nox': terminal('Vim', atCursor),
-  'vim.gtk3': terminal('Vim', atCursor),
-  'vim.tiny': terminal('Vim', atLine),
-  editor: terminal('editor', atLine),
-  'sensible-editor': terminal('sensible-editor', atLine),
-  pico: terminal('pico', atLine),
-  mcedit: terminal('mcedit', atLine),
-  emacs: terminal('Emacs', atLineColon),
-  emacsclient: terminal('Emacs', atLineColon),
-  micro: terminal('micro', (path, { line, column }) => [`+${line}:${column}`, path]),
-  hx: terminal('Helix', colons),
-  helix: terminal('Helix', colons),
-  kak: terminal('Kakoune', atLineColon),
-  joe: terminal('joe', atLine),
-  code: window('VS Code', gotoColons),
-  'code-insiders': window('VS Code Insiders', gotoColons),
-  codium: window('VSCodium', gotoColons),
-  cursor: window('Cursor', gotoColons),
-  windsurf: window('Windsurf', gotoColons),
-  subl: window('Sublime Text', colons),
-  zed: window('Zed', colons),
-  gvim: window('gVim', atCursor),
-  mvim: window('MacVim', atCursor),
-  idea: window('IntelliJ IDEA', lineOption),
-  webstorm: window('WebStorm', lineOption),
-  goland: window('GoLand', lineOption),
-  pycharm: window('PyCharm', lineOption),
-  phpstorm: window('PhpStorm', lineOption),
-  rider: window('Rider', lineOption),
-  clion: window('CLion', lineOption),
-  kate: window('Kate', lineOption),
-  gedit: window('gedit', atLineColon),
-  notepad: window('Notepad', (path) => [path]),
+  nano: terminalEditor('nano', (path, { line, column }) => [`+${line},${column}`, path]),
+  vim: terminalEditor('Vim', vimCursorArgs),
+  nvim: terminalEditor('Neovim', vimCursorArgs),
+  vi: terminalEditor('vi', plusLineArgs),
+  // Debian's names. vim.tiny has no functions, so it can't jump to a column.
+  'vim.basic': terminalEditor('Vim', vimCursorArgs),
+  'vim.nox': terminalEditor('Vim', vimCursorArgs),
+  'vim.gtk3': terminalEditor('Vim', vimCursorArgs),
+  'vim.tiny': terminalEditor('Vim', plusLineArgs),
+  editor: terminalEditor('editor', plusLineArgs),
+  'sensible-editor': terminalEditor('sensible-editor', plusLineArgs),
+  pico: terminalEditor('pico', plusLineArgs),
+  mcedit: terminalEditor('mcedit', plusLineArgs),
+  emacs: terminalEditor('Emacs', plusLineColumnArgs),
+  emacsclient: terminalEditor('Emacs', plusLineColumnArgs),
+  micro: terminalEditor('micro', (path, { line, column }) => [`+${line}:${column}`, path]),
+  hx: terminalEditor('Helix', pathSuffixArgs),
+  helix: terminalEditor('Helix', pathSuffixArgs),
+  kak: terminalEditor('Kakoune', plusLineColumnArgs),
+  joe: terminalEditor('joe', plusLineArgs),
+  code: guiEditor('VS Code', gotoArgs),
+  'code-insiders': guiEditor('VS Code Insiders', gotoArgs),
+  codium: guiEditor('VSCodium', gotoArgs),
+  cursor: guiEditor('Cursor', gotoArgs),
+  windsurf: guiEditor('Windsurf', gotoArgs),
+  subl: guiEditor('Sublime Text', pathSuffixArgs),
+  zed: guiEditor('Zed', pathSuffixArgs),
+  gvim: guiEditor('gVim', vimCursorArgs),
+  mvim: guiEditor('MacVim', vimCursorArgs),
+  idea: guiEditor('IntelliJ IDEA', lineFlagArgs),
+  webstorm: guiEditor('WebStorm', lineFlagArgs),
+  goland: guiEditor('GoLand', lineFlagArgs),
+  pycharm: guiEditor('PyCharm', lineFlagArgs),
+  phpstorm: guiEditor('PhpStorm', lineFlagArgs),
+  rider: guiEditor('Rider', lineFlagArgs),
+  clion: guiEditor('CLion', lineFlagArgs),
+  kate: guiEditor('Kate', lineFlagArgs),
+  gedit: guiEditor('gedit', plusLineColumnArgs),
+  notepad: guiEditor('Notepad', (path) => [path]),
 };
 
-/** What is known about a program, by its path or name. An unknown one gets the terminal, and the file alone. */
+/**
+ * Looks up an editor by its path or name. An unknown editor is assumed to run in the terminal and
+ * is passed only the file.
+ */
 export function lookUpEditor(program: string): KnownEditor {
   const name = program.replace(/^.*[\\/]/, '').replace(/\.(exe|cmd)$/i, '');
   if (Object.hasOwn(editors, name)) return editors[name]!;
   return { name, inTerminal: true, open: (path) => [path] };
 }
 
-type At = (path: string, place: Required<EditorPlace>) => string[];
+type ArgsBuilder = (path: string, position: Required<EditorPosition>) => string[];
 
-function terminal(name: string, at: At): KnownEditor {
-  return { name, inTerminal: true, open: opener(at) };
+function terminalEditor(name: string, buildArgs: ArgsBuilder): KnownEditor {
+  return { name, inTerminal: true, open: createOpener(buildArgs) };
 }
 
-function window(name: string, at: At): KnownEditor {
-  return { name, inTerminal: false, open: opener(at) };
+function guiEditor(name: string, buildArgs: ArgsBuilder): KnownEditor {
+  return { name, inTerminal: false, open: createOpener(buildArgs) };
 }
 
-function opener(at: At): KnownEditor['open'] {
-  return (path, place) => (place ? at(path, { column: 1, ...place }) : [path]);
+function createOpener(buildArgs: ArgsBuilder): KnownEditor['open'] {
+  return (path, position) => (position ? buildArgs(path, { column: 1, ...position }) : [path]);
 }
 
-function atLine(path: string, { line }: EditorPlace): string[] {
+function plusLineArgs(path: string, { line }: EditorPosition): string[] {
   return [`+${line}`, path];
 }
 
-function atCursor(path: string, { line, column }: Required<EditorPlace>): string[] {
+function vimCursorArgs(path: string, { line, column }: Required<EditorPosition>): string[] {
   return [`+call cursor(${line},${column})`, path];
 }
 
-function atLineColon(path: string, { line, column }: Required<EditorPlace>): string[] {
+function plusLineColumnArgs(path: string, { line, column }: Required<EditorPosition>): string[] {
   return [`+${line}:${column}`, path];
 }
 
-function colons(path: string, { line, column }: Required<EditorPlace>): string[] {
+function pathSuffixArgs(path: string, { line, column }: Required<EditorPosition>): string[] {
   return [`${path}:${line}:${column}`];
 }
 
-function gotoColons(path: string, place: Required<EditorPlace>): string[] {
-  return ['--goto', ...colons(path, place)];
+function gotoArgs(path: string, position: Required<EditorPosition>): string[] {
+  return ['--goto', ...pathSuffixArgs(path, position)];
 }
 
-function lineOption(path: string, { line, column }: Required<EditorPlace>): string[] {
+function lineFlagArgs(path: string, { line, column }: Required<EditorPosition>): string[] {
   return ['--line', String(line), '--column', String(column), path];
 }

@@ -14,14 +14,14 @@ const readProcess = (id: number) => {
 const editorOf = (env: Record<string, string>, parent: number) =>
   restoreEditor(env, parent, readProcess).EDITOR;
 
-it('npm’s own vi gives way to the editor of the shell above npm, and to none where there was none', () => {
+it("replaces npm's default vi with the parent shell's EDITOR, or unsets it if there is none", () => {
   const fromNpm = { npm_command: 'exec', EDITOR: 'vi' };
   expect(editorOf(fromNpm, 3)).toBe('nano');
   expect(editorOf(fromNpm, 5)).toBeUndefined();
   expect(editorOf(fromNpm, 9)).toBeUndefined();
 });
 
-it('an editor that the person chose stays', () => {
+it('keeps an editor that the user chose', () => {
   expect(editorOf({ EDITOR: 'vi' }, 3)).toBe('vi');
   expect(editorOf({ npm_command: 'exec', EDITOR: 'hx' }, 3)).toBe('hx');
 });

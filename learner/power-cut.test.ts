@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { canUndo, redo, undo } from './backups/backups.ts';
-import { type CourseContents, createWorkspace, freshenWorkspace } from './create-workspace.ts';
+import { type CourseContents, createWorkspace, refreshWorkspace } from './create-workspace.ts';
 import { openProgress } from './progress/progress.ts';
 import { exerciseProgress, recordGrading, revealHint } from './progress/progress-state.ts';
 import { allTexts, edit, reset, textIn } from './testing/learner-texts.ts';
@@ -20,20 +20,23 @@ const grade = (workspace: Workspace) =>
   openProgress(workspace).update((progress) =>
     recordGrading(progress, { exercise, status: 'failed', points: 0, maxPoints: 1 }, 0),
   );
-const seeHint = (workspace: Workspace) =>
+const viewHint = (workspace: Workspace) =>
   openProgress(workspace).update((progress) => revealHint(progress, exercise, 'Ranges', 1));
 
-/** Lets `act` die before its first change of the disk, then before its second, and so on, each time from a new start. */
-function dieEverywhere<T>(
+/**
+ * Runs `act` repeatedly from a fresh state, simulating a crash before its first disk write, then
+ * before its second, and so on. Returns the number of crash points.
+ */
+function crashAtEveryWrite<T>(
   prepare: () => T,
   act: (start: T) => unknown,
   check: (start: T) => void,
 ): number {
-  for (let moments = 0; ; moments++) {
+  for (let crashPoints = 0; ; crashPoints++) {
     const start = prepare();
-    const died = diesBeforeCall(moments + 1, () => act(start));
+    const crashed = diesBeforeCall(crashPoints + 1, () => act(start));
     check(start);
-    if (!died) return moments;
+    if (!crashed) return crashPoints;
   }
 }
 
@@ -45,15 +48,15 @@ function workspaceAfter(...steps: ((workspace: Workspace) => unknown)[]): () => 
   };
 }
 
-/** A folder and a course to fill it with. */
-function emptyPlace(): { dir: string; contents: CourseContents } {
+/** Returns a path for a new workspace, and the course contents to install there. */
+function prepareEmptyDir(): { dir: string; contents: CourseContents } {
   const dir = temporaryFolder();
   return { dir: join(dir, 'my cluster'), contents: smallCourse(dir, '1.0.0', [exercise]) };
 }
 
-function expectCompletion({ dir, contents }: ReturnType<typeof emptyPlace>): void {
-  const { created, kept, workspace } = createWorkspace(dir, contents);
-  expect([...created, ...kept]).toHaveLength(9);
+function expectRepairable({ dir, contents }: ReturnType<typeof prepareEmptyDir>): void {
+  const { created, unchanged, workspace } = createWorkspace(dir, contents);
+  expect([...created, ...unchanged]).toHaveLength(9);
   expect(read(dir, `${exercise}.ts`)).toBe(stub);
   expect(JSON.parse(read(dir, 'package.json')).type).toBe('module');
   expect(read(dir, '.course/types/index.d.ts')).toContain('1.0.0');
@@ -61,26 +64,26 @@ function expectCompletion({ dir, contents }: ReturnType<typeof emptyPlace>): voi
   expect(stateFiles(dir)).toEqual(['run.mjs', 'stubs', 'types', 'workspace.json']);
 }
 
-describe('dying before any change of the disk', () => {
-  it('while a workspace is made leaves what a second run completes', () => {
-    const make = ({ dir, contents }: ReturnType<typeof emptyPlace>) =>
+describe('a crash before any disk write', () => {
+  it('during workspace creation is repaired by a second run', () => {
+    const make = ({ dir, contents }: ReturnType<typeof prepareEmptyDir>) =>
       createWorkspace(dir, contents);
-    expect(dieEverywhere(emptyPlace, make, expectCompletion)).toBeGreaterThan(30);
+    expect(crashAtEveryWrite(prepareEmptyDir, make, expectRepairable)).toBeGreaterThan(30);
   });
 
   it.each([
     ['new exercises', [exercise, 'etcd/watch']],
     ['new types only', [exercise]],
-  ])('while a workspace is freshened with %s leaves what the next command completes', (_, ids) => {
-    const old = () => {
+  ])('during a refresh with %s is repaired by the next command', (_, ids) => {
+    const prepareOldWorkspace = () => {
       const { workspace } = smallWorkspace();
       return { workspace, newer: smallCourse(join(workspace.dir, '..'), '1.1.0', ids) };
     };
-    dieEverywhere(
-      old,
-      ({ workspace, newer }) => freshenWorkspace(workspace, newer),
+    crashAtEveryWrite(
+      prepareOldWorkspace,
+      ({ workspace, newer }) => refreshWorkspace(workspace, newer),
       ({ workspace: { dir }, newer }) => {
-        freshenWorkspace(findWorkspace({ from: dir }), newer);
+        refreshWorkspace(findWorkspace({ from: dir }), newer);
         for (const id of ids) expect(read(dir, `${id}.ts`)).toBe(stub);
         expect(read(dir, '.course/types/index.d.ts')).toContain('1.1.0');
         expect(findWorkspace({ from: dir }).courseVersion).toBe('1.1.0');
@@ -88,20 +91,20 @@ describe('dying before any change of the disk', () => {
     );
   });
 
-  it('leaves progress as before or as after', () => {
-    dieEverywhere(workspaceAfter(seeHint, seeHint), grade, (workspace) => {
+  it('leaves either the old or the new progress', () => {
+    crashAtEveryWrite(workspaceAfter(viewHint, viewHint), grade, (workspace) => {
       const file = openProgress(workspace);
       expect([0, 1]).toContain(exerciseProgress(file.read(), exercise).attempts);
       const after = file.update((progress) => ({ ...progress, current: null }));
       expect(exerciseProgress(after, exercise).hints).toEqual({ Ranges: 1 });
       expect(file.takeNotice()).toBeNull();
-      const own = stateFiles(workspace.dir).filter((name) => name.startsWith('progress'));
-      expect(own).toEqual(['progress.json', 'progress.json.bak']);
+      const progressFiles = stateFiles(workspace.dir).filter((name) => name.startsWith('progress'));
+      expect(progressFiles).toEqual(['progress.json', 'progress.json.bak']);
     });
   });
 
-  it('leaves a file reset or not; undo gives the text', () => {
-    dieEverywhere(workspaceAfter(edit('one'), reset, edit('two')), reset, (workspace) => {
+  it("during a reset leaves the learner's text recoverable by undo", () => {
+    crashAtEveryWrite(workspaceAfter(edit('one'), reset, edit('two')), reset, (workspace) => {
       expect(allTexts(workspace)).toEqual(expect.arrayContaining(['one', 'two']));
       if (textIn(workspace) === stub) undo(workspace);
       expect(textIn(workspace)).toBe('two');
@@ -110,9 +113,9 @@ describe('dying before any change of the disk', () => {
     });
   });
 
-  it('leaves an undo done or not; undo and redo reach every text', () => {
+  it('during an undo leaves every version reachable by undo and redo', () => {
     const start = workspaceAfter(edit('one'), reset, edit('two'), reset, edit('three'));
-    dieEverywhere(start, undo, (workspace) => {
+    crashAtEveryWrite(start, undo, (workspace) => {
       expect(allTexts(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
       if (textIn(workspace) === 'three') undo(workspace);
       expect(textIn(workspace)).toBe('two');
@@ -123,9 +126,9 @@ describe('dying before any change of the disk', () => {
     });
   });
 
-  it('leaves a redo done or not; undo gives the text', () => {
+  it("during a redo leaves the learner's text recoverable by undo", () => {
     const start = workspaceAfter(edit('one'), reset, edit('two'), undo, edit('three'));
-    dieEverywhere(start, redo, (workspace) => {
+    crashAtEveryWrite(start, redo, (workspace) => {
       expect(allTexts(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
       if (textIn(workspace) === 'two') undo(workspace);
       expect(textIn(workspace)).toBe('three');
@@ -135,9 +138,9 @@ describe('dying before any change of the disk', () => {
 });
 
 describe('kill -9', () => {
-  it('of a process that grades loses nothing that it had said', async () => {
+  it('during grading loses no attempt that was already reported', async () => {
     const { workspace, contents } = smallWorkspace();
-    let said = 0;
+    let reported = 0;
     for (const killAfterTurn of [1, 4, 9, 13]) {
       const work = {
         action: 'grade',
@@ -146,16 +149,16 @@ describe('kill -9', () => {
         often: 1e6,
         killAfterTurn,
       } as const;
-      said += (await runWorker(work)).trim().split('\n').length;
+      reported += (await runWorker(work)).trim().split('\n').length;
       const file = openProgress(workspace);
       const { attempts } = exerciseProgress(file.read(), exercise);
-      expect(attempts).toBeGreaterThanOrEqual(said);
+      expect(attempts).toBeGreaterThanOrEqual(reported);
       expect(file.takeNotice()).toBeNull();
-      said = attempts;
+      reported = attempts;
     }
   });
 
-  it('of a process that edits, resets and undoes loses no text', async () => {
+  it('during edits, resets and undos loses no text', async () => {
     const { workspace, contents } = smallWorkspace();
     for (const killAfterTurn of [2, 5, 8]) {
       const work = {
@@ -172,16 +175,16 @@ describe('kill -9', () => {
     }
   });
 
-  it('of a process that makes workspaces leaves what a second run completes', async () => {
-    const { dir, contents } = emptyPlace();
+  it('during workspace creation is repaired by a second run', async () => {
+    const { dir, contents } = prepareEmptyDir();
     const work = { action: 'create', dir, contents, often: 1e6, killAfterTurn: 3 } as const;
     const turns = (await runWorker(work)).trim().split('\n');
-    expectCompletion({ dir: `${dir} ${turns.length + 1}`, contents });
+    expectRepairable({ dir: `${dir} ${turns.length + 1}`, contents });
   });
 });
 
-describe('two processes at the same time', () => {
-  it('lose none of their updates of progress', async () => {
+describe('two concurrent processes', () => {
+  it('lose no progress updates', async () => {
     const { workspace, contents } = smallWorkspace();
     const work = { action: 'grade', dir: workspace.dir, contents, often: 60 } as const;
     await Promise.all([runWorker(work), runWorker(work)]);
@@ -189,8 +192,8 @@ describe('two processes at the same time', () => {
     expect(exerciseProgress(progress, exercise).attempts).toBe(120);
   });
 
-  it('make one workspace', async () => {
-    const { dir, contents } = emptyPlace();
+  it('can create the same workspace', async () => {
+    const { dir, contents } = prepareEmptyDir();
     const work = { action: 'create', dir, contents } as const;
     await Promise.all([runWorker(work), runWorker(work)]);
     expect(createWorkspace(`${dir} 1`, contents).created).toEqual([]);

@@ -23,8 +23,8 @@ beforeEach(() => {
 });
 afterEach(() => void vi.unstubAllEnvs());
 
-it('git clean takes neither the progress nor what a reset took away', () => {
-  // git ignores this folder.
+it('restores progress and backups after git clean', () => {
+  // Git ignores this directory.
   rmSync(join(workspace.dir, '.course'), { recursive: true });
   const again = make();
   expect(again.progressFrom).toContain(join(folder, 'data'));
@@ -32,20 +32,20 @@ it('git clean takes neither the progress nor what a reset took away', () => {
   expect(undo(again.workspace)?.file).toBe(store.file);
 });
 
-it('a new workspace in the place of a deleted one begins anew', () => {
+it('starts fresh when a deleted workspace is recreated at the same path', () => {
   rmSync(workspace.dir, { recursive: true });
   expect(make().progressFrom).toBeNull();
   expect(openProgress(workspace).read().lessons).toEqual({});
 });
 
-it('a workspace works without a place for copies', () => {
+it('still saves progress if the mirror directory is unavailable', () => {
   rmSync(join(folder, 'data'), { recursive: true });
   writeFileSync(join(folder, 'data'), 'a file');
   openProgress(workspace).update((before) => markLessonRead(before, 'etcd/watch', 2));
   expect(openProgress(workspace).read().lessons['etcd/watch']?.readAt).toBe(2);
 });
 
-it('an older workspace is copied as a whole with its next step', () => {
+it("mirrors all of an older workspace's state on its next update", () => {
   rmSync(join(folder, 'data'), { recursive: true });
   openProgress(workspace).update((before) => markLessonRead(before, 'etcd/watch', 2));
   rmSync(join(workspace.dir, '.course'), { recursive: true });

@@ -4,41 +4,48 @@ import { join } from 'node:path';
 import { personalFolder } from '../platform/index.ts';
 import { statePath } from './workspace.ts';
 
-/** What nobody can make anew: how far the learner is, and the texts that a reset or an update took away. */
-const kept = ['progress.json', 'backups'] as const;
+/**
+ * The state that can't be regenerated: the learner's progress, and backups of files that a reset or
+ * update replaced.
+ */
+const mirroredEntries = ['progress.json', 'backups'] as const;
 
 /**
- * Copies one of these out of the workspace, where `git clean -x` does not come: git ignores `.course/`. Never throws, because the
- * workspace's own is what counts.
+ * Mirrors one entry to a directory outside the workspace, because `git clean -x` deletes the
+ * git-ignored `.course/`. Never throws, since the workspace's copy is the primary one.
  */
-export function keepSecondCopy(dir: string, what: (typeof kept)[number]): void {
+export function mirrorState(dir: string, entry: (typeof mirroredEntries)[number]): void {
   try {
-    const copy = findCopy(dir);
-    if (copy === undefined) return;
-    // The first time, there can be more: an older course has kept no copies.
-    const isNew = mkdirSync(copy, { recursive: true, mode: 0o700 }) !== undefined;
-    for (const each of isNew ? kept : [what]) copyPart(statePath(dir, each), join(copy, each));
+    const mirror = getMirrorDir(dir);
+    if (mirror === undefined) return;
+    // Copy everything the first time, because older course versions kept no mirror.
+    const isNew = mkdirSync(mirror, { recursive: true, mode: 0o700 }) !== undefined;
+    for (const name of isNew ? mirroredEntries : [entry])
+      replaceWithCopy(statePath(dir, name), join(mirror, name));
   } catch {
-    // A full or read-only home folder, say.
+    // For example, the home directory is full or read-only.
   }
 }
 
-/** Brings all of it back into a workspace that has lost its `.course/`. Gives the folder that it came from; null if there is none. */
-export function bringBackProgress(dir: string): string | null {
-  const copy = findCopy(dir);
-  if (copy === undefined || !existsSync(join(copy, kept[0]))) return null;
-  for (const each of kept) copyPart(join(copy, each), statePath(dir, each));
-  return copy;
+/**
+ * Restores the mirrored state to a workspace that has lost its `.course/`. Returns the mirror
+ * directory, or null if there is none.
+ */
+export function restoreFromMirror(dir: string): string | null {
+  const mirror = getMirrorDir(dir);
+  if (mirror === undefined || !existsSync(join(mirror, mirroredEntries[0]))) return null;
+  for (const name of mirroredEntries) replaceWithCopy(join(mirror, name), statePath(dir, name));
+  return mirror;
 }
 
-/** Each workspace has its own, by its path. */
-function findCopy(dir: string): string | undefined {
+/** Returns the workspace's mirror directory, which is keyed by a hash of its path. */
+function getMirrorDir(dir: string): string | undefined {
   const folder = personalFolder('data');
   const name = createHash('sha256').update(realpathSync(dir)).digest('hex').slice(0, 16);
   return folder && join(folder, 'workspaces', name);
 }
 
-function copyPart(from: string, to: string): void {
+function replaceWithCopy(from: string, to: string): void {
   if (!existsSync(from)) return;
   cpSync(from, `${to}.new`, { recursive: true });
   rmSync(to, { recursive: true, force: true });

@@ -3,43 +3,46 @@ import type { Exercise } from '../exercises/index.ts';
 import { courseRoot, courseVersion, kitTypes } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { findClonedWorkspace } from './cloned-workspace.ts';
-import { type CourseContents, createWorkspace, freshenWorkspace } from './create-workspace.ts';
+import { type CourseContents, createWorkspace, refreshWorkspace } from './create-workspace.ts';
 import type { CourseOutline } from './outline/course-outline.ts';
 import { currentExercise, type Outline } from './outline/outline.ts';
 import { openProgress, type ProgressFile } from './progress/progress.ts';
 import { tryFindWorkspace, type Workspace, type WorkspaceSearch } from './workspace.ts';
 
-/** A learner at work: their workspace, their progress, and what the course has. */
+/** An open workspace with the learner's progress and the course content. */
 export interface LearnerSession {
   readonly workspace: Workspace;
   readonly progress: ProgressFile;
   readonly catalog: readonly Exercise[];
   readonly outline: Outline;
-  readonly news: SessionNews;
+  readonly notices: SessionNotices;
 }
 
-/** What the learner should know when the session opens. */
-export interface SessionNews {
-  /** Files of exercises that are new in the course; they were put into the workspace. */
+/** Things to tell the learner when the session opens. */
+export interface SessionNotices {
+  /** The files that were just added to the workspace for new exercises. */
   readonly created: readonly string[];
-  /** Trouble with the progress file, and what was done about it. */
+  /** Describes a problem with the progress file and how it was handled. */
   readonly notice: string | null;
 }
 
-/** What a workspace is made from. */
+/** Returns the contents to install in a workspace for the given exercises. */
 export function courseContents(exercises: readonly Exercise[]): CourseContents {
   const program = join(courseRoot, 'dist', 'course.js');
   return { exercises, kitTypesDir: kitTypes, courseVersion, program };
 }
 
-/** A workspace that came without `.course/`, and is complete again. */
+/** A cloned workspace whose missing `.course/` has been recreated. */
 export interface CompletedClone {
   readonly workspace: Workspace;
-  /** What has become of the learner's progress. */
-  readonly progressNews: string;
+  /** Tells the learner what happened to their progress. */
+  readonly progressNotice: string;
 }
 
-/** Completes a workspace that came by `git clone`; nothing of the learner's is overwritten. Null where none has to be. */
+/**
+ * Recreates what's missing in a workspace that came from `git clone`, without overwriting the
+ * learner's files. Returns null if there is nothing to complete.
+ */
 export function completeClone(
   search: WorkspaceSearch,
   readExercises: () => readonly Exercise[],
@@ -47,29 +50,32 @@ export function completeClone(
   const dir = findClonedWorkspace(search);
   if (dir === null || (search.flag === undefined && tryFindWorkspace(search))) return null;
   const { workspace, progressFrom } = createWorkspace(dir, courseContents(readExercises()));
-  const progressNews = progressFrom
+  const progressNotice = progressFrom
     ? `Restored your progress from the copy in ${progressFrom}.`
     : "Progress isn't stored in git. Run `npx course grade --all` to get credit for what you've solved.";
-  return { workspace, progressNews };
+  return { workspace, progressNotice };
 }
 
 /**
- * A session for a course that has been read and a workspace that has been found; its news are the caller's to say. `known` is one
- * that there is already.
+ * Refreshes the workspace and opens a session on it. The caller must display the session's
+ * `notices`. `earlierNotice` is used if reading the progress produces no notice of its own.
  */
-export function sessionWith(
+export function createLearnerSession(
   { catalog, outline }: CourseOutline,
   workspace: Workspace,
-  known: string | null = null,
+  earlierNotice: string | null = null,
 ): LearnerSession {
-  const { created } = freshenWorkspace(workspace, courseContents(catalog));
+  const { created } = refreshWorkspace(workspace, courseContents(catalog));
   const progress = openProgress(workspace);
   progress.read();
-  const news = { created, notice: progress.takeNotice() ?? known };
-  return { workspace, progress, catalog, outline, news };
+  const notices = { created, notice: progress.takeNotice() ?? earlierNotice };
+  return { workspace, progress, catalog, outline, notices };
 }
 
-/** The exercise that the learner is at. Throws UsageError when all have passed. */
+/**
+ * Returns the exercise that the learner is working on. Throws UsageError if all exercises have
+ * passed.
+ */
 export function findCurrentExercise({ outline, progress }: LearnerSession): Exercise {
   const current = currentExercise(outline, progress.read());
   if (current) return current;

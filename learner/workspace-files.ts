@@ -1,30 +1,38 @@
 import { learnerCompilerOptions } from '../grader/index.ts';
-import { editorLaunch } from './editor-launch.ts';
-import { editorTasks } from './editor-tasks.ts';
+import { vscodeLaunchConfig } from './editor-launch.ts';
+import { vscodeTasksConfig } from './editor-tasks.ts';
 import { gatewayExamples } from './gateway-examples.ts';
 import { launcherFile } from './workspace-launcher.ts';
 
-/** By this line of its package.json a workspace is known that came without its folder `.course/`. */
+/**
+ * The description in package.json, which identifies a workspace that has no `.course/` directory.
+ */
 export const packageDescription = 'My own small Kubernetes, built part by part';
 
-/** Those that came later. A workspace gets each of them once, and who deletes it does not get it again. */
-export const laterFiles: readonly string[] = [
+/**
+ * Files introduced by later course versions. Each is installed once, and isn't restored if the
+ * learner deletes it.
+ */
+export const filesAddedLater: readonly string[] = [
   '.vscode/launch.json',
   ...Object.keys(gatewayExamples),
 ];
 
-/** Files of a workspace besides the exercises, path -> text. The learner may change all of them. */
+/**
+ * The workspace's files other than exercises, as a map from path to content. The learner may edit
+ * any of them.
+ */
 export const workspaceFiles: Readonly<Record<string, string>> = {
   'package.json': json({
     name: 'my-cluster',
     private: true,
     description: packageDescription,
     type: 'module',
-    // `npx course` runs this file here, and not another package that is called course.
+    // Makes `npx course` run this file instead of the unrelated npm package named `course`.
     bin: { course: `./${launcherFile}` },
   }),
-  '.vscode/tasks.json': json(editorTasks),
-  '.vscode/launch.json': json(editorLaunch),
+  '.vscode/tasks.json': json(vscodeTasksConfig),
+  '.vscode/launch.json': json(vscodeLaunchConfig),
   'tsconfig.json': json({
     compilerOptions: learnerCompilerOptions('./.course/types/index.d.ts'),
     include: ['**/*.ts'],

@@ -2,23 +2,29 @@ import { chmodSync, existsSync, readFileSync } from 'node:fs';
 import { replaceOwnFile } from './disk/replace-file.ts';
 import { statePath } from './workspace.ts';
 
-/** Below the workspace. Its package.json names it, so that `npx course` finds this course and not another package of that name. */
+/**
+ * The launcher script, relative to the workspace. package.json lists it as a bin, so `npx course`
+ * runs this course and not the npm package of the same name.
+ */
 export const launcherFile = '.course/run.mjs';
 
-/** Whether `npx course` in the workspace runs `program`. */
+/** Returns whether the workspace's launcher is up to date and runs `program`. */
 export function hasLauncher(dir: string, program: string): boolean {
   const path = statePath(dir, 'run.mjs');
-  return existsSync(path) && readFileSync(path, 'utf8') === launcherText(program);
+  return existsSync(path) && readFileSync(path, 'utf8') === formatLauncherScript(program);
 }
 
-/** Lets `npx course` in the workspace run `program`, this course's own. */
-export function putLauncher(dir: string, program: string): void {
+/**
+ * Writes the script that makes `npx course` in the workspace run `program`, the course's entry
+ * script.
+ */
+export function writeLauncher(dir: string, program: string): void {
   const path = statePath(dir, 'run.mjs');
-  replaceOwnFile(path, launcherText(program));
+  replaceOwnFile(path, formatLauncherScript(program));
   chmodSync(path, 0o755);
 }
 
-function launcherText(program: string): string {
+function formatLauncherScript(program: string): string {
   return `#!/usr/bin/env node
 // \`npx course\` in this directory runs this file. The course regenerates it after moving.
 import { existsSync } from 'node:fs';

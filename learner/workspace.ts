@@ -2,49 +2,55 @@ import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { quoteWord, UsageError } from '../platform/index.ts';
 import { onDisk } from './disk/disk-trouble.ts';
-import { checkVersion, readInfo } from './workspace-info.ts';
+import { checkVersion, readWorkspaceInfo } from './workspace-info.ts';
 
-/** The learner's folder, found and fit for use. Nothing in it says where it lies, so it can be moved. */
+/**
+ * The learner's directory of exercise files, validated and ready to use. It doesn't store its own
+ * path, so it can be moved.
+ */
 export interface Workspace {
-  /** Absolute. */
+  /** An absolute path. */
   readonly dir: string;
   readonly id: string;
-  /** The course that made it or freshened it last. */
+  /** The course version that created or last refreshed it. */
   readonly courseVersion: string;
 }
 
 /** Where to look for a workspace. */
 export interface WorkspaceSearch {
-  /** The folder one is in, absolute. */
+  /** The absolute path of the current directory. */
   readonly from: string;
-  /** What `--workspace` said. */
+  /** The value of `--workspace`. */
   readonly flag?: string | undefined;
-  /** With it, a workspace of a newer course is refused. */
+  /** If set, a workspace from a newer course version is rejected. */
   readonly courseVersion?: string;
 }
 
-/** The folder, below the workspace, with all that is not the learner's own text. */
+/** The workspace subdirectory for everything that the course manages. */
 export const stateFolder = '.course';
 
-/** Name of the workspace that `course init` makes when it is given none. */
+/** The default directory name for `course init`. */
 export const defaultWorkspace = 'my-cluster';
 
-/** A path below `.course/`, absolute. */
+/** Returns an absolute path under `.course/`. */
 export function statePath(dir: string, ...parts: string[]): string {
   return join(dir, stateFolder, ...parts);
 }
 
-/** The learner's file of an exercise, absolute. */
+/** Returns the absolute path of the learner's file for an exercise. */
 export function learnerFile(workspace: Workspace, exercise: { readonly file: string }): string {
   return join(workspace.dir, ...exercise.file.split('/'));
 }
 
-/** The stub as it was given to the learner, absolute: what diff, reset and update compare with. */
-export function givenStub(workspace: Workspace, exercise: { readonly file: string }): string {
+/**
+ * Returns the absolute path of the saved stub that the learner started from, which is the baseline
+ * for diff, reset and update.
+ */
+export function savedStubPath(workspace: Workspace, exercise: { readonly file: string }): string {
   return statePath(workspace.dir, 'stubs', ...exercise.file.split('/'));
 }
 
-/** Throws UsageError when the learner's file of an exercise is not there. */
+/** Throws UsageError if the learner's file for an exercise is missing. */
 export function checkLearnerFile(
   workspace: Workspace,
   exercise: { readonly id: string; readonly file: string },
@@ -57,42 +63,47 @@ export function checkLearnerFile(
 }
 
 /**
- * Finds the workspace: the one named by `--workspace`, else the nearest folder upward with `.course/`, else `./my-cluster`.
- * Throws UsageError when there is none, or when it is half made, cannot be written to, or belongs to a newer course.
+ * Finds the workspace: the one named by `--workspace`, or else the nearest ancestor with
+ * `.course/`, or else `./my-cluster`. Throws UsageError if it's missing, incomplete, not writable
+ * or from a newer course version.
  */
 export function findWorkspace(search: WorkspaceSearch): Workspace {
-  const found = tryFindWorkspace(search);
-  if (found) return found;
+  const workspace = tryFindWorkspace(search);
+  if (workspace) return workspace;
   throw new UsageError(
     `No workspace found in ${search.from}, its parent directories, or its ${defaultWorkspace}/ subdirectory.`,
     'Run `npx course init` to create one here. If you already have one, go there or pass --workspace DIR.',
   );
 }
 
-/** The same, but null where nothing was named and nothing found: the time to offer `course init`. */
+/**
+ * Like `findWorkspace`, but returns null if no workspace was named or found, so that the caller can
+ * offer `course init`.
+ */
 export function tryFindWorkspace(search: WorkspaceSearch): Workspace | null {
-  if (search.flag !== undefined) return openNamed(resolve(search.from, search.flag), search);
-  const candidates = [
-    ...listFoldersUpward(search.from),
-    join(search.from, defaultWorkspace),
-  ].filter((dir) => isFolder(statePath(dir)));
-  // A folder `.course` of something else, in the home folder say, must not hide a real workspace.
-  const whole = candidates.find((dir) => existsSync(infoPath(dir)));
-  const dir = whole ?? candidates[0];
+  if (search.flag !== undefined)
+    return openNamedWorkspace(resolve(search.from, search.flag), search);
+  const candidates = [...listAncestorDirs(search.from), join(search.from, defaultWorkspace)].filter(
+    (dir) => isFolder(statePath(dir)),
+  );
+  // An unrelated `.course` directory, in the home directory for example, must not hide a real
+  // workspace.
+  const complete = candidates.find((dir) => existsSync(infoPath(dir)));
+  const dir = complete ?? candidates[0];
   return dir === undefined ? null : openWorkspace(dir, search);
 }
 
-/** The whole workspace that a folder lies in or is. */
+/** Returns the nearest complete workspace at or above `from`. */
 export function enclosingWorkspace(from: string): string | undefined {
-  return listFoldersUpward(from).find((dir) => existsSync(infoPath(dir)));
+  return listAncestorDirs(from).find((dir) => existsSync(infoPath(dir)));
 }
 
-/** Path of the file that is written last when a workspace is made. */
+/** Returns the path of workspace.json, the last file written when a workspace is created. */
 export function infoPath(dir: string): string {
   return statePath(dir, 'workspace.json');
 }
 
-function openNamed(dir: string, search: WorkspaceSearch): Workspace {
+function openNamedWorkspace(dir: string, search: WorkspaceSearch): Workspace {
   if (!existsSync(dir))
     throw new UsageError(
       `The directory ${dir} doesn't exist.`,
@@ -112,7 +123,7 @@ function openNamed(dir: string, search: WorkspaceSearch): Workspace {
 }
 
 function openWorkspace(dir: string, { from, courseVersion }: WorkspaceSearch): Workspace {
-  const info = readInfo(infoPath(dir));
+  const info = readWorkspaceInfo(infoPath(dir));
   if (!info)
     throw new UsageError(
       `${dir} is an incomplete workspace: ${stateFolder}/workspace.json is missing or unreadable.`,
@@ -127,14 +138,16 @@ function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
 }
 
-/** A folder and all above it, the nearest first. */
-export function listFoldersUpward(from: string): string[] {
-  const above = dirname(from);
-  return above === from ? [from] : [from, ...listFoldersUpward(above)];
+/** Lists a directory and its ancestors, nearest first. */
+export function listAncestorDirs(from: string): string[] {
+  const parent = dirname(from);
+  return parent === from ? [from] : [from, ...listAncestorDirs(parent)];
 }
 
-/** As a person would type it. */
+/**
+ * Formats a path as the user would type it in a shell: quoted, and relative if it's inside `from`.
+ */
 export function quotePath(dir: string, from: string): string {
-  const near = relative(from, dir) || '.';
-  return quoteWord(near.startsWith('..') ? dir : near);
+  const relativePath = relative(from, dir) || '.';
+  return quoteWord(relativePath.startsWith('..') ? dir : relativePath);
 }

@@ -11,7 +11,7 @@ import { courseRoot, openGrader } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
 import { listGroupPoints } from '../grader/verdict/rules/group-points.ts';
 import { legacyPoints } from '../grader/verdict/rules/legacy-points.ts';
-import { lineToEdit } from '../learner/definition-line.ts';
+import { findLineToEdit } from '../learner/definition-line.ts';
 import { parseProgress } from '../learner/progress/progress-format.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -50,7 +50,7 @@ it('keeps the steps and hints in saved progress', () => {
 
 it('finds the TODO in an old stub', () => {
   const stub = '// TODO step 3, Claiming (rule 2).\n// TODO step 2, Who goes first (rule 11).';
-  expect(lineToEdit(replicaSet.id, stub, null, { number: 3, title: 'Deletion order' })).toBe(2);
+  expect(findLineToEdit(replicaSet.id, stub, null, { number: 3, title: 'Deletion order' })).toBe(2);
 });
 
 it("awards points for a school's own suite, and for the results that were stored from it", async () => {

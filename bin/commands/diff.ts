@@ -3,8 +3,8 @@ import {
   type DiffLine,
   diffWithStub,
   diffWithText,
+  formatUnifiedDiff,
   hasPassed,
-  unifiedText,
 } from '../../learner/index.ts';
 import { makeVisible } from '../../text/index.ts';
 import { findExercise } from '../find-exercise.ts';
@@ -26,7 +26,7 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
   const { workspace, catalog, progress } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id);
   const { file } = exercise;
-  const changes = unifiedText(
+  const changes = formatUnifiedDiff(
     diffWithStub(workspace, exercise),
     { before: `stub ${file}`, after: `yours ${file}` },
     colorDiffLine,
@@ -34,7 +34,7 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
   printColored(changes || `${file} is identical to the stub.\n`);
   if (!hasPassed(progress.read(), exercise.id)) return;
   const referenceDiff = diffWithText(workspace, exercise, readReferenceSolution(exercise));
-  const referenceOutput = unifiedText(
+  const referenceOutput = formatUnifiedDiff(
     referenceDiff,
     { before: `reference ${file}`, after: `yours ${file}` },
     colorDiffLine,

@@ -161,8 +161,8 @@ function checkTempDirectory(): DoctorFinding {
 
 function checkEditor(): DoctorFinding {
   try {
-    const { command, why } = chooseEditor(restoreEditor(process.env));
-    return { name: 'editor', state: 'good', found: `${command} (${why})`, advice: null };
+    const { command, reason } = chooseEditor(restoreEditor(process.env));
+    return { name: 'editor', state: 'good', found: `${command} (${reason})`, advice: null };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return { name: 'editor', state: 'note', found: error.message, advice: error.fix };

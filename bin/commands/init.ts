@@ -9,7 +9,7 @@ import { printText } from '../terminal.ts';
  * Creates the workspace, or adds the missing files to an existing one. Never overwrites anything.
  */
 export function init(dir: string = defaultWorkspace): void {
-  const { workspace, created, kept, progressFrom } = createWorkspace(
+  const { workspace, created, unchanged, progressFrom } = createWorkspace(
     resolve(dir),
     courseContents(readCatalog(courseRoot)),
   );
@@ -18,7 +18,7 @@ export function init(dir: string = defaultWorkspace): void {
       ? `Created ${countNoun(created.length, 'file')} in ${workspace.dir}:`
       : `${workspace.dir} is already set up.`,
     ...created.map((file) => `  ${file}`),
-    ...(kept.length > 0 ? [`Left unchanged: ${kept.join(', ')}`] : []),
+    ...(unchanged.length > 0 ? [`Left unchanged: ${unchanged.join(', ')}`] : []),
     ...(progressFrom ? [`Restored your progress from the copy in ${progressFrom}.`] : []),
     '',
     `Next: npx course launch${formatWorkspaceFlag(workspace.dir)}`,

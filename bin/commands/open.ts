@@ -3,9 +3,9 @@ import { getExerciseSteps } from '../../grader/index.ts';
 import {
   checkLearnerFile,
   chooseEditor,
+  findLineToEdit,
   findOpenStep,
   learnerFile,
-  lineToEdit,
   openInEditor,
   restoreEditor,
   setCurrent,
@@ -34,6 +34,6 @@ export async function open(id: string, options: OpenOptions): Promise<void> {
   });
   process.stdout.write(`${path}\n`);
   const step = findOpenStep(progress.read(), exercise.id, getExerciseSteps(exercise));
-  const line = step && lineToEdit(exercise.id, readFileSync(path, 'utf8'), null, step);
+  const line = step && findLineToEdit(exercise.id, readFileSync(path, 'utf8'), null, step);
   await openInEditor(editor, path, line ? { line } : undefined);
 }

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { clusterPort } from '../../learner/index.ts';
+import { clusterDebugPort } from '../../learner/index.ts';
 import type { SetExitCode } from '../exit-code.ts';
 import { clusterGroups, helpGroups } from './help-groups.ts';
 import {
@@ -35,7 +35,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     .option('--nodes <n>', 'number of nodes in a new cluster, 1 to 5 (default: 2)', parseNodeCount)
     .option(
       '--debug [port]',
-      `let a debugger attach (default port: ${clusterPort})`,
+      `let a debugger attach (default port: ${clusterDebugPort})`,
       parseNonNegativeInt,
     )
     .action(async (options) => (await import('../commands/cluster/up.ts')).up(options));

@@ -52,10 +52,12 @@ function describeDifferences(english: Segment, localized: Segment): string {
   const uncited = (english.prose?.match(citationPattern) ?? []).filter((cited) =>
     numbersIn(cited).some((number) => !numbersIn(localized.prose).includes(number)),
   );
-  const difference = (one: Segment, other: Segment) =>
-    one.invariants.filter((invariant) => !other.invariants.includes(invariant));
+  const difference = (segment: Segment, other: Segment) =>
+    segment.invariants.filter((invariant) => !other.invariants.includes(invariant));
   const formatClause = (verb: string, invariants: readonly string[]) =>
-    invariants.length > 0 ? [`${verb} ${listNames(invariants.map((invariant) => `"${invariant}"`))}`] : [];
+    invariants.length > 0
+      ? [`${verb} ${listNames(invariants.map((invariant) => `"${invariant}"`))}`]
+      : [];
   return listNames([
     ...formatClause('has', difference(localized, english)),
     ...formatClause('lacks', difference(english, localized)),

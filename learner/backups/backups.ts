@@ -4,7 +4,7 @@ import writeFileAtomic from 'write-file-atomic';
 import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
 import { withLock } from '../disk/lock.ts';
 import { makeFolder, ownerAt } from '../disk/owner.ts';
-import { readGivenStub } from '../given-stub.ts';
+import { readSavedStub } from '../given-stub.ts';
 import { learnerFile, statePath, type Workspace } from '../workspace.ts';
 import { readJournal, writeJournal } from './journal.ts';
 import {
@@ -40,7 +40,7 @@ interface Replaced {
  * Gives null when the file is the stub already. Throws UsageError when no stub was ever given.
  */
 export function resetExercise(workspace: Workspace, exercise: Replaced): Backup | null {
-  const stub = readGivenStub(workspace, exercise);
+  const stub = readSavedStub(workspace, exercise);
   return replaceLearnerFile(workspace, exercise, stub, 'reset');
 }
 

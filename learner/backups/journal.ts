@@ -5,7 +5,7 @@ import { unlessMissing } from '../disk/disk-trouble.ts';
 import { makeFolder } from '../disk/owner.ts';
 import { replaceOwnFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
-import { keepSecondCopy } from '../second-copy.ts';
+import { mirrorState } from '../second-copy.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 import type { Replacement } from './journal-state.ts';
 
@@ -35,7 +35,7 @@ export function writeJournal(workspace: Workspace, replacements: readonly Replac
   makeFolder(dirname(path));
   const journal = { format: 'course/backups/v1', replacements };
   replaceOwnFile(path, `${JSON.stringify(journal, null, 2)}\n`);
-  keepSecondCopy(workspace.dir, 'backups');
+  mirrorState(workspace.dir, 'backups');
 }
 
 function parseJournal(workspace: Workspace): readonly Replacement[] | 'broken' {

@@ -3,7 +3,7 @@ import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
 import { withLock } from '../disk/lock.ts';
 import { replaceOwnFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
-import { keepSecondCopy } from '../second-copy.ts';
+import { mirrorState } from '../second-copy.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 import { parseProgress, progressText } from './progress-format.ts';
 import { noProgress, type Progress } from './progress-state.ts';
@@ -74,7 +74,7 @@ function update(files: Files, change: (progress: Progress) => Progress, tell: Te
   if (after === before) return before;
   keepBackup(files);
   replaceOwnFile(files.path, progressText(after));
-  keepSecondCopy(files.dir, 'progress.json');
+  mirrorState(files.dir, 'progress.json');
   return after;
 }
 

@@ -3,7 +3,11 @@ import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { type CourseContents, createWorkspace, type GivenExercise } from '../create-workspace.ts';
+import {
+  type CourseContents,
+  createWorkspace,
+  type WorkspaceExercise,
+} from '../create-workspace.ts';
 import type { Workspace } from '../workspace.ts';
 
 // Waiting for the disk would be most of the time these tests take, and no test pulls a plug.
@@ -39,7 +43,7 @@ export function smallCourse(
 /** A workspace of the small course. */
 export function smallWorkspace(): {
   workspace: Workspace;
-  exercise: GivenExercise;
+  exercise: WorkspaceExercise;
   contents: CourseContents;
 } {
   const dir = temporaryFolder();
@@ -54,7 +58,7 @@ export function write(path: string, text: string): void {
   writeFileSync(path, text);
 }
 
-function smallExercise(root: string, id: string): GivenExercise {
+function smallExercise(root: string, id: string): WorkspaceExercise {
   const dir = join(root, 'course', 'exercises', id);
   write(join(dir, 'stub.ts'), stub);
   return { id, dir, file: `${id}.ts` };

@@ -4,19 +4,19 @@ import { publicFiles } from '../../exercises/index.ts';
 import { replaceLearnerFile } from '../backups/backups.ts';
 import {
   type CourseContents,
-  freshenWorkspace,
-  type GivenExercise,
-  putTypes,
+  installKitTypes,
+  refreshWorkspace,
+  type WorkspaceExercise,
 } from '../create-workspace.ts';
 import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
 import { withLock } from '../disk/lock.ts';
 import { replaceOwnFile } from '../disk/replace-file.ts';
-import { givenStub, learnerFile, statePath, type Workspace } from '../workspace.ts';
+import { learnerFile, savedStubPath, statePath, type Workspace } from '../workspace.ts';
 import { type UpdateStep, updateStep } from './update-plan.ts';
 
 /** What an update does, or did, with one exercise. */
 export interface ExerciseUpdate {
-  readonly exercise: GivenExercise;
+  readonly exercise: WorkspaceExercise;
   readonly step: UpdateStep;
 }
 
@@ -33,18 +33,18 @@ export function planUpdate(workspace: Workspace, contents: CourseContents): Exer
  */
 export function updateWorkspace(workspace: Workspace, contents: CourseContents): ExerciseUpdate[] {
   const updates = planUpdate(workspace, contents);
-  freshenWorkspace(workspace, contents);
+  refreshWorkspace(workspace, contents);
   for (const update of updates) if (update.step.kind !== 'new') bring(workspace, update);
   onDisk(workspace.dir, () =>
     withLock(statePath(workspace.dir, 'workspace.lock'), () =>
-      putTypes(workspace.dir, contents.kitTypesDir),
+      installKitTypes(workspace.dir, contents.kitTypesDir),
     ),
   );
   return updates;
 }
 
-function planStep(workspace: Workspace, exercise: GivenExercise): UpdateStep {
-  const given = textOf(givenStub(workspace, exercise));
+function planStep(workspace: Workspace, exercise: WorkspaceExercise): UpdateStep {
+  const given = textOf(savedStubPath(workspace, exercise));
   const fresh = freshStub(exercise);
   // Each start of the course asks this, and nearly always no learner's file has to be read for it.
   const mine = given === fresh ? null : textOf(learnerFile(workspace, exercise));
@@ -57,12 +57,12 @@ function bring(workspace: Workspace, { exercise, step }: ExerciseUpdate): void {
   if (text !== null) replaceLearnerFile(workspace, exercise, text, 'update');
   onDisk(workspace.dir, () =>
     withLock(statePath(workspace.dir, 'workspace.lock'), () =>
-      replaceOwnFile(givenStub(workspace, exercise), fresh),
+      replaceOwnFile(savedStubPath(workspace, exercise), fresh),
     ),
   );
 }
 
-function freshStub({ dir }: GivenExercise): string {
+function freshStub({ dir }: WorkspaceExercise): string {
   return readFileSync(join(dir, publicFiles.stub), 'utf8');
 }
 

@@ -1,7 +1,7 @@
 import { examinePods, findCluster, startCluster } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { clusterPort } from '../../../learner/index.ts';
+import { clusterDebugPort } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { describeSystemError } from '../../describe-system-error.ts';
 import { printText } from '../../terminal.ts';
@@ -21,7 +21,7 @@ interface UpOptions extends OwnPartsOptions {
 export async function up({ nodes, debug, ...options }: UpOptions): Promise<void> {
   const root = findWorkspaceRoot(options);
   const { own } = chooseOwnParts(clusterTarget, readCatalog(courseRoot), options);
-  const debugPort = debug === true ? clusterPort : debug;
+  const debugPort = debug === true ? clusterDebugPort : debug;
   const { running, remarks, isNew } = await startCluster({
     root,
     own,

@@ -40,7 +40,8 @@ export function printExitSummary(
     const text = [...progressLines, formatExitMessage(lastVerdict, next, outline)].join('\n');
     printText(wrapExitMessage(text, getTerminalInfo().columns));
   }
-  if (context.session?.news.notice) printText(`${context.session.news.notice}\n`, process.stderr);
+  if (context.session?.notices.notice)
+    printText(`${context.session.notices.notice}\n`, process.stderr);
   if (reason === 'quit') return exitCode.success;
   if ('signal' in reason) {
     if (reason.signal === constants.signals.SIGHUP) exitWithSighup();

@@ -5,11 +5,11 @@ import type { CourseOutline } from '../../../learner/index.ts';
 import {
   completeClone,
   courseContents,
+  createLearnerSession,
   createWorkspace,
   defaultWorkspace,
   followAssignment,
   type LearnerSession,
-  sessionWith,
   tryFindWorkspace,
   type Workspace,
 } from '../../../learner/index.ts';
@@ -30,7 +30,7 @@ export class LearnerContext {
     const search = { from: process.cwd(), flag, courseVersion };
     const completed = completeClone(search, () => course.catalog);
     const workspace = completed?.workspace ?? tryFindWorkspace(search);
-    if (workspace) this.open(workspace, completed?.progressNews);
+    if (workspace) this.open(workspace, completed?.progressNotice);
   }
 
   /** The absolute path of the workspace, or of where it would be created. */
@@ -71,6 +71,6 @@ export class LearnerContext {
   }
 
   private open(workspace: Workspace, notice?: string): void {
-    this.currentSession = sessionWith(this.course, workspace, notice);
+    this.currentSession = createLearnerSession(this.course, workspace, notice);
   }
 }

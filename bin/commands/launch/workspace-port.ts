@@ -5,10 +5,10 @@ import {
   courseContents,
   diffWithStub,
   diffWithText,
+  findLineToEdit,
   formatCd,
   isUntouched,
   learnerFile,
-  lineToEdit,
   planUpdate,
   resetExercise,
   undo,
@@ -31,7 +31,7 @@ export function createWorkspacePort(context: LearnerContext): WorkspacePort {
     fileOf: (id) => learnerFile(workspace(), context.exercise(id)),
     pathOf: (file) => join(context.path, ...file.split('/')),
     lineToEdit: (id, name, step) =>
-      lineToEdit(
+      findLineToEdit(
         id,
         readFileSync(learnerFile(workspace(), context.exercise(id)), 'utf8'),
         name,
@@ -50,8 +50,8 @@ export function createWorkspacePort(context: LearnerContext): WorkspacePort {
     canUndo: (id) => canUndo(workspace(), id),
     measureBuilt: () => measureBuilt(context.requiredSession),
     saveBuilt: () => saveBuiltPage(workspace(), renderBuiltPage(context.requiredSession)),
-    added: () => context.session?.news.created ?? [],
-    notice: () => context.session?.news.notice ?? null,
+    added: () => context.session?.notices.created ?? [],
+    notice: () => context.session?.notices.notice ?? null,
     outdated: () =>
       context.hasWorkspace
         ? planUpdate(workspace(), courseContents(context.course.catalog)).map(
