@@ -9,8 +9,8 @@ import { onDisk } from './disk/disk-trouble.ts';
 import { withLock } from './disk/lock.ts';
 import { giveToOwner, makeFolder, ownerAt } from './disk/owner.ts';
 import { replaceOwnFile } from './disk/replace-file.ts';
-import { areScaffoldFilesCurrent, upgradeScaffoldFiles } from './given-files.ts';
-import { restoreFromMirror } from './second-copy.ts';
+import { restoreFromMirror } from './state-mirror.ts';
+import { areScaffoldFilesCurrent, upgradeScaffoldFiles } from './upgrade-scaffold-files.ts';
 import {
   enclosingWorkspace,
   infoPath,

@@ -3,7 +3,7 @@ import { structuredPatch } from 'diff';
 import { maxFileBytes } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { removeSourceLinks } from '../text/index.ts';
-import { readSavedStub } from './given-stub.ts';
+import { readSavedStub } from './saved-stub.ts';
 import { checkLearnerFile, learnerFile, type Workspace } from './workspace.ts';
 
 /** One line of a diff. The kind `place` is a hunk header, such as `@@ -1,4 +1,6 @@`. */

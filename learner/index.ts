@@ -1,16 +1,13 @@
 // The public API for a learner's workspace, progress and position in the course.
 
 export { canUndo, redo, resetExercise, undo } from './backups/backups.ts';
-export { formatCd, npxResolvesCourse } from './command-folder.ts';
 export { createWorkspace } from './create-workspace.ts';
-export { findLineToEdit } from './definition-line.ts';
 export { type DiffLine, diffWithStub, diffWithText, formatUnifiedDiff } from './diff.ts';
 export { createFile } from './disk/create-file.ts';
 export { onDisk, unlessMissing } from './disk/disk-trouble.ts';
 export { commandForRights, findUnwritable, isInOwnFolder } from './disk/rights.ts';
 export { chooseEditor, type Editor, openInEditor } from './editor.ts';
-export { clusterDebugPort, exerciseDebugPort } from './editor-launch.ts';
-export { isUntouched } from './given-stub.ts';
+export { findLineToEdit } from './find-line-to-edit.ts';
 export { chooseFailing, chooseTest } from './grading/choose-test.ts';
 export { keepGrading } from './grading/keep-grading.ts';
 export { stampOf } from './grading/stamp.ts';
@@ -23,6 +20,7 @@ export { makeZip } from './hand-in/make-zip.ts';
 export { findSignature } from './hand-in/signature.ts';
 export { importWatcher } from './lazy.ts';
 export { restoreEditor } from './npm-editor.ts';
+export { formatCd, npxResolvesCourse } from './npx-directory.ts';
 export {
   countWay,
   durationText,
@@ -114,6 +112,7 @@ export {
   workedSteps,
 } from './progress/progress-state.ts';
 export { lastVerdict } from './progress/verdicts.ts';
+export { isUntouched } from './saved-stub.ts';
 export {
   completeClone,
   courseContents,
@@ -124,6 +123,7 @@ export {
 export type { LineRange } from './update/three-way-merge.ts';
 export type { UpdateStep } from './update/update-plan.ts';
 export { type ExerciseUpdate, planUpdate, updateWorkspace } from './update/update-workspace.ts';
+export { clusterDebugPort, exerciseDebugPort } from './vscode-launch-config.ts';
 export {
   checkLearnerFile,
   defaultWorkspace,

@@ -1,7 +1,7 @@
 import { learnerCompilerOptions } from '../grader/index.ts';
-import { vscodeLaunchConfig } from './editor-launch.ts';
-import { vscodeTasksConfig } from './editor-tasks.ts';
 import { gatewayExamples } from './gateway-examples.ts';
+import { vscodeLaunchConfig } from './vscode-launch-config.ts';
+import { vscodeTasksConfig } from './vscode-tasks-config.ts';
 import { launcherFile } from './workspace-launcher.ts';
 
 /**

@@ -11,7 +11,7 @@ import { courseRoot, openGrader } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
 import { listGroupPoints } from '../grader/verdict/rules/group-points.ts';
 import { legacyPoints } from '../grader/verdict/rules/legacy-points.ts';
-import { findLineToEdit } from '../learner/definition-line.ts';
+import { findLineToEdit } from '../learner/find-line-to-edit.ts';
 import { parseProgress } from '../learner/progress/progress-format.ts';
 
 const catalog = readCatalog(courseRoot);

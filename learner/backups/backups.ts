@@ -4,7 +4,7 @@ import writeFileAtomic from 'write-file-atomic';
 import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
 import { withLock } from '../disk/lock.ts';
 import { makeFolder, ownerAt } from '../disk/owner.ts';
-import { readSavedStub } from '../given-stub.ts';
+import { readSavedStub } from '../saved-stub.ts';
 import { learnerFile, statePath, type Workspace } from '../workspace.ts';
 import { readJournal, writeJournal } from './journal.ts';
 import {

@@ -5,7 +5,7 @@ import { unlessMissing } from '../disk/disk-trouble.ts';
 import { makeFolder } from '../disk/owner.ts';
 import { replaceOwnFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
-import { mirrorState } from '../second-copy.ts';
+import { mirrorState } from '../state-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 import type { Replacement } from './journal-state.ts';
 

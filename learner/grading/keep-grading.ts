@@ -1,7 +1,7 @@
 import { evaluateSteps, type ResultRecord, type Step } from '../../grader/index.ts';
-import { isUntouched } from '../given-stub.ts';
 import { recordGrading, setCurrent } from '../progress/progress-state.ts';
 import { keepVerdict, lastVerdict } from '../progress/verdicts.ts';
+import { isUntouched } from '../saved-stub.ts';
 import type { LearnerSession } from '../session.ts';
 
 /**

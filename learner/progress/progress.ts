@@ -3,7 +3,7 @@ import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
 import { withLock } from '../disk/lock.ts';
 import { replaceOwnFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
-import { mirrorState } from '../second-copy.ts';
+import { mirrorState } from '../state-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 import { parseProgress, progressText } from './progress-format.ts';
 import { noProgress, type Progress } from './progress-state.ts';

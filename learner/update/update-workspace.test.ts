@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { undo } from '../backups/backups.ts';
 import { type CourseContents, createWorkspace } from '../create-workspace.ts';
-import { isUntouched } from '../given-stub.ts';
+import { isUntouched } from '../saved-stub.ts';
 import { diesBeforeCall } from '../testing/power-cut.ts';
 import { smallCourse, temporaryFolder, write } from '../testing/temporary-course.ts';
 import type { Workspace } from '../workspace.ts';

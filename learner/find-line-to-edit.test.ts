@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot, getExerciseSteps } from '../grader/index.ts';
-import { findDefinitionLine, findLineToEdit } from './definition-line.ts';
+import { findDefinitionLine, findLineToEdit } from './find-line-to-edit.ts';
 
 const text = `import { put } from './put.ts';
 export class Store {

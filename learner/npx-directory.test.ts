@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { getNpxWarning } from '../bin/npx-warning.ts';
-import { formatCd, npxResolvesCourse } from './command-folder.ts';
+import { formatCd, npxResolvesCourse } from './npx-directory.ts';
 import { workspaceFiles } from './workspace-files.ts';
 
 let home: string;
