@@ -9,7 +9,7 @@ import { measureGroups } from './measure-groups.ts';
 import { parseBenchOptions } from './options.ts';
 import type { Row } from './row.ts';
 
-const program = join(import.meta.dirname, 'testing', 'made-up-rows.mjs');
+const program = join(import.meta.dirname, 'testing', 'fake-rows.mjs');
 const options = { ...parseBenchOptions(['--rows=list,terminal,install'], []), folder: tmpdir() };
 
 afterEach(() => {
