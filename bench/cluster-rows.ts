@@ -46,8 +46,8 @@ async function benchPodStartup(workspace: LivingWorkspace): Promise<Row> {
       const name = `p${++created}`;
       reportWaitingFor('a Pod to be Running');
       const spec = { containers: [{ name: 'web', image: 'web' }] };
-      await api.do('POST', podsPath, { metadata: { name }, spec });
-      while ((await api.do('GET', `${podsPath}/${name}`)).status.phase !== 'Running')
+      await api.request('POST', podsPath, { metadata: { name }, spec });
+      while ((await api.request('GET', `${podsPath}/${name}`)).status.phase !== 'Running')
         await new Promise((resolve) => setTimeout(resolve, 5));
     },
     bare: () => runSync(process.execPath, ['-e', '0']),
@@ -57,7 +57,7 @@ async function benchPodStartup(workspace: LivingWorkspace): Promise<Row> {
 
 async function* benchPodLists(workspace: LivingWorkspace): AsyncGenerator<Row> {
   reportWaitingFor('lists of Pods');
-  const body = JSON.stringify(await workspace.api.do('GET', podsPath));
+  const body = JSON.stringify(await workspace.api.request('GET', podsPath));
   const plainServer = fork(join(courseRoot, 'bench', 'plain-server.mjs'));
   plainServer.send({ certificates: workspace.certificates, body });
   const [port] = await once(plainServer, 'message');
@@ -67,8 +67,8 @@ async function* benchPodLists(workspace: LivingWorkspace): AsyncGenerator<Row> {
     [8, 0.15],
   ] as const) {
     const rate = (api: ClusterClient) =>
-      measureThroughput(listRequests, clients, () => api.do('GET', podsPath));
-    await measureThroughput(listRequests / 10, clients, () => peer.do('GET', podsPath));
+      measureThroughput(listRequests, clients, () => api.request('GET', podsPath));
+    await measureThroughput(listRequests / 10, clients, () => peer.request('GET', podsPath));
     const [ours, theirs] = [await rate(workspace.api), await rate(peer)];
     yield {
       name: `lists of ${podCount} Pods, ${countNoun(clients, 'client')}`,

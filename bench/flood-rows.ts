@@ -52,7 +52,7 @@ async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
     await workspace.up(learnerParts);
     const { api } = workspace;
     const object = { metadata: { generateName: 'c-' }, data: { text: 'x' } };
-    await measureThroughput(configMapCount, 32, () => api.do('POST', configMapsPath, object));
+    await measureThroughput(configMapCount, 32, () => api.request('POST', configMapsPath, object));
     const [floodToken, quiet] = [
       await createAccount(api, 'loud'),
       await createAccount(api, 'quiet'),
@@ -67,7 +67,7 @@ async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
     const notReadyNodes = new Set<string | undefined>();
     let [lease, nodes] = [0, 0];
     const [admin, quietLatencies] = await Promise.all([
-      sampleLatencies(end, () => api.do('GET', configMapPath)),
+      sampleLatencies(end, () => api.request('GET', configMapPath)),
       sampleLatencies(end, quietGet),
       sampleLatencies(end, async () => {
         for (const { spec } of (await api.get(leasesPath)).items as Lease[])

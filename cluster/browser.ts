@@ -2,7 +2,7 @@
 
 export { ClusterClient } from './client/cluster-client.ts';
 export { loadReferences } from './client/load-references.ts';
-export { madeUpBeginning } from './client/simulate-cluster.ts';
+export { simulatedClusterOptions } from './client/simulate-cluster.ts';
 export { SimulatedBackend } from './client/simulated-backend.ts';
 export type { CoreInput, CoreOutput } from './kubernetes/live/exchange.ts';
 export type { LiveClusterOptions } from './kubernetes/live/live-cluster.ts';

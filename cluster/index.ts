@@ -5,8 +5,8 @@ import type { ClusterConnection } from './addons/helm/cluster/cluster-api.ts';
 import type { InstallRequest, InstallResult } from './addons/helm/install.ts';
 import type { ReleaseName } from './addons/helm/releases/ownership.ts';
 import type { ObjectOutcome } from './addons/helm/releases/plan-executor.ts';
-import type { LineReader, LineWish } from './addons/log-collector/line-reader.ts';
-import type { AreaReport, CheckRequest } from './conformance/check-cluster.ts';
+import type { LineFilter, LineReader } from './addons/log-collector/line-reader.ts';
+import type { AreaReport, CheckClusterOptions } from './conformance/check-cluster.ts';
 import type { FreshCluster } from './conformance/fresh-cluster.ts';
 import type { LiveCluster } from './daemon/control/cluster-view.ts';
 import type { PodReport } from './daemon/examine-pods.ts';
@@ -25,7 +25,7 @@ import type { SceneEnd, SceneEvent } from './scenes/scene-event.ts';
 import type { SnapshotContents } from './servers/etcd/snapshot/read-snapshot-file.ts';
 
 export type { CollectedLine } from './addons/log-collector/line-reader.ts';
-export { type ConformanceScore, keepScore, readScore } from './conformance/last-score.ts';
+export { type ConformanceScore, readScore, saveScore } from './conformance/last-score.ts';
 export type {
   ActivityEntry,
   ClusterView,
@@ -162,7 +162,10 @@ export async function examinePods(): Promise<PodReport> {
  * Returns a reader for the collected container logs of a workspace's cluster, even if it isn't
  * running. Throws SelectorSyntaxError.
  */
-export async function findCollectedLines(workspace: string, query: LineWish): Promise<LineReader> {
+export async function findCollectedLines(
+  workspace: string,
+  query: LineFilter,
+): Promise<LineReader> {
   const { LineReader } = await import('./addons/log-collector/line-reader.ts');
   return new LineReader(workspace, query);
 }
@@ -299,7 +302,7 @@ export async function startFreshCluster(
 /**
  * Runs checks modeled on the Kubernetes conformance tests against a workspace's running cluster.
  */
-export async function checkCluster(request: CheckRequest): Promise<AreaReport[]> {
+export async function checkCluster(request: CheckClusterOptions): Promise<AreaReport[]> {
   return (await import('./conformance/check-cluster.ts')).checkCluster(request);
 }
 

@@ -1,28 +1,31 @@
 import type { PartName } from '#cluster';
 import type { ClusterClient } from './cluster-client.ts';
-import { type Seen, Surprise } from './surprise.ts';
+import { type Mismatch, MismatchError } from './surprise.ts';
 
-/** Something that every correct cluster does. */
+/** A test of one behavior that every correct cluster has. */
 export interface Check<Client extends ClusterClient> {
-  /** A sentence, or the name of an official test without its area and its tags. */
+  /** A sentence, or the name of a conformance test without its area and tags. */
   readonly name: string;
-  /** The exercise that is to blame most of the time; absent where no exercise builds what the check needs. */
+  /**
+   * The exercise most likely at fault if the check fails. Omitted if no exercise implements what
+   * the check needs.
+   */
   readonly suspect?: PartName;
-  /** Uses the cluster as a client does. Throws Surprise. */
+  /** Exercises the cluster as a client would. Throws MismatchError on failure. */
   readonly look: (cluster: Client) => Promise<void>;
 }
 
-/** What a check has seen that no correct cluster shows; undefined when it passes. */
+/** Runs a check. Returns the mismatch that it found, or undefined if it passes. */
 export async function runCheck<Client extends ClusterClient>(
   { look }: Check<Client>,
   cluster: Client,
-): Promise<Seen | undefined> {
+): Promise<Mismatch | undefined> {
   try {
-    await cluster.around(() => look(cluster));
+    await cluster.runWithHooks(() => look(cluster));
     return undefined;
   } catch (error) {
-    if (error instanceof Surprise) return error.seen;
-    // An answer that nobody can read, such as an object without its status.
-    return cluster.fail('a valid response', String(error)).seen;
+    if (error instanceof MismatchError) return error.mismatch;
+    // Any other error comes from a malformed response, such as an object without a status.
+    return cluster.fail('a valid response', String(error)).mismatch;
   }
 }

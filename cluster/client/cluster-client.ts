@@ -1,80 +1,100 @@
 import { deepEqual } from 'course/kit';
-import type { Backend, HttpAnswer, SendOptions } from './backend.ts';
-import { Surprise, tellValue } from './surprise.ts';
+import type { Backend, HttpResponse, SendOptions } from './backend.ts';
+import { formatCheckValue, MismatchError } from './surprise.ts';
 
-/** What an apiserver answers. */
+/** Untyped JSON from the apiserver. */
 // biome-ignore lint/suspicious/noExplicitAny: checks and tests look into all kinds of objects.
 export type Json = any;
 
-/** The admin of a real or a simulated cluster, for checks and tests. Whatever goes wrong is thrown as Surprise. */
+/**
+ * An admin client for a real or simulated cluster, with assertions for checks and tests. Every
+ * failure is thrown as a MismatchError.
+ */
 export class ClusterClient<B extends Backend = Backend> {
-  /** What was asked last, for people. */
-  protected request = 'nothing yet';
+  /** A description of the most recent request, for failure messages. */
+  protected lastRequest = 'nothing yet';
 
   constructor(readonly backend: B) {}
 
-  /** Sends a request. `body` is what came as JSON, or an empty object. */
-  async ask(
+  /**
+   * Sends a request and returns the response, whatever its status. `body` is the parsed JSON, or an
+   * empty object.
+   */
+  async send(
     method: string,
     url: string,
     options: SendOptions = {},
-  ): Promise<HttpAnswer & { readonly body: Json }> {
-    this.request = `${method} ${url}`;
-    const answer = await this.awaitAnswer(this.backend.send(method, url, options));
-    return { ...answer, body: readJson(answer.text) };
+  ): Promise<HttpResponse & { readonly body: Json }> {
+    this.lastRequest = `${method} ${url}`;
+    const response = await this.awaitResponse(this.backend.send(method, url, options));
+    return { ...response, body: parseJsonBody(response.text) };
   }
 
-  /** The same for a request that any correct cluster carries out. Gives the object that came. */
-  async do<T = Json>(
+  /** Sends a request that must succeed, and returns the response body. */
+  async request<T = Json>(
     method: string,
     url: string,
     body?: object | string,
     options: SendOptions = {},
   ): Promise<T> {
-    const answer = await this.ask(method, url, { ...options, ...(body && { body }) });
-    if (answer.status < 300) return answer.body;
-    throw this.fail('success', `${answer.status} ${answer.body.message ?? answer.text}`.trim());
+    const response = await this.send(method, url, { ...options, ...(body && { body }) });
+    if (response.status < 300) return response.body;
+    throw this.fail(
+      'success',
+      `${response.status} ${response.body.message ?? response.text}`.trim(),
+    );
   }
 
   get<T = Json>(url: string): Promise<T> {
-    return this.do<T>('GET', url);
+    return this.request<T>('GET', url);
   }
 
-  /** Throws Surprise unless exactly this came of the last request. */
-  expect(came: unknown, correct: unknown): void {
-    if (!deepEqual(came, correct)) throw this.fail(tellValue(correct), tellValue(came));
+  /** Throws MismatchError unless the values are deeply equal. */
+  expect(actual: unknown, expected: unknown): void {
+    if (!deepEqual(actual, expected))
+      throw this.fail(formatCheckValue(expected), formatCheckValue(actual));
   }
 
-  /** The same for something that needs time: looks again and again, for so many seconds at most. */
-  async await<T>(look: () => T | Promise<T>, correct: T, seconds = 30): Promise<void> {
-    const end = this.backend.now + seconds * 1000;
-    for (let pauses = 0; ; pauses++) {
-      const came = await look();
-      if (deepEqual(came, correct)) return;
-      if (this.backend.now >= end)
-        throw this.fail(tellValue(correct), `${tellValue(came)}, even after ${seconds} seconds`);
-      await this.awaitAnswer(this.backend.pause(pauses));
+  /**
+   * Polls until `getActual` returns the expected value. Throws MismatchError after
+   * `timeoutSeconds`.
+   */
+  async eventually<T>(
+    getActual: () => T | Promise<T>,
+    expected: T,
+    timeoutSeconds = 30,
+  ): Promise<void> {
+    const deadline = this.backend.now + timeoutSeconds * 1000;
+    for (let attempt = 0; ; attempt++) {
+      const actual = await getActual();
+      if (deepEqual(actual, expected)) return;
+      if (this.backend.now >= deadline)
+        throw this.fail(
+          formatCheckValue(expected),
+          `${formatCheckValue(actual)}, even after ${timeoutSeconds} seconds`,
+        );
+      await this.awaitResponse(this.backend.pause(attempt));
     }
   }
 
-  /** To be thrown where something else is to be seen than what every correct cluster shows. */
-  fail(correct: string, came: string): Surprise {
-    return new Surprise({ request: this.request, correct, came });
+  /** Creates the error to throw when the last request had an unexpected result. */
+  fail(expected: string, actual: string): MismatchError {
+    return new MismatchError({ request: this.lastRequest, correct: expected, came: actual });
   }
 
-  /** Runs a check, with what has to come before and after each. */
-  around(look: () => Promise<void>): Promise<void> {
-    return look();
+  /** Runs a check. Subclasses override this to add setup and teardown. */
+  runWithHooks(check: () => Promise<void>): Promise<void> {
+    return check();
   }
 
-  protected awaitAnswer<T>(work: Promise<T>, correct = 'a response'): Promise<T> {
-    return work.catch((error: Error) => {
-      throw this.fail(correct, error.message);
+  protected awaitResponse<T>(pending: Promise<T>, expected = 'a response'): Promise<T> {
+    return pending.catch((error: Error) => {
+      throw this.fail(expected, error.message);
     });
   }
 }
 
-function readJson(text: string): Json {
+function parseJsonBody(text: string): Json {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,13 +1,13 @@
 import type { Access } from '../kubernetes/apiserver/access.ts';
 
-/** People come in over the network with their names as tokens. */
+/** Credentials for tests and simulated clusters. Each user's token is the same as their name. */
 export const testAccess: Access = {
   tokens: {
     you: { name: 'you', groups: ['system:masters'] },
     guest: { name: 'guest', groups: [] },
   },
   authorities: [],
-  // Everybody knows this key: it is the example of RFC 7515, appendix A.3.
+  // This key isn't secret. It's the example from RFC 7515, appendix A.3.
   tokenKey: {
     kty: 'EC',
     crv: 'P-256',

@@ -5,61 +5,65 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Certificates } from '../servers/certificates/certificates.ts';
-import { type Backend, type HttpAnswer, type SendOptions, writeRequest } from './backend.ts';
+import { type Backend, type HttpResponse, type SendOptions, toWebRequest } from './backend.ts';
 
-const [shortestMs, longestMs] = [50, 500];
+const [minPauseMs, maxPauseMs] = [50, 500];
 
-/** A cluster that runs on this computer, reached over HTTPS as by any other client. */
+/** Connects to a live cluster on this machine over HTTPS, like any other client. */
 export class HttpsBackend implements Backend {
   readonly #port: number;
-  readonly #admin: Agent;
-  readonly #others: Agent;
+  readonly #adminAgent: Agent;
+  readonly #tokenAgent: Agent;
 
   constructor(port: number, { authority, admin }: Certificates) {
     this.#port = port;
     const common = { keepAlive: true, ca: authority };
-    this.#admin = new Agent({ ...common, cert: admin.certificate, key: admin.key });
-    this.#others = new Agent(common);
+    this.#adminAgent = new Agent({ ...common, cert: admin.certificate, key: admin.key });
+    this.#tokenAgent = new Agent(common);
   }
 
   get now(): number {
     return Date.now();
   }
 
-  pause(before: number): Promise<void> {
-    return sleep(Math.min(shortestMs * 2 ** before, longestMs));
+  pause(attempt: number): Promise<void> {
+    return sleep(Math.min(minPauseMs * 2 ** attempt, maxPauseMs));
   }
 
-  async send(method: string, path: string, options: SendOptions): Promise<HttpAnswer> {
-    const answer = await this.#open(method, path, options);
-    return { status: answer.statusCode!, headers: answer.headers, text: await text(answer) };
+  async send(method: string, path: string, options: SendOptions): Promise<HttpResponse> {
+    const response = await this.#open(method, path, options);
+    return { status: response.statusCode!, headers: response.headers, text: await text(response) };
   }
 
-  /** Takes each line of an answer that goes on. Gives the way to end it. */
-  async follow(path: string, take: (line: string) => void): Promise<() => void> {
-    const answer = await this.#open('GET', path, {});
-    if (answer.statusCode !== 200) throw new Error(`${answer.statusCode} ${await text(answer)}`);
-    createInterface(answer.on('error', () => {})).on('line', take);
-    return () => answer.destroy();
+  /**
+   * Calls `onLine` for each line of a streaming response. Returns a function that closes the
+   * stream.
+   */
+  async streamLines(path: string, onLine: (line: string) => void): Promise<() => void> {
+    const response = await this.#open('GET', path, {});
+    if (response.statusCode !== 200)
+      throw new Error(`${response.statusCode} ${await text(response)}`);
+    createInterface(response.on('error', () => {})).on('line', onLine);
+    return () => response.destroy();
   }
 
   close(): void {
-    this.#admin.destroy();
-    this.#others.destroy();
+    this.#adminAgent.destroy();
+    this.#tokenAgent.destroy();
   }
 
   async #open(method: string, path: string, options: SendOptions): Promise<IncomingMessage> {
-    const { headers, body } = writeRequest(method, path, options);
-    const sent = request({
+    const { headers, body } = toWebRequest(method, path, options);
+    const outgoing = request({
       host: '127.0.0.1',
       port: this.#port,
-      agent: options.token === undefined ? this.#admin : this.#others,
+      agent: options.token === undefined ? this.#adminAgent : this.#tokenAgent,
       method,
       path,
       headers: headers as OutgoingHttpHeaders,
     });
-    sent.end(Buffer.from(body, 'latin1'));
-    const [answer] = await once(sent, 'response');
-    return answer;
+    outgoing.end(Buffer.from(body, 'latin1'));
+    const [response] = await once(outgoing, 'response');
+    return response;
   }
 }

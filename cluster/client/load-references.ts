@@ -1,7 +1,7 @@
 import { partNames } from '../kubernetes/part-names.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 
-/** All parts of the cluster as the references have them. */
+/** Loads the reference solution for every part of the cluster. */
 export async function loadReferences(): Promise<ClusterParts> {
   const modules = partNames.map(async (id) => {
     const [component, exercise] = id.split('/');

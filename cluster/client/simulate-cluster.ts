@@ -6,8 +6,8 @@ import { ClusterClient } from './cluster-client.ts';
 import { testAccess } from './fake-access.ts';
 import { type Machine, type MachineClass, SimulatedBackend } from './simulated-backend.ts';
 
-/** A new cluster of two made-up machines, which is the same each time. */
-export const madeUpBeginning: LiveClusterOptions = {
+/** The initial state of a deterministic cluster with two fake machines. */
+export const simulatedClusterOptions: LiveClusterOptions = {
   now: Date.UTC(2026, 0, 1),
   nodes: 2,
   seed: 1,
@@ -23,14 +23,17 @@ export const madeUpBeginning: LiveClusterOptions = {
   },
 };
 
-/** The client of a new cluster in this process, with two made-up machines. `saved` is what an earlier one has left behind. */
+/**
+ * Starts an in-process cluster with two fake machines and returns a client for it. `saved` is the
+ * data left by an earlier cluster.
+ */
 export function simulateCluster<M extends Machine>(
   parts: ClusterParts,
   Machine: MachineClass<M>,
-  saved: SavedLines = madeUpBeginning.saved,
+  saved: SavedLines = simulatedClusterOptions.saved,
   mistake?: Mistake,
 ): ClusterClient<SimulatedBackend<M>> {
-  const start = { ...madeUpBeginning, saved, mistake };
-  const core = new LiveCluster(parts, start);
-  return new ClusterClient(new SimulatedBackend(core, { ...start, adminToken: 'you', Machine }));
+  const options = { ...simulatedClusterOptions, saved, mistake };
+  const core = new LiveCluster(parts, options);
+  return new ClusterClient(new SimulatedBackend(core, { ...options, adminToken: 'you', Machine }));
 }

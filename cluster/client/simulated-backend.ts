@@ -9,18 +9,23 @@ import type {
 } from '../kubernetes/live/exchange.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
-import { type Backend, type HttpAnswer, type SendOptions, writeRequest } from './backend.ts';
+import { type Backend, type HttpResponse, type SendOptions, toWebRequest } from './backend.ts';
 
-/** The core of a cluster that has no other client. */
+/**
+ * The process or object that runs the Kubernetes components. The backend must be its only client.
+ */
 export interface Core {
   exchange(input: CoreInput): CoreOutput | Promise<CoreOutput>;
 }
 
-/** The made-up machine of a node. */
+/** The fake machine that runs a node's containers. */
 export interface Machine {
-  execute(orders: readonly MachineCommand[]): void;
+  execute(machineCommands: readonly MachineCommand[]): void;
   takeEvents(): MachineEvent[];
-  /** The ids of the containers that run, and what each uses. Without them nobody measures anything. */
+  /**
+   * The IDs of the running containers and the memory that each one uses. If omitted, no usage is
+   * reported.
+   */
   readonly running?: readonly string[];
   readonly memoryBytes?: number;
 }
@@ -32,22 +37,28 @@ interface SimulationOptions<M extends Machine> extends Pick<LiveClusterOptions, 
   readonly Machine: MachineClass<M>;
 }
 
-type AnswerOf<K extends string> = Extract<CoreResponse, Record<K, unknown>>;
+type ResponseOf<K extends string> = Extract<CoreResponse, Record<K, unknown>>;
 
-/** The next turn comes so soon while something is going on; each time it takes longer, up to the second number. */
-const [shortestMs, longestMs] = [20, 1000];
+/**
+ * While the cluster is busy, the time between turns starts at the minimum and doubles up to the
+ * maximum.
+ */
+const [minTickMs, maxTickMs] = [20, 1000];
 
-/** What a cluster needs around it: made-up machines, and a time that passes as fast as the cluster can think. */
+/**
+ * Drives a cluster's core with fake machines and a virtual clock that advances as fast as the core
+ * can run. In each turn, every component gets to do its pending work.
+ */
 export class SimulatedBackend<M extends Machine> implements Backend {
   readonly machines: Readonly<Record<string, M>>;
-  /** What parts threw so far. */
-  readonly faults: ComponentFailure[] = [];
+  /** The errors that components have thrown so far. */
+  readonly failures: ComponentFailure[] = [];
   readonly #core: Core;
   readonly #adminToken: string;
   readonly #streams = new Map<number, string>();
   #now: number;
-  #requests = 0;
-  #paceMs = shortestMs;
+  #lastRequestId = 0;
+  #tickMs = minTickMs;
 
   constructor(core: Core, { now, nodes, adminToken, Machine }: SimulationOptions<M>) {
     this.#adminToken = adminToken;
@@ -62,90 +73,107 @@ export class SimulatedBackend<M extends Machine> implements Backend {
     return this.#now;
   }
 
-  async send(method: string, url: string, options: SendOptions): Promise<HttpAnswer> {
-    const web = writeRequest(method, url, { token: this.#adminToken, ...options });
-    const { status, headers, body } = (await this.ask({ web }, 'web')).web;
+  async send(method: string, url: string, options: SendOptions): Promise<HttpResponse> {
+    const web = toWebRequest(method, url, { token: this.#adminToken, ...options });
+    const { status, headers, body } = (await this.callCore({ web }, 'web')).web;
     return { status, headers, text: body };
   }
 
-  /** Rejects unless the answer is of this kind. */
-  async ask<K extends string>(request: NewRequest, kind: K): Promise<AnswerOf<K>> {
-    return (await this.askAll([request], kind))[0]!;
+  /** Sends a request to the core. Rejects unless the response is of the given kind. */
+  async callCore<K extends string>(request: NewRequest, kind: K): Promise<ResponseOf<K>> {
+    return (await this.callCoreConcurrently([request], kind))[0]!;
   }
 
-  /** The same for requests that arrive at once. Those that had to wait for a seat come later. */
-  async askAll<K extends string>(requests: readonly NewRequest[], kind: K): Promise<AnswerOf<K>[]> {
-    const sent = this.#number(requests);
-    const answers: CoreResponse[] = [];
-    for (let due = sent; due.length > 0; ) {
-      const { responses: some, seated = [] } = await this.#carry(due, []);
-      answers.push(...some);
-      due = sent.filter(({ id }) => seated.includes(id));
+  /**
+   * Sends several requests at once. Those that flow control queues are sent again once they have a
+   * seat, so their responses come last.
+   */
+  async callCoreConcurrently<K extends string>(
+    requests: readonly NewRequest[],
+    kind: K,
+  ): Promise<ResponseOf<K>[]> {
+    const sent = this.#assignIds(requests);
+    const allResponses: CoreResponse[] = [];
+    for (let pending = sent; pending.length > 0; ) {
+      const { responses: batch, seated = [] } = await this.#roundTrip(pending, []);
+      allResponses.push(...batch);
+      pending = sent.filter(({ id }) => seated.includes(id));
     }
-    return answers.map((answer) => {
-      if (kind in answer) return answer as AnswerOf<K>;
-      throw new Error('failed' in answer ? answer.failed : 'none');
+    return allResponses.map((response) => {
+      if (kind in response) return response as ResponseOf<K>;
+      throw new Error('failed' in response ? response.failed : 'none');
     });
   }
 
   pause(): Promise<void> {
-    return this.#takeTurns(longestMs);
+    return this.#tick(maxTickMs);
   }
 
-  /** Lets time pass, and everybody do what they have to do. */
-  async pass(seconds: number): Promise<void> {
+  /** Advances the clock while all components keep running. */
+  async advance(seconds: number): Promise<void> {
     for (const end = this.#now + seconds * 1000; this.#now < end; )
-      await this.#takeTurns(end - this.#now);
+      await this.#tick(end - this.#now);
   }
 
-  /** Time passes, and nobody has a turn: a debugger has stopped everything, or the computer slept. */
-  standStill(seconds: number): void {
+  /**
+   * Advances the clock without running any component, as if a debugger had paused everything or the
+   * machine had slept.
+   */
+  skipTime(seconds: number): void {
     this.#now += seconds * 1000;
   }
 
-  /** `more` is what machines tell besides what they were ordered to do. */
+  /**
+   * Runs one round trip to the core. `extraEvents` are machine events to deliver besides those that
+   * the machines produce themselves.
+   */
   exchange(
     requests: readonly NewRequest[],
     turns: CoreInput['turns'],
-    more: Record<string, readonly MachineEvent[]> = {},
+    extraEvents: Record<string, readonly MachineEvent[]> = {},
   ): Promise<CoreOutput> {
-    return this.#carry(this.#number(requests), turns, more);
+    return this.#roundTrip(this.#assignIds(requests), turns, extraEvents);
   }
 
-  #number(requests: readonly NewRequest[]): CoreRequest[] {
-    return requests.map((request) => ({ ...request, id: ++this.#requests }) as CoreRequest);
+  #assignIds(requests: readonly NewRequest[]): CoreRequest[] {
+    return requests.map((request) => ({ ...request, id: ++this.#lastRequestId }) as CoreRequest);
   }
 
-  async #carry(
+  async #roundTrip(
     requests: readonly CoreRequest[],
     turns: CoreInput['turns'],
-    more: Record<string, readonly MachineEvent[]> = {},
+    extraEvents: Record<string, readonly MachineEvent[]> = {},
   ): Promise<CoreOutput> {
-    const news = Object.entries(this.machines).map(([node, machine]) => {
-      return [node, [...machine.takeEvents(), ...(more[node] ?? [])]] as const;
+    const eventsByNode = Object.entries(this.machines).map(([node, machine]) => {
+      return [node, [...machine.takeEvents(), ...(extraEvents[node] ?? [])]] as const;
     });
-    const heard = Object.fromEntries(news.filter(([, list]) => list.length > 0));
+    const machineEvents = Object.fromEntries(
+      eventsByNode.filter(([, events]) => events.length > 0),
+    );
     const usage = Object.entries(this.machines).flatMap(([node, machine]) =>
-      machine.memoryBytes ? [{ node, at: this.#now, containers: measure(machine) }] : [],
+      machine.memoryBytes ? [{ node, at: this.#now, containers: getContainerUsage(machine) }] : [],
     );
     const output = await this.#core.exchange({
       now: this.#now,
       requests,
-      machineEvents: heard,
+      machineEvents,
       usage,
       turns,
     });
-    for (const [node, orders] of Object.entries(output.commands))
-      this.machines[node]!.execute(orders);
+    for (const [node, machineCommands] of Object.entries(output.commands))
+      this.machines[node]!.execute(machineCommands);
     for (const { id, text } of output.chunks)
       this.#streams.set(id, (this.#streams.get(id) ?? '') + text);
-    this.faults.push(...output.failures);
+    this.failures.push(...output.failures);
     return output;
   }
 
-  /** For the last request, whose answer goes on: gives a function that tells what has come since its last call. */
-  followLast(): () => object[] {
-    const id = this.#requests;
+  /**
+   * Follows the streaming response to the last request. Returns a function that drains the objects
+   * received so far.
+   */
+  followLastResponse(): () => object[] {
+    const id = this.#lastRequestId;
     return () => {
       const lines = (this.#streams.get(id) ?? '').split('\n').filter(Boolean);
       this.#streams.delete(id);
@@ -153,15 +181,15 @@ export class SimulatedBackend<M extends Machine> implements Backend {
     };
   }
 
-  /** Everybody has a turn, and then some time passes. */
-  async #takeTurns(mostMs: number): Promise<void> {
+  /** Runs one turn of every component, then advances the clock. */
+  async #tick(maxMs: number): Promise<void> {
     const { busy, commands } = await this.exchange([], 'all');
     const isBusy = busy || Object.keys(commands).length > 0;
-    this.#now += Math.min(isBusy ? this.#paceMs : longestMs, mostMs);
-    this.#paceMs = isBusy ? Math.min(2 * this.#paceMs, longestMs) : shortestMs;
+    this.#now += Math.min(isBusy ? this.#tickMs : maxTickMs, maxMs);
+    this.#tickMs = isBusy ? Math.min(2 * this.#tickMs, maxTickMs) : minTickMs;
   }
 }
 
-function measure({ running = [], memoryBytes = 0 }: Machine) {
+function getContainerUsage({ running = [], memoryBytes = 0 }: Machine) {
   return Object.fromEntries(running.map((id) => [id, { cpuSeconds: 0, memoryBytes }]));
 }

@@ -1,62 +1,72 @@
-import type { Seen } from '../client/surprise.ts';
+import type { Mismatch } from '../client/surprise.ts';
 import { ClusterFolder } from '../daemon/cluster-folder.ts';
 import { findCluster } from '../daemon/running-cluster.ts';
 import { conformanceAreas } from './areas.ts';
-import type { ConformanceArea, LeftOut } from './conformance-check.ts';
-import { fitArea, thisComputer } from './needs.ts';
+import type { ConformanceArea, SkippedTest } from './conformance-check.ts';
+import { getHostCapabilities, selectRunnableChecks } from './needs.ts';
 import { type Checked, takeChecks } from './take-checks.ts';
 
-/** What a cluster does of what the official tests of an area ask for. */
+/**
+ * A cluster's results for the conformance tests of one area, as printed by `cluster check --json`.
+ */
 export interface AreaReport {
-  /** `sig-node` */
+  /** For example, `sig-node`. */
   readonly name: string;
   readonly passed: number;
-  /** Those that can apply to a cluster whose Pods are processes, and can be tried on this computer. */
+  /**
+   * The number of tests that apply to a cluster whose Pods are processes and that can run on this
+   * machine.
+   */
   readonly all: number;
   readonly failed: readonly FailedTest[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedTest[];
 }
 
-/** An official test that the cluster does not do right. */
-export interface FailedTest extends Seen {
+/** A conformance test that the cluster fails. */
+export interface FailedTest extends Mismatch {
   readonly test: string;
-  /** The exercise that is to blame most of the time; null where none is. */
+  /** The exercise most likely at fault, or null if there is none. */
   readonly suspect: string | null;
 }
 
-export interface CheckRequest {
+export interface CheckClusterOptions {
   /** The workspace of a running cluster. */
   readonly root: string;
-  /** Only these areas; absent: all. */
+  /** The areas to check. Defaults to all. */
   readonly only?: readonly string[] | undefined;
   /** Called after each check. */
-  readonly tell: (done: number, all: number) => void;
+  readonly onProgress: (done: number, total: number) => void;
 }
 
-/** Does what the official conformance tests do, in namespaces of its own. */
-export async function checkCluster({ root, only, tell }: CheckRequest): Promise<AreaReport[]> {
+/** Runs the conformance checks against a live cluster, each in its own namespace. */
+export async function checkCluster({
+  root,
+  only,
+  onProgress,
+}: CheckClusterOptions): Promise<AreaReport[]> {
   const { apiserver: port, request, remark } = (await findCluster(root))!;
   const compact = (revision: number) => request({ etcd: { call: 'compact', revision } });
   const { certificates } = new ClusterFolder(root).readSettings()!;
-  // The cluster's remark says why its Pods have no walls. Bubblewrap can have been installed since it started.
-  const computer = thisComputer(remark === undefined);
+  // The cluster has a `remark` if its Pods aren't isolated. Use that instead of looking for
+  // bubblewrap, which may have been installed after the cluster started.
+  const host = getHostCapabilities(remark === undefined);
   const areas = conformanceAreas
     .filter(({ name }) => !only || only.includes(name))
-    .map((area) => fitArea(area, computer));
+    .map((area) => selectRunnableChecks(area, host));
   const checks = areas.flatMap((area) => area.checks);
-  const done: Checked[] = [];
-  await takeChecks({ port, certificates, compact }, checks, (checked) => {
-    done.push(checked);
-    tell(done.length, checks.length);
+  const results: Checked[] = [];
+  await takeChecks({ port, certificates, compact }, checks, (result) => {
+    results.push(result);
+    onProgress(results.length, checks.length);
   });
-  return areas.map((area) => reportArea(area, done));
+  return areas.map((area) => createAreaReport(area, results));
 }
 
-function reportArea(
+function createAreaReport(
   { name, checks, leftOut }: ConformanceArea,
-  done: readonly Checked[],
+  results: readonly Checked[],
 ): AreaReport {
-  const failed = done.flatMap(({ check, seen }) => {
+  const failed = results.flatMap(({ check, seen }) => {
     const { name: test, suspect = null } = check;
     return seen && checks.includes(check) ? [{ test, suspect, ...seen }] : [];
   });

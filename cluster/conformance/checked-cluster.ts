@@ -4,132 +4,160 @@ import { ClusterClient, type Json } from '../client/cluster-client.ts';
 import { HttpsBackend } from '../client/https-backend.ts';
 import { resourceUrl } from '../kubernetes/objects/resource-url.ts';
 import type { Certificates } from '../servers/certificates/certificates.ts';
-import { type Executed, execute, receiveAll } from './exec-client.ts';
+import { type ExecResult, execInContainer, receiveAll } from './exec-client.ts';
 
-/** One line of a watch. */
-export interface Change {
+export interface WatchEvent {
   readonly type: string;
   readonly object: Json;
 }
 
-/** Where a cluster is, and who its admin is. */
+/** How to reach a cluster as its admin. */
 export interface ClusterAddress {
   readonly port: number;
   readonly certificates: Certificates;
-  /** Has etcd forget all before a revision. */
+  /** Compacts etcd's history up to a revision. */
   readonly compact: (revision: number) => Promise<unknown>;
 }
 
-/** A running cluster as a client sees it who has a namespace for one check. */
-export class CheckedCluster extends ClusterClient<HttpsBackend> {
+/**
+ * The client that a single conformance check uses to reach a live cluster. Each check has its own
+ * namespace.
+ */
+export class ConformanceClient extends ClusterClient<HttpsBackend> {
   readonly #address: ClusterAddress;
-  readonly #open: (() => void)[] = [];
-  readonly #left: string[] = [];
+  readonly #stopWatches: (() => void)[] = [];
+  readonly #deferredDeletes: string[] = [];
 
   constructor(
     address: ClusterAddress,
-    /** Where the check's objects are. It is also a name for what has no namespace: no other check has it. */
+    /**
+     * The namespace for the check's objects. It's unique, so it also serves as a name for
+     * cluster-scoped objects.
+     */
     readonly namespace: string,
   ) {
     super(new HttpsBackend(address.port, address.certificates));
     this.#address = address;
   }
 
-  /** Where objects of the built-in API are: all of them, or the one of this name. */
+  /** Returns the URL of a built-in resource's collection, or of the named object. */
   url(resource: ResourceName, name?: string): string {
     return resourceUrl(apiResources[resource], this.namespace, name);
   }
 
-  /** Makes an object of the built-in API in the check's namespace. */
+  /** Creates an object of a built-in resource in the check's namespace. */
   create(resource: ResourceName, object: object) {
     const { apiVersion, kind } = apiResources[resource];
-    return this.do('POST', this.url(resource), { apiVersion, kind, ...object });
+    return this.request('POST', this.url(resource), { apiVersion, kind, ...object });
   }
 
-  /** Reads an object, changes it and writes it back, and begins again if somebody else was faster. Gives what is stored then. */
-  async change(url: string, edit: (object: Json) => void, tries = 5): Promise<Json> {
+  /** Reads, edits and writes an object, retrying on conflict. Returns the stored object. */
+  async update(url: string, edit: (object: Json) => void, attempts = 5): Promise<Json> {
     const object = await this.get(url);
     edit(object);
-    const answer = await this.ask('PUT', url, { body: object });
-    if (answer.status < 300) return answer.body;
-    if (answer.status === 409 && tries > 1) return this.change(url, edit, tries - 1);
-    throw this.fail('success', `${answer.status} ${answer.body.message}`);
+    const response = await this.send('PUT', url, { body: object });
+    if (response.status < 300) return response.body;
+    if (response.status === 409 && attempts > 1) return this.update(url, edit, attempts - 1);
+    throw this.fail('success', `${response.status} ${response.body.message}`);
   }
 
-  /** Follows changes, from now on or from the version that the URL names. Gives a list that grows. */
-  async watch(url: string): Promise<readonly Change[]> {
-    const changes: Change[] = [];
+  /**
+   * Watches from now, or from the resourceVersion in the URL. Returns an array that grows as events
+   * arrive.
+   */
+  async watch(url: string): Promise<readonly WatchEvent[]> {
+    const events: WatchEvent[] = [];
     const path = `${url}${url.includes('?') ? '&' : '?'}watch=true`;
-    this.request = `GET ${path}`;
-    const following = this.backend.follow(path, (line) => changes.push(JSON.parse(line)));
-    this.#open.push(await this.awaitAnswer(following, 'a watch'));
-    return changes;
+    this.lastRequest = `GET ${path}`;
+    const stream = this.backend.streamLines(path, (line) => events.push(JSON.parse(line)));
+    this.#stopWatches.push(await this.awaitResponse(stream, 'a watch'));
+    return events;
   }
 
-  /** Has etcd forget all before a revision. The apiserver does it every five minutes, with what is older than that. */
+  /**
+   * Compacts etcd's history up to a revision. The apiserver does this every five minutes, for
+   * revisions older than that.
+   */
   async compact(revision: number): Promise<void> {
     await this.#address.compact(revision);
   }
 
-  /** Runs a command in a container of the check's namespace, as `kubectl exec` does. */
-  exec(pod: string, command: readonly string[], container?: string): Promise<Executed> {
-    const query = new URLSearchParams(command.map((word) => ['command', word]));
+  /** Runs a command in a container in the check's namespace, like `kubectl exec`. */
+  exec(pod: string, command: readonly string[], container?: string): Promise<ExecResult> {
+    const query = new URLSearchParams(command.map((arg) => ['command', arg]));
     if (container !== undefined) query.set('container', container);
     const path = `${this.url('pods', pod)}/exec?${query}&stdout=true&stderr=true`;
-    this.request = `GET ${path}`;
+    this.lastRequest = `GET ${path}`;
     const { port, certificates } = this.#address;
-    return this.awaitAnswer(execute(port, certificates, path), 'the output of a command');
+    return this.awaitResponse(execInContainer(port, certificates, path), 'the output of a command');
   }
 
-  /** Gives all messages that come over a websocket with this protocol until the server closes it. */
-  receive(path: string, protocol: string): Promise<readonly Buffer[]> {
-    this.request = `GET ${path} (${protocol})`;
+  /**
+   * Opens a WebSocket with this subprotocol and returns all messages received until the server
+   * closes it.
+   */
+  readWebSocket(path: string, protocol: string): Promise<readonly Buffer[]> {
+    this.lastRequest = `GET ${path} (${protocol})`;
     const { port, certificates } = this.#address;
-    return this.awaitAnswer(receiveAll(port, certificates, path, protocol), 'a websocket');
+    return this.awaitResponse(receiveAll(port, certificates, path, protocol), 'a websocket');
   }
 
-  /** Real containers need longer than simulated ones. */
-  override await<T>(look: () => T | Promise<T>, correct: T, seconds = 60): Promise<void> {
-    return super.await(() => lookEarly(look), correct, seconds);
+  /** Uses a longer default timeout, because real containers are slower than simulated ones. */
+  override eventually<T>(
+    getActual: () => T | Promise<T>,
+    expected: T,
+    timeoutSeconds = 60,
+  ): Promise<void> {
+    return super.eventually(() => getIfAvailable(getActual), expected, timeoutSeconds);
   }
 
-  /** For something that must not happen: what is correct now has to stay so, for a few seconds. */
-  async stay<T>(look: () => T | Promise<T>, correct: T, seconds = 3): Promise<void> {
-    for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(500))
-      this.expect(await look(), correct);
+  /**
+   * Asserts that a value stays as expected for a few seconds. Use it for things that must not
+   * happen.
+   */
+  async consistently<T>(
+    getActual: () => T | Promise<T>,
+    expected: T,
+    durationSeconds = 3,
+  ): Promise<void> {
+    for (const end = Date.now() + durationSeconds * 1000; Date.now() < end; await sleep(500))
+      this.expect(await getActual(), expected);
   }
 
-  /** Has an object deleted when the check is over. Those in the check's namespace go with it. */
-  removeLater(url: string): void {
-    this.#left.push(url);
+  /** Deletes an object when the check ends. Objects in the check's namespace don't need this. */
+  deferDelete(url: string): void {
+    this.#deferredDeletes.push(url);
   }
 
-  /** Makes the namespace first. */
-  override async around(look: () => Promise<void>): Promise<void> {
-    await this.do('POST', this.url('namespaces'), { metadata: { name: this.namespace } });
-    // Pods need the account that each new namespace gets.
+  /** Creates the namespace before running the check. */
+  override async runWithHooks(check: () => Promise<void>): Promise<void> {
+    await this.request('POST', this.url('namespaces'), { metadata: { name: this.namespace } });
+    // Pods can't be created until the namespace has its default ServiceAccount.
     const account = this.url('serviceaccounts', 'default');
-    await this.await(async () => (await this.ask('GET', account)).status, 200);
-    await look();
+    await this.eventually(async () => (await this.send('GET', account)).status, 200);
+    await check();
   }
 
-  /** Deletes what has to go, the newest first. */
-  async removeAll(): Promise<void> {
-    for (const url of this.#left.splice(0).reverse())
+  /** Deletes the objects registered with `deferDelete`, newest first. */
+  async runDeferredDeletes(): Promise<void> {
+    for (const url of this.#deferredDeletes.splice(0).reverse())
       await this.backend.send('DELETE', url, {}).catch(() => {});
   }
 
-  /** Ends what is still open. */
+  /** Closes all open watches and connections. */
   close(): void {
-    for (const end of this.#open) end();
+    for (const stop of this.#stopWatches) stop();
     this.backend.close();
   }
 }
 
-/** What is waited for can be in a part of an object that is not there yet, such as its status. */
-async function lookEarly<T>(look: () => T | Promise<T>): Promise<T | undefined> {
+/**
+ * Treats a TypeError as "not ready yet", because the polled value may be in a part of the object
+ * that doesn't exist yet, such as its status.
+ */
+async function getIfAvailable<T>(getActual: () => T | Promise<T>): Promise<T | undefined> {
   try {
-    return await look();
+    return await getActual();
   } catch (error) {
     if (error instanceof TypeError) return undefined;
     throw error;

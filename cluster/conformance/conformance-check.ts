@@ -1,32 +1,44 @@
 import type { Check } from '../client/check.ts';
-import type { CheckedCluster } from './checked-cluster.ts';
+import type { ConformanceClient } from './checked-cluster.ts';
 
-/** What a check needs of the computer. `walls`: each Pod has its own files, users and network. */
-export type Need = 'walls' | 'bash' | 'ip' | 'script';
+/**
+ * Something that a check requires of the host. `walls` means Pod isolation (each Pod has its own
+ * files, users and network), and the others are commands.
+ */
+export type HostRequirement = 'walls' | 'bash' | 'ip' | 'script';
 
-/** Something that an official conformance test of Kubernetes asks for. */
-export interface ConformanceCheck extends Check<CheckedCluster> {
-  /** It changes what all namespaces share, such as the nodes. So no other check runs beside it. */
-  readonly alone?: true;
-  /** What it needs of the computer. Where that is missing, it is not tried. */
-  readonly needs?: readonly Need[];
+/** A check modeled on one of the Kubernetes conformance tests. */
+export interface ConformanceCheck extends Check<ConformanceClient> {
+  /**
+   * Set if the check changes state that all namespaces share, such as nodes. No other check runs at
+   * the same time.
+   */
+  readonly serial?: true;
+  /** The check is skipped if the host lacks any of these. */
+  readonly needs?: readonly HostRequirement[];
 }
 
-/** A test that nobody checks here. */
-export interface LeftOut {
+/** A conformance test that isn't run. These field names appear in `--json` output. */
+export interface SkippedTest {
   readonly test: string;
-  /** For people who wonder: `It needs a kernel parameter of the whole computer.` */
+  /** The reason shown to the user, such as `It needs a kernel parameter of the whole computer.` */
   readonly why: string;
-  /** It can never apply to a cluster whose Pods are processes, so it does not count. */
+  /**
+   * Set if the test can never apply to a cluster whose Pods are processes. It doesn't count toward
+   * the total.
+   */
   readonly never?: true;
-  /** It has a check, but this computer lacks what that needs. So it does not count here. */
+  /**
+   * Set if the test has a check, but this host lacks its requirements. It doesn't count toward the
+   * total.
+   */
   readonly notHere?: true;
 }
 
-/** The official tests of one special interest group. */
+/** The conformance tests of one Kubernetes SIG (special interest group). */
 export interface ConformanceArea {
-  /** As the official names write it: `sig-node`. */
+  /** As it appears in upstream's test names, such as `sig-node`. */
   readonly name: string;
   readonly checks: readonly ConformanceCheck[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedTest[];
 }

@@ -2,37 +2,42 @@ import { once } from 'node:events';
 import { WebSocket } from 'ws';
 import type { Certificates } from '../servers/certificates/certificates.ts';
 
-/** What a command in a container has printed, and how it has ended. */
-export interface Executed {
+/** The output and outcome of a command that ran in a container. */
+export interface ExecResult {
   readonly stdout: string;
   readonly stderr: string;
-  /** `Success`, or why it failed. */
+  /** `Success`, or the error message. */
   readonly status: string;
 }
 
-/** The first byte of each message. Upstream: apimachinery pkg/util/remotecommand/constants.go. */
+/**
+ * The first byte of each message identifies its channel. Upstream: apimachinery
+ * pkg/util/remotecommand/constants.go.
+ */
 const channels = { stdout: 1, stderr: 2, status: 3 };
 
-/** Runs a command in a container, as `kubectl exec` does. The path has the command. */
-export async function execute(
+/**
+ * Runs a command in a container, like `kubectl exec`. The command is in the query string of `path`.
+ */
+export async function execInContainer(
   port: number,
   certificates: Certificates,
   path: string,
-): Promise<Executed> {
-  const said = new Map<number, string>();
+): Promise<ExecResult> {
+  const output = new Map<number, string>();
   for (const data of await receiveAll(port, certificates, path, 'v5.channel.k8s.io')) {
     const channel = data[0]!;
-    said.set(channel, (said.get(channel) ?? '') + data.subarray(1).toString());
+    output.set(channel, (output.get(channel) ?? '') + data.subarray(1).toString());
   }
-  const { status = 'nothing', message = '' } = JSON.parse(said.get(channels.status) ?? '{}');
+  const { status = 'nothing', message = '' } = JSON.parse(output.get(channels.status) ?? '{}');
   return {
-    stdout: said.get(channels.stdout) ?? '',
-    stderr: said.get(channels.stderr) ?? '',
+    stdout: output.get(channels.stdout) ?? '',
+    stderr: output.get(channels.stderr) ?? '',
     status: status === 'Success' ? status : message,
   };
 }
 
-/** All messages that come over a websocket until the server closes it. */
+/** Returns all messages received over a WebSocket until the server closes it. */
 export async function receiveAll(
   port: number,
   { authority, admin }: Certificates,

@@ -7,21 +7,21 @@ import { deleteCluster } from '../daemon/delete-cluster.ts';
 import { startInBackground } from '../daemon/start-cluster.ts';
 import { stopCluster } from '../daemon/stop-cluster.ts';
 
-/** A cluster beside the learner's own, with the same files. */
+/** A temporary cluster that runs alongside the learner's own, with the same solution files. */
 export interface FreshCluster {
-  /** The workspace in which it lives. */
+  /** The cluster's temporary workspace. */
   readonly root: string;
-  /** Stops it and leaves nothing behind. */
+  /** Stops the cluster and deletes all its files. */
   readonly remove: () => Promise<void>;
 }
 
-/** Starts a new cluster with the files that a workspace has for these exercises. */
+/** Starts a temporary cluster that uses the workspace's files for the exercises in `own`. */
 export async function startFreshCluster(
   workspace: string,
   own: readonly string[],
 ): Promise<FreshCluster> {
-  const home = mkdtempSync(join(tmpdir(), 'course-check-'));
-  const root = join(home, 'checked');
+  const tempDir = mkdtempSync(join(tmpdir(), 'course-check-'));
+  const root = join(tempDir, 'checked');
   mkdirSync(root);
   for (const { id, file } of readCatalog(courseRoot)) {
     if (!own.includes(id)) continue;
@@ -31,7 +31,7 @@ export async function startFreshCluster(
   const remove = async () => {
     await stopCluster(root);
     await deleteCluster(root);
-    rmSync(home, { recursive: true, force: true });
+    rmSync(tempDir, { recursive: true, force: true });
   };
   try {
     await startInBackground({ root, own });

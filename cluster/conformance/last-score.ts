@@ -2,24 +2,24 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 
-/** How much a cluster does of what the official tests ask for. */
+/** How many conformance checks a cluster passes, out of all that apply. */
 export interface ConformanceScore {
   readonly passed: number;
   readonly all: number;
 }
 
-const pathIn = (root: string) => join(root, '.course', 'cluster', 'official-score.json');
+const getScorePath = (root: string) => join(root, '.course', 'cluster', 'official-score.json');
 
-/** Keeps what came of a check of all areas. */
-export function keepScore(root: string, { passed, all }: ConformanceScore): void {
-  mkdirSync(dirname(pathIn(root)), { recursive: true, mode: 0o700 });
-  replaceFile(pathIn(root), JSON.stringify({ passed, all }));
+/** Saves the score of a run that covered all areas. */
+export function saveScore(root: string, { passed, all }: ConformanceScore): void {
+  mkdirSync(dirname(getScorePath(root)), { recursive: true, mode: 0o700 });
+  replaceFile(getScorePath(root), JSON.stringify({ passed, all }));
 }
 
-/** What came of the last one; undefined when there was none. */
+/** Returns the last saved score, or undefined if there is none. */
 export function readScore(root: string): ConformanceScore | undefined {
   try {
-    return JSON.parse(readFileSync(pathIn(root), 'utf8')) as ConformanceScore;
+    return JSON.parse(readFileSync(getScorePath(root), 'utf8')) as ConformanceScore;
   } catch {
     return undefined;
   }

@@ -2,43 +2,53 @@ import { hasProgram, hostSearchPath, isolatedSearchPath } from '../runtime/image
 import { formatInstallCommand } from '../runtime/images/install-command.ts';
 import type { ConformanceArea, ConformanceCheck } from './conformance-check.ts';
 
-/** Programs that checks run in containers, and that not every computer has, with their packages on Debian. */
-const packages = { bash: 'bash', ip: 'iproute2', script: 'bsdutils' };
+/**
+ * Commands that checks run in containers and that a host may lack, mapped to their Debian packages.
+ */
+const debianPackages = { bash: 'bash', ip: 'iproute2', script: 'bsdutils' };
 
-/** What a computer has for the Pods of a cluster. */
-export interface Computer {
-  readonly hasWalls: boolean;
+/** What a host offers to a cluster's Pods. */
+export interface HostCapabilities {
+  readonly hasIsolation: boolean;
   readonly hasProgram: (name: string) => boolean;
 }
 
-/** This computer, for a cluster that has started with or without walls. */
-export function thisComputer(hasWalls: boolean): Computer {
-  const folders = hasWalls ? isolatedSearchPath() : hostSearchPath();
-  return { hasWalls, hasProgram: (name) => hasProgram(name, folders) };
+/**
+ * Returns this host's capabilities for a cluster that was started with or without Pod isolation.
+ */
+export function getHostCapabilities(hasIsolation: boolean): HostCapabilities {
+  const searchPath = hasIsolation ? isolatedSearchPath() : hostSearchPath();
+  return { hasIsolation, hasProgram: (name) => hasProgram(name, searchPath) };
 }
 
-/** The same checks, for computers on which Pods have walls. */
-export function needingWalls(checks: readonly ConformanceCheck[]): ConformanceCheck[] {
+/** Marks each check as requiring Pod isolation. */
+export function requireIsolation(checks: readonly ConformanceCheck[]): ConformanceCheck[] {
   return checks.map((check) => ({ ...check, needs: ['walls', ...(check.needs ?? [])] }));
 }
 
-/** An area with the checks that a computer can try. The others are left out, each with its reason. */
-export function fitArea(
+/**
+ * Returns the area with only the checks that the host can run. The others move to `leftOut`, each
+ * with a reason.
+ */
+export function selectRunnableChecks(
   { name, checks, leftOut }: ConformanceArea,
-  computer: Computer,
+  host: HostCapabilities,
 ): ConformanceArea {
-  const notTried = checks.flatMap((check) => {
-    const why = explainLack(check, computer);
+  const skipped = checks.flatMap((check) => {
+    const why = getSkipReason(check, host);
     return why ? [{ test: check.name, why, notHere: true as const }] : [];
   });
-  const tried = checks.filter((check) => !explainLack(check, computer));
-  return { name, checks: tried, leftOut: [...leftOut, ...notTried] };
+  const runnable = checks.filter((check) => !getSkipReason(check, host));
+  return { name, checks: runnable, leftOut: [...leftOut, ...skipped] };
 }
 
-function explainLack({ needs = [] }: ConformanceCheck, computer: Computer): string | undefined {
-  if (needs.includes('walls') && !computer.hasWalls)
+function getSkipReason(
+  { needs = [] }: ConformanceCheck,
+  host: HostCapabilities,
+): string | undefined {
+  if (needs.includes('walls') && !host.hasIsolation)
     return 'Pods need their own files, users and network, which requires bubblewrap on Linux. Run `npx course doctor` for details.';
-  const program = needs.find((each) => each !== 'walls' && !computer.hasProgram(each));
+  const program = needs.find((each) => each !== 'walls' && !host.hasProgram(each));
   if (!program || program === 'walls') return undefined;
-  return `Pods need the ${program} command. Install it with: ${formatInstallCommand({ apt: packages[program] })}`;
+  return `Pods need the ${program} command. Install it with: ${formatInstallCommand({ apt: debianPackages[program] })}`;
 }

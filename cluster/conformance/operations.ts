@@ -1,81 +1,89 @@
-import type { CheckedCluster } from './checked-cluster.ts';
+import type { ConformanceClient } from './checked-cluster.ts';
 
-/** A resource whose operations are tried one after the other. */
-export interface Operated {
-  /** Where its objects are: `cluster.url('ingresses')`. */
+/** Describes the resource that `verifyApiOperations` tests. */
+export interface ApiOperationsOptions {
+  /** The collection's URL, such as `cluster.url('ingresses')`. */
   readonly url: string;
-  /** Makes an object with this name. */
-  readonly make: (name: string) => object;
-  /** A merge patch of its status; absent where it has none. */
+  /** Builds an object with the given name. */
+  readonly build: (name: string) => object;
+  /** A merge patch for the status. Omitted if the resource has no status. */
   readonly status?: object;
-  /** True where annotations that are sent along with a status are not stored. */
-  readonly isStatusAlone?: boolean;
+  /** True if the status subresource ignores annotations that are sent along with the status. */
+  readonly statusIgnoresMetadata?: boolean;
 }
 
-const label = 'operations';
+const labelKey = 'operations';
 
 /**
- * What most official tests named `... API operations` ask for: the resource can be discovered, and its objects can be made, read,
- * listed, watched, patched, replaced and deleted, one by one and all at once.
+ * Covers what most conformance tests named `... API operations` require: the resource appears in
+ * discovery, and its objects can be created, read, listed, watched, patched, replaced and deleted,
+ * both individually and as a collection.
  */
-export async function tryOperations(
-  cluster: CheckedCluster,
-  { url, make, status, isStatusAlone = false }: Operated,
+export async function verifyApiOperations(
+  cluster: ConformanceClient,
+  { url, build, status, statusIgnoresMetadata = false }: ApiOperationsOptions,
 ): Promise<void> {
   const { namespace } = cluster;
-  const [first, second, third] = ['a', 'b', 'c'].map((end) => `${namespace}-${end}`) as [
+  const [first, second, third] = ['a', 'b', 'c'].map((suffix) => `${namespace}-${suffix}`) as [
     string,
     string,
     string,
   ];
-  const mine = `${url}?labelSelector=${label}%3D${namespace}`;
-  await discover(cluster, url);
-  const { metadata } = await cluster.get(mine);
-  const changes = await cluster.watch(`${mine}&resourceVersion=${metadata.resourceVersion}`);
+  const selectorUrl = `${url}?labelSelector=${labelKey}%3D${namespace}`;
+  await verifyDiscovery(cluster, url);
+  const { metadata } = await cluster.get(selectorUrl);
+  const events = await cluster.watch(`${selectorUrl}&resourceVersion=${metadata.resourceVersion}`);
   for (const name of [first, second, third])
-    await cluster.do('POST', url, labelled(make(name), name, namespace));
-  const names = async () =>
+    await cluster.request('POST', url, withNameAndLabel(build(name), name, namespace));
+  const listNames = async () =>
     // biome-ignore lint/suspicious/noExplicitAny: objects of any kind.
-    (await cluster.get(mine)).items.map((item: any) => item.metadata.name);
-  cluster.expect(await names(), [first, second, third]);
+    (await cluster.get(selectorUrl)).items.map((item: any) => item.metadata.name);
+  cluster.expect(await listNames(), [first, second, third]);
 
-  const change = { metadata: { annotations: { patched: 'true' } } };
-  await cluster.do('PATCH', `${url}/${first}`, change);
-  const updated = await cluster.change(`${url}/${first}`, ({ metadata: { annotations } }) => {
+  const patch = { metadata: { annotations: { patched: 'true' } } };
+  await cluster.request('PATCH', `${url}/${first}`, patch);
+  const updated = await cluster.update(`${url}/${first}`, ({ metadata: { annotations } }) => {
     cluster.expect(annotations?.patched, 'true');
     annotations.updated = 'true';
   });
   cluster.expect(updated.metadata.annotations?.updated, 'true');
-  if (status) await tryStatus(cluster, `${url}/${first}/status`, status, isStatusAlone);
+  if (status)
+    await verifyStatusOperations(cluster, `${url}/${first}/status`, status, statusIgnoresMetadata);
 
-  await cluster.do('DELETE', `${url}/${first}`);
-  await cluster.await(names, [second, third]);
-  await cluster.do('DELETE', mine);
-  await cluster.await(names, []);
+  await cluster.request('DELETE', `${url}/${first}`);
+  await cluster.eventually(listNames, [second, third]);
+  await cluster.request('DELETE', selectorUrl);
+  await cluster.eventually(listNames, []);
   for (const type of ['ADDED', 'MODIFIED', 'DELETED'])
-    await cluster.await(() => changes.some((seen) => seen.type === type), true, 10);
+    await cluster.eventually(() => events.some((event) => event.type === type), true, 10);
 }
 
-async function tryStatus(
-  cluster: CheckedCluster,
+async function verifyStatusOperations(
+  cluster: ConformanceClient,
   url: string,
   status: object,
-  isAlone: boolean,
+  ignoresMetadata: boolean,
 ): Promise<void> {
-  const patched = await cluster.do('PATCH', url, {
+  const patched = await cluster.request('PATCH', url, {
     metadata: { annotations: { 'patched-status': 'true' } },
     status,
   });
-  cluster.expect(patched.metadata.annotations?.['patched-status'], isAlone ? undefined : 'true');
+  cluster.expect(
+    patched.metadata.annotations?.['patched-status'],
+    ignoresMetadata ? undefined : 'true',
+  );
   for (const [field, value] of Object.entries(status)) cluster.expect(patched.status[field], value);
-  await cluster.change(url, () => {});
+  await cluster.update(url, () => {});
 }
 
-/** `/apis` names the group, the group its version, and the version the resource. */
-async function discover(cluster: CheckedCluster, url: string): Promise<void> {
+/**
+ * Verifies that `/apis` lists the group, the group lists the version, and the version lists the
+ * resource.
+ */
+async function verifyDiscovery(cluster: ConformanceClient, url: string): Promise<void> {
   const [, group, version] = /^\/apis\/([^/]+)\/([^/]+)\//.exec(url) ?? [];
   const resource = url.split('/').at(-1);
-  const root = group ? `/apis/${group}/${version}` : '/api/v1';
+  const versionUrl = group ? `/apis/${group}/${version}` : '/api/v1';
   if (group) {
     const { groups } = await cluster.get('/apis');
     cluster.expect(groups.filter((each: { name: string }) => each.name === group).length, 1);
@@ -85,15 +93,15 @@ async function discover(cluster: CheckedCluster, url: string): Promise<void> {
       true,
     );
   }
-  const { resources } = await cluster.get(root);
+  const { resources } = await cluster.get(versionUrl);
   cluster.expect(
     resources.some((each: { name: string }) => each.name === resource),
     true,
   );
 }
 
-function labelled(object: object, name: string, value: string): object {
+function withNameAndLabel(object: object, name: string, value: string): object {
   const { metadata } = object as { metadata?: { labels?: object } };
-  const labels = { ...metadata?.labels, [label]: value };
+  const labels = { ...metadata?.labels, [labelKey]: value };
   return { ...object, metadata: { ...metadata, name, labels } };
 }

@@ -1,14 +1,14 @@
 import type { Container, Pod, PodSpec } from 'course/kit';
 import { isReady } from '../diagnosis/objects.ts';
-import type { CheckedCluster } from './checked-cluster.ts';
+import type { ConformanceClient } from './checked-cluster.ts';
 
-/** Programs for tests, in one image: a web server, a client, readers of files. */
+/** Upstream's multipurpose test image, which includes a web server, a client and file readers. */
 export const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
 export const busybox = 'registry.k8s.io/e2e-test-images/busybox:1.36.1-1';
-/** Does nothing until it is stopped. */
+/** An image that does nothing until it's stopped. */
 export const pause = 'registry.k8s.io/pause:3.10';
 
-/** A Pod of one container, `main`, that is not started again. */
+/** Builds a Pod with a single container, `main`, that is never restarted. */
 export function makePod(
   name: string,
   container: Partial<Container>,
@@ -24,39 +24,42 @@ export function makePod(
   };
 }
 
-/** The command with which a shell runs a script. */
-export const script = (text: string): string[] => ['/bin/sh', '-c', text];
+/** Builds the command that runs a shell script. */
+export const shellCommand = (text: string): string[] => ['/bin/sh', '-c', text];
 
-/** Makes a Pod and waits until it is ready. Gives the Pod. */
-export async function startPod(cluster: CheckedCluster, pod: Pod): Promise<Pod> {
+/** Creates a Pod, waits until it's ready, and returns it. */
+export async function startPod(cluster: ConformanceClient, pod: Pod): Promise<Pod> {
   await cluster.create('pods', pod);
   const url = cluster.url('pods', pod.metadata!.name!);
-  await cluster.await(async () => isReady(await cluster.get(url)), true);
+  await cluster.eventually(async () => isReady(await cluster.get(url)), true);
   return cluster.get(url);
 }
 
-/** Makes a Pod, waits until it has succeeded, and gives what its container has printed. */
-export async function runPod(cluster: CheckedCluster, pod: Pod): Promise<string> {
+/** Creates a Pod, waits until it has succeeded, and returns its log. */
+export async function runPod(cluster: ConformanceClient, pod: Pod): Promise<string> {
   const name = pod.metadata!.name!;
   await cluster.create('pods', pod);
   const phase = async () => (await cluster.get(cluster.url('pods', name))).status.phase;
-  await cluster.await(async () => /^(Succeeded|Failed)$/.test(await phase()), true);
+  await cluster.eventually(async () => /^(Succeeded|Failed)$/.test(await phase()), true);
   cluster.expect(await phase(), 'Succeeded');
   return readLog(cluster, name);
 }
 
-/** What a container has printed so far. */
+/** Returns a container's log so far. */
 export async function readLog(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   pod: string,
   container = 'main',
 ): Promise<string> {
   const url = `${cluster.url('pods', pod)}/log?container=${container}`;
-  return (await cluster.ask('GET', url, { accept: '*/*' })).text;
+  return (await cluster.send('GET', url, { accept: '*/*' })).text;
 }
 
-/** Whether a Pod is being deleted, or is gone. */
-export async function isLeaving(cluster: CheckedCluster, pod: string): Promise<boolean> {
-  const { status, body } = await cluster.ask('GET', cluster.url('pods', pod));
+/** Checks whether a Pod is being deleted or is already gone. */
+export async function isTerminatingOrGone(
+  cluster: ConformanceClient,
+  pod: string,
+): Promise<boolean> {
+  const { status, body } = await cluster.send('GET', cluster.url('pods', pod));
   return status === 404 || body.metadata.deletionTimestamp !== undefined;
 }

@@ -1,8 +1,8 @@
 import type { PodSpec, ReplicationController } from 'course/kit';
-import type { CheckedCluster } from './checked-cluster.ts';
+import type { ConformanceClient } from './checked-cluster.ts';
 
-/** A ReplicationController whose Pods have the label `name`. */
-export function makeController(
+/** Builds a ReplicationController whose Pods have a `name` label. */
+export function makeReplicationController(
   name: string,
   replicas: number,
   spec: PodSpec,
@@ -14,14 +14,16 @@ export function makeController(
   };
 }
 
-/** Makes one and waits until it has all its Pods, whether or not they run. Gives it. */
-export async function startController(
-  cluster: CheckedCluster,
+/**
+ * Creates a ReplicationController, waits until all its Pods exist (running or not), and returns it.
+ */
+export async function startReplicationController(
+  cluster: ConformanceClient,
   controller: ReplicationController,
 ): Promise<ReplicationController> {
   await cluster.create('replicationcontrollers', controller);
   const url = cluster.url('replicationcontrollers', controller.metadata!.name!);
-  const count = async () => (await cluster.get(url)).status?.replicas;
-  await cluster.await(count, controller.spec!.replicas);
+  const getReplicas = async () => (await cluster.get(url)).status?.replicas;
+  await cluster.eventually(getReplicas, controller.spec!.replicas);
   return cluster.get(url);
 }

@@ -1,15 +1,15 @@
-import type { CheckedCluster } from './checked-cluster.ts';
+import type { ConformanceClient } from './checked-cluster.ts';
 
-/** Does something with one more namespace, which goes afterwards. */
+/** Runs `action` with an additional namespace, which is deleted afterward. */
 export async function withSecondNamespace(
-  cluster: CheckedCluster,
-  act: (namespace: string) => Promise<void>,
+  cluster: ConformanceClient,
+  action: (namespace: string) => Promise<void>,
 ): Promise<void> {
   const name = `${cluster.namespace}-second`;
-  await cluster.do('POST', cluster.url('namespaces'), { metadata: { name } });
+  await cluster.request('POST', cluster.url('namespaces'), { metadata: { name } });
   try {
-    await act(name);
+    await action(name);
   } finally {
-    await cluster.ask('DELETE', cluster.url('namespaces', name)).catch(() => {});
+    await cluster.send('DELETE', cluster.url('namespaces', name)).catch(() => {});
   }
 }

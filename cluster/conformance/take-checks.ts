@@ -1,12 +1,12 @@
 import { runCheck } from '../client/check.ts';
-import type { Seen } from '../client/surprise.ts';
-import { CheckedCluster, type ClusterAddress } from './checked-cluster.ts';
+import type { Mismatch } from '../client/surprise.ts';
+import { type ClusterAddress, ConformanceClient } from './checked-cluster.ts';
 import type { ConformanceCheck } from './conformance-check.ts';
 
 /** What came of a check; `seen` is there if the cluster does not do it. */
 export interface Checked {
   readonly check: ConformanceCheck;
-  readonly seen: Seen | undefined;
+  readonly seen: Mismatch | undefined;
 }
 
 /** So many checks run at once. Most of them wait for a Pod. */
@@ -20,32 +20,32 @@ export async function takeChecks(
 ): Promise<void> {
   const run = Date.now().toString(36);
   const entries = checks.map((check, index) => ({ check, namespace: `check-${run}-${index}` }));
-  const together = entries.filter(({ check }) => !check.alone);
+  const together = entries.filter(({ check }) => !check.serial);
   const takeNext = async () => {
     for (let next = together.shift(); next; next = together.shift())
       tell(await takeCheck(address, next));
   };
   await Promise.all(Array.from({ length: lanes }, takeNext));
-  for (const entry of entries) if (entry.check.alone) tell(await takeCheck(address, entry));
+  for (const entry of entries) if (entry.check.serial) tell(await takeCheck(address, entry));
 }
 
 async function takeCheck(
   address: ClusterAddress,
   { check, namespace }: { readonly check: ConformanceCheck; readonly namespace: string },
 ): Promise<Checked> {
-  const cluster = new CheckedCluster(address, namespace);
+  const cluster = new ConformanceClient(address, namespace);
   try {
     return { check, seen: await runCheck(check, cluster) };
   } finally {
-    await cluster.removeAll();
+    await cluster.runDeferredDeletes();
     await removeNamespace(cluster);
     cluster.close();
   }
 }
 
 /** Nobody waits for it: its Pods end at once, and the rest goes by itself. */
-async function removeNamespace(cluster: CheckedCluster): Promise<void> {
+async function removeNamespace(cluster: ConformanceClient): Promise<void> {
   const now = { body: { gracePeriodSeconds: 0 } };
-  await cluster.ask('DELETE', cluster.url('namespaces', cluster.namespace)).catch(() => {});
-  await cluster.ask('DELETE', cluster.url('pods'), now).catch(() => {});
+  await cluster.send('DELETE', cluster.url('namespaces', cluster.namespace)).catch(() => {});
+  await cluster.send('DELETE', cluster.url('pods'), now).catch(() => {});
 }

@@ -1,7 +1,7 @@
 import type { Check } from '../client/check.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import type { SimulatedBackend } from '../client/simulated-backend.ts';
-import { tellValue } from '../client/surprise.ts';
+import { formatCheckValue } from '../client/surprise.ts';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { EtcdCall, EtcdResults, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
 import type { Dial, Interference } from '../kubernetes/live/exchange.ts';
@@ -26,7 +26,7 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
 
   /** Starts a watch. Returns a function that drains the events received so far. */
   async watch(url: string): Promise<() => object[]> {
-    await this.ask('GET', url);
+    await this.send('GET', url);
     return this.#followLastWatch();
   }
 
@@ -34,8 +34,8 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
   async etcd<C extends EtcdCall['call']>(
     call: EtcdCall & { readonly call: C },
   ): Promise<EtcdResults[C] & { readonly refused?: string }> {
-    this.request = formatEtcdCall(call);
-    const { etcd } = await this.awaitAnswer(this.backend.ask({ etcd: call }, 'etcd'));
+    this.lastRequest = formatEtcdCall(call);
+    const { etcd } = await this.awaitResponse(this.backend.callCore({ etcd: call }, 'etcd'));
     if ('unavailable' in etcd) throw this.fail('a response', etcd.unavailable);
     return ('value' in etcd ? etcd.value : etcd) as EtcdResults[C];
   }
@@ -51,9 +51,9 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
    * `dropped`.
    */
   async dial(dial: Dial, times = 1): Promise<string[]> {
-    this.request = formatDial(dial, times);
+    this.lastRequest = formatDial(dial, times);
     const requests = Array.from({ length: times }, () => ({ dial }));
-    const responses = await this.awaitAnswer(this.backend.askAll(requests, 'dial'));
+    const responses = await this.awaitResponse(this.backend.callCoreConcurrently(requests, 'dial'));
     return responses.map(({ dial: to }) =>
       typeof to === 'string' ? to : `${to.address}:${to.port}`,
     );
@@ -64,45 +64,47 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
    * them in failure messages.
    */
   sendConcurrently(requests: readonly { readonly web: WebRequest }[], description: string) {
-    this.request = description;
-    return this.awaitAnswer(this.backend.askAll(requests, 'web'));
+    this.lastRequest = description;
+    return this.awaitResponse(this.backend.callCoreConcurrently(requests, 'web'));
   }
 
   /** Queries a component's internal state. */
   async queryComponent<T>(to: string, about: object): Promise<T> {
-    this.request = `a query to the ${to}: ${tellValue(about)}`;
-    const { told } = await this.awaitAnswer(this.backend.ask({ question: { to, about } }, 'told'));
+    this.lastRequest = `a query to the ${to}: ${formatCheckValue(about)}`;
+    const { told } = await this.awaitResponse(
+      this.backend.callCore({ question: { to, about } }, 'told'),
+    );
     return told as T;
   }
 
   async interfere(action: Interference): Promise<void> {
-    this.request = formatInterference(action);
-    await this.awaitAnswer(this.backend.exchange([{ deed: action }], []));
+    this.lastRequest = formatInterference(action);
+    await this.awaitResponse(this.backend.exchange([{ deed: action }], []));
   }
 
   /** Simulates a container exiting on its own. */
   async exitContainer(node: string, id: string, exitCode: number): Promise<void> {
     const event = this.machines[node]!.end(id, exitCode);
-    await this.awaitAnswer(this.backend.exchange([], 'all', { [node]: [event] }));
+    await this.awaitResponse(this.backend.exchange([], 'all', { [node]: [event] }));
   }
 
   advanceSeconds(seconds: number): Promise<void> {
-    return this.awaitAnswer(this.backend.pass(seconds));
+    return this.awaitResponse(this.backend.advance(seconds));
   }
 
   /** Also fails the check if a component threw while it ran. */
-  override async around(check: () => Promise<void>): Promise<void> {
-    const previousCount = this.backend.faults.length;
+  override async runWithHooks(check: () => Promise<void>): Promise<void> {
+    const previousCount = this.backend.failures.length;
     await check();
-    const failure = this.backend.faults[previousCount];
+    const failure = this.backend.failures[previousCount];
     if (failure)
       throw this.fail('no error', `${failure.component}: ${failure.error.split('\n')[0]}`);
   }
 
   #followLastWatch(): () => object[] {
-    const [request, drain] = [this.request, this.backend.followLast()];
+    const [request, drain] = [this.lastRequest, this.backend.followLastResponse()];
     return () => {
-      this.request = request;
+      this.lastRequest = request;
       return drain();
     };
   }

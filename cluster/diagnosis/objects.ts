@@ -68,5 +68,5 @@ export async function scale(
   name: string,
   replicas: number,
 ): Promise<void> {
-  await cluster.do('PATCH', `${deploymentsUrl}/${name}`, { spec: { replicas } });
+  await cluster.request('PATCH', `${deploymentsUrl}/${name}`, { spec: { replicas } });
 }

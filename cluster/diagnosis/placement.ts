@@ -15,7 +15,7 @@ export async function createPods(
 ): Promise<void> {
   for (const [name, spec] of Object.entries(specs)) {
     const { metadata, ...pod } = buildPod(name, spec);
-    await cluster.do('POST', podsUrl, {
+    await cluster.request('POST', podsUrl, {
       ...pod,
       metadata: { ...metadata, ...(labels && { labels }) },
     });
@@ -31,7 +31,7 @@ export async function waitForPlacement(
   seconds?: number,
 ): Promise<void> {
   await cluster.advanceSeconds(2);
-  await cluster.await(
+  await cluster.eventually(
     () => getPlacement(cluster, Object.keys(expectedNodes)),
     expectedNodes,
     seconds,
@@ -46,7 +46,7 @@ export async function waitForSpread(
 ): Promise<void> {
   await cluster.advanceSeconds(2);
   const readNodes = async () => Object.values(await getPlacement(cluster, names)).sort();
-  await cluster.await(readNodes, expectedNodes);
+  await cluster.eventually(readNodes, expectedNodes);
 }
 
 /** Maps each Pod's name to its node, or to `none` if it's unscheduled. */
@@ -61,8 +61,8 @@ export async function getPlacement(
 
 /** Deletes all Pods to free up the nodes for the next check. */
 export async function removePods(cluster: DiagnosisCluster): Promise<void> {
-  await cluster.do('DELETE', podsUrl);
-  await cluster.await(async () => (await cluster.get<List<Pod>>(podsUrl)).items.length, 0);
+  await cluster.request('DELETE', podsUrl);
+  await cluster.eventually(async () => (await cluster.get<List<Pod>>(podsUrl)).items.length, 0);
 }
 
 /** Replaces a node's taints. */
@@ -72,5 +72,8 @@ export async function setTaints(
   taints: Taint[],
 ): Promise<void> {
   const node = await cluster.get<Stored<Node>>(`/api/v1/nodes/${name}`);
-  await cluster.do('PUT', `/api/v1/nodes/${name}`, { ...node, spec: { ...node.spec, taints } });
+  await cluster.request('PUT', `/api/v1/nodes/${name}`, {
+    ...node,
+    spec: { ...node.spec, taints },
+  });
 }

@@ -1,6 +1,6 @@
 import { runCheck } from '../client/check.ts';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
-import type { Seen } from '../client/surprise.ts';
+import type { Mismatch } from '../client/surprise.ts';
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import { FakeMachine } from '../kubernetes/node/runtime/fake-machine.ts';
@@ -9,7 +9,7 @@ import { diagnosisChecks } from './diagnosis.ts';
 import { type DiagnosisCheck, DiagnosisCluster } from './diagnosis-cluster.ts';
 
 /** A failed check: behavior that no correct cluster shows. */
-export interface Finding extends Seen {
+export interface Finding extends Mismatch {
   /** The check's name, which states the expected behavior, such as `Ready nodes have no taints.` */
   readonly check: string;
 }
@@ -36,7 +36,7 @@ export async function runDiagnosis(
   for (const check of checks) {
     const mismatch = await runCheck(check, cluster);
     if (mismatch)
-      return { check: check.name, suspect: check.suspect, ...mismatch, faults: backend.faults };
+      return { check: check.name, suspect: check.suspect, ...mismatch, faults: backend.failures };
   }
   return undefined;
 }

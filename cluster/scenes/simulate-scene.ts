@@ -176,7 +176,7 @@ async function attempt(scene: Scene, setup: SceneSetup, isReference: boolean, on
       );
     const cluster = await setup.open(isReference);
     backend = new SimulatedBackend(cluster.core, { ...cluster, Machine: SceneMachine });
-    await backend.pass(2);
+    await backend.advance(2);
     return performScene(scene, connect(backend, cluster), { emit });
   };
   try {
@@ -188,7 +188,7 @@ async function attempt(scene: Scene, setup: SceneSetup, isReference: boolean, on
     const end: SceneEnd = { kind: 'end', ok: false, outcome: isRight ? 'right' : 'wrong', text };
     return { end, sentence: isRight ? result : undefined };
   } catch (error) {
-    const stack = backend?.faults[0]?.error ?? formatStack(error as Error);
+    const stack = backend?.failures[0]?.error ?? formatStack(error as Error);
     return { end: createStoppedEnd(stack, setup), stack };
   }
 }
@@ -202,7 +202,7 @@ function connect(backend: SimulatedBackend<SceneMachine>, cluster: SceneCluster)
   const authorization = [`Bearer ${cluster.adminToken}`];
   let requestCount = 0;
   const throwOnFault = () => {
-    if (backend.faults.length > 0) throw new Error('a component threw an error');
+    if (backend.failures.length > 0) throw new Error('a component threw an error');
   };
   return {
     namespace: 'scene-0000',
@@ -217,10 +217,10 @@ function connect(backend: SimulatedBackend<SceneMachine>, cluster: SceneCluster)
       throwOnFault();
       return responses[0]!;
     },
-    pause: () => backend.pass(0.2).then(throwOnFault),
+    pause: () => backend.advance(0.2).then(throwOnFault),
     async visit(address, port) {
       const random = (((requestCount++ * 7) % randomCycleLength) + 0.5) / randomCycleLength;
-      const { dial } = await backend.ask({ dial: { address, port, dice: random } }, 'dial');
+      const { dial } = await backend.callCore({ dial: { address, port, dice: random } }, 'dial');
       if (typeof dial === 'string' || dial.port !== webPort) return undefined;
       const pods: Pod[] = JSON.parse((await backend.send('GET', '/api/v1/pods', {})).text).items;
       return pods.find(({ status }) => status?.podIP === dial.address)?.metadata?.name;

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { conformanceAreas } from '../../cluster/conformance/areas.ts';
-import { fitArea, thisComputer } from '../../cluster/conformance/needs.ts';
+import { getHostCapabilities, selectRunnableChecks } from '../../cluster/conformance/needs.ts';
 import { takeChecks } from '../../cluster/conformance/take-checks.ts';
 import { findIsolation } from '../../cluster/runtime/isolation/find-isolation.ts';
 import { LivingWorkspace } from '../support/living-workspace.ts';
@@ -17,7 +17,7 @@ it('a cluster of references does what the official tests ask for', async () => {
   const { apiserver: port, request } = cluster;
   const compact = (revision: number) => request({ etcd: { call: 'compact', revision } });
   const areas = conformanceAreas.map((area) =>
-    fitArea(area, thisComputer(findIsolation().isAvailable)),
+    selectRunnableChecks(area, getHostCapabilities(findIsolation().isAvailable)),
   );
   const lacks = areas.flatMap(({ leftOut }) => leftOut.filter(({ notHere }) => notHere));
   for (const why of new Set(lacks.map((each) => each.why))) console.warn(`SKIPPED: ${why}`);

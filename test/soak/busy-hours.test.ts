@@ -44,11 +44,11 @@ it(
       const started = process.cpuUsage();
       for (let minute = 0; minute < 48; minute++) {
         await script.work();
-        await cluster.backend.pass(60);
+        await cluster.backend.advance(60);
       }
       await script.rest();
-      await cluster.backend.pass(12 * 60);
-      expect(cluster.backend.faults).toEqual([]);
+      await cluster.backend.advance(12 * 60);
+      expect(cluster.backend.failures).toEqual([]);
       expect(await script.findDifferences()).toEqual([]);
       for (const machine of Object.values(cluster.backend.machines)) machine.commands.length = 0;
       heaps.push(Math.round(measureHeap()));

@@ -113,9 +113,9 @@ export class WorkScript {
     ];
     const template = { metadata: { labels }, spec: { containers } };
     const spec = { replicas: wish.replicas, selector: { matchLabels: labels }, template };
-    await this.#cluster.api.do('POST', deployments, { metadata: { name }, spec });
+    await this.#cluster.api.request('POST', deployments, { metadata: { name }, spec });
     const port = { port: 80, targetPort: 8080 };
-    await this.#cluster.api.do('POST', services, {
+    await this.#cluster.api.request('POST', services, {
       metadata: { name },
       spec: { selector: labels, ports: [port] },
     });
@@ -129,7 +129,7 @@ export class WorkScript {
     const env = [{ name: 'VERSION', value: wish.version }];
     const template = { spec: { containers: [{ name: 'web', env }] } };
     const spec = { replicas: wish.replicas, template };
-    await this.#cluster.api.do('PATCH', `${deployments}/${name}`, { spec }, strategic);
+    await this.#cluster.api.request('PATCH', `${deployments}/${name}`, { spec }, strategic);
     this.#wishes.set(name, wish);
   }
 
@@ -159,20 +159,20 @@ export class WorkScript {
   async #delete(): Promise<void> {
     const name = this.#pick([...this.#wishes.keys()]);
     if (!name || this.#wishes.size < most / 2) return;
-    await this.#cluster.api.do('DELETE', `${deployments}/${name}`);
-    await this.#cluster.api.do('DELETE', `${services}/${name}`);
+    await this.#cluster.api.request('DELETE', `${deployments}/${name}`);
+    await this.#cluster.api.request('DELETE', `${services}/${name}`);
     this.#wishes.delete(name);
   }
 
   /** A Pod can go between the list and the request. */
   async #unlessGone(method: string, url: string, body?: object): Promise<void> {
     const { api } = this.#cluster;
-    const { status, text } = await api.ask(method, url, { body });
+    const { status, text } = await api.send(method, url, { body });
     if (status >= 300 && status !== 404) throw api.fail('success', text);
   }
 
   async #cordon(node: string, unschedulable: boolean): Promise<void> {
-    await this.#cluster.api.do('PATCH', `/api/v1/nodes/${node}`, { spec: { unschedulable } });
+    await this.#cluster.api.request('PATCH', `/api/v1/nodes/${node}`, { spec: { unschedulable } });
   }
 
   async #list(path: string): Promise<Json[]> {

@@ -41,7 +41,7 @@ export class Writers {
   /** Looks for all that was acknowledged: names what is missing or has another value, and each revision that went back. */
   async findLosses(): Promise<string[]> {
     const { api } = this.#workspace;
-    const { items } = await api.do('GET', '/api/v1/namespaces/default/configmaps');
+    const { items } = await api.request('GET', '/api/v1/namespaces/default/configmaps');
     const maps = new Map(items.map((item: ConfigMap) => [item.metadata.name, item.data?.value]));
     const { kvs } = await this.#range('/stamina/', '/stamina0');
     const keys = new Map(kvs.map(({ key, value }) => [key, value]));
@@ -61,7 +61,7 @@ export class Writers {
   async #writeConfigMap(name: string): Promise<void> {
     const value = String(Math.random());
     const path = '/api/v1/namespaces/default/configmaps';
-    const made = await this.#workspace.api.do('POST', path, {
+    const made = await this.#workspace.api.request('POST', path, {
       metadata: { name },
       data: { value },
     });

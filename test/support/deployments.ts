@@ -10,12 +10,12 @@ export async function deploy(api: ClusterClient, name: string, replicas: number)
     spec: { containers: [{ name: 'web', image: 'web' }] },
   };
   const spec = { replicas, selector: { matchLabels: labels }, template };
-  await api.do('POST', path, { metadata: { name }, spec });
+  await api.request('POST', path, { metadata: { name }, spec });
 }
 
 /** How each Pod is: `ready`, or its phase. */
 export async function listPods(api: ClusterClient): Promise<string[]> {
-  const { items } = await api.do('GET', '/api/v1/namespaces/default/pods');
+  const { items } = await api.request('GET', '/api/v1/namespaces/default/pods');
   return items.map(({ metadata, status }: Pod) => {
     const isReady = status.conditions?.some(
       (each) => each.type === 'Ready' && each.status === 'True',

@@ -8,16 +8,16 @@ export async function createAccount(api: ClusterClient, name: string): Promise<s
   const accounts = '/api/v1/namespaces/default/serviceaccounts';
   const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces/default';
   const rules = [{ verbs: ['get', 'list'], apiGroups: [''], resources: ['configmaps'] }];
-  await api.do('POST', accounts, { metadata });
-  await api.do('POST', `${rbac}/roles`, { metadata, rules });
-  await api.do('POST', `${rbac}/rolebindings`, {
+  await api.request('POST', accounts, { metadata });
+  await api.request('POST', `${rbac}/roles`, { metadata, rules });
+  await api.request('POST', `${rbac}/rolebindings`, {
     metadata,
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name },
     subjects: [{ kind: 'ServiceAccount', name, namespace: 'default' }],
   });
-  const { token } = (await api.do('POST', `${accounts}/${name}/token`, { spec: {} })).status;
+  const { token } = (await api.request('POST', `${accounts}/${name}/token`, { spec: {} })).status;
   const url = '/api/v1/namespaces/default/configmaps?limit=1';
-  await api.await(async () => (await api.ask('GET', url, { token })).status, 200);
+  await api.eventually(async () => (await api.send('GET', url, { token })).status, 200);
   return token;
 }
 

@@ -2,8 +2,8 @@ import {
   type ClusterView,
   checkCluster,
   findCluster,
-  keepScore,
   listConformanceAreas,
+  saveScore,
   startFreshCluster,
 } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
@@ -36,12 +36,12 @@ export async function check({ only, fresh, json, ...options }: CheckOptions): Pr
   const freshCluster = fresh || !view ? await startFreshCluster(root, own) : undefined;
   try {
     const target = { root: freshCluster?.root ?? root, only: areas };
-    const results = await checkCluster({ ...target, tell: showProgress });
+    const results = await checkCluster({ ...target, onProgress: showProgress });
     const failed = results.some((area) => area.failed.length > 0);
     const blame = failed && own.length > 0 ? await findBlame(root, own) : undefined;
     const report = createCheckReport(results, own, blame);
     // The course map shows this score, so only save it for a full run on the learner's own cluster.
-    if (!only && !options.references) keepScore(root, report);
+    if (!only && !options.references) saveScore(root, report);
     if (json) printJson(report);
     else printText(formatCheckReport(report, catalog));
     return failed ? exitCode.notPassed : exitCode.success;

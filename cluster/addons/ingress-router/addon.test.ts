@@ -6,10 +6,13 @@ import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
 import type { AddonContext } from '../addon.ts';
 import { ingressRouter } from './addon.ts';
 
-it('a second cluster on this computer gets another port, and says which', async () => {
-  const given = (name: string) =>
+it('a second cluster on the same machine listens on another port and reports it', async () => {
+  const createContext = (name: string) =>
     ({ callComponent: async () => ({ status: 404, message: name }) }) as unknown as AddonContext;
-  const opened = [await ingressRouter.open(given('one')), await ingressRouter.open(given('two'))];
+  const opened = [
+    await ingressRouter.open(createContext('one')),
+    await ingressRouter.open(createContext('two')),
+  ];
   try {
     const ports = opened.map(({ use = '' }) => /localhost:(\d+)/.exec(use)?.[1]);
     expect(new Set(ports).size).toBe(2);
@@ -20,15 +23,15 @@ it('a second cluster on this computer gets another port, and says which', async 
   }
 });
 
-it('HTTPS shows the certificate that the Secret has now, or else the default one', async () => {
+it("serves the Secret's current certificate over HTTPS, or the default one as a fallback", async () => {
   let secret: object | null = null;
-  const callComponent = async (_: string, question: object) =>
-    'serverName' in question ? secret : { status: 404, message: 'No rule.' };
+  const callComponent = async (_: string, query: object) =>
+    'serverName' in query ? secret : { status: 404, message: 'No rule.' };
   const router = await ingressRouter.open({ callComponent } as unknown as AddonContext);
-  const shownFor = async (pair?: { cert: string; key: string }) => {
+  const getServedCommonName = async (pair?: { cert: string; key: string }) => {
     secret = pair ? { certificate: btoa(pair.cert), key: btoa(pair.key) } : null;
-    const to = { host: '127.0.0.1', port: router.httpsPort, servername: 'shop.example' };
-    const socket = connect({ ...to, rejectUnauthorized: false });
+    const target = { host: '127.0.0.1', port: router.httpsPort, servername: 'shop.example' };
+    const socket = connect({ ...target, rejectUnauthorized: false });
     await once(socket, 'secureConnect');
     const { CN } = socket.getPeerCertificate().subject;
     socket.write('GET / HTTP/1.0\r\n\r\n');
@@ -37,9 +40,12 @@ it('HTTPS shows the certificate that the Secret has now, or else the default one
   };
   const [old, renewed] = [createSelfSigned('old', 'a'), createSelfSigned('renewed', 'a')];
   try {
-    expect([await shownFor(old), await shownFor(renewed)]).toEqual(['old', 'renewed']);
+    expect([await getServedCommonName(old), await getServedCommonName(renewed)]).toEqual([
+      'old',
+      'renewed',
+    ]);
     for (const broken of [undefined, { ...old, key: renewed.key }, { ...old, cert: 'text' }])
-      expect(await shownFor(broken)).toMatch(/^Default certificate/);
+      expect(await getServedCommonName(broken)).toMatch(/^Default certificate/);
   } finally {
     await router.close();
   }

@@ -4,42 +4,48 @@ import type {
 } from '../../kubernetes/components/ingress-router/queries.ts';
 import { hostClient } from '../../runtime/network/firewall.ts';
 import type { Addon } from '../addon.ts';
-import { chooseCertificate } from './choose-certificate.ts';
+import { createTlsOptions } from './choose-certificate.ts';
 import { HttpRouter, type HttpRouterOptions } from './http-router.ts';
 
-/** Every computer has it, and names that end in `.localhost` lead there. */
+/** Every machine has this address, and names ending in `.localhost` resolve to it. */
 const host = '127.0.0.1';
-/** Only root can have the ports 80 and 443, and many programs want 8080 and 8443. */
-const usualPorts = { http: 8880, https: 8843 };
+/** Ports 80 and 443 require root, and 8080 and 8443 are often taken. */
+const defaultPorts = { http: 8880, https: 8843 };
 
-/** The HTTP router behind Ingresses. */
+/** The add-on that serves Ingresses over HTTP and HTTPS. */
 export const ingressRouter: Addon = {
   name: 'Ingresses',
   id: 'ingress-router',
   async open({ callComponent, machines }) {
     const options: HttpRouterOptions = {
-      route: async (question) => (await callComponent('ingress router', question)) as RouteResult,
+      route: async (query) => (await callComponent('ingress router', query)) as RouteResult,
       dial: (address, port) => machines.dialService(address, port, hostClient),
     };
-    const tls = chooseCertificate(
+    const tls = createTlsOptions(
       async (serverName) =>
         (await callComponent('ingress router', { serverName })) as CertificateResult,
     );
-    const [plain, secure] = [new HttpRouter(options), new HttpRouter({ ...options, tls })];
-    const http = await listen(plain, usualPorts.http);
-    const https = await listen(secure, usualPorts.https);
+    const [httpRouter, httpsRouter] = [
+      new HttpRouter(options),
+      new HttpRouter({ ...options, tls }),
+    ];
+    const http = await listen(httpRouter, defaultPorts.http);
+    const https = await listen(httpsRouter, defaultPorts.https);
     return {
       use: `curl http://shop.localhost:${http}  (with an Ingress; HTTPS: ${https})`,
       httpsPort: https,
       close() {
-        plain.close();
-        secure.close();
+        httpRouter.close();
+        httpsRouter.close();
       },
     };
   },
 };
 
-/** Another cluster of this computer can have the usual port. */
+/**
+ * Falls back to any free port, because another cluster on this machine may be using the default
+ * one.
+ */
 function listen(router: HttpRouter, port: number): Promise<number> {
   return router.listen(host, port).catch(() => router.listen(host, 0));
 }

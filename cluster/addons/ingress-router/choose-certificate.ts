@@ -3,25 +3,29 @@ import { createSecureContext, type SecureContext, type TlsOptions } from 'node:t
 import type { CertificateResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
 
-/** Asks at each handshake for the certificate of the host. If there is none that works, the client gets the default one. */
-export function chooseCertificate(
-  find: (serverName: string) => Promise<CertificateResult>,
+/**
+ * Creates TLS options that look up the host's certificate on every handshake. Without a usable one,
+ * the client gets a self-signed default.
+ */
+export function createTlsOptions(
+  findCertificate: (serverName: string) => Promise<CertificateResult>,
 ): TlsOptions {
   return {
     ...createSelfSigned('Default certificate of the Ingress router', 'ingress.local'),
-    SNICallback(serverName, use) {
-      void find(serverName)
-        .then(readSecret)
+    SNICallback(serverName, callback) {
+      void findCertificate(serverName)
+        .then(toSecureContext)
         .catch(() => undefined)
-        .then((context) => use(null, context));
+        .then((context) => callback(null, context));
     },
   };
 }
 
-function readSecret(found: CertificateResult): SecureContext | undefined {
-  if (!found) return undefined;
-  const [cert, key] = [atob(found.certificate), atob(found.key)];
-  // OpenSSL takes a key of another algorithm, and fails only in the handshake.
-  const isPair = new X509Certificate(cert).checkPrivateKey(createPrivateKey(key));
-  return isPair ? createSecureContext({ cert, key }) : undefined;
+function toSecureContext(secret: CertificateResult): SecureContext | undefined {
+  if (!secret) return undefined;
+  const [cert, key] = [atob(secret.certificate), atob(secret.key)];
+  // OpenSSL accepts a key for a different algorithm and only fails during the handshake, so check
+  // the pair here.
+  const keyMatches = new X509Certificate(cert).checkPrivateKey(createPrivateKey(key));
+  return keyMatches ? createSecureContext({ cert, key }) : undefined;
 }

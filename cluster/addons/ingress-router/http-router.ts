@@ -20,42 +20,47 @@ import type {
 import { DroppedError } from '../../runtime/network/dropped-error.ts';
 import { joinStreams } from '../../runtime/network/join-streams.ts';
 import { NoPodError } from '../../runtime/network/no-pod-error.ts';
-import { passRequest } from './pass-request.ts';
-import { pairs, passHeaders, readRequest } from './read-request.ts';
+import { forwardRequest } from './pass-request.ts';
+import { getForwardedHeaders, parseRequestTarget, toHeaderPairs } from './read-request.ts';
 
-/** So long ingress-nginx waits for a Pod to take a connection. */
+/** How long ingress-nginx waits for a Pod to accept a connection. */
 const connectTimeoutMs = 5000;
 
-/** What a router works with. */
 export interface HttpRouterOptions {
-  /** Where does a request go? Rejects when the learner's part throws. */
-  route(question: RouteQuery): Promise<RouteResult>;
-  /** Connects with a Service. Rejects with NoPodError if there is no Pod behind it, and with DroppedError if a policy denies it. */
+  /** Decides where a request goes. Rejects if the learner's code throws. */
+  route(query: RouteQuery): Promise<RouteResult>;
+  /**
+   * Connects to a Service. Rejects with NoPodError if no Pod backs it, or with DroppedError if a
+   * NetworkPolicy denies the connection.
+   */
   dial(address: string, port: number): Promise<Duplex>;
-  /** With this, it speaks HTTPS with its clients. Pods still get plain HTTP. */
+  /** If set, the router terminates TLS. Pods still receive plain HTTP. */
   readonly tls?: TlsOptions;
 }
 
-/** A connection with a Pod, for one request. */
-interface Connected {
-  readonly to: RouteBackend;
+/** A connection to a Pod, used for a single request. */
+interface BackendConnection {
+  readonly backend: RouteBackend;
   readonly stream: Duplex;
 }
 
-/** Takes HTTP requests, asks for each of them where it goes, and passes it on. */
+/** A reverse proxy that looks up the route of each HTTP request and forwards it to a Pod. */
 export class HttpRouter {
-  readonly #given: HttpRouterOptions;
+  readonly #options: HttpRouterOptions;
   readonly #server: Server;
-  readonly #upgraded = new Set<Duplex>();
+  readonly #upgradedClients = new Set<Duplex>();
 
-  constructor(given: HttpRouterOptions) {
-    this.#given = given;
-    this.#server = given.tls ? createSecureServer(given.tls) : createServer();
-    this.#server.on('request', (asked, answer) => void this.#answer(asked, answer));
-    this.#server.on('upgrade', (asked, caller, head) => void this.#upgrade(asked, caller, head));
+  constructor(options: HttpRouterOptions) {
+    this.#options = options;
+    this.#server = options.tls ? createSecureServer(options.tls) : createServer();
+    this.#server.on('request', (request, response) => void this.#handleRequest(request, response));
+    this.#server.on(
+      'upgrade',
+      (request, client, head) => void this.#handleUpgrade(request, client, head),
+    );
   }
 
-  /** Listens, and gives the port. Port 0 is any that is free. */
+  /** Starts listening and returns the port. Port 0 picks any free port. */
   async listen(host: string, port: number): Promise<number> {
     await once(this.#server.listen(port, host), 'listening');
     return (this.#server.address() as AddressInfo).port;
@@ -64,83 +69,87 @@ export class HttpRouter {
   close(): void {
     this.#server.close();
     this.#server.closeAllConnections();
-    for (const caller of this.#upgraded) caller.destroy();
+    for (const client of this.#upgradedClients) client.destroy();
   }
 
-  async #answer(asked: IncomingMessage, answer: ServerResponse): Promise<void> {
-    const connected = await this.#connect(asked);
-    if ('status' in connected) return refuse(answer, connected);
-    const { to, stream } = connected;
-    // Its client did not wait.
-    if (answer.destroyed) return void stream.destroy();
-    passRequest(asked, answer, stream, () => refuse(answer, tellSilence(to)));
+  async #handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const connection = await this.#connect(request);
+    if ('status' in connection) return sendError(response, connection);
+    const { backend, stream } = connection;
+    // The client has already disconnected.
+    if (response.destroyed) return void stream.destroy();
+    forwardRequest(request, response, stream, () => sendError(response, badGatewayError(backend)));
   }
 
-  /** A WebSocket, for example: after the first lines, it is a connection like any other. */
-  async #upgrade(asked: IncomingMessage, caller: Duplex, head: Buffer): Promise<void> {
-    this.#upgraded.add(caller);
-    caller.once('close', () => this.#upgraded.delete(caller));
-    caller.on('error', () => {});
-    const connected = await this.#connect(asked);
-    if ('status' in connected) {
-      const { status, message } = connected;
+  /**
+   * Handles a protocol upgrade such as WebSocket. After the headers, bytes are piped in both
+   * directions.
+   */
+  async #handleUpgrade(request: IncomingMessage, client: Duplex, head: Buffer): Promise<void> {
+    this.#upgradedClients.add(client);
+    client.once('close', () => this.#upgradedClients.delete(client));
+    client.on('error', () => {});
+    const connection = await this.#connect(request);
+    if ('status' in connection) {
+      const { status, message } = connection;
       const lines = [`HTTP/1.1 ${status} ${STATUS_CODES[status]}`, 'Connection: close'];
-      caller.end(`${lines.join('\r\n')}\r\n\r\n${message}\n`);
+      client.end(`${lines.join('\r\n')}\r\n\r\n${message}\n`);
       return;
     }
-    const headers = pairs([...passHeaders(asked), 'Connection', 'Upgrade']);
+    const headers = toHeaderPairs([...getForwardedHeaders(request), 'Connection', 'Upgrade']);
     const lines = [
-      `${asked.method} ${readRequest(asked).path} HTTP/1.1`,
+      `${request.method} ${parseRequestTarget(request).path} HTTP/1.1`,
       ...headers.map(([name, value]) => `${name}: ${value}`),
     ];
-    connected.stream.write(`${lines.join('\r\n')}\r\n\r\n`);
-    connected.stream.write(head);
-    await joinStreams(caller, Promise.resolve(connected.stream));
+    connection.stream.write(`${lines.join('\r\n')}\r\n\r\n`);
+    connection.stream.write(head);
+    await joinStreams(client, Promise.resolve(connection.stream));
   }
 
-  async #connect(asked: IncomingMessage): Promise<Connected | RouteError> {
-    let to: RouteResult;
+  async #connect(request: IncomingMessage): Promise<BackendConnection | RouteError> {
+    let backend: RouteResult;
     try {
-      to = await this.#given.route(readRequest(asked));
+      backend = await this.#options.route(parseRequestTarget(request));
     } catch (error) {
-      const why = (error as Error).message;
+      const reason = (error as Error).message;
       return {
         status: 500,
-        message: `The router can't determine where to send this request: ${why}.`,
+        message: `The router can't determine where to send this request: ${reason}.`,
       };
     }
-    if ('status' in to) return to;
-    if (to.path !== undefined) asked.url = to.path;
+    if ('status' in backend) return backend;
+    if (backend.path !== undefined) request.url = backend.path;
     try {
-      return { to, stream: await this.#given.dial(to.address, to.port) };
+      return { backend, stream: await this.#options.dial(backend.address, backend.port) };
     } catch (error) {
-      if (error instanceof DroppedError) return sleep(connectTimeoutMs, tellTimeout(to));
-      if (!(error instanceof NoPodError)) return tellSilence(to);
-      const message = `${tellWay(to)}, but none of its Pods are ready.`;
+      if (error instanceof DroppedError)
+        return sleep(connectTimeoutMs, gatewayTimeoutError(backend));
+      if (!(error instanceof NoPodError)) return badGatewayError(backend);
+      const message = `${describeRoute(backend)}, but none of its Pods are ready.`;
       return { status: 503, message };
     }
   }
 }
 
-function tellWay({ kind = 'Ingress', ingress, service }: RouteBackend): string {
+function describeRoute({ kind = 'Ingress', ingress, service }: RouteBackend): string {
   return `${kind} ${ingress} routes this request to Service ${service}`;
 }
 
-function tellSilence(to: RouteBackend): RouteError {
-  const message = `${tellWay(to)}, but its Pod closed the connection without responding.`;
+function badGatewayError(backend: RouteBackend): RouteError {
+  const message = `${describeRoute(backend)}, but its Pod closed the connection without responding.`;
   return { status: 502, message };
 }
 
-function tellTimeout(to: RouteBackend): RouteError {
-  const message = `${tellWay(to)}, but a NetworkPolicy blocks the connection to its Pod. To allow it, add a rule with the ipBlock 127.0.0.1/32.`;
+function gatewayTimeoutError(backend: RouteBackend): RouteError {
+  const message = `${describeRoute(backend)}, but a NetworkPolicy blocks the connection to its Pod. To allow it, add a rule with the ipBlock 127.0.0.1/32.`;
   return { status: 504, message };
 }
 
-function refuse(answer: ServerResponse, { status, message }: RouteError): void {
+function sendError(response: ServerResponse, { status, message }: RouteError): void {
   const body = `${message}\n`;
-  answer.writeHead(status, {
+  response.writeHead(status, {
     'content-type': 'text/plain; charset=utf-8',
     'content-length': Buffer.byteLength(body),
   });
-  answer.end(body);
+  response.end(body);
 }

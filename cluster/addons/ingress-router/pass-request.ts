@@ -1,44 +1,48 @@
 import { type IncomingMessage, type ServerResponse, request as sendRequest } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { pairs, passHeaders, readRequest } from './read-request.ts';
+import { getForwardedHeaders, parseRequestTarget, toHeaderPairs } from './read-request.ts';
 
-/** Passes a request on by a connection with a Pod, and the answer back. `onSilence` is called if the Pod gives none. */
-export function passRequest(
-  asked: IncomingMessage,
-  answer: ServerResponse,
+/**
+ * Forwards a request over a connection to a Pod and streams the response back. Calls `onNoResponse`
+ * if the Pod doesn't respond.
+ */
+export function forwardRequest(
+  request: IncomingMessage,
+  response: ServerResponse,
   stream: Duplex,
-  onSilence: () => void,
+  onNoResponse: () => void,
 ): void {
-  const passed = sendRequest({
-    method: asked.method ?? 'GET',
-    path: readRequest(asked).path,
+  const podRequest = sendRequest({
+    method: request.method ?? 'GET',
+    path: parseRequestTarget(request).path,
     setHost: false,
-    headers: [...passHeaders(asked), 'Connection', 'close'],
+    headers: [...getForwardedHeaders(request), 'Connection', 'close'],
     createConnection: () => stream,
   });
-  passed.on('response', (got) => {
-    // Node would throw for such a status.
-    if (got.statusCode! < 200) passed.destroy();
-    else passBack(got, answer);
+  podRequest.on('response', (podResponse) => {
+    // Node would throw if we forwarded this status.
+    if (podResponse.statusCode! < 200) podRequest.destroy();
+    else forwardResponse(podResponse, response);
   });
-  passed.on('error', () => {
-    if (answer.headersSent) answer.destroy();
+  podRequest.on('error', () => {
+    if (response.headersSent) response.destroy();
   });
-  // Also without an error: a Pod can switch to a protocol for which nobody has asked.
-  passed.once('close', () => {
-    if (!answer.headersSent) onSilence();
+  // This can happen without an error, such as when the Pod switches to a protocol that the client
+  // didn't request.
+  podRequest.once('close', () => {
+    if (!response.headersSent) onNoResponse();
   });
-  answer.once('close', () => passed.destroy());
-  asked.pipe(passed);
+  response.once('close', () => podRequest.destroy());
+  request.pipe(podRequest);
 }
 
-function passBack(got: IncomingMessage, answer: ServerResponse): void {
-  const headers = pairs(got.rawHeaders).filter(
+function forwardResponse(podResponse: IncomingMessage, response: ServerResponse): void {
+  const headers = toHeaderPairs(podResponse.rawHeaders).filter(
     ([name]) => !/^(?:connection|keep-alive|trailer)$/i.test(name),
   );
-  answer.writeHead(got.statusCode!, headers.flat());
-  answer.flushHeaders();
-  got.pipe(answer);
-  // Half an answer must not look like a whole one.
-  got.once('aborted', () => answer.destroy());
+  response.writeHead(podResponse.statusCode!, headers.flat());
+  response.flushHeaders();
+  podResponse.pipe(response);
+  // A truncated response must not look complete.
+  podResponse.once('aborted', () => response.destroy());
 }

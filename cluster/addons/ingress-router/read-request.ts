@@ -1,8 +1,11 @@
 import type { IncomingMessage } from 'node:http';
 import type { RouteQuery } from '../../kubernetes/components/ingress-router/queries.ts';
 
-/** Headers that are for the next hop only, by RFC 9110, section 7.6.1. Trailers are not passed on, so none are announced. */
-const ownHeaders = new Set([
+/**
+ * Hop-by-hop headers (RFC 9110, section 7.6.1). `Trailer` is dropped too, because trailers aren't
+ * forwarded.
+ */
+const hopByHopHeaders = new Set([
   'connection',
   'keep-alive',
   'proxy-connection',
@@ -12,22 +15,30 @@ const ownHeaders = new Set([
   'trailer',
 ]);
 
-/** What a client asks for. A client that takes the router for a proxy writes the whole URL into its first line. */
-export function readRequest({ url = '/', headers }: IncomingMessage): RouteQuery {
-  const [, proxied, rest = url] = /^https?:\/\/([^/?]*)(.*)$/is.exec(url) ?? [];
+/**
+ * Extracts the host and path of a request. A client that uses the router as a proxy puts the full
+ * URL in the request line.
+ */
+export function parseRequestTarget({ url = '/', headers }: IncomingMessage): RouteQuery {
+  const [, absoluteHost, rest = url] = /^https?:\/\/([^/?]*)(.*)$/is.exec(url) ?? [];
   const path = rest.startsWith('/') ? rest : `/${rest.replace(/^\*$/, '')}`;
-  return { host: proxied ?? headers.host ?? '', path };
+  return { host: absoluteHost ?? headers.host ?? '', path };
 }
 
-/** The headers as the client wrote them, and whose request it is. */
-export function passHeaders({ rawHeaders, headers, socket }: IncomingMessage): string[] {
-  const kept = pairs(rawHeaders).filter(([name]) => !ownHeaders.has(name.toLowerCase()));
-  const before = headers['x-forwarded-for'];
+/**
+ * Returns the headers to send to the Pod: the client's own, minus hop-by-hop headers, plus
+ * `X-Forwarded-*`.
+ */
+export function getForwardedHeaders({ rawHeaders, headers, socket }: IncomingMessage): string[] {
+  const endToEnd = toHeaderPairs(rawHeaders).filter(
+    ([name]) => !hopByHopHeaders.has(name.toLowerCase()),
+  );
+  const forwardedFor = headers['x-forwarded-for'];
   const address = socket.remoteAddress ?? '';
   return [
-    ...kept.filter(([name]) => !/^x-forwarded-(?:for|host|proto)$/i.test(name)).flat(),
+    ...endToEnd.filter(([name]) => !/^x-forwarded-(?:for|host|proto)$/i.test(name)).flat(),
     'X-Forwarded-For',
-    before ? `${before}, ${address}` : address,
+    forwardedFor ? `${forwardedFor}, ${address}` : address,
     'X-Forwarded-Host',
     headers.host ?? '',
     'X-Forwarded-Proto',
@@ -35,7 +46,7 @@ export function passHeaders({ rawHeaders, headers, socket }: IncomingMessage): s
   ];
 }
 
-/** Node gives names and values in one list. */
-export function pairs(raw: readonly string[]): [string, string][] {
+/** Splits Node's flat `rawHeaders` array into name-value pairs. */
+export function toHeaderPairs(raw: readonly string[]): [string, string][] {
   return Array.from({ length: raw.length / 2 }, (_, i) => [raw[2 * i]!, raw[2 * i + 1]!]);
 }

@@ -3,11 +3,14 @@ import type { CollectLogsResponse } from '../../kubernetes/components/log-collec
 import type { Addon } from '../addon.ts';
 import { Collector } from './collector.ts';
 
-const everyMs = 500;
-/** After something has failed: the part of a learner, or the disk. */
-const retryMs = 5000;
+const pollIntervalMs = 500;
+/** The delay after a failure in the learner's code or on disk. */
+const retryDelayMs = 5000;
 
-/** Gathers the logs of all Pods, so that people can still read them when the Pods are gone. */
+/**
+ * The add-on that collects the logs of all Pods, so that they can still be read after the Pods are
+ * deleted.
+ */
 export const logCollector: Addon = {
   name: 'Logs',
   id: 'log-collector',
@@ -15,26 +18,26 @@ export const logCollector: Addon = {
     const collector = new Collector({
       folder,
       logs: machines.logs,
-      ask: async (question) =>
-        (await callComponent('log collector', question)) as CollectLogsResponse,
+      ask: async (request) =>
+        (await callComponent('log collector', request)) as CollectLogsResponse,
     });
-    const closing = new AbortController();
-    const { signal } = closing;
-    const working = (async () => {
+    const abortController = new AbortController();
+    const { signal } = abortController;
+    const loop = (async () => {
       while (!signal.aborted) {
-        const ms = await collector.collect().then(
-          () => everyMs,
-          () => retryMs,
+        const delayMs = await collector.collect().then(
+          () => pollIntervalMs,
+          () => retryDelayMs,
         );
-        await wait(ms, undefined, { signal }).catch(() => {});
+        await wait(delayMs, undefined, { signal }).catch(() => {});
       }
       collector.close();
     })();
     return {
       use: 'npx course cluster logs --since 10m',
       close() {
-        closing.abort();
-        return working;
+        abortController.abort();
+        return loop;
       },
     };
   },

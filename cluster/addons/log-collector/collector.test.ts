@@ -23,14 +23,14 @@ let root: string;
 let logs: LogFolder;
 let log: LogWriter;
 let collector: Collector;
-/** Happens while the other half of the collector thinks. */
-let meanwhile: () => Promise<void> | void;
+/** Runs while the collector is waiting for the core's response. */
+let duringRequest: () => Promise<void> | void;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'collector-'));
   logs = new LogFolder(join(root, 'pods'), true);
   log = openLog(0);
   collector = openCollector();
-  meanwhile = () => {};
+  duringRequest = () => {};
 });
 afterEach(() => {
   log.close();
@@ -47,12 +47,12 @@ function openLog(restartCount: number): LogWriter {
 }
 
 function openCollector(): Collector {
-  const ask = async (question: CollectLogsRequest) => {
-    await meanwhile();
-    return collectLogs(references['addons/log-collector'], question, () => owner);
+  const ask = async (request: CollectLogsRequest) => {
+    await duringRequest();
+    return collectLogs(references['addons/log-collector'], request, () => owner);
   };
   const folder = join(new ClusterFolder(root).addons, 'log-collector');
-  return new Collector({ ask, logs: new Map([['node-1', logs]]), folder, patienceMs: 0 });
+  return new Collector({ ask, logs: new Map([['node-1', logs]]), folder, partialLineTimeoutMs: 0 });
 }
 
 async function print(text: string): Promise<void> {
@@ -61,36 +61,36 @@ async function print(text: string): Promise<void> {
   await log.capture(output, 'stdout');
 }
 
-const find = () => Array.from(new LineReader(root, {}).read(), ({ text }) => text);
+const readCollected = () => Array.from(new LineReader(root, {}).read(), ({ text }) => text);
 
-it('files that get other names while the collector thinks are read to their ends, each line once', async () => {
+it('collects every line exactly once when files are rotated during a request', async () => {
   let printed = 0;
   const printSome = async () => {
     if (printed < 200) for (let i = 0; i < 10; i++) await print(`line ${printed++}\n`);
   };
-  meanwhile = printSome;
+  duringRequest = printSome;
   await printSome();
   while (printed < 200) await collector.collect();
   await collector.collect();
-  expect(find()).toEqual(Array.from({ length: 200 }, (_, i) => `line ${i}`));
-  expect(logs.list()[0]!.files, 'what has been read is deleted').toHaveLength(2);
+  expect(readCollected()).toEqual(Array.from({ length: 200 }, (_, i) => `line ${i}`));
+  expect(logs.list()[0]!.files, 'fully read files are deleted').toHaveLength(2);
 });
 
-it('what a part throws delays the lines and loses none', async () => {
+it("delays lines but loses none when the learner's code throws", async () => {
   await print('one\n');
-  meanwhile = () => {
+  duringRequest = () => {
     throw new Error('a mistake of the learner');
   };
   await expect(collector.collect()).rejects.toThrow('a mistake');
-  meanwhile = () => {};
+  duringRequest = () => {};
   collector.close();
   collector = openCollector();
   await collector.collect();
   await collector.collect();
-  expect(find()).toEqual(['one']);
+  expect(readCollected()).toEqual(['one']);
 });
 
-it('notes that a power cut has damaged cost no line', async () => {
+it('loses no lines when a power failure corrupts the checkpoint file', async () => {
   await print('one\n');
   await collector.collect();
   collector.close();
@@ -99,20 +99,20 @@ it('notes that a power cut has damaged cost no line', async () => {
   await print('two\n');
   collector = openCollector();
   await collector.collect();
-  expect(find()).toEqual(['one', 'one', 'two']);
+  expect(readCollected()).toEqual(['one', 'one', 'two']);
 });
 
-it('the last words of a container need no line feed, also when its Pod is gone', async () => {
+it("collects a container's last line without a trailing newline, even after its Pod is deleted", async () => {
   await print('one\nthe end');
   log.remove();
   await new Promise((resolve) => setTimeout(resolve, 5));
   await collector.collect();
   await collector.collect();
-  expect(find()).toEqual(['one', 'the end']);
+  expect(readCollected()).toEqual(['one', 'the end']);
   expect(logs.list()).toEqual([]);
 });
 
-it('a file that was deleted too early is told', async () => {
+it('warns about a file that was deleted before it was read', async () => {
   await print('one\n');
   await collector.collect();
   rmSync(log.path);
@@ -120,7 +120,7 @@ it('a file that was deleted too early is told', async () => {
   log = openLog(0);
   await print('two\n');
   await collector.collect();
-  expect(find()).toEqual([
+  expect(readCollected()).toEqual([
     'one',
     'two',
     'One file was deleted before the collector read it. Some lines may be missing.',

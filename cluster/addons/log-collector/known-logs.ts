@@ -5,33 +5,37 @@ import type {
 import { readJson } from '../../supervisor/store/read-json.ts';
 import { replaceFile } from '../../supervisor/store/replace-file.ts';
 
-/** What is remembered of a log. */
-export interface KnownLog {
+/** The saved state of one container's log. */
+export interface CheckpointEntry {
   readonly checkpoint: Extract<CollectorAction, { do: 'save' }>['checkpoint'];
-  /** Whose it is, with the labels of its Pod, which can be gone by now. */
+  /**
+   * The container that wrote the log. Its Pod's labels are saved here because the Pod may have been
+   * deleted since.
+   */
   readonly owner: LogOwner;
 }
 
-/** How far each log has been read. It outlives the collector. */
-export class KnownLogs {
+/** Tracks how far each log has been read. The state is saved to disk, so it survives a restart. */
+export class CheckpointStore {
   readonly #path: string;
-  readonly #logs: Map<string, KnownLog>;
+  readonly #logs: Map<string, CheckpointEntry>;
 
   constructor(path: string) {
     this.#path = path;
-    // A power cut can leave a file that makes no sense. Then all logs are read again: lines that come twice are better than none.
-    this.#logs = new Map(Object.entries((readJson(path) ?? {}) as Record<string, KnownLog>));
+    // A power failure can corrupt the file. In that case all logs are read again, because duplicate
+    // lines are better than lost ones.
+    this.#logs = new Map(Object.entries((readJson(path) ?? {}) as Record<string, CheckpointEntry>));
   }
 
-  get(path: string): KnownLog | undefined {
+  get(path: string): CheckpointEntry | undefined {
     return this.#logs.get(path);
   }
 
-  set(path: string, log: KnownLog): void {
+  set(path: string, log: CheckpointEntry): void {
     this.#logs.set(path, log);
   }
 
-  /** Forgets logs that do not exist any more. */
+  /** Drops the entries of logs that no longer exist. */
   keepOnly(paths: ReadonlySet<string>): void {
     for (const path of this.#logs.keys()) if (!paths.has(path)) this.#logs.delete(path);
   }

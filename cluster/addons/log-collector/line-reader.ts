@@ -2,11 +2,11 @@ import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import { fallbackLabelSelectors } from '#apimachinery';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
-import { type Batch, listFiles, pathOf } from './line-store.ts';
+import { type Batch, getStoreFilePath, listStoreFiles } from './line-store.ts';
 
-/** A line that a container has printed, as it was collected. */
+/** A collected line of container output. */
 export interface CollectedLine {
-  /** With nanoseconds: `2026-12-21T09:00:00.500000000Z`. */
+  /** A timestamp with nanoseconds, such as `2026-12-21T09:00:00.500000000Z`. */
   readonly time: string;
   readonly namespace: string;
   readonly pod: string;
@@ -17,88 +17,94 @@ export interface CollectedLine {
   readonly text: string;
 }
 
-/** Which lines somebody looks for. What is absent does not matter. */
-export interface LineWish {
+/** Selects log lines. An omitted field matches everything. */
+export interface LineFilter {
   readonly namespace?: string;
   readonly pod?: string;
   readonly container?: string;
-  /** `app=web,tier!=test` */
+  /** A label selector such as `app=web,tier!=test`. */
   readonly selector?: string;
-  /** A part of the line. */
+  /** A substring that the line must contain. */
   readonly text?: string;
-  /** Milliseconds since 1970. */
+  /** The earliest time, in milliseconds since the Unix epoch. */
   readonly since?: number;
 }
 
 const chunkBytes = 1_000_000;
 
-/** Reads the collected lines of a workspace's cluster, also while it does not run. Each call of `read` goes on where the last one has ended. */
+/**
+ * Reads the collected log lines of a workspace's cluster, even while the cluster is stopped. Each
+ * call to `read` resumes where the previous one ended.
+ */
 export class LineReader {
   readonly #folder: string;
-  readonly #wish: LineWish;
+  readonly #filter: LineFilter;
   readonly #selector: ReturnType<typeof fallbackLabelSelectors.parseSelector>;
-  #file = 0;
+  #fileNumber = 0;
   #position = 0;
 
-  /** Throws SelectorSyntaxError. */
-  constructor(root: string, wish: LineWish) {
+  /** Throws SelectorSyntaxError if the selector is invalid. */
+  constructor(root: string, filter: LineFilter) {
     this.#folder = join(new ClusterFolder(root).addons, 'log-collector', 'lines');
-    this.#wish = wish;
-    this.#selector = fallbackLabelSelectors.parseSelector(wish.selector ?? '');
+    this.#filter = filter;
+    this.#selector = fallbackLabelSelectors.parseSelector(filter.selector ?? '');
   }
 
-  /** In the order in which they were collected. */
+  /** Yields matching lines in the order they were collected. */
   *read(): Generator<CollectedLine> {
-    for (const number of existsSync(this.#folder) ? listFiles(this.#folder) : []) {
-      if (number < this.#file) continue;
-      if (number > this.#file) [this.#file, this.#position] = [number, 0];
-      for (const record of this.#readRecords()) yield* this.#select(record);
+    for (const number of existsSync(this.#folder) ? listStoreFiles(this.#folder) : []) {
+      if (number < this.#fileNumber) continue;
+      if (number > this.#fileNumber) [this.#fileNumber, this.#position] = [number, 0];
+      for (const record of this.#readRecords()) yield* this.#matchingLines(record);
     }
   }
 
   *#readRecords(): Generator<string> {
     let rest: Buffer = Buffer.alloc(0);
-    const file = openIfThere(pathOf(this.#folder, this.#file));
+    const file = openIfExists(getStoreFilePath(this.#folder, this.#fileNumber));
     if (file === undefined) return;
     try {
       for (;;) {
         const chunk = Buffer.alloc(chunkBytes);
         const length = readSync(file, chunk, 0, chunkBytes, this.#position + rest.length);
         if (length === 0) return;
-        const known = Buffer.concat([rest, chunk.subarray(0, length)]);
-        const end = known.lastIndexOf(10) + 1;
+        const buffered = Buffer.concat([rest, chunk.subarray(0, length)]);
+        const end = buffered.lastIndexOf(10) + 1;
         this.#position += end;
-        rest = known.subarray(end);
-        yield* known.toString('utf8', 0, end).split('\n').slice(0, -1);
+        rest = buffered.subarray(end);
+        yield* buffered.toString('utf8', 0, end).split('\n').slice(0, -1);
       }
     } finally {
       closeSync(file);
     }
   }
 
-  *#select(record: string): Generator<CollectedLine> {
+  *#matchingLines(record: string): Generator<CollectedLine> {
     const batch = parseBatch(record);
-    if (!batch || !this.#wants(batch)) return;
+    if (!batch || !this.#matchesBatch(batch)) return;
     const { namespace, pod, container, node, labels = {} } = batch;
-    const { text: part = '', since = 0 } = this.#wish;
+    const { text: substring = '', since = 0 } = this.#filter;
     for (const [time, stream, text] of batch.lines)
-      if (text.includes(part) && Date.parse(time) >= since)
+      if (text.includes(substring) && Date.parse(time) >= since)
         yield { time, namespace, pod, container, node, stream, labels, text };
   }
 
-  #wants({ namespace, pod, container, labels }: Batch): boolean {
-    const wish = this.#wish;
+  #matchesBatch({ namespace, pod, container, labels }: Batch): boolean {
+    const filter = this.#filter;
     return (
-      (wish.namespace ?? namespace) === namespace &&
-      (wish.pod ?? pod) === pod &&
-      (wish.container ?? container) === container &&
+      (filter.namespace ?? namespace) === namespace &&
+      (filter.pod ?? pod) === pod &&
+      (filter.container ?? container) === container &&
       fallbackLabelSelectors.matches(this.#selector, labels)
     );
   }
 }
 
-/** Undefined if it is gone: a cluster that runs deletes the oldest file when its store is full. */
-function openIfThere(path: string): number | undefined {
+/**
+ * Returns undefined if the file is gone. A running cluster deletes the oldest file when its store
+ * is full.
+ */
+function openIfExists(path: string): number | undefined {
   try {
     return openSync(path, 'r');
   } catch (error) {
@@ -107,7 +113,7 @@ function openIfThere(path: string): number | undefined {
   }
 }
 
-/** Undefined if a crash has cut it. */
+/** Returns undefined for a record that was truncated by a crash. */
 function parseBatch(record: string): Batch | undefined {
   try {
     return JSON.parse(record) as Batch;

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
-import { LineReader, type LineWish } from './line-reader.ts';
-import { LineStore, listFiles, pathOf } from './line-store.ts';
+import { type LineFilter, LineReader } from './line-reader.ts';
+import { getStoreFilePath, LineStore, listStoreFiles } from './line-store.ts';
 
 let root: string;
 let folder: string;
@@ -12,7 +12,7 @@ let store: LineStore;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lines-'));
   folder = join(new ClusterFolder(root).addons, 'log-collector', 'lines');
-  store = new LineStore(folder, { fileBytes: 1000, allBytes: 3000 });
+  store = new LineStore(folder, { maxFileBytes: 1000, maxTotalBytes: 3000 });
 });
 afterEach(() => {
   store.close();
@@ -31,47 +31,47 @@ function add(pod: string, ...texts: string[]): void {
   });
 }
 
-const find = (wish: LineWish = {}) =>
-  Array.from(new LineReader(root, wish).read(), ({ pod, text }) => `${pod} ${text}`);
+const findLines = (filter: LineFilter = {}) =>
+  Array.from(new LineReader(root, filter).read(), ({ pod, text }) => `${pod} ${text}`);
 
-it('lines are found by what is known of them', () => {
+it('filters lines by Pod, labels, text, time and namespace', () => {
   add('web', 'ready', 'GET /');
   add('db', 'ready');
-  expect(find()).toEqual(['web ready', 'web GET /', 'db ready']);
-  expect(find({ pod: 'db' })).toEqual(['db ready']);
-  expect(find({ selector: 'app!=db', text: 'GET' })).toEqual(['web GET /']);
-  expect(find({ since: Date.parse('2026-12-21T09:00:01Z') })).toEqual(['web GET /']);
-  expect(find({ namespace: 'shop' })).toEqual([]);
-  expect(() => find({ selector: 'app in' })).toThrow('cannot read selector');
+  expect(findLines()).toEqual(['web ready', 'web GET /', 'db ready']);
+  expect(findLines({ pod: 'db' })).toEqual(['db ready']);
+  expect(findLines({ selector: 'app!=db', text: 'GET' })).toEqual(['web GET /']);
+  expect(findLines({ since: Date.parse('2026-12-21T09:00:01Z') })).toEqual(['web GET /']);
+  expect(findLines({ namespace: 'shop' })).toEqual([]);
+  expect(() => findLines({ selector: 'app in' })).toThrow('cannot read selector');
 });
 
-it('when it is full, the oldest lines go', () => {
+it('drops the oldest lines when the store is full', () => {
   for (let i = 0; i < 100; i++) add('web', `line ${i}`);
-  const found = find();
-  expect(listFiles(folder).length).toBeLessThanOrEqual(3);
-  expect(found.at(-1)).toBe('web line 99');
-  expect(found.length).toBeLessThan(30);
+  const remaining = findLines();
+  expect(listStoreFiles(folder).length).toBeLessThanOrEqual(3);
+  expect(remaining.at(-1)).toBe('web line 99');
+  expect(remaining.length).toBeLessThan(30);
 });
 
-it('a record that a crash has cut is passed over', () => {
+it('skips a record that was truncated by a crash', () => {
   add('web', 'one');
   store.close();
-  appendFileSync(pathOf(folder, 1), '{"namespace":"defa');
+  appendFileSync(getStoreFilePath(folder, 1), '{"namespace":"defa');
   store = new LineStore(folder);
   add('web', 'two');
-  expect(find()).toEqual(['web one', 'web two']);
+  expect(findLines()).toEqual(['web one', 'web two']);
 });
 
-it('a file that goes while somebody reads is passed over', () => {
+it('skips a file that is deleted during a read', () => {
   for (let i = 0; i < 20; i++) add('web', `line ${i}`);
-  const [, second] = listFiles(folder);
+  const [, second] = listStoreFiles(folder);
   const lines = new LineReader(root, {}).read();
   expect(lines.next().value).toMatchObject({ text: 'line 0' });
-  rmSync(pathOf(folder, second!));
+  rmSync(getStoreFilePath(folder, second!));
   expect(Array.from(lines, ({ text }) => text)).toContain('line 19');
 });
 
-it('a reader goes on where it has stopped', () => {
+it('resumes reading where the previous read ended', () => {
   const reader = new LineReader(root, {});
   const read = () => Array.from(reader.read(), ({ text }) => text);
   add('web', 'one');
@@ -80,6 +80,6 @@ it('a reader goes on where it has stopped', () => {
   expect(read()).toHaveLength(9);
 });
 
-it('without a store nothing is found', () => {
+it("returns nothing if the store doesn't exist", () => {
   expect(Array.from(new LineReader(join(root, 'other'), {}).read())).toEqual([]);
 });

@@ -12,78 +12,81 @@ import { join } from 'node:path';
 import type { LogOwner } from '../../kubernetes/components/log-collector/request.ts';
 import { appendAtomically } from '../../supervisor/store/append-atomically.ts';
 
-/** Lines of one container, as they lie in the store: one such record in each line of its files. */
+/** A group of lines from one container. The store's files hold one batch per line, as JSON. */
 export interface Batch extends LogOwner {
   readonly node: string;
   readonly lines: readonly (readonly [time: string, stream: string, text: string])[];
 }
 
-/** How large the store and its files can become. */
+/** The maximum size of each file and of the whole store. */
 export interface StoreLimits {
-  readonly fileBytes: number;
-  readonly allBytes: number;
+  readonly maxFileBytes: number;
+  readonly maxTotalBytes: number;
 }
 
-const usualLimits: StoreLimits = { fileBytes: 4_000_000, allBytes: 100_000_000 };
+const defaultLimits: StoreLimits = { maxFileBytes: 4_000_000, maxTotalBytes: 100_000_000 };
 
-/** Keeps the lines of all containers in files of some megabytes. When it is full, the oldest file goes, with the lines of all Pods in it. */
+/**
+ * Stores the log lines of all containers in numbered files of a few megabytes each. When the store
+ * is full, the oldest file is deleted, whichever Pods its lines belong to.
+ */
 export class LineStore {
   readonly #folder: string;
   readonly #limits: StoreLimits;
-  #number: number;
-  #file: number;
+  #fileNumber: number;
+  #fd: number;
   #bytes: number;
 
-  constructor(folder: string, limits = usualLimits) {
+  constructor(folder: string, limits = defaultLimits) {
     this.#folder = folder;
     this.#limits = limits;
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    this.#number = listFiles(folder).at(-1) ?? 1;
-    this.#file = this.#open(this.#number);
-    this.#bytes = fstatSync(this.#file).size;
-    this.#endLine();
+    this.#fileNumber = listStoreFiles(folder).at(-1) ?? 1;
+    this.#fd = this.#open(this.#fileNumber);
+    this.#bytes = fstatSync(this.#fd).size;
+    this.#terminateLastRecord();
   }
 
-  /** Throws when the disk is full. Then the lines have to come again. */
+  /** Throws if the disk is full, in which case the caller must add the batch again. */
   add(batch: Batch): void {
-    this.#bytes += appendAtomically(this.#file, `${JSON.stringify(batch)}\n`);
-    if (this.#bytes >= this.#limits.fileBytes) this.#turnOver();
+    this.#bytes += appendAtomically(this.#fd, `${JSON.stringify(batch)}\n`);
+    if (this.#bytes >= this.#limits.maxFileBytes) this.#rotate();
   }
 
   close(): void {
-    closeSync(this.#file);
+    closeSync(this.#fd);
   }
 
   #open(number: number): number {
-    return openSync(pathOf(this.#folder, number), 'a+', 0o600);
+    return openSync(getStoreFilePath(this.#folder, number), 'a+', 0o600);
   }
 
-  #turnOver(): void {
-    const next = this.#open(this.#number + 1);
-    closeSync(this.#file);
-    this.#file = next;
-    this.#number += 1;
+  #rotate(): void {
+    const next = this.#open(this.#fileNumber + 1);
+    closeSync(this.#fd);
+    this.#fd = next;
+    this.#fileNumber += 1;
     this.#bytes = 0;
-    const most = Math.floor(this.#limits.allBytes / this.#limits.fileBytes);
-    for (const old of listFiles(this.#folder).slice(0, -most)) rmSync(pathOf(this.#folder, old));
+    const maxFiles = Math.floor(this.#limits.maxTotalBytes / this.#limits.maxFileBytes);
+    for (const old of listStoreFiles(this.#folder).slice(0, -maxFiles))
+      rmSync(getStoreFilePath(this.#folder, old));
   }
 
-  /** After a crash, the last record can be half there. Readers pass over it. */
-  #endLine(): void {
+  /** Terminates a record that a crash left half written. Readers skip such records. */
+  #terminateLastRecord(): void {
     const last = Buffer.alloc(1);
     if (this.#bytes === 0) return;
-    readSync(this.#file, last, 0, 1, this.#bytes - 1);
-    if (last[0] !== 10) this.#bytes += writeSync(this.#file, '\n');
+    readSync(this.#fd, last, 0, 1, this.#bytes - 1);
+    if (last[0] !== 10) this.#bytes += writeSync(this.#fd, '\n');
   }
 }
 
-/** The numbers of the store's files, the oldest first. */
-export function listFiles(folder: string): number[] {
+/** Lists the numbers of the store's files, oldest first. */
+export function listStoreFiles(folder: string): number[] {
   const numbers = readdirSync(folder).map((file) => Number(/^(\d+)\.jsonl$/.exec(file)?.[1]));
-  return numbers.filter((number) => number > 0).sort((one, other) => one - other);
+  return numbers.filter((number) => number > 0).sort((a, b) => a - b);
 }
 
-/** Where a file of the store lies. */
-export function pathOf(folder: string, number: number): string {
+export function getStoreFilePath(folder: string, number: number): string {
   return join(folder, `${number}.jsonl`);
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
-import { madeUpBeginning } from '../../client/simulate-cluster.ts';
+import { simulatedClusterOptions } from '../../client/simulate-cluster.ts';
 import { LiveCluster } from '../../kubernetes/live/live-cluster.ts';
 import { createCertificates } from '../../servers/certificates/certificates.ts';
 import { ActivityLog } from './activity-log.ts';
@@ -8,7 +8,7 @@ import { ActivityLog } from './activity-log.ts';
 it("attributes none of a new cluster's startup requests to the user", async () => {
   const access = { tokens: {}, authorities: [createCertificates(0).authority] };
   const cluster = new LiveCluster(await loadReferences(), {
-    ...madeUpBeginning,
+    ...simulatedClusterOptions,
     now: 0,
     nodes: 1,
     access,

@@ -18,11 +18,11 @@ export const accessChecks: readonly DiagnosisCheck[] = [
       cluster.expect(await kindOf(`${podsUrl}?watch=0`), 'PodList');
       const labels = { tour: 'requests' };
       for (const name of ['first', 'second'])
-        await cluster.do('POST', configMapsUrl, { metadata: { name, labels } });
+        await cluster.request('POST', configMapsUrl, { metadata: { name, labels } });
       const selectedUrl = `${configMapsUrl}?labelSelector=tour%3Drequests`;
-      await cluster.do('DELETE', selectedUrl);
+      await cluster.request('DELETE', selectedUrl);
       cluster.expect((await cluster.get<List<object>>(selectedUrl)).items.length, 0);
-      const { body } = await cluster.ask('GET', '/api/v1/po/web');
+      const { body } = await cluster.send('GET', '/api/v1/po/web');
       const { message = '' } = body as { message?: string };
       cluster.expect(/Did you mean (.*)\?$/.exec(message)?.[1], '/api/v1/pods/web');
     },
@@ -33,7 +33,7 @@ export const accessChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       cluster.expect(await getListPodsStatus(cluster, 'nobody-has-this-token'), 401);
       cluster.expect(await getListPodsStatus(cluster, null), 403);
-      await cluster.do('POST', serviceAccountsUrl, { metadata: { name: 'guest' } });
+      await cluster.request('POST', serviceAccountsUrl, { metadata: { name: 'guest' } });
       const token = await requestToken(cluster, 'guest');
       cluster.expect(await identify(cluster, { token }), {
         username: 'system:serviceaccount:default:guest',
@@ -47,7 +47,7 @@ export const accessChecks: readonly DiagnosisCheck[] = [
         username: 'ada',
         groups: ['system:authenticated'],
       });
-      await cluster.do('DELETE', `${serviceAccountsUrl}/guest`);
+      await cluster.request('DELETE', `${serviceAccountsUrl}/guest`);
       cluster.expect(await getListPodsStatus(cluster, token), 401);
     },
   },
@@ -55,26 +55,26 @@ export const accessChecks: readonly DiagnosisCheck[] = [
     name: 'Roles determine what a user may do.',
     suspect: 'apiserver/rbac-authorizer',
     async look(cluster) {
-      await cluster.do('POST', serviceAccountsUrl, { metadata: { name: 'reader' } });
+      await cluster.request('POST', serviceAccountsUrl, { metadata: { name: 'reader' } });
       const token = await requestToken(cluster, 'reader');
       cluster.expect(await getListPodsStatus(cluster, token), 403);
-      await cluster.do('POST', `${rbacUrl}/kube-system/roles`, {
+      await cluster.request('POST', `${rbacUrl}/kube-system/roles`, {
         metadata: { name: 'reader' },
         rules: [wildcardRule],
       });
-      await cluster.do('POST', `${rbacUrl}/default/roles`, {
+      await cluster.request('POST', `${rbacUrl}/default/roles`, {
         metadata: { name: 'reader' },
         rules: [
           { apiGroups: [''], resources: ['pods'], verbs: ['get', 'list'] },
           { ...wildcardRule, resources: ['configmaps'], resourceNames: ['open'] },
         ],
       });
-      await cluster.do('POST', `${rbacUrl}/default/rolebindings`, {
+      await cluster.request('POST', `${rbacUrl}/default/rolebindings`, {
         metadata: { name: 'reader' },
         roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'reader' },
         subjects: [{ kind: 'ServiceAccount', name: 'reader', namespace: 'default' }],
       });
-      await cluster.await(() => getListPodsStatus(cluster, token), 200);
+      await cluster.eventually(() => getListPodsStatus(cluster, token), 200);
       const forbiddenRequests = [
         ['GET', '/api/v1/namespaces/kube-system/pods'],
         ['GET', configMapsUrl],
@@ -84,22 +84,22 @@ export const accessChecks: readonly DiagnosisCheck[] = [
         ['DELETE', `${podsUrl}/some`],
       ] as const;
       for (const [method, url] of forbiddenRequests)
-        cluster.expect((await cluster.ask(method, url, { token })).status, 403);
-      cluster.expect((await cluster.ask('GET', `${configMapsUrl}/open`, { token })).status, 404);
-      await cluster.do('DELETE', `${rbacUrl}/default/rolebindings/reader`);
-      await cluster.await(() => getListPodsStatus(cluster, token), 403);
+        cluster.expect((await cluster.send(method, url, { token })).status, 403);
+      cluster.expect((await cluster.send('GET', `${configMapsUrl}/open`, { token })).status, 404);
+      await cluster.request('DELETE', `${rbacUrl}/default/rolebindings/reader`);
+      await cluster.eventually(() => getListPodsStatus(cluster, token), 403);
     },
   },
 ];
 
 async function getListPodsStatus(cluster: DiagnosisCluster, token: string | null): Promise<number> {
-  return (await cluster.ask('GET', podsUrl, { token })).status;
+  return (await cluster.send('GET', podsUrl, { token })).status;
 }
 
 async function requestToken(cluster: DiagnosisCluster, account: string): Promise<string> {
   const kind = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' };
   const url = `${serviceAccountsUrl}/${account}/token`;
-  const { status } = await cluster.do<{ status: { token: string } }>('POST', url, {
+  const { status } = await cluster.request<{ status: { token: string } }>('POST', url, {
     ...kind,
     spec: {},
   });
@@ -110,7 +110,7 @@ async function requestToken(cluster: DiagnosisCluster, account: string): Promise
 async function identify(cluster: DiagnosisCluster, credentials: { token?: string; as?: string }) {
   const kind = { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' };
   const url = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
-  const { status } = await cluster.do<{
+  const { status } = await cluster.request<{
     status: { userInfo: { username: string; groups?: string[] } };
   }>('POST', url, kind, credentials);
   const { username, groups = [] } = status.userInfo;

@@ -11,22 +11,22 @@ export const admissionChecks: readonly DiagnosisCheck[] = [
     suspect: 'apiserver/admission',
     async look(cluster) {
       const limits = [{ type: 'Container', default: { memory: '64Mi' } }];
-      await cluster.do('POST', `${namespaceUrl}/limitranges`, {
+      await cluster.request('POST', `${namespaceUrl}/limitranges`, {
         metadata: { name: 'tour' },
         spec: { limits },
       });
-      await cluster.do('POST', `${namespaceUrl}/resourcequotas`, {
+      await cluster.request('POST', `${namespaceUrl}/resourcequotas`, {
         metadata: { name: 'tour' },
         spec: { hard: { 'limits.memory': '100Mi' } },
       });
       await cluster.advanceSeconds(2);
-      const pod = await cluster.do<Stored<Pod>>('POST', podsUrl, buildPod('limited'));
+      const pod = await cluster.request<Stored<Pod>>('POST', podsUrl, buildPod('limited'));
       cluster.expect(pod.spec?.containers[0]?.resources?.limits, { memory: '64Mi' });
-      const second = await cluster.ask('POST', podsUrl, { body: buildPod('second') });
+      const second = await cluster.send('POST', podsUrl, { body: buildPod('second') });
       cluster.expect(second.status, 403);
-      await cluster.do('DELETE', `${podsUrl}/limited`);
-      await cluster.do('DELETE', `${namespaceUrl}/limitranges/tour`);
-      await cluster.do('DELETE', `${namespaceUrl}/resourcequotas/tour`);
+      await cluster.request('DELETE', `${podsUrl}/limited`);
+      await cluster.request('DELETE', `${namespaceUrl}/limitranges/tour`);
+      await cluster.request('DELETE', `${namespaceUrl}/resourcequotas/tour`);
       await cluster.advanceSeconds(2);
     },
   },

@@ -17,7 +17,7 @@ export const autoscalingChecks: readonly DiagnosisCheck[] = [
         maxReplicas: 4,
         metrics: [{ type: 'Resource', resource: { name: 'memory', target: halfOfUsage } }],
       });
-      await cluster.await(() => countReplicas(cluster, 'busy'), 4, 60);
+      await cluster.eventually(() => countReplicas(cluster, 'busy'), 4, 60);
       for (const machine of machines) machine.memoryBytes = 0;
     },
   },
@@ -26,9 +26,9 @@ export const autoscalingChecks: readonly DiagnosisCheck[] = [
     suspect: 'addons/horizontal-pod-autoscaler',
     async look(cluster) {
       await createAutoscaledDeployment(cluster, 'elastic', 1, { minReplicas: 2, maxReplicas: 3 });
-      await cluster.await(() => countReplicas(cluster, 'elastic'), 2);
+      await cluster.eventually(() => countReplicas(cluster, 'elastic'), 2);
       await scale(cluster, 'elastic', 5);
-      await cluster.await(() => countReplicas(cluster, 'elastic'), 3);
+      await cluster.eventually(() => countReplicas(cluster, 'elastic'), 3);
       await scale(cluster, 'elastic', 0);
       await cluster.advanceSeconds(20);
       cluster.expect(await countReplicas(cluster, 'elastic'), 0);
@@ -44,9 +44,9 @@ async function createAutoscaledDeployment(
   replicas: number,
   spec: object,
 ): Promise<void> {
-  await cluster.do('POST', deploymentsUrl, buildDeployment(name, { replicas }));
+  await cluster.request('POST', deploymentsUrl, buildDeployment(name, { replicas }));
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name };
-  await cluster.do('POST', autoscalersUrl, {
+  await cluster.request('POST', autoscalersUrl, {
     metadata: { name },
     spec: { scaleTargetRef, ...spec },
   });

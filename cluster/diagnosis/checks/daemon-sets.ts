@@ -10,20 +10,20 @@ export const daemonSetChecks: readonly DiagnosisCheck[] = [
     name: 'A DaemonSet runs one Pod on each node. A NoSchedule taint only keeps new Pods away.',
     suspect: 'controllers/daemonset',
     async look(cluster) {
-      await cluster.do('POST', daemonSetsUrl, buildDeployment('guard', {}));
-      await cluster.await(() => getReadyPodNodes(cluster), nodes);
+      await cluster.request('POST', daemonSetsUrl, buildDeployment('guard', {}));
+      await cluster.eventually(() => getReadyPodNodes(cluster), nodes);
       await setTaints(cluster, 'node-1', [{ key: 'tour', value: 'closed', effect: 'NoSchedule' }]);
       await cluster.advanceSeconds(5);
       cluster.expect(await getReadyPodNodes(cluster), nodes);
       const pods = await listPods(cluster, 'guard');
       const first = pods.find(({ spec }) => spec?.nodeName === 'node-1');
-      await cluster.do('DELETE', `${podsUrl}/${nameOf(first!)}`);
-      await cluster.await(async () => (await listPods(cluster, 'guard')).length, 2);
+      await cluster.request('DELETE', `${podsUrl}/${nameOf(first!)}`);
+      await cluster.eventually(async () => (await listPods(cluster, 'guard')).length, 2);
       await cluster.advanceSeconds(5);
       cluster.expect(await getReadyPodNodes(cluster), ['node-2', 'node-3']);
       await setTaints(cluster, 'node-1', []);
-      await cluster.await(() => getReadyPodNodes(cluster), nodes);
-      await cluster.do('DELETE', `${daemonSetsUrl}/guard`);
+      await cluster.eventually(() => getReadyPodNodes(cluster), nodes);
+      await cluster.request('DELETE', `${daemonSetsUrl}/guard`);
     },
   },
 ];

@@ -13,16 +13,16 @@ export const dnsChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const ports = [{ name: 'http', port: 80, targetPort: 8080 }];
       const selector = { app: 'bell' };
-      await cluster.do('POST', deploymentsUrl, buildDeployment('bell', { replicas: 2 }));
+      await cluster.request('POST', deploymentsUrl, buildDeployment('bell', { replicas: 2 }));
       const create = (name: string, spec: object) =>
-        cluster.do<Service>('POST', servicesUrl, {
+        cluster.request<Service>('POST', servicesUrl, {
           metadata: { name },
           spec: { selector, ports, ...spec },
         });
       const { spec } = await create('bell', {});
       await create('bells', { clusterIP: 'None' });
-      await cluster.await(() => lookUp(cluster, 'bell'), ['NOERROR', spec!.clusterIP!]);
-      await cluster.await(async () => (await lookUp(cluster, 'bells')).length, 3);
+      await cluster.eventually(() => lookUp(cluster, 'bell'), ['NOERROR', spec!.clusterIP!]);
+      await cluster.eventually(async () => (await lookUp(cluster, 'bells')).length, 3);
       const pods = (await listPods(cluster, 'bell')).map(({ status }) => status?.podIP ?? 'none');
       cluster.expect(await lookUp(cluster, 'bells'), ['NOERROR', ...pods.sort()]);
       cluster.expect(await lookUp(cluster, 'bell', 'AAAA'), ['NOERROR']);

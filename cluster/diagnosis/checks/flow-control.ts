@@ -1,4 +1,4 @@
-import { writeRequest } from '../../client/backend.ts';
+import { toWebRequest } from '../../client/backend.ts';
 import { adminToken } from '../cluster-options.ts';
 import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 
@@ -13,7 +13,7 @@ export const flowControlChecks: readonly DiagnosisCheck[] = [
     suspect: 'apiserver/flow-control',
     async look(cluster) {
       const requestAs = (as: string) => ({
-        web: writeRequest('GET', '/api', { token: adminToken, as }),
+        web: toWebRequest('GET', '/api', { token: adminToken, as }),
       });
       const requests = [
         ...Array.from({ length: floodSize }, () => requestAs('loud')),

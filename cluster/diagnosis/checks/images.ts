@@ -14,7 +14,7 @@ export const imageChecks: readonly DiagnosisCheck[] = [
     suspect,
     async look(cluster) {
       await expectPull(cluster, 'never', 'shop:1', 'Never', ['is not present']);
-      await cluster.do('DELETE', `${podsUrl}/never`);
+      await cluster.request('DELETE', `${podsUrl}/never`);
       await expectPull(cluster, 'first', 'shop:1', 'IfNotPresent', pulled);
       await expectPull(cluster, 'second', 'docker.io/shop:1', 'IfNotPresent', present);
       await expectPull(cluster, 'local', 'shop:1', 'Never', present);
@@ -25,7 +25,7 @@ export const imageChecks: readonly DiagnosisCheck[] = [
       await expectPull(cluster, 'host', 'localhost/shop', 'IfNotPresent', pulled);
       await expectPull(cluster, 'port', 'store:5000/shop', 'IfNotPresent', pulled);
       const tags = ['docker.io/library/shop:1', 'localhost/shop:latest', 'store:5000/shop:latest'];
-      await cluster.await(() => listTags(cluster, pullingNode, '/shop'), tags);
+      await cluster.eventually(() => listTags(cluster, pullingNode, '/shop'), tags);
     },
   },
   {
@@ -36,7 +36,7 @@ export const imageChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       for (const [index, version] of [1, 2, 3, 4, 5, 1].entries()) {
         await runImages(cluster, `tool-${index}`, [`tool:${version}`]);
-        await cluster.do('DELETE', `${podsUrl}/tool-${index}`);
+        await cluster.request('DELETE', `${podsUrl}/tool-${index}`);
         await cluster.advanceSeconds(3);
       }
       const expectTools = async (...versions: number[]) => {
@@ -64,14 +64,14 @@ function listFillers(first: number, last: number): string[] {
 
 function createPod(cluster: DiagnosisCluster, name: string, node: string, containers: Container[]) {
   for (const { image = '' } of containers) cluster.machines[node]!.images.add(image);
-  return cluster.do('POST', podsUrl, buildPod(name, { nodeName: node, containers }));
+  return cluster.request('POST', podsUrl, buildPod(name, { nodeName: node, containers }));
 }
 
 async function runImages(cluster: DiagnosisCluster, name: string, images: readonly string[]) {
   const containers = images.map((image, index) => ({ name: `part-${index}`, image }));
   await createPod(cluster, name, fullNode, containers);
   const readPhase = async () => (await cluster.get<Pod>(`${podsUrl}/${name}`)).status?.phase;
-  await cluster.await(readPhase, 'Running');
+  await cluster.eventually(readPhase, 'Running');
 }
 
 /** Creates a Pod and waits for its image-related Events to match. */
@@ -86,7 +86,7 @@ async function expectPull(
   const url = `/api/v1/namespaces/default/events?fieldSelector=involvedObject.name%3D${name}`;
   const imageEventPattern =
     /Pulling|Successfully pulled|already present|is not present|Failed to pull/;
-  await cluster.await(async () => {
+  await cluster.eventually(async () => {
     const { items } = await cluster.get<List<{ metadata?: object; message?: string }>>(url);
     return items.flatMap(({ message = '' }) => imageEventPattern.exec(message) ?? []).sort();
   }, expectedEvents);

@@ -16,7 +16,7 @@ export const ingressChecks: readonly DiagnosisCheck[] = [
         await createService(cluster, 'lift'),
       ];
       await createIngress(cluster, 'hotel', ['/', 'lobby'], ['/lift', 'lift']);
-      await cluster.await(async () => {
+      await cluster.eventually(async () => {
         const { status } = await cluster.get<Ingress>(`${ingressesUrl}/hotel`);
         return status?.loadBalancer?.ingress ?? [];
       }, [{ ip: '127.0.0.1' }]);
@@ -30,7 +30,7 @@ export const ingressChecks: readonly DiagnosisCheck[] = [
 /** Creates a Service and returns its cluster IP. */
 async function createService(cluster: DiagnosisCluster, name: string): Promise<string> {
   const spec = { ports: [{ name: 'http', port: 80 }] };
-  const service = await cluster.do<Service>('POST', servicesUrl, { metadata: { name }, spec });
+  const service = await cluster.request<Service>('POST', servicesUrl, { metadata: { name }, spec });
   return service.spec!.clusterIP!;
 }
 
@@ -41,7 +41,7 @@ function createIngress(cluster: DiagnosisCluster, name: string, ...rules: [strin
     backend: { service: { name: service, port: { name: 'http' } } },
   }));
   const spec = { rules: [{ host: `${name}.example`, http: { paths } }] };
-  return cluster.do('POST', ingressesUrl, { metadata: { name }, spec });
+  return cluster.request('POST', ingressesUrl, { metadata: { name }, spec });
 }
 
 /** Returns the backend's address and port, or the HTTP status if the request is rejected. */

@@ -16,24 +16,28 @@ export const jobChecks: readonly DiagnosisCheck[] = [
       const { metadata, ...pod } = buildPod(name, spec);
       const template = { metadata: { labels: metadata!.labels! }, ...pod };
       const job = { metadata: { name }, spec: { completions: 3, parallelism: 2, template } };
-      await cluster.do('POST', jobsUrl, job);
+      await cluster.request('POST', jobsUrl, job);
       const countRunning = async () => listContainers(cluster).length;
-      await cluster.await(countRunning, 2);
+      await cluster.eventually(countRunning, 2);
       await exitFirstContainer(cluster, 1);
-      await cluster.await(() => readJob(cluster), { succeeded: 0, failed: 1, end: 'none' });
+      await cluster.eventually(() => readJob(cluster), { succeeded: 0, failed: 1, end: 'none' });
       await cluster.advanceSeconds(5);
       cluster.expect(await countRunning(), 1);
-      await cluster.await(countRunning, 2);
+      await cluster.eventually(countRunning, 2);
       await exitFirstContainer(cluster, 0);
-      await cluster.await(() => readJob(cluster), { succeeded: 1, failed: 1, end: 'none' });
-      await cluster.await(countRunning, 2);
+      await cluster.eventually(() => readJob(cluster), { succeeded: 1, failed: 1, end: 'none' });
+      await cluster.eventually(countRunning, 2);
       await deleteSucceededPods(cluster);
       await exitFirstContainer(cluster, 0);
-      await cluster.await(() => readJob(cluster), { succeeded: 2, failed: 1, end: 'none' });
+      await cluster.eventually(() => readJob(cluster), { succeeded: 2, failed: 1, end: 'none' });
       await cluster.advanceSeconds(5);
       cluster.expect(await countRunning(), 1);
       await exitFirstContainer(cluster, 0);
-      await cluster.await(() => readJob(cluster), { succeeded: 3, failed: 1, end: 'Complete' });
+      await cluster.eventually(() => readJob(cluster), {
+        succeeded: 3,
+        failed: 1,
+        end: 'Complete',
+      });
       await cluster.advanceSeconds(15);
       cluster.expect(await countRunning(), 0);
     },
@@ -55,7 +59,8 @@ async function exitFirstContainer(cluster: DiagnosisCluster, exitCode: number): 
 
 async function deleteSucceededPods(cluster: DiagnosisCluster): Promise<void> {
   for (const { metadata, status } of await listPods(cluster, name))
-    if (status?.phase === 'Succeeded') await cluster.do('DELETE', `${podsUrl}/${metadata.name}`);
+    if (status?.phase === 'Succeeded')
+      await cluster.request('DELETE', `${podsUrl}/${metadata.name}`);
 }
 
 async function readJob(cluster: DiagnosisCluster) {

@@ -11,7 +11,7 @@ export const logChecks: readonly DiagnosisCheck[] = [
     suspect: 'addons/log-collector',
     async look(cluster) {
       const length = text.indexOf('\n') + 1;
-      await cluster.await(() => collect(cluster), ['deliver ding', `read up to ${length}`]);
+      await cluster.eventually(() => collect(cluster), ['deliver ding', `read up to ${length}`]);
     },
   },
 ];

@@ -31,7 +31,7 @@ export const memberChecks: readonly DiagnosisCheck[] = [
       for (const value of ['a', 'b', 'c'])
         await cluster.etcd({ call: 'put', key: '/members/letter', value });
       await cluster.interfere({ do: 'start-member', member: follower });
-      await cluster.await(() => describeRevisions(cluster), 'the same revision on all three');
+      await cluster.eventually(() => describeRevisions(cluster), 'the same revision on all three');
       for (const member of [1, 2, 3]) await cluster.interfere({ do: 'stop-member', member });
       for (const member of [1, 2, 3]) await cluster.interfere({ do: 'start-member', member });
       await cluster.advanceSeconds(5);
@@ -40,7 +40,7 @@ export const memberChecks: readonly DiagnosisCheck[] = [
         kvs.map(({ value }) => value),
         ['c'],
       );
-      await cluster.await(() => describeRevisions(cluster), 'the same revision on all three');
+      await cluster.eventually(() => describeRevisions(cluster), 'the same revision on all three');
     },
   },
 ];
@@ -54,7 +54,7 @@ async function waitForLeader(cluster: DiagnosisCluster): Promise<{ readonly lead
       ? 'all members agree on the leader'
       : [...views].join('; ');
   };
-  await cluster.await(describeAgreement, 'all members agree on the leader');
+  await cluster.eventually(describeAgreement, 'all members agree on the leader');
   return (await cluster.etcd({ call: 'status' }))[0]!;
 }
 

@@ -15,12 +15,12 @@ export const nodeStartupChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Nodes register and become ready.',
     suspect: 'kubelet/node-registration-heartbeat',
-    look: (cluster) => cluster.await(() => findNodes(cluster, isReady), nodes),
+    look: (cluster) => cluster.eventually(() => findNodes(cluster, isReady), nodes),
   },
   {
     name: 'Ready nodes have no taints.',
     suspect: 'controllers/node-lifecycle',
-    look: (cluster) => cluster.await(() => findNodes(cluster, hasNoTaint), nodes),
+    look: (cluster) => cluster.eventually(() => findNodes(cluster, hasNoTaint), nodes),
   },
   {
     name: 'A kubelet keeps sending heartbeats for its node.',
@@ -84,14 +84,14 @@ export const nodeFailureChecks: readonly DiagnosisCheck[] = [
           tolerationSeconds: 20,
         }),
       );
-      await cluster.do('POST', deploymentsUrl, deployment);
-      await cluster.await(async () => (await getReadyPodNodes(cluster)).length, 3);
+      await cluster.request('POST', deploymentsUrl, deployment);
+      await cluster.eventually(async () => (await getReadyPodNodes(cluster)).length, 3);
       const [lostNode = ''] = await getReadyPodNodes(cluster);
       await cluster.interfere({ do: 'cut-node', node: lostNode });
       await cluster.advanceSeconds(20);
       cluster.expect(await describeNode(cluster, lostNode), 'Ready True, taints: none');
       const unreachable = 'Ready Unknown, taints: node.kubernetes.io/unreachable';
-      await cluster.await(() => describeNode(cluster, lostNode), unreachable, 60);
+      await cluster.eventually(() => describeNode(cluster, lostNode), unreachable, 60);
       await cluster.advanceSeconds(10);
       cluster.expect(
         (await getReadyPodNodes(cluster)).length < 3 ? 'not yet' : 'too early',
@@ -101,9 +101,13 @@ export const nodeFailureChecks: readonly DiagnosisCheck[] = [
         const podNodes = await getReadyPodNodes(cluster);
         return podNodes.length === 3 && !podNodes.includes(lostNode);
       };
-      await cluster.await(isReplaced, true, 60);
+      await cluster.eventually(isReplaced, true, 60);
       await cluster.interfere({ do: 'reconnect-node', node: lostNode });
-      await cluster.await(() => describeNode(cluster, lostNode), 'Ready True, taints: none', 60);
+      await cluster.eventually(
+        () => describeNode(cluster, lostNode),
+        'Ready True, taints: none',
+        60,
+      );
     },
   },
 ];

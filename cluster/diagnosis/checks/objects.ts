@@ -12,15 +12,15 @@ export const objectChecks: readonly DiagnosisCheck[] = [
     suspect: 'apiserver/registry',
     async look(cluster) {
       const first = await create(cluster, 'one', { tour: '1', color: 'red' });
-      const duplicate = await cluster.ask('POST', url, { body: { metadata: { name: 'one' } } });
+      const duplicate = await cluster.send('POST', url, { body: { metadata: { name: 'one' } } });
       cluster.expect(duplicate.status, 409);
-      const same = await cluster.do<ConfigMap>('PUT', `${url}/one`, first);
+      const same = await cluster.request<ConfigMap>('PUT', `${url}/one`, first);
       cluster.expect(
         versionOf(same) === versionOf(first) ? 'no new version' : 'a new version',
         'no new version',
       );
-      await cluster.do('PUT', `${url}/one`, { ...first, data: { x: '1' } });
-      const stale = await cluster.ask('PUT', `${url}/one`, {
+      await cluster.request('PUT', `${url}/one`, { ...first, data: { x: '1' } });
+      const stale = await cluster.send('PUT', `${url}/one`, {
         body: { ...first, data: { x: '2' } },
       });
       cluster.expect(stale.status, 409);
@@ -44,8 +44,8 @@ export const objectChecks: readonly DiagnosisCheck[] = [
         `${labeledUrl}&watch=true&resourceVersion=${resourceVersion}`,
       );
       const created = await create(cluster, 'four', { tour: '4' });
-      await cluster.do('PUT', `${url}/four`, { ...created, data: { x: '1' } });
-      await cluster.do('DELETE', `${url}/four`);
+      await cluster.request('PUT', `${url}/four`, { ...created, data: { x: '1' } });
+      await cluster.request('DELETE', `${url}/four`);
       await cluster.advanceSeconds(1);
       const events = drainEvents() as { type: string; object: List<ConfigMap>['items'][number] }[];
       cluster.expect(
@@ -59,18 +59,18 @@ export const objectChecks: readonly DiagnosisCheck[] = [
     suspect: 'apiserver/registry',
     async look(cluster) {
       const metadata = { name: 'held', finalizers: ['tour/hold'] };
-      await cluster.do('POST', url, { metadata });
-      await cluster.do('DELETE', `${url}/held`);
+      await cluster.request('POST', url, { metadata });
+      await cluster.request('DELETE', `${url}/held`);
       const held = await cluster.get<ConfigMap>(`${url}/held`);
       cluster.expect(
         held.metadata?.deletionTimestamp ? 'being deleted' : 'unchanged',
         'being deleted',
       );
-      await cluster.do('PUT', `${url}/held`, {
+      await cluster.request('PUT', `${url}/held`, {
         ...held,
         metadata: { ...held.metadata, finalizers: [] },
       });
-      cluster.expect((await cluster.ask('GET', `${url}/held`)).status, 404);
+      cluster.expect((await cluster.send('GET', `${url}/held`)).status, 404);
     },
   },
   {
@@ -97,7 +97,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
 ];
 
 function create(cluster: DiagnosisCluster, name: string, labels: Record<string, string>) {
-  return cluster.do<ConfigMap>('POST', url, { metadata: { name, labels } });
+  return cluster.request<ConfigMap>('POST', url, { metadata: { name, labels } });
 }
 
 function versionOf({ metadata }: ConfigMap): string | undefined {

@@ -31,25 +31,29 @@ export const operatorChecks: readonly DiagnosisCheck[] = [
     name: "A Website's objects are created and restored. Deleting the Website removes them all.",
     suspect: 'controllers/operator',
     async look(cluster) {
-      await cluster.do('POST', crdsUrl, websiteDefinition);
+      await cluster.request('POST', crdsUrl, websiteDefinition);
       const spec = { html: 'Open today', replicas: 2, image: 'web' };
       const site = { apiVersion: 'course.example/v1', kind: 'Website', spec };
-      await cluster.do('POST', websitesUrl, { ...site, metadata: { name: 'kiosk' } });
-      await cluster.await(() => getReadyStatus(cluster), 'True', timeoutSeconds);
-      await cluster.await(() => countChildren(cluster), [1, 1, 1], timeoutSeconds);
-      await cluster.await(() => listDirectoryEntries(cluster), ['default.kiosk'], timeoutSeconds);
+      await cluster.request('POST', websitesUrl, { ...site, metadata: { name: 'kiosk' } });
+      await cluster.eventually(() => getReadyStatus(cluster), 'True', timeoutSeconds);
+      await cluster.eventually(() => countChildren(cluster), [1, 1, 1], timeoutSeconds);
+      await cluster.eventually(
+        () => listDirectoryEntries(cluster),
+        ['default.kiosk'],
+        timeoutSeconds,
+      );
       const [first] = await listChildren<Deployment>(cluster, deploymentsUrl);
-      await cluster.do('DELETE', `${deploymentsUrl}/${first!.metadata!.name}`);
-      await cluster.await(() => countAvailable(cluster), [2], timeoutSeconds);
-      await cluster.do('DELETE', `${websitesUrl}/kiosk`);
-      await cluster.await(
-        async () => (await cluster.ask('GET', `${websitesUrl}/kiosk`)).status,
+      await cluster.request('DELETE', `${deploymentsUrl}/${first!.metadata!.name}`);
+      await cluster.eventually(() => countAvailable(cluster), [2], timeoutSeconds);
+      await cluster.request('DELETE', `${websitesUrl}/kiosk`);
+      await cluster.eventually(
+        async () => (await cluster.send('GET', `${websitesUrl}/kiosk`)).status,
         404,
         timeoutSeconds,
       );
-      await cluster.await(() => countChildren(cluster), [0, 0, 0], timeoutSeconds);
-      await cluster.await(() => listDirectoryEntries(cluster), [], timeoutSeconds);
-      await cluster.do('DELETE', `${crdsUrl}/${websiteDefinition.metadata!.name}`);
+      await cluster.eventually(() => countChildren(cluster), [0, 0, 0], timeoutSeconds);
+      await cluster.eventually(() => listDirectoryEntries(cluster), [], timeoutSeconds);
+      await cluster.request('DELETE', `${crdsUrl}/${websiteDefinition.metadata!.name}`);
     },
   },
 ];
@@ -77,6 +81,6 @@ async function countAvailable(cluster: DiagnosisCluster): Promise<(number | unde
 }
 
 async function listDirectoryEntries(cluster: DiagnosisCluster): Promise<string[]> {
-  const { data = {} }: ConfigMap = (await cluster.ask('GET', directoryUrl)).body;
+  const { data = {} }: ConfigMap = (await cluster.send('GET', directoryUrl)).body;
   return Object.keys(data);
 }

@@ -12,9 +12,9 @@ export const patchChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const url = `${namespaceUrl}/configmaps`;
       const data = { soup: '3', cake: '4', tea: '2' };
-      await cluster.do('POST', url, { metadata: { name: 'menu' }, data });
+      await cluster.request('POST', url, { metadata: { name: 'menu' }, data });
       const patch = { data: { soup: '5', cake: null } };
-      const menu = await cluster.do<ConfigMap>('PATCH', `${url}/menu`, patch);
+      const menu = await cluster.request<ConfigMap>('PATCH', `${url}/menu`, patch);
       cluster.expect(menu.data, { soup: '5', tea: '2' });
     },
   },
@@ -24,16 +24,16 @@ export const patchChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const url = `${namespaceUrl}/services`;
       const ports = [80, 81, 82].map((port) => ({ name: `port-${port}`, port }));
-      await cluster.do('POST', url, { metadata: { name: 'patched' }, spec: { ports } });
+      await cluster.request('POST', url, { metadata: { name: 'patched' }, spec: { ports } });
       const changes = [
         { port: 81, targetPort: 8081 },
         { port: 82, $patch: 'delete' },
       ];
       const patch = { spec: { ports: changes } };
-      const { spec } = await cluster.do<Service>('PATCH', `${url}/patched`, patch, strategic);
+      const { spec } = await cluster.request<Service>('PATCH', `${url}/patched`, patch, strategic);
       const targets = spec?.ports?.map(({ name, targetPort }) => `${name} to ${targetPort}`);
       cluster.expect(targets, ['port-80 to 80', 'port-81 to 8081']);
-      await cluster.do('DELETE', `${url}/patched`);
+      await cluster.request('DELETE', `${url}/patched`);
     },
   },
 ];

@@ -12,20 +12,23 @@ export const podChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       const initContainers: Container[] = [{ name: 'prepare', image: 'web' }];
       await createPod(cluster, 'shop', { initContainers });
-      await cluster.await(async () => listStarts(cluster, 'shop'), ['prepare']);
+      await cluster.eventually(async () => listStarts(cluster, 'shop'), ['prepare']);
       await cluster.advanceSeconds(5);
       cluster.expect(listStarts(cluster, 'shop'), ['prepare']);
       await exitLatestContainer(cluster, 'shop', 0);
-      await cluster.await(async () => listStarts(cluster, 'shop'), ['prepare', 'main']);
+      await cluster.eventually(async () => listStarts(cluster, 'shop'), ['prepare', 'main']);
       await exitLatestContainer(cluster, 'shop', 1);
-      await cluster.await(async () => listStarts(cluster, 'shop'), ['prepare', 'main', 'main']);
-      await cluster.await(async () => (await readPod(cluster, 'shop')).restarts, 1);
+      await cluster.eventually(
+        async () => listStarts(cluster, 'shop'),
+        ['prepare', 'main', 'main'],
+      );
+      await cluster.eventually(async () => (await readPod(cluster, 'shop')).restarts, 1);
       for (const [name, exitCode] of [
         ['done', 0],
         ['broken', 3],
       ] as const) {
         await createPod(cluster, name, { restartPolicy: exitCode === 0 ? 'OnFailure' : 'Never' });
-        await cluster.await(async () => listStarts(cluster, name), ['main']);
+        await cluster.eventually(async () => listStarts(cluster, name), ['main']);
         await exitLatestContainer(cluster, name, exitCode);
       }
       await cluster.advanceSeconds(30);
@@ -43,23 +46,23 @@ export const podChecks: readonly DiagnosisCheck[] = [
         const { phase, ready, reason } = await readPod(cluster, name);
         return { phase, ready, reason };
       };
-      await cluster.await(statusReader('shop'), {
+      await cluster.eventually(statusReader('shop'), {
         phase: 'Running',
         ready: true,
         reason: undefined,
       });
-      await cluster.await(statusReader('done'), {
+      await cluster.eventually(statusReader('done'), {
         phase: 'Succeeded',
         ready: false,
         reason: 'PodCompleted',
       });
-      await cluster.await(statusReader('broken'), {
+      await cluster.eventually(statusReader('broken'), {
         phase: 'Failed',
         ready: false,
         reason: 'PodFailed',
       });
       await createPod(cluster, 'waits', { initContainers: [{ name: 'prepare', image: 'web' }] });
-      await cluster.await(statusReader('waits'), {
+      await cluster.eventually(statusReader('waits'), {
         phase: 'Pending',
         ready: false,
         reason: 'ContainersNotReady',
@@ -86,7 +89,7 @@ export const podChecks: readonly DiagnosisCheck[] = [
       await cluster.advanceSeconds(12);
       cluster.expect(await readProbedPod(), { ready: false, restarts: 0 });
       machine.probeFailure = '';
-      await cluster.await(readProbedPod, { ready: true, restarts: 0 });
+      await cluster.eventually(readProbedPod, { ready: true, restarts: 0 });
       await createPod(
         cluster,
         'slow',
@@ -98,9 +101,9 @@ export const podChecks: readonly DiagnosisCheck[] = [
       machine.probeFailure = 'connection refused';
       await cluster.advanceSeconds(16);
       cluster.expect(await readProbedPod(), { ready: false, restarts: 0 });
-      await cluster.await(readProbedPod, { ready: false, restarts: 1 }, 60);
+      await cluster.eventually(readProbedPod, { ready: false, restarts: 1 }, 60);
       machine.probeFailure = '';
-      await cluster.await(readProbedPod, { ready: true, restarts: 1 });
+      await cluster.eventually(readProbedPod, { ready: true, restarts: 1 });
     },
   },
 ];
@@ -112,7 +115,7 @@ function createPod(
   container: Partial<Container> = {},
 ) {
   const nodeSelector = { 'kubernetes.io/hostname': node };
-  return cluster.do('POST', podsUrl, buildPod(name, { nodeSelector, ...spec }, container));
+  return cluster.request('POST', podsUrl, buildPod(name, { nodeSelector, ...spec }, container));
 }
 
 function getStartCommands(cluster: DiagnosisCluster, name: string) {

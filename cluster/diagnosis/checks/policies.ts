@@ -17,7 +17,7 @@ export const policyChecks: readonly DiagnosisCheck[] = [
     suspect: 'proxy/network-policy',
     async look(cluster) {
       await createPods(cluster);
-      await cluster.await(
+      await cluster.eventually(
         () => listAllowedClients(cluster, 80),
         ['bank/guard', 'watch/guard', 'watch/cook'],
       );
@@ -35,9 +35,12 @@ export const policyChecks: readonly DiagnosisCheck[] = [
         podSelector: {},
         ingress: [{ from: [{ podSelector: {} }] }],
       });
-      await cluster.await(() => listAllowedClients(cluster, 80), ['bank/guard', 'watch/guard']);
+      await cluster.eventually(
+        () => listAllowedClients(cluster, 80),
+        ['bank/guard', 'watch/guard'],
+      );
       await createPolicy(cluster, 'stay-inside', { podSelector: {}, policyTypes: ['Egress'] });
-      await cluster.await(() => listAllowedClients(cluster, 80), ['watch/guard']);
+      await cluster.eventually(() => listAllowedClients(cluster, 80), ['watch/guard']);
     },
   },
 ];
@@ -45,15 +48,15 @@ export const policyChecks: readonly DiagnosisCheck[] = [
 /** Creates Pods that no scheduler picks up, so they use no node capacity. */
 async function createPods(cluster: DiagnosisCluster): Promise<void> {
   for (const name of ['bank', 'watch'])
-    await cluster.do('POST', '/api/v1/namespaces', { metadata: { name } });
+    await cluster.request('POST', '/api/v1/namespaces', { metadata: { name } });
   for (const { pod } of pods) {
     const url = `/api/v1/namespaces/${pod.namespace}/pods`;
-    await cluster.do('POST', url, buildPod(pod.name, { schedulerName: 'none' }));
+    await cluster.request('POST', url, buildPod(pod.name, { schedulerName: 'none' }));
   }
 }
 
 function createPolicy(cluster: DiagnosisCluster, name: string, spec: object) {
-  return cluster.do('POST', policiesUrl, { metadata: { name }, spec });
+  return cluster.request('POST', policiesUrl, { metadata: { name }, spec });
 }
 
 /** Lists the Pods that can connect to the `vault` Pod on this port. */

@@ -64,10 +64,10 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
       const requests = { cpu: '1500m' };
       const onFirstNode = { nodeSelector: { [hostnameLabel]: 'node-1' } };
       const exact = buildPod('exact', onFirstNode, { resources: { requests } });
-      await cluster.do('POST', podsUrl, exact);
+      await cluster.request('POST', podsUrl, exact);
       await waitForPlacement(cluster, { exact: 'node-1' });
       const { 'big-2': freedNode = '' } = await getPlacement(cluster, big);
-      await cluster.do('DELETE', `${podsUrl}/big-2`);
+      await cluster.request('DELETE', `${podsUrl}/big-2`);
       await waitForPlacement(cluster, { 'too-much': freedNode }, 60);
       await removePods(cluster);
     },
@@ -88,7 +88,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
         usual: 'none',
         patient: 'none',
       });
-      await cluster.do('DELETE', `${podsUrl}/holder`);
+      await cluster.request('DELETE', `${podsUrl}/holder`);
       await waitForPlacement(cluster, { usual: 'none', patient: 'node-1' }, 60);
       await removePods(cluster);
     },
@@ -102,8 +102,8 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
       const nodeSelector = { [hostnameLabel]: 'node-1' };
       const resources = { requests: { cpu: '1250m' } };
       const useful = { nodeSelector, priorityClassName: 'useful' };
-      await cluster.do('POST', podsUrl, buildPod('useful', useful, { resources }));
-      await cluster.do('POST', podsUrl, buildPod('spare', { nodeSelector }, { resources }));
+      await cluster.request('POST', podsUrl, buildPod('useful', useful, { resources }));
+      await cluster.request('POST', podsUrl, buildPod('spare', { nodeSelector }, { resources }));
       await waitForPlacement(cluster, { useful: 'node-1', spare: 'node-1' });
       await createBigPod(cluster, 'urgent', { nodeSelector, priorityClassName: 'urgent' });
       await waitForPlacement(cluster, { useful: 'node-1', spare: 'none', urgent: 'node-1' }, 60);
@@ -119,7 +119,7 @@ async function createPriorityClass(
   preemptionPolicy = 'PreemptLowerPriority',
 ): Promise<void> {
   const body = { metadata: { name }, value, preemptionPolicy };
-  await cluster.do('POST', '/apis/scheduling.k8s.io/v1/priorityclasses', body);
+  await cluster.request('POST', '/apis/scheduling.k8s.io/v1/priorityclasses', body);
 }
 
 function termFor(operator: string, values: string[]) {
@@ -141,5 +141,5 @@ async function createBigPod(
   spec: Partial<PodSpec> = {},
 ): Promise<void> {
   const resources = { requests: { cpu: '2500m', memory: '1Gi' } };
-  await cluster.do('POST', podsUrl, buildPod(name, spec, { resources }));
+  await cluster.request('POST', podsUrl, buildPod(name, spec, { resources }));
 }

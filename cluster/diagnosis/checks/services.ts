@@ -12,22 +12,22 @@ export const serviceChecks: readonly DiagnosisCheck[] = [
     suspect: 'proxy/endpointslice-controller',
     async look(cluster) {
       const readinessProbe = { httpGet: { port: 8080 }, periodSeconds: 1, failureThreshold: 1 };
-      await cluster.do(
+      await cluster.request(
         'POST',
         deploymentsUrl,
         buildDeployment('door', { replicas: 3 }, { readinessProbe }),
       );
-      await cluster.do('POST', servicesUrl, {
+      await cluster.request('POST', servicesUrl, {
         metadata: { name: 'door' },
         spec: { selector: { app: 'door' }, ports: [{ port: 80, targetPort: 8080 }] },
       });
-      await cluster.await(async () => (await readEndpoints(cluster)).ready.length, 3);
+      await cluster.eventually(async () => (await readEndpoints(cluster)).ready.length, 3);
       cluster.expect((await readEndpoints(cluster)).ready, await listPodIps(cluster));
       for (const machine of Object.values(cluster.machines)) machine.probeFailure = 'not now';
-      await cluster.await(async () => (await readEndpoints(cluster)).ready, []);
+      await cluster.eventually(async () => (await readEndpoints(cluster)).ready, []);
       cluster.expect((await readEndpoints(cluster)).others, await listPodIps(cluster));
       for (const machine of Object.values(cluster.machines)) machine.probeFailure = '';
-      await cluster.await(async () => (await readEndpoints(cluster)).ready.length, 3);
+      await cluster.eventually(async () => (await readEndpoints(cluster)).ready.length, 3);
     },
   },
   {
@@ -48,7 +48,7 @@ export const serviceChecks: readonly DiagnosisCheck[] = [
         'about 400 each',
       );
       await scale(cluster, 'door', 0);
-      await cluster.await(async () => (await listPodIps(cluster)).length, 0);
+      await cluster.eventually(async () => (await listPodIps(cluster)).length, 0);
       await cluster.advanceSeconds(2);
       cluster.expect(await cluster.dial(dial), ['refused']);
     },

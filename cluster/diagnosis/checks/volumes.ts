@@ -13,8 +13,8 @@ export const volumeChecks: readonly DiagnosisCheck[] = [
     async look(cluster) {
       for (const size of ['20Gi', '1Gi', '5Gi']) await createVolume(cluster, size);
       await createClaim(cluster);
-      await cluster.await(() => describeClaim(cluster), 'Bound to disk-5gi');
-      await cluster.await(() => getVolumePhase(cluster, 'disk-5gi'), 'Bound');
+      await cluster.eventually(() => describeClaim(cluster), 'Bound to disk-5gi');
+      await cluster.eventually(() => getVolumePhase(cluster, 'disk-5gi'), 'Bound');
       cluster.expect(await getVolumePhase(cluster, 'disk-20gi'), 'Available');
     },
   },
@@ -22,18 +22,18 @@ export const volumeChecks: readonly DiagnosisCheck[] = [
     name: 'After a claim is deleted, no new claim gets its data.',
     suspect: 'controllers/pv-binder',
     async look(cluster) {
-      await cluster.do('DELETE', `${claimsUrl}/data`);
-      await cluster.await(() => getVolumePhase(cluster, 'disk-5gi'), 'Released');
+      await cluster.request('DELETE', `${claimsUrl}/data`);
+      await cluster.eventually(() => getVolumePhase(cluster, 'disk-5gi'), 'Released');
       await createClaim(cluster);
-      await cluster.await(() => describeClaim(cluster), 'Bound to disk-20gi');
-      await cluster.do('DELETE', `${claimsUrl}/data`);
+      await cluster.eventually(() => describeClaim(cluster), 'Bound to disk-20gi');
+      await cluster.request('DELETE', `${claimsUrl}/data`);
     },
   },
 ];
 
 async function createVolume(cluster: DiagnosisCluster, size: string): Promise<void> {
   const source = { hostPath: { path: '/data' } };
-  await cluster.do('POST', volumesUrl, {
+  await cluster.request('POST', volumesUrl, {
     metadata: { name: `disk-${size.toLowerCase()}` },
     spec: { accessModes, capacity: { storage: size }, ...source },
   });
@@ -41,7 +41,7 @@ async function createVolume(cluster: DiagnosisCluster, size: string): Promise<vo
 
 async function createClaim(cluster: DiagnosisCluster): Promise<void> {
   const resources = { requests: { storage: '3Gi' } };
-  await cluster.do('POST', claimsUrl, {
+  await cluster.request('POST', claimsUrl, {
     metadata: { name: 'data' },
     spec: { accessModes, resources, storageClassName: '' },
   });

@@ -21,33 +21,33 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     name: 'A Deployment gets its desired number of Pods, and each deleted Pod is replaced.',
     suspect: 'controllers/replicaset',
     async look(cluster) {
-      await cluster.do('POST', podsUrl, buildPod('store'));
-      await cluster.do('POST', deploymentsUrl, buildDeployment('store', { replicas: 3 }));
-      await cluster.await(() => describeReadiness(cluster, 'store'), '4 Pods, 4 ready');
-      await cluster.do('DELETE', `${podsUrl}/store`);
-      await cluster.await(() => describeReadiness(cluster, 'store'), '3 Pods, 3 ready');
+      await cluster.request('POST', podsUrl, buildPod('store'));
+      await cluster.request('POST', deploymentsUrl, buildDeployment('store', { replicas: 3 }));
+      await cluster.eventually(() => describeReadiness(cluster, 'store'), '4 Pods, 4 ready');
+      await cluster.request('DELETE', `${podsUrl}/store`);
+      await cluster.eventually(() => describeReadiness(cluster, 'store'), '3 Pods, 3 ready');
       // The replacement is created while the old Pod is still terminating.
       const machines = Object.values(cluster.machines);
       for (const machine of machines) machine.isStalled = true;
       const [first] = await listPods(cluster, 'store');
-      await cluster.do('DELETE', `${podsUrl}/${nameOf(first!)}`);
-      await cluster.await(async () => (await listPods(cluster, 'store')).length, 4);
+      await cluster.request('DELETE', `${podsUrl}/${nameOf(first!)}`);
+      await cluster.eventually(async () => (await listPods(cluster, 'store')).length, 4);
       for (const machine of machines) machine.isStalled = false;
-      await cluster.await(() => describeReadiness(cluster, 'store'), '3 Pods, 3 ready');
+      await cluster.eventually(() => describeReadiness(cluster, 'store'), '3 Pods, 3 ready');
       await cluster.advanceSeconds(5);
       cluster.expect(await describeReadiness(cluster, 'store'), '3 Pods, 3 ready');
       await scale(cluster, 'store', 1);
-      await cluster.await(() => describeReadiness(cluster, 'store'), '1 Pods, 1 ready');
+      await cluster.eventually(() => describeReadiness(cluster, 'store'), '1 Pods, 1 ready');
     },
   },
   {
     name: 'A ReplicaSet adopts Pods that match its selector and have no owner.',
     suspect: 'controllers/replicaset',
     async look(cluster) {
-      await cluster.do('POST', podsUrl, buildPod('flock'));
+      await cluster.request('POST', podsUrl, buildPod('flock'));
       const { spec } = buildDeployment('flock', { replicas: 2 });
-      await cluster.do('POST', replicaSetsUrl, { metadata: { name: 'flock' }, spec });
-      await cluster.await(() => describeReadiness(cluster, 'flock'), '2 Pods, 2 ready');
+      await cluster.request('POST', replicaSetsUrl, { metadata: { name: 'flock' }, spec });
+      await cluster.eventually(() => describeReadiness(cluster, 'flock'), '2 Pods, 2 ready');
       const { metadata } = await cluster.get<Pod>(`${podsUrl}/flock`);
       cluster.expect(
         (metadata?.ownerReferences ?? []).map(({ name }) => name),
@@ -59,10 +59,10 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     name: 'After an interruption, controllers catch up on what they missed.',
     suspect: 'controllers/informer-workqueue',
     async look(cluster) {
-      await cluster.do('DELETE', `${podsUrl}/flock`, { gracePeriodSeconds: 0 });
+      await cluster.request('DELETE', `${podsUrl}/flock`, { gracePeriodSeconds: 0 });
       const { revision } = await cluster.etcd({ call: 'put', key: '/tour/last', value: '' });
       await cluster.etcd({ call: 'compact', revision });
-      await cluster.await(() => describeReadiness(cluster, 'flock'), '2 Pods, 2 ready');
+      await cluster.eventually(() => describeReadiness(cluster, 'flock'), '2 Pods, 2 ready');
     },
   },
   {
@@ -70,10 +70,16 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     suspect: 'controllers/deployment-rollout',
     async look(cluster) {
       const strategy = { rollingUpdate: { maxSurge: '10%', maxUnavailable: 0 } };
-      await cluster.do('POST', deploymentsUrl, buildDeployment('roll', { replicas: 4, strategy }));
-      await cluster.await(() => describeReadiness(cluster, 'roll'), '4 Pods, 4 ready');
+      await cluster.request(
+        'POST',
+        deploymentsUrl,
+        buildDeployment('roll', { replicas: 4, strategy }),
+      );
+      await cluster.eventually(() => describeReadiness(cluster, 'roll'), '4 Pods, 4 ready');
       const { spec } = buildDeployment('roll', {}, { image: 'web:2' });
-      await cluster.do('PATCH', `${deploymentsUrl}/roll`, { spec: { template: spec!.template } });
+      await cluster.request('PATCH', `${deploymentsUrl}/roll`, {
+        spec: { template: spec!.template },
+      });
       let [fewest, most] = [4, 4];
       const readPods = async () => {
         const pods = await listPods(cluster, 'roll');
@@ -81,9 +87,9 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
         most = Math.max(most, pods.filter(({ metadata }) => !metadata.deletionTimestamp).length);
         return pods.map(({ spec: pod }) => pod!.containers[0]!.image);
       };
-      await cluster.await(readPods, ['web:2', 'web:2', 'web:2', 'web:2'], 60);
+      await cluster.eventually(readPods, ['web:2', 'web:2', 'web:2', 'web:2'], 60);
       cluster.expect({ fewest, most }, { fewest: 4, most: 5 });
-      await cluster.await(() => statusOf(cluster, 'roll'), {
+      await cluster.eventually(() => statusOf(cluster, 'roll'), {
         replicas: 4,
         updatedReplicas: 4,
         readyReplicas: 4,
@@ -103,20 +109,22 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
         return `${sets.items.length} ReplicaSets, ${(await listPods(cluster, app)).length} Pods`;
       };
       for (const name of ['family', 'orphans']) {
-        await cluster.do('POST', deploymentsUrl, buildDeployment(name, { replicas: 2 }));
-        await cluster.await(() => count(name), '1 ReplicaSets, 2 Pods');
+        await cluster.request('POST', deploymentsUrl, buildDeployment(name, { replicas: 2 }));
+        await cluster.eventually(() => count(name), '1 ReplicaSets, 2 Pods');
       }
-      await cluster.do('DELETE', `${deploymentsUrl}/family`, { propagationPolicy: 'Background' });
-      await cluster.await(() => count('family'), '0 ReplicaSets, 0 Pods', 60);
-      await cluster.do('DELETE', `${deploymentsUrl}/orphans`, { propagationPolicy: 'Orphan' });
-      await cluster.await(async () => {
+      await cluster.request('DELETE', `${deploymentsUrl}/family`, {
+        propagationPolicy: 'Background',
+      });
+      await cluster.eventually(() => count('family'), '0 ReplicaSets, 0 Pods', 60);
+      await cluster.request('DELETE', `${deploymentsUrl}/orphans`, { propagationPolicy: 'Orphan' });
+      await cluster.eventually(async () => {
         const { items } = await cluster.get<List<Deployment>>(deploymentsUrl);
         return items.some((each) => nameOf(each) === 'orphans');
       }, false);
       await cluster.advanceSeconds(5);
       cluster.expect(await count('orphans'), '1 ReplicaSets, 2 Pods');
-      await cluster.do('DELETE', `${replicaSetsUrl}?labelSelector=app%3Dorphans`);
-      await cluster.await(() => count('orphans'), '0 ReplicaSets, 0 Pods', 60);
+      await cluster.request('DELETE', `${replicaSetsUrl}?labelSelector=app%3Dorphans`);
+      await cluster.eventually(() => count('orphans'), '0 ReplicaSets, 0 Pods', 60);
     },
   },
   {
@@ -126,7 +134,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
       const { spec } = buildDeployment('tale', { replicas: 3 });
       const set = { metadata: { name: 'tale' }, spec: { ...spec, serviceName: 'tale' } };
       const patchSpec = (specPatch: object) =>
-        cluster.do('PATCH', `${statefulSetsUrl}/tale`, { spec: specPatch });
+        cluster.request('PATCH', `${statefulSetsUrl}/tale`, { spec: specPatch });
       let isInOrder = true;
       const readPods = async () => {
         const pods = await listPods(cluster, 'tale');
@@ -135,17 +143,17 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
         const ready = pods.filter((pod) => isReady(pod) && !pod.metadata.deletionTimestamp);
         return ready.map((pod) => `${nameOf(pod)} ${pod.spec!.containers[0]!.image}`);
       };
-      await cluster.do('POST', statefulSetsUrl, set);
-      await cluster.await(readPods, ['tale-0 web', 'tale-1 web', 'tale-2 web']);
+      await cluster.request('POST', statefulSetsUrl, set);
+      await cluster.eventually(readPods, ['tale-0 web', 'tale-1 web', 'tale-2 web']);
       cluster.expect({ isInOrder }, { isInOrder: true });
       const { spec: nextSpec } = buildDeployment('tale', {}, { image: 'web:2' });
       const updateStrategy = { rollingUpdate: { partition: 1 } };
       await patchSpec({ template: nextSpec!.template, updateStrategy });
-      await cluster.await(readPods, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2'], 60);
-      await cluster.do('DELETE', `${podsUrl}/tale-0`);
-      await cluster.await(readPods, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2']);
+      await cluster.eventually(readPods, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2'], 60);
+      await cluster.request('DELETE', `${podsUrl}/tale-0`);
+      await cluster.eventually(readPods, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2']);
       await patchSpec({ replicas: 1 });
-      await cluster.await(readPods, ['tale-0 web']);
+      await cluster.eventually(readPods, ['tale-0 web']);
     },
   },
 ];

@@ -16,7 +16,7 @@ it('a full cluster rejects new objects but still allows scaling down and deletin
   const cluster = simulateCluster(await loadReferences(), FakeMachine);
   const labels = { app: 'web' };
   const spec = { containers: [{ name: 'web', image: 'web' }] };
-  await cluster.do('POST', deployments, {
+  await cluster.request('POST', deployments, {
     metadata: { name: 'web' },
     spec: {
       replicas: 3,
@@ -24,25 +24,25 @@ it('a full cluster rejects new objects but still allows scaling down and deletin
       template: { metadata: { labels }, spec },
     },
   });
-  await cluster.do('POST', configMaps, { metadata: { name: 'a' } });
-  await cluster.backend.pass(5);
+  await cluster.request('POST', configMaps, { metadata: { name: 'a' } });
+  await cluster.backend.advance(5);
   vi.spyOn(EtcdCluster.prototype, 'hasRoom', 'get').mockReturnValue(false);
   const countPods = async () => (await cluster.get('/api/v1/namespaces/default/pods')).items.length;
-  await expect(cluster.do('POST', configMaps, { metadata: { name: 'b' } })).rejects.toThrow(
+  await expect(cluster.request('POST', configMaps, { metadata: { name: 'b' } })).rejects.toThrow(
     'configmaps "b" is forbidden: the cluster is full and can\'t accept new objects',
   );
   const data = { a: 'x'.repeat(20_000) };
-  await expect(cluster.do('PATCH', `${configMaps}/a`, { data })).rejects.toThrow(
+  await expect(cluster.request('PATCH', `${configMaps}/a`, { data })).rejects.toThrow(
     'the cluster is full',
   );
-  await cluster.do('PATCH', `${configMaps}/a`, { data: { a: 'x' } });
-  await cluster.do('PATCH', `${deployments}/web/scale`, { spec: { replicas: 1 } });
-  await cluster.backend.pass(60);
+  await cluster.request('PATCH', `${configMaps}/a`, { data: { a: 'x' } });
+  await cluster.request('PATCH', `${deployments}/web/scale`, { spec: { replicas: 1 } });
+  await cluster.backend.advance(60);
   expect(await countPods()).toBe(1);
-  await cluster.do('DELETE', `${deployments}/web`);
-  await cluster.backend.pass(60);
+  await cluster.request('DELETE', `${deployments}/web`);
+  await cluster.backend.advance(60);
   expect(await countPods()).toBe(0);
-  expect(cluster.backend.faults).toEqual([]);
+  expect(cluster.backend.failures).toEqual([]);
 });
 
 it('a full etcd rejects puts from direct clients but accepts deletes', () => {

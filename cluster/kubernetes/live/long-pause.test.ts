@@ -8,7 +8,7 @@ it('keeps nodes Ready and restarts no Pods after an hour paused at a breakpoint'
   const cluster = simulateCluster(await loadReferences(), FakeMachine);
   const labels = { app: 'web' };
   const spec = { containers: [{ name: 'web', image: 'web' }] };
-  await cluster.do('POST', '/apis/apps/v1/namespaces/default/deployments', {
+  await cluster.request('POST', '/apis/apps/v1/namespaces/default/deployments', {
     metadata: { name: 'web' },
     spec: {
       replicas: 3,
@@ -16,7 +16,7 @@ it('keeps nodes Ready and restarts no Pods after an hour paused at a breakpoint'
       template: { metadata: { labels }, spec },
     },
   });
-  await cluster.backend.pass(20);
+  await cluster.backend.advance(20);
   const getState = async () => {
     const pods: Pod[] = (await cluster.get('/api/v1/pods')).items;
     const nodes: Node[] = (await cluster.get('/api/v1/nodes')).items;
@@ -34,9 +34,9 @@ it('keeps nodes Ready and restarts no Pods after an hour paused at a breakpoint'
   const before = await getState();
   expect(before.pods).toHaveLength(3);
   expect(before.nodes).toEqual(['True', 'True']);
-  cluster.backend.standStill(3600);
+  cluster.backend.skipTime(3600);
   for (let second = 0; second < 90; second += 1) {
-    await cluster.backend.pass(1);
+    await cluster.backend.advance(1);
     expect(await getState()).toEqual(before);
   }
 });

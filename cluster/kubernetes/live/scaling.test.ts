@@ -29,7 +29,7 @@ it('startup and listing scale linearly with the number of objects, and a single 
     return {
       open: await measureCpuMs(async () => {
         cluster = simulateCluster(parts, FakeMachine, saved);
-        await cluster.backend.pass(1);
+        await cluster.backend.advance(1);
       }),
       list: await measureFastest(async () => {
         for (let page = 0, continueToken = ''; page === 0 || continueToken; page++) {
@@ -39,9 +39,9 @@ it('startup and listing scale linearly with the number of objects, and a single 
       }),
       change: await measureCpuMs(async () => {
         for (let i = 0; i < 100; i++) {
-          await cluster.do('POST', configMaps, { metadata: { name: `new-${i}` } });
-          await cluster.do('DELETE', `${configMaps}/new-${i}`);
-          await cluster.backend.pass(0.01);
+          await cluster.request('POST', configMaps, { metadata: { name: `new-${i}` } });
+          await cluster.request('DELETE', `${configMaps}/new-${i}`);
+          await cluster.backend.advance(0.01);
         }
       }),
     };

@@ -1,6 +1,6 @@
 import type { FlowDecision, FlowLimits, FlowRequest, Node } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { writeRequest } from '../../client/backend.ts';
+import { toWebRequest } from '../../client/backend.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { seats } from '../apiserver/flow-control/flow-config.ts';
@@ -14,12 +14,12 @@ const defaultLevel = `${group}/prioritylevelconfigurations/global-default`;
 
 async function start(FlowControl: unknown = references[part].FlowControl) {
   const cluster = simulateCluster({ ...references, [part]: { FlowControl } as never }, FakeMachine);
-  await cluster.backend.pass(2);
+  await cluster.backend.advance(2);
   return cluster;
 }
 
 function createRequests(as: string | undefined, times = 1, url = '/api') {
-  const web = writeRequest('GET', url, { token: 'you', ...(as && { as }) });
+  const web = toWebRequest('GET', url, { token: 'you', ...(as && { as }) });
   return Array.from({ length: times }, () => ({ web }));
 }
 
@@ -33,7 +33,10 @@ it('serves a quiet client early or last, depending on the flow control implement
   const positionWith = async (FlowControl?: unknown) => {
     const { backend } = await start(FlowControl);
     return getLastRequestPosition(
-      await backend.askAll([...createRequests('loud', 100), ...createRequests('quiet')], 'web'),
+      await backend.callCoreConcurrently(
+        [...createRequests('loud', 100), ...createRequests('quiet')],
+        'web',
+      ),
     );
   };
   expect(await positionWith()).toBeLessThan(2 * seats);
@@ -61,7 +64,7 @@ it("runs one request per seat in an exchange, plus the admin's requests", async 
 
 it("responds with upstream's 429 once a flow's queues are full", async () => {
   const cluster = await start();
-  const responses = await cluster.backend.askAll(
+  const responses = await cluster.backend.callCoreConcurrently(
     createRequests('loud', seats + 6 * 50 + 2, '/api/v1/pods'),
     'web',
   );
@@ -78,7 +81,7 @@ it("responds with upstream's 429 once a flow's queues are full", async () => {
     body: 'Too many requests, please try again later.\n',
     headers: { ...uids, 'retry-after': expect.stringMatching(/^\d+$/) },
   });
-  const { text } = await cluster.ask('GET', '/metrics');
+  const { text } = await cluster.send('GET', '/metrics');
   expect(text).toMatch(/^apiserver_request_total\{.*code="429".*\} 2$/m);
   expect(text).toContain(
     'rejected_requests_total{flow_schema="global-default",priority_level="global-default",reason="queue-full"} 2\n',
@@ -87,14 +90,14 @@ it("responds with upstream's 429 once a flow's queues are full", async () => {
 
 it('holds a seat for a watch only while it starts', async () => {
   const cluster = await start();
-  await cluster.do('POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
+  await cluster.request('POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
     metadata: { name: 'loud' },
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
     subjects: [{ kind: 'User', name: 'loud' }],
   });
-  await cluster.backend.pass(1);
+  await cluster.backend.advance(1);
   const watches = createRequests('loud', 3 * seats, '/api/v1/pods?watch=true');
-  const responses = await cluster.backend.askAll(watches, 'web');
+  const responses = await cluster.backend.callCoreConcurrently(watches, 'web');
   expect(responses.filter(({ streams }) => streams)).toHaveLength(3 * seats);
 });
 
@@ -102,11 +105,11 @@ it('seats or rejects every queued request when its priority level changes', asyn
   const cluster = await start();
   await cluster.backend.exchange(createRequests('loud', 50), []);
   const limitResponse = { type: 'Reject', queuing: null };
-  await cluster.do('PATCH', defaultLevel, { spec: { limited: { limitResponse } } });
+  await cluster.request('PATCH', defaultLevel, { spec: { limited: { limitResponse } } });
   await cluster.backend.exchange([], 'all');
   const last = await cluster.backend.exchange(createRequests(undefined), []);
   const rejected = last.responses.filter((each) => 'web' in each && each.web.status === 429);
-  expect((await cluster.ask('GET', '/metrics')).text).toContain(
+  expect((await cluster.send('GET', '/metrics')).text).toContain(
     `dispatched_requests_total{flow_schema="global-default",priority_level="global-default"} ${3 * seats}\n`,
   );
   expect(rejected).toHaveLength(50 - 3 * seats);
@@ -116,7 +119,7 @@ it('marks a node Unknown when its lease renewal gets no seat', async () => {
   const cluster = await start();
   // Seated requests that are never resent hold on to their seats.
   await cluster.backend.exchange(createRequests('loud', 2 * seats), []);
-  await cluster.backend.pass(70);
+  await cluster.backend.advance(70);
   const nodes: Node[] = (await cluster.get('/api/v1/nodes')).items;
   const ready = nodes.map(({ status }) => status?.conditions?.find(({ type }) => type === 'Ready'));
   expect(ready.map((each) => each?.status)).toEqual(['Unknown', 'Unknown']);
@@ -141,9 +144,9 @@ describe('a broken flow control implementation', () => {
         }
       },
     );
-    const responses = await backend.askAll(createRequests('loud', 20), 'web');
+    const responses = await backend.callCoreConcurrently(createRequests('loud', 20), 'web');
     expect(responses.map(({ web }) => web.status)).toEqual(Array(20).fill(200));
-    expect(backend.faults[0]).toMatchObject({
+    expect(backend.failures[0]).toMatchObject({
       component: 'apiserver',
       error: expect.stringContaining(message),
     });
@@ -160,8 +163,10 @@ it('passes the stored priority levels to flow control, each with at least one sh
       }
     },
   );
-  await cluster.do('PATCH', defaultLevel, { spec: { limited: { nominalConcurrencyShares: 0 } } });
-  await cluster.backend.pass(11);
+  await cluster.request('PATCH', defaultLevel, {
+    spec: { limited: { nominalConcurrencyShares: 0 } },
+  });
+  await cluster.backend.advance(11);
   const levelOf = (name: string) => receivedLimits?.levels.find((each) => each.name === name);
   expect(['global-default', 'catch-all', 'exempt'].map(levelOf)).toEqual([
     { name: 'global-default', shares: 1, maxWaiting: 128 * 50, maxWaitingPerFlow: 6 * 50 },

@@ -1,5 +1,5 @@
 import type { Unstructured, WatchEvent } from 'course/kit';
-import { type SendOptions, writeRequest } from '../../client/backend.ts';
+import { type SendOptions, toWebRequest } from '../../client/backend.ts';
 import { ApiFrontend } from '../http/api-frontend.ts';
 import type { WebResponse } from '../http/web-request.ts';
 import type { TestCluster } from './test-cluster.ts';
@@ -71,7 +71,7 @@ export class TestApi {
   }
 
   #send(method: string, url: string, options?: SendOptions): WebResponse {
-    const response = this.#front.handle(writeRequest(method, url, { token: 'you', ...options }));
+    const response = this.#front.handle(toWebRequest(method, url, { token: 'you', ...options }));
     this.#warnings = response.headers.warning ?? '';
     return response;
   }

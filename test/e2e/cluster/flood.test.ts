@@ -13,22 +13,25 @@ it('rejects a flood of requests while still serving the admin and a quiet client
   const { api } = workspace;
   const levels = '/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations';
   const limitResponse = { queuing: { handSize: 2, queueLengthLimit: 5 } };
-  const level = await api.do('PATCH', `${levels}/workload-low`, {
+  const level = await api.request('PATCH', `${levels}/workload-low`, {
     spec: { limited: { limitResponse } },
   });
   const path = '/api/v1/namespaces/default/configmaps';
-  await api.do('POST', path, { metadata: { name: 'large' }, data: { text: 'x'.repeat(500_000) } });
+  await api.request('POST', path, {
+    metadata: { name: 'large' },
+    data: { text: 'x'.repeat(500_000) },
+  });
   const [loud, quiet] = [await createAccount(api, 'loud'), await createAccount(api, 'quiet')];
   const flood = new Flood(workspace, { path, token: loud, connections: 100 });
   onTestFinished(() => flood.stop());
-  await api.await(() => flood.refused > 0 && flood.served > 0, true, 60);
+  await api.eventually(() => flood.refused > 0 && flood.served > 0, true, 60);
 
   for (let attempt = 0; attempt < 5; attempt++)
-    expect(await api.ask('GET', '/api', { token: quiet })).toMatchObject({
+    expect(await api.send('GET', '/api', { token: quiet })).toMatchObject({
       status: 200,
       headers: { 'x-kubernetes-pf-prioritylevel-uid': level.metadata.uid },
     });
-  expect((await api.ask('GET', '/metrics')).text).toContain(
+  expect((await api.send('GET', '/metrics')).text).toContain(
     'apiserver_flowcontrol_rejected_requests_total{flow_schema="service-accounts",priority_level="workload-low",reason="queue-full"}',
   );
 });

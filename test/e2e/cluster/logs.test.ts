@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { LineReader, type LineWish } from '../../../cluster/addons/log-collector/line-reader.ts';
+import { type LineFilter, LineReader } from '../../../cluster/addons/log-collector/line-reader.ts';
 import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { LogFolder } from '../../../cluster/runtime/log/log-folder.ts';
 import { LivingWorkspace } from '../../support/living-workspace.ts';
@@ -21,13 +21,13 @@ const pods = '/api/v1/namespaces/default/pods';
 
 function print(name: string): Promise<unknown> {
   const containers = [{ name: 'app', image: 'busybox', command: ['sh', '-c', script(name)] }];
-  return workspace.api.do('POST', pods, {
+  return workspace.api.request('POST', pods, {
     metadata: { name, labels: { app: name } },
     spec: { containers, restartPolicy: 'Never' },
   });
 }
 
-const texts = (wish: LineWish) =>
+const texts = (wish: LineFilter) =>
   Array.from(new LineReader(workspace.root, wish).read(), ({ text }) => text);
 
 /** The last number that a Pod has printed before its node was lost. */
@@ -61,7 +61,7 @@ it.skipIf(process.platform !== 'linux')(
     expect(findLosses('one')).toEqual([]);
 
     await print('two');
-    await workspace.api.do('DELETE', `${pods}/one`);
+    await workspace.api.request('DELETE', `${pods}/one`);
     await expect.poll(() => texts({ pod: 'two' }).length, { timeout: 30_000 }).toBeGreaterThan(0);
     await workspace.kill(workspace.cluster.pid);
     const written = readLastNumber('two');

@@ -76,7 +76,11 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
         calls: { 'catalog connect web 80': 'hangs' },
       });
       const patch = { metadata: { labels: { role: 'monitoring' } } };
-      await cluster.workspace.api.do('PATCH', '/api/v1/namespaces/default/pods/catalog', patch);
+      await cluster.workspace.api.request(
+        'PATCH',
+        '/api/v1/namespaces/default/pods/catalog',
+        patch,
+      );
       await cluster.expect({ 'catalog get web': 'works' });
     });
 
@@ -95,9 +99,9 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
       const { api } = cluster.workspace;
       const url = '/api/v1/namespaces/default/pods';
       const { spec } = await api.get<Pod>(`${url}/web`);
-      await api.do('POST', url, { metadata: { name: 'late' }, spec });
-      await api.await(async () => isReady(await api.get<Pod>(`${url}/late`)), true);
-      expect((await api.ask('GET', `${url}/late:80/proxy/`)).status).toBe(200);
+      await api.request('POST', url, { metadata: { name: 'late' }, spec });
+      await api.eventually(async () => isReady(await api.get<Pod>(`${url}/late`)), true);
+      expect((await api.send('GET', `${url}/late:80/proxy/`)).status).toBe(200);
     });
 
     it('says once at its start that stored policies now cut traffic', async () => {

@@ -86,7 +86,7 @@ export class PolicyCluster {
     this.#kubectl = new ClientProgram(kubectl, readFileSync(cluster.kubeconfig, 'utf8'));
     await this.#create();
     const listPods = async () => (await api.get<List<Pod>>('/api/v1/pods')).items;
-    await api.await(
+    await api.eventually(
       async () => (await listPods()).filter(isReady).length,
       Object.keys(pods).length,
       120,
@@ -97,9 +97,9 @@ export class PolicyCluster {
   /** Makes these the only policies. Rejects if the calls do not come to end as the trial says. */
   async try({ policies, calls }: Trial): Promise<void> {
     const { api } = this.workspace;
-    await api.do('DELETE', `${networking}/networkpolicies`);
+    await api.request('DELETE', `${networking}/networkpolicies`);
     for (const [index, spec] of policies.entries())
-      await api.do('POST', `${networking}/networkpolicies`, {
+      await api.request('POST', `${networking}/networkpolicies`, {
         metadata: { name: `policy-${index}` },
         spec,
       });
@@ -110,7 +110,7 @@ export class PolicyCluster {
   expect(calls: Trial['calls']): Promise<void> {
     const callAll = () =>
       Promise.all(Object.keys(calls).map(async (call) => [call, await this.#call(call)]));
-    return this.workspace.api.await(async () => Object.fromEntries(await callAll()), calls);
+    return this.workspace.api.eventually(async () => Object.fromEntries(await callAll()), calls);
   }
 
   async remove(): Promise<void> {
@@ -135,20 +135,20 @@ export class PolicyCluster {
   async #create(): Promise<void> {
     const { api } = this.workspace;
     for (const [name, labels] of Object.entries(namespaces))
-      await api.do('POST', '/api/v1/namespaces', { metadata: { name, labels } });
+      await api.request('POST', '/api/v1/namespaces', { metadata: { name, labels } });
     for (const [name, spec] of Object.entries(services))
-      await api.do('POST', `${inDefault}/services`, {
+      await api.request('POST', `${inDefault}/services`, {
         metadata: { name },
         spec: { ...spec, selector: pods[name]![0] },
       });
     const defaultBackend = { service: { name: 'web', port: { number: 80 } } };
-    await api.do('POST', `${networking}/ingresses`, {
+    await api.request('POST', `${networking}/ingresses`, {
       metadata: { name: 'web' },
       spec: { defaultBackend },
     });
     for (const [key, [labels, ...containers]] of Object.entries(pods)) {
       const [namespace, name] = splitName(key);
-      await api.do('POST', `/api/v1/namespaces/${namespace}/pods`, {
+      await api.request('POST', `/api/v1/namespaces/${namespace}/pods`, {
         metadata: { name, labels },
         spec: { containers },
       });

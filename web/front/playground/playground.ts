@@ -6,8 +6,8 @@ import {
   FakeMachine,
   LiveCluster,
   loadReferences,
-  madeUpBeginning,
   SimulatedBackend,
+  simulatedClusterOptions,
 } from '../../../cluster/browser.ts';
 import { type Deed, type Moment, mostReplicas, writeFunction } from './moment.ts';
 import {
@@ -49,7 +49,7 @@ export class Playground {
 
   /** A calm cluster, which is the same each time. */
   static async open(): Promise<Playground> {
-    const start = { ...madeUpBeginning, nodes: 3 };
+    const start = { ...simulatedClusterOptions, nodes: 3 };
     const core = new LiveCluster(await loadReferences(), start);
     const backend = new SimulatedBackend(core, {
       ...start,
@@ -57,8 +57,8 @@ export class Playground {
       Machine: FakeMachine,
     });
     const client = new ClusterClient(backend);
-    await backend.pass(2);
-    await client.do('POST', `${apps}/deployments`, describeDeployment());
+    await backend.advance(2);
+    await client.request('POST', `${apps}/deployments`, describeDeployment());
     const components = core.components.map(({ name }) => name);
     const playground = new Playground(client, components, await compileChooseNode(writeFunction()));
     await playground.#look();
@@ -93,18 +93,18 @@ export class Playground {
       case 'scale': {
         this.#replicas = Math.max(0, Math.min(mostReplicas, this.#replicas + deed.by));
         const scale = { metadata: { name: 'web' }, spec: { replicas: this.#replicas } };
-        await this.client.do('PUT', `${apps}/deployments/web/scale`, scale);
+        await this.client.request('PUT', `${apps}/deployments/web/scale`, scale);
         return { text: `The Deployment now asks for ${countNoun(this.#replicas, 'Pod')}.` };
       }
       case 'delete':
         // It can be gone since the visitor saw it.
-        await this.client.ask('DELETE', `${pods}/${deed.pod}`);
+        await this.client.send('DELETE', `${pods}/${deed.pod}`);
         return { text: `You delete ${shortName(deed.pod)}.` };
       case 'switch': {
         const { node } = deed;
         const isOn = this.#off.delete(node);
         if (!isOn) this.#off.add(node);
-        await this.client.backend.ask(
+        await this.client.backend.callCore(
           { deed: { do: isOn ? 'reconnect-node' : 'cut-node', node } },
           'done',
         );
@@ -125,7 +125,7 @@ export class Playground {
     }
     this.#unreadable = undefined;
     this.#thrown = undefined;
-    await this.client.do('DELETE', `${pods}?gracePeriodSeconds=0`);
+    await this.client.request('DELETE', `${pods}?gracePeriodSeconds=0`);
     return {
       text: 'Pods never move, so the page deletes them all and your function places new ones.',
     };
@@ -150,7 +150,7 @@ export class Playground {
         calm = 0;
         yield told;
       }
-      backend.standStill(1);
+      backend.skipTime(1);
     }
   }
 
@@ -173,7 +173,7 @@ export class Playground {
       }));
       const node = this.#choose(loads);
       if (node === null) return;
-      await this.client.do('POST', `${pods}/${name}/binding`, {
+      await this.client.request('POST', `${pods}/${name}/binding`, {
         metadata: { name },
         target: { name: node },
       });

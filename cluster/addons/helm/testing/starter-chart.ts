@@ -1,7 +1,8 @@
 import type { LoadedChart } from '../charts/loaded-chart.ts';
 import { parseYamlDocuments } from '../yaml/yaml.ts';
 
-// A chart with everything that `helm create` uses, from Helm 3.0 to 4.2, in words of ours.
+// A test chart, in our own wording, that uses every feature found in the output of `helm create`
+// from Helm 3.0 to 4.2.
 
 const values = `
 replicaCount: 1

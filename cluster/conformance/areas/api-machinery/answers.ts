@@ -15,7 +15,7 @@ export const answerChecks: readonly ConformanceCheck[] = [
       const url = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews';
       const body = { spec: { nonResourceAttributes: { path: '/', verb: 'get' } } };
       const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io';
-      cluster.expect((await cluster.ask('POST', url, { body, accept })).status, 406);
+      cluster.expect((await cluster.send('POST', url, { body, accept })).status, 406);
     },
   },
 ];

@@ -1,5 +1,5 @@
 import type { KubernetesList } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 
 const suspect = 'apiserver/registry';
@@ -26,14 +26,14 @@ export const chunkChecks: readonly ConformanceCheck[] = [
   {
     name: 'Servers with support for API chunking should support continue listing from the last key if the original version has been compacted away, though the list is inconsistent',
     suspect,
-    alone: true,
+    serial: true,
     async look(cluster) {
       await createTemplates(cluster);
       const first = await expectPage(cluster, '', 0);
       const label = { metadata: { labels: { changed: 'yes' } } };
-      const { metadata } = await cluster.do('PATCH', templateUrl(cluster), label);
+      const { metadata } = await cluster.request('PATCH', templateUrl(cluster), label);
       await cluster.compact(Number(metadata.resourceVersion));
-      const old = await cluster.ask('GET', pageUrl(cluster, first.continue!));
+      const old = await cluster.send('GET', pageUrl(cluster, first.continue!));
       cluster.expect(old.status, 410);
       const second = await expectPage(cluster, old.body.metadata.continue, limit);
       cluster.expect(second.resourceVersion === first.resourceVersion, false);
@@ -43,23 +43,23 @@ export const chunkChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-async function createTemplates(cluster: CheckedCluster): Promise<void> {
+async function createTemplates(cluster: ConformanceClient): Promise<void> {
   const template = { spec: { containers: [{ name: 'main', image: 'nginx' }] } };
   for (const name of names) await cluster.create('podtemplates', { metadata: { name }, template });
 }
 
-function templateUrl(cluster: CheckedCluster): string {
+function templateUrl(cluster: ConformanceClient): string {
   return cluster.url('podtemplates', names[0]);
 }
 
-function pageUrl(cluster: CheckedCluster, token: string): string {
+function pageUrl(cluster: ConformanceClient, token: string): string {
   const query = new URLSearchParams({ limit: `${limit}`, continue: token });
   return `${cluster.url('podtemplates')}?${query}`;
 }
 
 /** Expects the page that begins with this object. Gives what the list says of itself. */
 async function expectPage(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   token: string,
   start: number,
 ): Promise<KubernetesList['metadata']> {

@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 
 /** What a check says of a resource that it defines; the rest is usual. */
 export interface Defined {
@@ -33,7 +33,7 @@ export interface DefinedResource {
 
 /** The definition, and how its objects are reached once it is there. */
 export function describeDefinition(
-  { namespace }: CheckedCluster,
+  { namespace }: ConformanceClient,
   { versions, kind = 'Widget', group: start = namespace, spec, labels }: Defined,
 ): DefinedResource & { readonly definition: object } {
   const group = `${start}.example.com`;
@@ -75,11 +75,17 @@ export function describeDefinition(
 }
 
 /** Defines a resource until the check is over, and waits until it can be used. */
-export async function define(cluster: CheckedCluster, defined: Defined): Promise<DefinedResource> {
+export async function define(
+  cluster: ConformanceClient,
+  defined: Defined,
+): Promise<DefinedResource> {
   const resource = describeDefinition(cluster, defined);
-  cluster.removeLater(resource.url);
-  await cluster.do('POST', definitions, resource.definition);
+  cluster.deferDelete(resource.url);
+  await cluster.request('POST', definitions, resource.definition);
   const [version = ''] = Object.keys(defined.versions);
-  await cluster.await(async () => (await cluster.ask('GET', resource.at(version))).status, 200);
+  await cluster.eventually(
+    async () => (await cluster.send('GET', resource.at(version))).status,
+    200,
+  );
   return resource;
 }

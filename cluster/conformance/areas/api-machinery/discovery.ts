@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { anything, define } from './definitions.ts';
 
@@ -43,7 +43,7 @@ export const discoveryChecks: readonly ConformanceCheck[] = [
       const { group, plural } = await define(cluster, { versions: { v1: anything } });
       const isThere = async () =>
         (await listResources(cluster, '/apis')).includes(`${group}/v1/${plural}`);
-      await cluster.await(isThere, true);
+      await cluster.eventually(isThere, true);
     },
   },
   {
@@ -60,7 +60,7 @@ export const discoveryChecks: readonly ConformanceCheck[] = [
       const { group, plural } = await define(cluster, { versions: { v1: anything } });
       const isThere = async () =>
         (await listResources(cluster, '/apis', clientAccept)).includes(`${group}/v1/${plural}`);
-      await cluster.await(isThere, true);
+      await cluster.eventually(isThere, true);
     },
   },
   {
@@ -109,7 +109,7 @@ interface Group {
   readonly versions: readonly GroupVersion[];
 }
 
-async function listGroups(cluster: CheckedCluster): Promise<readonly Group[]> {
+async function listGroups(cluster: ConformanceClient): Promise<readonly Group[]> {
   return (await cluster.get('/apis')).groups;
 }
 
@@ -123,11 +123,11 @@ interface DiscoveredGroup {
 
 /** All resources of one document: `apps/v1/deployments`. */
 async function listResources(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   url: string,
   wanted = accept,
 ): Promise<string[]> {
-  const { kind, items } = await cluster.do('GET', url, undefined, { accept: wanted });
+  const { kind, items } = await cluster.request('GET', url, undefined, { accept: wanted });
   cluster.expect(kind, 'APIGroupDiscoveryList');
   return items.flatMap(({ metadata, versions }: DiscoveredGroup) =>
     versions.flatMap(({ version, resources = [] }) =>

@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { anything, define } from './definitions.ts';
 
@@ -118,25 +118,25 @@ function writeDeployment(metadata: string, fields: string): string {
   }`;
 }
 
-async function expectRefusal(cluster: CheckedCluster, body: string, why: string): Promise<void> {
+async function expectRefusal(cluster: ConformanceClient, body: string, why: string): Promise<void> {
   const url = `${cluster.url('deployments')}?fieldValidation=Strict`;
-  const answer = await cluster.ask('POST', url, { body });
+  const answer = await cluster.send('POST', url, { body });
   cluster.expect(answer.status, 400);
   expectText(cluster, answer.body.message, why);
 }
 
 /** Applies an object to a resource that is defined for it, as YAML. Gives what the server has against it, or ''. */
-async function apply(cluster: CheckedCluster, schema: object, fields: string): Promise<string> {
+async function apply(cluster: ConformanceClient, schema: object, fields: string): Promise<string> {
   const resource = await define(cluster, { versions: { v1: schema } });
   const { group, kind } = resource;
   const url = `${resource.at('v1', 'mytest')}?fieldManager=check&fieldValidation=Strict`;
   const contentType = 'application/apply-patch+yaml';
   const type = `apiVersion: ${group}/v1\nkind: ${kind}`;
   const body = `${type}\nmetadata:\n  name: mytest\n${fields}\n`;
-  const answer = await cluster.ask('PATCH', url, { body, contentType });
+  const answer = await cluster.send('PATCH', url, { body, contentType });
   return answer.status < 300 ? '' : answer.body.message;
 }
 
-function expectText(cluster: CheckedCluster, came: string, part: string): void {
+function expectText(cluster: ConformanceClient, came: string, part: string): void {
   if (!came.includes(part)) throw cluster.fail(part, came);
 }

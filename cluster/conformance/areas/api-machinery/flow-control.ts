@@ -1,6 +1,6 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { type Operated, tryOperations } from '../../operations.ts';
+import { type ApiOperationsOptions, verifyApiOperations } from '../../operations.ts';
 
 const nobody = { kind: 'User', user: { name: 'nobody-is-called-so' } };
 const everywhere = { verbs: ['*'], nonResourceURLs: ['*'] };
@@ -12,7 +12,7 @@ export const flowControlChecks: readonly ConformanceCheck[] = [
     look: (cluster) =>
       tryAll(cluster, {
         url: cluster.url('flowschemas'),
-        make: () => ({
+        build: () => ({
           spec: {
             matchingPrecedence: 10000,
             priorityLevelConfiguration: { name: 'global-default' },
@@ -27,7 +27,7 @@ export const flowControlChecks: readonly ConformanceCheck[] = [
     look: (cluster) =>
       tryAll(cluster, {
         url: cluster.url('prioritylevelconfigurations'),
-        make: () => ({
+        build: () => ({
           spec: {
             type: 'Limited',
             limited: { nominalConcurrencyShares: 2, limitResponse: { type: 'Reject' } },
@@ -38,20 +38,20 @@ export const flowControlChecks: readonly ConformanceCheck[] = [
 ];
 
 /** Their statuses bring no annotations with them, so they are tried here. */
-async function tryAll(cluster: CheckedCluster, operated: Operated): Promise<void> {
-  await tryOperations(cluster, operated);
-  const { url, make } = operated;
+async function tryAll(cluster: ConformanceClient, operated: ApiOperationsOptions): Promise<void> {
+  await verifyApiOperations(cluster, operated);
+  const { url, build } = operated;
   const { namespace: name } = cluster;
-  await cluster.do('POST', url, { ...make(name), metadata: { name } });
+  await cluster.request('POST', url, { ...build(name), metadata: { name } });
   const status = `${url}/${name}/status`;
   const conditions = [{ type: 'Patched', status: 'False', reason: 'Check', message: 'by hand' }];
-  const patched = await cluster.do('PATCH', status, { status: { conditions } });
+  const patched = await cluster.request('PATCH', status, { status: { conditions } });
   cluster.expect(patched.status.conditions, conditions);
   const more = [...conditions, { ...conditions[0], type: 'Updated' }];
   // The apiserver adds a condition of its own meanwhile.
-  const updated = await cluster.change(status, (latest) => {
+  const updated = await cluster.update(status, (latest) => {
     latest.status = { conditions: more };
   });
   cluster.expect(updated.status.conditions, more);
-  await cluster.do('DELETE', `${url}/${name}`);
+  await cluster.request('DELETE', `${url}/${name}`);
 }

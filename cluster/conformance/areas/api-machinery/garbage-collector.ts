@@ -5,10 +5,13 @@ import type {
   PodSpec,
   ResourceName,
 } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { pause } from '../../pods.ts';
-import { makeController, startController } from '../../replication-controllers.ts';
+import {
+  makeReplicationController,
+  startReplicationController,
+} from '../../replication-controllers.ts';
 
 const suspect = 'controllers/garbage-collector';
 const replicas = 10;
@@ -24,8 +27,8 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: 'Garbage collector should delete pods created by rc when not orphaning',
     suspect,
     async look(cluster) {
-      await cluster.create('replicationcontrollers', makeController('web', 2, idle));
-      await cluster.await(async () => (await list(cluster, 'pods')).length > 0, true);
+      await cluster.create('replicationcontrollers', makeReplicationController('web', 2, idle));
+      await cluster.eventually(async () => (await list(cluster, 'pods')).length > 0, true);
       await remove(cluster, 'replicationcontrollers', 'Background');
       await awaitCount(cluster, 'replicationcontrollers', 0);
       await awaitCount(cluster, 'pods', 0);
@@ -35,7 +38,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: 'Garbage collector should orphan pods created by rc if delete options say so',
     suspect,
     async look(cluster) {
-      await startController(cluster, makeController('web', replicas, idle));
+      await startReplicationController(cluster, makeReplicationController('web', replicas, idle));
       await remove(cluster, 'replicationcontrollers', 'Orphan');
       await awaitCount(cluster, 'replicationcontrollers', 0);
       cluster.expect(await listOwners(cluster, 'pods'), Array(replicas).fill([]));
@@ -68,7 +71,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: 'Garbage collector should keep the rc around until all its pods are deleted if the deleteOptions says so',
     suspect,
     async look(cluster) {
-      await startController(cluster, makeController('web', replicas, idle));
+      await startReplicationController(cluster, makeReplicationController('web', replicas, idle));
       await remove(cluster, 'replicationcontrollers', 'Foreground');
       await awaitCount(cluster, 'replicationcontrollers', 0);
       cluster.expect((await list(cluster, 'pods')).length, 0);
@@ -78,8 +81,11 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     name: "Garbage collector should not delete dependents that have both valid owner and owner that's waiting for dependents to be deleted",
     suspect,
     async look(cluster) {
-      const other = await startController(cluster, makeController('other', 0, idle));
-      await startController(cluster, makeController('web', replicas, idle));
+      const other = await startReplicationController(
+        cluster,
+        makeReplicationController('other', 0, idle),
+      );
+      await startReplicationController(cluster, makeReplicationController('web', replicas, idle));
       const kept = (await list(cluster, 'pods')).slice(0, replicas / 2);
       for (const { name } of kept) await addOwner(cluster, name!, refer(other));
       await remove(cluster, 'replicationcontrollers', 'Foreground');
@@ -107,8 +113,8 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-async function startDeployment(cluster: CheckedCluster): Promise<void> {
-  const { metadata, spec } = makeController('web', 2, idle);
+async function startDeployment(cluster: ConformanceClient): Promise<void> {
+  const { metadata, spec } = makeReplicationController('web', 2, idle);
   const selector = { matchLabels: spec?.selector };
   await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
   await awaitCount(cluster, 'replicasets', 1);
@@ -116,34 +122,38 @@ async function startDeployment(cluster: CheckedCluster): Promise<void> {
 
 /** Deletes `web`, if it is still the one that was made. */
 async function remove(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   resource: ResourceName,
   propagationPolicy: string,
 ): Promise<void> {
   const url = cluster.url(resource, 'web');
   const { uid } = (await cluster.get(url)).metadata;
-  await cluster.do('DELETE', url, { propagationPolicy, preconditions: { uid } });
+  await cluster.request('DELETE', url, { propagationPolicy, preconditions: { uid } });
 }
 
-async function list(cluster: CheckedCluster, resource: ResourceName): Promise<ObjectMeta[]> {
+async function list(cluster: ConformanceClient, resource: ResourceName): Promise<ObjectMeta[]> {
   const { items } = await cluster.get(cluster.url(resource));
   return items.map(({ metadata }: { metadata: ObjectMeta }) => metadata);
 }
 
-async function listOwners(cluster: CheckedCluster, resource: ResourceName): Promise<string[][]> {
+async function listOwners(cluster: ConformanceClient, resource: ResourceName): Promise<string[][]> {
   const all = await list(cluster, resource);
   return all.map(({ ownerReferences = [] }) => ownerReferences.map(({ name }) => name));
 }
 
-function awaitCount(cluster: CheckedCluster, resource: ResourceName, count: number): Promise<void> {
-  return cluster.await(async () => (await list(cluster, resource)).length, count);
+function awaitCount(
+  cluster: ConformanceClient,
+  resource: ResourceName,
+  count: number,
+): Promise<void> {
+  return cluster.eventually(async () => (await list(cluster, resource)).length, count);
 }
 
 /** Gives a Pod one more owner. Its strategic merge patch keeps the others. */
-async function addOwner(cluster: CheckedCluster, pod: string, owner: OwnerReference) {
+async function addOwner(cluster: ConformanceClient, pod: string, owner: OwnerReference) {
   const contentType = 'application/strategic-merge-patch+json';
   const patch = { metadata: { ownerReferences: [owner] } };
-  await cluster.do('PATCH', cluster.url('pods', pod), patch, { contentType });
+  await cluster.request('PATCH', cluster.url('pods', pod), patch, { contentType });
 }
 
 function refer({ kind, metadata }: KubernetesObject): OwnerReference {

@@ -1,5 +1,5 @@
 import type { Namespace, Stored } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { makePod, pause, startPod } from '../../pods.ts';
 
@@ -13,7 +13,7 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       await startPod(cluster, makePod('web', { image: pause }));
       await renew(cluster);
-      cluster.expect((await cluster.ask('GET', cluster.url('pods', 'web'))).status, 404);
+      cluster.expect((await cluster.send('GET', cluster.url('pods', 'web'))).status, 404);
     },
   },
   {
@@ -22,7 +22,7 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
       const spec = { selector: { app: 'web' }, ports: [{ port: 80 }] };
       await cluster.create('services', { metadata: { name: 'web' }, spec });
       await renew(cluster);
-      cluster.expect((await cluster.ask('GET', cluster.url('services', 'web'))).status, 404);
+      cluster.expect((await cluster.send('GET', cluster.url('services', 'web'))).status, 404);
     },
   },
   {
@@ -31,7 +31,7 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const contentType = 'application/strategic-merge-patch+json';
       const patch = { metadata: { labels: { patched: 'yes' } } };
-      await cluster.do('PATCH', urlOf(cluster), patch, { contentType });
+      await cluster.request('PATCH', urlOf(cluster), patch, { contentType });
       cluster.expect((await cluster.get(urlOf(cluster))).metadata.labels.patched, 'yes');
     },
   },
@@ -43,12 +43,12 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
       cluster.expect((await cluster.get(url)).status.phase, 'Active');
       const conditions = [{ type: 'Patched', status: 'True', reason: 'Check', message: 'by hand' }];
       const metadata = { annotations: { patched: 'yes' } };
-      const patched = await cluster.do('PATCH', url, { metadata, status: { conditions } });
+      const patched = await cluster.request('PATCH', url, { metadata, status: { conditions } });
       cluster.expect(patched.metadata.annotations?.patched, 'yes');
       cluster.expect(patched.status.conditions, conditions);
       const more = [...conditions, { ...conditions[0], type: 'Updated' }];
       const changed = { ...patched, status: { ...patched.status, conditions: more } };
-      cluster.expect((await cluster.do('PUT', url, changed)).status.conditions, more);
+      cluster.expect((await cluster.request('PUT', url, changed)).status.conditions, more);
     },
   },
   {
@@ -58,7 +58,10 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
       const { metadata, ...rest } = await cluster.get(urlOf(cluster));
       const labels = { ...metadata.labels, updated: 'yes' };
       const updated = { ...rest, metadata: { ...metadata, labels } };
-      cluster.expect((await cluster.do('PUT', urlOf(cluster), updated)).metadata.labels, labels);
+      cluster.expect(
+        (await cluster.request('PUT', urlOf(cluster), updated)).metadata.labels,
+        labels,
+      );
     },
   },
   {
@@ -72,19 +75,19 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-function urlOf(cluster: CheckedCluster): string {
+function urlOf(cluster: ConformanceClient): string {
   return cluster.url('namespaces', cluster.namespace);
 }
 
 /** Deletes the namespace, waits until it is gone, and makes it again. */
-async function renew(cluster: CheckedCluster): Promise<void> {
-  await cluster.do('DELETE', urlOf(cluster));
-  await cluster.await(async () => (await cluster.ask('GET', urlOf(cluster))).status, 404, 90);
+async function renew(cluster: ConformanceClient): Promise<void> {
+  await cluster.request('DELETE', urlOf(cluster));
+  await cluster.eventually(async () => (await cluster.send('GET', urlOf(cluster))).status, 404, 90);
   await cluster.create('namespaces', { metadata: { name: cluster.namespace } });
 }
 
-async function finalize(cluster: CheckedCluster, finalizers: string[]): Promise<string[]> {
+async function finalize(cluster: ConformanceClient, finalizers: string[]): Promise<string[]> {
   const namespace: Stored<Namespace> = await cluster.get(urlOf(cluster));
   const changed = { ...namespace, spec: { finalizers } };
-  return (await cluster.do('PUT', `${urlOf(cluster)}/finalize`, changed)).spec.finalizers;
+  return (await cluster.request('PUT', `${urlOf(cluster)}/finalize`, changed)).spec.finalizers;
 }

@@ -1,6 +1,6 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 
 const prefix = 'ValidatingAdmissionPolicy [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';
@@ -34,7 +34,7 @@ export const policyChecks: readonly ConformanceCheck[] = [
           { expression: `namespaceObject.metadata.name == '${cluster.namespace}'` },
         ],
       });
-      await cluster.await(() => refusalOf(cluster, 1), 'wants replicas > 1, got 1');
+      await cluster.eventually(() => refusalOf(cluster, 1), 'wants replicas > 1, got 1');
       cluster.expect(await refusalOf(cluster, 2), '');
       await cluster.create('replicasets', makeWorkload(1));
     },
@@ -53,7 +53,10 @@ export const policyChecks: readonly ConformanceCheck[] = [
           { expression: 'variables.oddReplicas' },
         ],
       });
-      await cluster.await(() => refusalOf(cluster, 1), 'failed expression: variables.replicas > 1');
+      await cluster.eventually(
+        () => refusalOf(cluster, 1),
+        'failed expression: variables.replicas > 1',
+      );
       cluster.expect(await refusalOf(cluster, 2), 'failed expression: variables.oddReplicas');
       cluster.expect(await refusalOf(cluster, 3), '');
       await cluster.create('replicasets', makeWorkload(1));
@@ -62,9 +65,9 @@ export const policyChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should support ValidatingAdmissionPolicy API operations`,
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('validatingadmissionpolicies'),
-        make: () => ({
+        build: () => ({
           spec: { ...ofDeployments, validations: [{ expression: 'object.spec.replicas <= 100' }] },
         }),
         status: {
@@ -78,15 +81,15 @@ export const policyChecks: readonly ConformanceCheck[] = [
             },
           ],
         },
-        isStatusAlone: true,
+        statusIgnoresMetadata: true,
       }),
   },
   {
     name: `${prefix} should support ValidatingAdmissionPolicyBinding API operations`,
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('validatingadmissionpolicybindings'),
-        make: () => ({
+        build: () => ({
           spec: { policyName: 'replicalimit-policy.example.com', validationActions: ['Deny'] },
         }),
       }),
@@ -94,16 +97,16 @@ export const policyChecks: readonly ConformanceCheck[] = [
 ];
 
 /** Binds a policy for the Deployments of the check's namespace. */
-async function bindPolicy(cluster: CheckedCluster, spec: object): Promise<void> {
+async function bindPolicy(cluster: ConformanceClient, spec: object): Promise<void> {
   const { namespace: name } = cluster;
   const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': name } };
   const metadata = { name };
-  cluster.removeLater(cluster.url('validatingadmissionpolicies', name));
+  cluster.deferDelete(cluster.url('validatingadmissionpolicies', name));
   await cluster.create('validatingadmissionpolicies', {
     metadata,
     spec: { ...ofDeployments, ...spec },
   });
-  cluster.removeLater(cluster.url('validatingadmissionpolicybindings', name));
+  cluster.deferDelete(cluster.url('validatingadmissionpolicybindings', name));
   await cluster.create('validatingadmissionpolicybindings', {
     metadata,
     spec: { policyName: name, validationActions: ['Deny'], matchResources: { namespaceSelector } },
@@ -111,9 +114,9 @@ async function bindPolicy(cluster: CheckedCluster, spec: object): Promise<void> 
 }
 
 /** What the policy has against a Deployment of this size; '' if nothing. */
-async function refusalOf(cluster: CheckedCluster, replicas: number): Promise<string> {
+async function refusalOf(cluster: ConformanceClient, replicas: number): Promise<string> {
   const url = `${cluster.url('deployments')}?dryRun=All`;
-  const { status, body } = await cluster.ask('POST', url, { body: makeWorkload(replicas) });
+  const { status, body } = await cluster.send('POST', url, { body: makeWorkload(replicas) });
   if (status === 201) return '';
   return body.reason === 'Invalid' ? body.message.replace(/.* denied request: /, '') : body.message;
 }

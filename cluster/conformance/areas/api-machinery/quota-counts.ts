@@ -1,11 +1,13 @@
 import type { ResourceName } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { makeController } from '../../replication-controllers.ts';
+import { makeReplicationController } from '../../replication-controllers.ts';
 import { awaitUsed, createQuota } from './quotas.ts';
 
 const suspect = 'apiserver/admission';
 const deleting = { propagationPolicy: 'Background' };
-const { spec: none } = makeController('web', 0, { containers: [{ name: 'main', image: 'nginx' }] });
+const { spec: none } = makeReplicationController('web', 0, {
+  containers: [{ name: 'main', image: 'nginx' }],
+});
 
 /** Resources of which a quota allows one more than there are, by what the tests call them. */
 const counted: readonly (readonly [
@@ -35,7 +37,7 @@ export const quotaCountChecks: readonly ConformanceCheck[] = [
         // A new namespace gets objects of its own.
         if (resource === 'configmaps') {
           const own = cluster.url('configmaps', 'kube-root-ca.crt');
-          await cluster.await(async () => (await cluster.ask('GET', own)).status, 200);
+          await cluster.eventually(async () => (await cluster.send('GET', own)).status, 200);
         }
         const before = (await cluster.get(cluster.url(resource))).items.length;
         await createQuota(cluster, 'all', { [limit]: `${before + 1}` });
@@ -43,9 +45,9 @@ export const quotaCountChecks: readonly ConformanceCheck[] = [
         await cluster.create(resource, { metadata: { name: 'one' }, ...object });
         await awaitUsed(cluster, 'all', { [limit]: `${before + 1}` });
         const more = { body: { metadata: { name: 'two' }, ...object } };
-        const { status } = await cluster.ask('POST', cluster.url(resource), more);
+        const { status } = await cluster.send('POST', cluster.url(resource), more);
         cluster.expect(status, 403);
-        await cluster.do('DELETE', cluster.url(resource, 'one'), deleting);
+        await cluster.request('DELETE', cluster.url(resource, 'one'), deleting);
         await awaitUsed(cluster, 'all', { [limit]: `${before}` });
       },
     }),
@@ -62,11 +64,11 @@ export const quotaCountChecks: readonly ConformanceCheck[] = [
       });
       for (const type of ['ClusterIP', 'NodePort']) await cluster.create('services', make(type));
       const body = make('LoadBalancer');
-      const { status } = await cluster.ask('POST', cluster.url('services'), { body });
+      const { status } = await cluster.send('POST', cluster.url('services'), { body });
       cluster.expect(status, 403);
       await awaitUsed(cluster, 'all', { services: '2', 'services.nodeports': '1' });
       for (const name of ['clusterip', 'nodeport'])
-        await cluster.do('DELETE', cluster.url('services', name));
+        await cluster.request('DELETE', cluster.url('services', name));
       await awaitUsed(cluster, 'all', { services: '0', 'services.nodeports': '0' });
     },
   },

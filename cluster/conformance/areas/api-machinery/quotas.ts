@@ -1,9 +1,9 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 
 type Amounts = Readonly<Record<string, string>>;
 
 export async function createQuota(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   name: string,
   hard: Amounts,
   scopes?: readonly string[],
@@ -14,7 +14,7 @@ export async function createQuota(
 
 /** Waits until a quota says that so much of it is used, as far as it is named here. */
 export async function awaitUsed(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   name: string,
   amounts: Amounts,
 ): Promise<void> {
@@ -22,5 +22,5 @@ export async function awaitUsed(
     const { used = {} } = (await cluster.get(cluster.url('resourcequotas', name))).status ?? {};
     return Object.fromEntries(Object.keys(amounts).map((each) => [each, used[each]]));
   };
-  await cluster.await(readUsed, amounts);
+  await cluster.eventually(readUsed, amounts);
 }

@@ -1,5 +1,5 @@
 import type { ResourceRequirements } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { makePod, pause } from '../../pods.ts';
 import { awaitUsed, createQuota } from './quotas.ts';
@@ -47,9 +47,9 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
       const url = cluster.url('pods', 'web');
       const changed = await cluster.get(url);
       changed.spec.containers[0].resources.requests = small;
-      cluster.expect((await cluster.ask('PUT', url, { body: changed })).status >= 400, true);
+      cluster.expect((await cluster.send('PUT', url, { body: changed })).status >= 400, true);
       await awaitUsed(cluster, 'all', used);
-      await cluster.do('DELETE', url, { gracePeriodSeconds: 0 });
+      await cluster.request('DELETE', url, { gracePeriodSeconds: 0 });
       const names = Object.keys(used).map((name) => [name, '0']);
       await awaitUsed(cluster, 'all', Object.fromEntries(names));
     },
@@ -85,10 +85,10 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
       cluster.expect((await cluster.get(url)).spec.hard, { cpu: '1', memory: '500Mi' });
       const hard = { cpu: '2', memory: '1Gi' };
       const { resourceVersion: _, ...metadata } = made.metadata;
-      await cluster.do('PUT', url, { ...made, metadata, spec: { hard } });
+      await cluster.request('PUT', url, { ...made, metadata, spec: { hard } });
       cluster.expect((await cluster.get(url)).spec.hard, hard);
-      await cluster.do('DELETE', url);
-      cluster.expect((await cluster.ask('GET', url)).status, 404);
+      await cluster.request('DELETE', url);
+      cluster.expect((await cluster.send('GET', url)).status, 404);
     },
   },
   {
@@ -102,10 +102,10 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
       const everywhere = await cluster.get(`/api/v1/resourcequotas${selector}`);
       cluster.expect(everywhere.items.length, 1);
       const url = cluster.url('resourcequotas', 'all');
-      const patched = await cluster.do('PATCH', url, { spec: { hard: { memory: '750Mi' } } });
+      const patched = await cluster.request('PATCH', url, { spec: { hard: { memory: '750Mi' } } });
       cluster.expect(patched.spec.hard, { cpu: '1', memory: '750Mi' });
-      await cluster.do('DELETE', `${cluster.url('resourcequotas')}${selector}`);
-      cluster.expect((await cluster.ask('GET', url)).status, 404);
+      await cluster.request('DELETE', `${cluster.url('resourcequotas')}${selector}`);
+      cluster.expect((await cluster.send('GET', url)).status, 404);
     },
   },
   {
@@ -115,21 +115,21 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
       await createQuota(cluster, 'all', hard);
       const url = cluster.url('resourcequotas', 'all');
       const readHard = async () => (await cluster.get(`${url}/status`)).status?.hard;
-      await cluster.await(readHard, hard);
+      await cluster.eventually(readHard, hard);
       const more = { cpu: '2', memory: '2Gi' };
-      const patched = await cluster.do('PATCH', `${url}/status`, { status: { hard: more } });
+      const patched = await cluster.request('PATCH', `${url}/status`, { status: { hard: more } });
       cluster.expect(patched.status.hard, more);
       cluster.expect(patched.spec.hard, hard);
-      await cluster.await(readHard, hard);
-      await cluster.do('PATCH', url, { spec: { hard: more } });
-      await cluster.await(readHard, more);
+      await cluster.eventually(readHard, hard);
+      await cluster.request('PATCH', url, { spec: { hard: more } });
+      await cluster.eventually(readHard, more);
     },
   },
 ];
 
 /** Makes a Pod that one quota counts and the other does not, and deletes it. */
 async function tryScopes(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   counting: string,
   other: string,
   resources: ResourceRequirements,
@@ -141,12 +141,12 @@ async function tryScopes(
   await createPod(cluster, 'web', resources, more);
   await awaitUsed(cluster, counting, used);
   await awaitUsed(cluster, other, nothing);
-  await cluster.do('DELETE', cluster.url('pods', 'web'), { gracePeriodSeconds: 0 });
+  await cluster.request('DELETE', cluster.url('pods', 'web'), { gracePeriodSeconds: 0 });
   await awaitUsed(cluster, counting, nothing);
 }
 
 async function createPod(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   name: string,
   resources: ResourceRequirements,
   spec: object = {},
@@ -154,7 +154,7 @@ async function createPod(
   await cluster.create('pods', makePod(name, { image: pause, resources }, spec));
 }
 
-async function refusePod(cluster: CheckedCluster, resources: ResourceRequirements) {
+async function refusePod(cluster: ConformanceClient, resources: ResourceRequirements) {
   const body = makePod('more', { image: pause, resources });
-  cluster.expect((await cluster.ask('POST', cluster.url('pods'), { body })).status, 403);
+  cluster.expect((await cluster.send('POST', cluster.url('pods'), { body })).status, 403);
 }

@@ -1,4 +1,4 @@
-import type { Change, CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient, WatchEvent } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 
 const suspect = 'apiserver/registry';
@@ -17,12 +17,12 @@ export const watcherChecks: readonly ConformanceCheck[] = [
       await create(cluster, 'a');
       await write(cluster, 'a', 1);
       await write(cluster, 'a', 2);
-      await cluster.do('DELETE', cluster.url('configmaps', 'a'));
+      await cluster.request('DELETE', cluster.url('configmaps', 'a'));
       await create(cluster, 'b');
-      await cluster.do('DELETE', cluster.url('configmaps', 'b'));
-      await cluster.await(() => tell(both!), [...ofA, ...ofB]);
-      await cluster.await(() => tell(a!), ofA);
-      await cluster.await(() => tell(b!), ofB);
+      await cluster.request('DELETE', cluster.url('configmaps', 'b'));
+      await cluster.eventually(() => tell(both!), [...ofA, ...ofB]);
+      await cluster.eventually(() => tell(a!), ofA);
+      await cluster.eventually(() => tell(b!), ofB);
     },
   },
   {
@@ -32,9 +32,9 @@ export const watcherChecks: readonly ConformanceCheck[] = [
       await create(cluster, 'a');
       const version = await write(cluster, 'a', 1);
       await write(cluster, 'a', 2);
-      await cluster.do('DELETE', cluster.url('configmaps', 'a'));
+      await cluster.request('DELETE', cluster.url('configmaps', 'a'));
       const changes = await watch(cluster, 'label=a', version);
-      await cluster.await(() => tell(changes), ['MODIFIED a 2', 'DELETED a 2']);
+      await cluster.eventually(() => tell(changes), ['MODIFIED a 2', 'DELETED a 2']);
     },
   },
   {
@@ -44,12 +44,12 @@ export const watcherChecks: readonly ConformanceCheck[] = [
       const before = await watch(cluster, 'label=a');
       await create(cluster, 'a');
       await write(cluster, 'a', 1);
-      await cluster.await(() => tell(before), ['ADDED a 0', 'MODIFIED a 1']);
+      await cluster.eventually(() => tell(before), ['ADDED a 0', 'MODIFIED a 1']);
       const version = before[1]!.object.metadata.resourceVersion;
       await write(cluster, 'a', 2);
-      await cluster.do('DELETE', cluster.url('configmaps', 'a'));
+      await cluster.request('DELETE', cluster.url('configmaps', 'a'));
       const after = await watch(cluster, 'label=a', version);
-      await cluster.await(() => tell(after), ['MODIFIED a 2', 'DELETED a 2']);
+      await cluster.eventually(() => tell(after), ['MODIFIED a 2', 'DELETED a 2']);
     },
   },
   {
@@ -63,8 +63,8 @@ export const watcherChecks: readonly ConformanceCheck[] = [
       await write(cluster, 'a', 2, 'other');
       await write(cluster, 'a', 2, 'a');
       await write(cluster, 'a', 3);
-      await cluster.do('DELETE', cluster.url('configmaps', 'a'));
-      await cluster.await(
+      await cluster.request('DELETE', cluster.url('configmaps', 'a'));
+      await cluster.eventually(
         () => tell(changes),
         ['ADDED a 0', 'MODIFIED a 1', 'DELETED a 1', 'ADDED a 2', 'MODIFIED a 3', 'DELETED a 3'],
       );
@@ -78,45 +78,45 @@ export const watcherChecks: readonly ConformanceCheck[] = [
       for (const name of ['a', 'b', 'c', 'd']) {
         await create(cluster, name);
         await write(cluster, name, 1);
-        if (name !== 'c') await cluster.do('DELETE', cluster.url('configmaps', name));
+        if (name !== 'c') await cluster.request('DELETE', cluster.url('configmaps', name));
       }
       const count = 11;
-      await cluster.await(() => all.length, count);
+      await cluster.eventually(() => all.length, count);
       const versions = all.map(({ object }) => object.metadata.resourceVersion);
       const later = await Promise.all(versions.map((each) => watch(cluster, 'label', each)));
       for (const [i, changes] of later.entries())
-        await cluster.await(() => tell(changes), tell(all).slice(i + 1));
+        await cluster.eventually(() => tell(changes), tell(all).slice(i + 1));
     },
   },
 ];
 
 function watch(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   labelSelector: string,
   resourceVersion = '',
-): Promise<readonly Change[]> {
+): Promise<readonly WatchEvent[]> {
   const query = new URLSearchParams({ labelSelector, resourceVersion });
   return cluster.watch(`${cluster.url('configmaps')}?${query}`);
 }
 
 /** `MODIFIED a 2`: what has happened, to whom, and what was written there. */
-function tell(changes: readonly Change[]): string[] {
+function tell(changes: readonly WatchEvent[]): string[] {
   return changes.map(({ type, object }) => `${type} ${object.metadata.name} ${object.data.count}`);
 }
 
-async function create(cluster: CheckedCluster, name: string): Promise<void> {
+async function create(cluster: ConformanceClient, name: string): Promise<void> {
   const metadata = { name, labels: { label: name } };
   await cluster.create('configmaps', { metadata, data: { count: '0' } });
 }
 
 /** Gives the version that has come of it. */
 async function write(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   name: string,
   count: number,
   label = name,
 ): Promise<string> {
   const patch = { metadata: { labels: { label } }, data: { count: `${count}` } };
-  const { metadata } = await cluster.do('PATCH', cluster.url('configmaps', name), patch);
+  const { metadata } = await cluster.request('PATCH', cluster.url('configmaps', name), patch);
   return metadata.resourceVersion;
 }

@@ -13,10 +13,10 @@ export const controllerRevisionChecks: readonly ConformanceCheck[] = [
         (await cluster.get(`${url}?labelSelector=${encodeURIComponent(label)}`)).items;
       const count = async () => (await list()).length;
       await cluster.create('daemonsets', makeWorkload('web'));
-      await cluster.await(count, 1);
+      await cluster.eventually(count, 1);
       const [first] = (await list()) as [Stored<ControllerRevision>];
       const patched = { metadata: { labels: { [first.metadata.name]: 'patched' } } };
-      await cluster.do('PATCH', `${url}/${first.metadata.name}`, patched);
+      await cluster.request('PATCH', `${url}/${first.metadata.name}`, patched);
       cluster.expect((await list(`${first.metadata.name}=patched`)).length, 1);
 
       const { labels, ownerReferences } = first.metadata;
@@ -26,18 +26,18 @@ export const controllerRevisionChecks: readonly ConformanceCheck[] = [
         revision: first.revision + 1,
       });
       cluster.expect(await count(), 2);
-      await cluster.do('DELETE', `${url}/${first.metadata.name}`);
-      await cluster.await(count, 1);
+      await cluster.request('DELETE', `${url}/${first.metadata.name}`);
+      await cluster.eventually(count, 1);
       await change(cluster, `${url}/second`, ({ metadata }) => {
         metadata.labels.second = 'updated';
       });
       cluster.expect((await list('second=updated')).length, 1);
 
       const template = { spec: { terminationGracePeriodSeconds: 1 } };
-      await cluster.do('PATCH', cluster.url('daemonsets', 'web'), { spec: { template } });
-      await cluster.await(count, 2);
-      await cluster.do('DELETE', `${url}?labelSelector=second%3Dupdated`);
-      await cluster.await(async () => (await list()).map(({ revision }) => revision), [3]);
+      await cluster.request('PATCH', cluster.url('daemonsets', 'web'), { spec: { template } });
+      await cluster.eventually(count, 2);
+      await cluster.request('DELETE', `${url}?labelSelector=second%3Dupdated`);
+      await cluster.eventually(async () => (await list()).map(({ revision }) => revision), [3]);
     },
   },
 ];

@@ -1,7 +1,7 @@
 import type { Stored } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 import { makeTemplate } from './workloads.ts';
 
 const minuteMs = 60_000;
@@ -16,16 +16,16 @@ function makeCronJob(spec: object = {}) {
 }
 
 /** Makes a CronJob, and lets it believe that it has missed the last minute. So nothing needs to wait for the next one. */
-async function startCronJob(cluster: CheckedCluster, spec: object = {}): Promise<void> {
+async function startCronJob(cluster: ConformanceClient, spec: object = {}): Promise<void> {
   await cluster.create('cronjobs', makeCronJob(spec));
   const lastScheduleTime = new Date(Date.now() - 2 * minuteMs).toISOString().replace(/\.\d+/, '');
-  await cluster.do('PATCH', `${cluster.url('cronjobs', 'each-minute')}/status`, {
+  await cluster.request('PATCH', `${cluster.url('cronjobs', 'each-minute')}/status`, {
     status: { lastScheduleTime },
   });
 }
 
 /** The names of the Jobs that have not been deleted. */
-async function listJobs(cluster: CheckedCluster): Promise<string[]> {
+async function listJobs(cluster: ConformanceClient): Promise<string[]> {
   const jobs: Stored[] = (await cluster.get(cluster.url('jobs'))).items;
   return jobs
     .filter(({ metadata }) => !metadata.deletionTimestamp)
@@ -38,32 +38,32 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
     name: 'CronJob should schedule multiple jobs concurrently',
     async look(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Allow' });
-      await cluster.await(async () => (await listJobs(cluster)).length > 0, true, 10);
+      await cluster.eventually(async () => (await listJobs(cluster)).length > 0, true, 10);
       const active = async () =>
         (await cluster.get(cluster.url('cronjobs', 'each-minute'))).status.active?.length;
-      await cluster.await(active, 2, 90);
+      await cluster.eventually(active, 2, 90);
     },
   },
   {
     name: 'CronJob should replace jobs when ReplaceConcurrent',
     async look(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Replace' });
-      await cluster.await(async () => (await listJobs(cluster)).length > 0, true, 10);
+      await cluster.eventually(async () => (await listJobs(cluster)).length > 0, true, 10);
       const [first] = await listJobs(cluster);
       const isReplaced = async () => {
         const names = await listJobs(cluster);
         return names.length === 1 && names[0] !== first;
       };
-      await cluster.await(isReplaced, true, 90);
+      await cluster.eventually(isReplaced, true, 90);
     },
   },
   {
     name: 'CronJob should not schedule new jobs when ForbidConcurrent',
     async look(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Forbid' });
-      await cluster.await(async () => (await listJobs(cluster)).length > 0, true, 10);
+      await cluster.eventually(async () => (await listJobs(cluster)).length > 0, true, 10);
       const events = `${cluster.url('events')}?fieldSelector=reason%3DJobAlreadyActive`;
-      await cluster.await(async () => (await cluster.get(events)).items.length > 0, true, 90);
+      await cluster.eventually(async () => (await cluster.get(events)).items.length > 0, true, 90);
       cluster.expect((await listJobs(cluster)).length, 1);
     },
   },
@@ -81,24 +81,24 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
         metadata: { name: 'other' },
         spec: { template: makeTemplate('other', undefined, { restartPolicy: 'Never' }) },
       });
-      await cluster.await(
+      await cluster.eventually(
         async () => (await cluster.get(cluster.url('jobs', 'other'))).status?.active,
         1,
       );
       cluster.expect(await listJobs(cluster), ['other']);
-      await cluster.do('PATCH', cluster.url('cronjobs', 'each-minute'), {
+      await cluster.request('PATCH', cluster.url('cronjobs', 'each-minute'), {
         spec: { suspend: false },
       });
-      await cluster.await(() => changes.filter(({ type }) => type === 'ADDED').length, 2, 10);
+      await cluster.eventually(() => changes.filter(({ type }) => type === 'ADDED').length, 2, 10);
     },
   },
   {
     name: 'CronJob should support CronJob API operations',
     suspect: 'apiserver/registry',
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('cronjobs'),
-        make: () => makeCronJob({ suspend: true }),
+        build: () => makeCronJob({ suspend: true }),
         status: { lastScheduleTime: '2026-12-21T12:00:00Z' },
       }),
   },

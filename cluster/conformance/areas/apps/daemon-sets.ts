@@ -1,7 +1,7 @@
 import type { ControllerRevision, Pod, Stored } from 'course/kit';
 import { restoringPatch } from '#small-cluster';
 import { isReady } from '../../../diagnosis/objects.ts';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { pause } from '../../pods.ts';
 import {
@@ -17,14 +17,14 @@ import {
 
 const suspect = 'controllers/daemonset';
 
-async function listNodes(cluster: CheckedCluster): Promise<string[]> {
+async function listNodes(cluster: ConformanceClient): Promise<string[]> {
   const { items } = await cluster.get(cluster.url('nodes'));
   return items.map(({ metadata }: { metadata: { name: string } }) => metadata.name).sort();
 }
 
 /** Waits until each of these nodes has one Pod that is ready. Gives the Pods. */
 async function awaitDaemons(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   nodes: readonly string[],
 ): Promise<Stored<Pod>[]> {
   const places = async () =>
@@ -32,12 +32,12 @@ async function awaitDaemons(
       .filter(isReady)
       .map(({ spec }) => spec?.nodeName)
       .sort();
-  await cluster.await(places, [...nodes]);
+  await cluster.eventually(places, [...nodes]);
   return listPods(cluster, 'daemon');
 }
 
 /** Starts one Pod on each node. Gives the URL of its DaemonSet and the nodes. */
-async function startDaemons(cluster: CheckedCluster) {
+async function startDaemons(cluster: ConformanceClient) {
   await cluster.create('daemonsets', makeWorkload('daemon'));
   const nodes = await listNodes(cluster);
   return {
@@ -48,7 +48,7 @@ async function startDaemons(cluster: CheckedCluster) {
 }
 
 /** The present template is remembered as this revision, letter by letter, and all Pods are of it. */
-async function expectRevision(cluster: CheckedCluster, url: string, revision: number) {
+async function expectRevision(cluster: ConformanceClient, url: string, revision: number) {
   const { template } = (await cluster.get(url)).spec;
   const { items } = await cluster.get(cluster.url('controllerrevisions'));
   const present = JSON.stringify(restoringPatch(template));
@@ -70,7 +70,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const { nodes, pods } = await startDaemons(cluster);
       const { name } = pods[0]!.metadata;
-      await cluster.do('DELETE', cluster.url('pods', name), { gracePeriodSeconds: 0 });
+      await cluster.request('DELETE', cluster.url('pods', name), { gracePeriodSeconds: 0 });
       const revived = await awaitDaemons(cluster, nodes);
       cluster.expect(
         revived.some(({ metadata }) => metadata.name === name),
@@ -85,19 +85,19 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
       const colour = `colour-${cluster.namespace}`;
       const [node] = (await listNodes(cluster)) as [string];
       const paint = (value: string | null) =>
-        cluster.do('PATCH', cluster.url('nodes', node), {
+        cluster.request('PATCH', cluster.url('nodes', node), {
           metadata: { labels: { [colour]: value } },
         });
       const template = makeTemplate('daemon', undefined, { nodeSelector: { [colour]: 'blue' } });
       await cluster.create('daemonsets', makeWorkload('daemon', { template }));
       const url = cluster.url('daemonsets', 'daemon');
-      await cluster.await(async () => (await cluster.get(url)).status?.observedGeneration, 1);
+      await cluster.eventually(async () => (await cluster.get(url)).status?.observedGeneration, 1);
       cluster.expect(await listPods(cluster, 'daemon'), []);
       await paint('blue');
       await awaitDaemons(cluster, [node]);
       await paint('green');
       await awaitDaemons(cluster, []);
-      await cluster.do('PATCH', url, {
+      await cluster.request('PATCH', url, {
         spec: {
           updateStrategy: { type: 'RollingUpdate' },
           template: { spec: { nodeSelector: { [colour]: 'green' } } },
@@ -116,7 +116,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
       await change(cluster, `${url}/status`, ({ status }) => {
         status.phase = 'Failed';
       });
-      await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
       await awaitDaemons(cluster, nodes);
     },
   },
@@ -126,12 +126,12 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const { url, nodes } = await startDaemons(cluster);
       await expectRevision(cluster, url, 1);
-      await cluster.do('PATCH', url, withImage(httpd));
+      await cluster.request('PATCH', url, withImage(httpd));
       const images = async () => {
         const pods = (await listPods(cluster, 'daemon')).filter(isReady);
         return pods.map(({ spec }) => spec?.containers[0]?.image);
       };
-      await cluster.await(
+      await cluster.eventually(
         images,
         nodes.map(() => httpd),
       );
@@ -143,13 +143,13 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
     suspect,
     async look(cluster) {
       const { url, nodes, pods } = await startDaemons(cluster);
-      await cluster.do('PATCH', url, withImage('foo:non-existent'));
+      await cluster.request('PATCH', url, withImage('foo:non-existent'));
       const isStuck = ({ spec }: Pod) => spec?.containers[0]?.image === 'foo:non-existent';
-      await cluster.await(async () => (await listPods(cluster, 'daemon')).some(isStuck), true);
+      await cluster.eventually(async () => (await listPods(cluster, 'daemon')).some(isStuck), true);
       const names = (all: readonly Stored<Pod>[]) => all.map(({ metadata }) => metadata.name);
       const kept = names((await listPods(cluster, 'daemon')).filter((pod) => !isStuck(pod)));
       cluster.expect(kept.length, pods.length - 1);
-      await cluster.do('PATCH', url, withImage(pause));
+      await cluster.request('PATCH', url, withImage(pause));
       const after = names(await awaitDaemons(cluster, nodes));
       cluster.expect(
         kept.filter((name) => !after.includes(name)),

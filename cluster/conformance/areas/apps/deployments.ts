@@ -1,5 +1,5 @@
 import type { Deployment, Pod, ReplicaSet, Stored } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { agnhost, pause } from '../../pods.ts';
 import {
@@ -18,7 +18,7 @@ const revision = 'deployment.kubernetes.io/revision';
 
 const imageOf = ({ spec }: Pod) => spec?.containers[0]?.image;
 async function createDeployment(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   spec: Partial<Deployment['spec']> = {},
   image = pause,
 ): Promise<string> {
@@ -26,12 +26,12 @@ async function createDeployment(
   return cluster.url('deployments', 'web');
 }
 
-async function listSets(cluster: CheckedCluster): Promise<Stored<ReplicaSet>[]> {
+async function listSets(cluster: ConformanceClient): Promise<Stored<ReplicaSet>[]> {
   return (await cluster.get(cluster.url('replicasets'))).items;
 }
 
 /** Waits until a Deployment has exactly the Pods that it wants, all of the present template. */
-async function awaitRollout(cluster: CheckedCluster, url: string): Promise<Stored<Deployment>> {
+async function awaitRollout(cluster: ConformanceClient, url: string): Promise<Stored<Deployment>> {
   const isDone = async () => {
     const { metadata, spec, status = {} } = (await cluster.get(url)) as Stored<Deployment>;
     const counts = [status.replicas, status.updatedReplicas, status.availableReplicas];
@@ -40,12 +40,12 @@ async function awaitRollout(cluster: CheckedCluster, url: string): Promise<Store
       counts.every((count) => count === spec?.replicas)
     );
   };
-  await cluster.await(isDone, true);
+  await cluster.eventually(isDone, true);
   return cluster.get(url);
 }
 
 /** A ReplicaSet with one Pod, which nobody controls yet. */
-async function startSet(cluster: CheckedCluster, annotations = {}): Promise<Stored<ReplicaSet>> {
+async function startSet(cluster: ConformanceClient, annotations = {}): Promise<Stored<ReplicaSet>> {
   const { metadata, spec } = makeWorkload('web', { replicas: 1 }, { image: httpd });
   await cluster.create('replicasets', {
     metadata: { ...metadata, name: 'before', annotations },
@@ -79,7 +79,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
       const url = await createDeployment(cluster, { strategy: { type: 'Recreate' } }, httpd);
       await awaitRollout(cluster, url);
       const changes = await cluster.watch(cluster.url('pods'));
-      await cluster.do('PATCH', url, withImage(pause));
+      await cluster.request('PATCH', url, withImage(pause));
       await awaitRollout(cluster, url);
       const isNew = ({ object }: { object: Pod }) => imageOf(object) === pause;
       const firstNew = changes.findIndex(isNew);
@@ -95,7 +95,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       await startSet(cluster);
       await awaitRollout(cluster, await createDeployment(cluster, { revisionHistoryLimit: 0 }));
-      await cluster.await(async () => (await listSets(cluster)).length, 1);
+      await cluster.eventually(async () => (await listSets(cluster)).length, 1);
       const [set] = await listSets(cluster);
       cluster.expect(set?.metadata.ownerReferences?.[0]?.name, 'web');
     },
@@ -108,9 +108,9 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
       const rollingUpdate = { maxUnavailable: 0, maxSurge: 1 };
       const strategy = { type: 'RollingUpdate', rollingUpdate };
       const url = await createDeployment(cluster, { strategy, minReadySeconds: 2 }, 'foo:missing');
-      await cluster.await(async () => (await cluster.get(url)).status?.updatedReplicas, 1);
+      await cluster.eventually(async () => (await cluster.get(url)).status?.updatedReplicas, 1);
       cluster.expect((await listPods(cluster, 'web')).map(imageOf).sort(), ['foo:missing', httpd]);
-      await cluster.do('PATCH', url, withImage(agnhost));
+      await cluster.request('PATCH', url, withImage(agnhost));
       await awaitRollout(cluster, url);
       const sizes = (await listSets(cluster)).map(({ spec }) => spec?.replicas);
       cluster.expect(sizes.sort(), [0, 0, 1]);
@@ -127,16 +127,16 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
       });
       await awaitRollout(cluster, url);
       // Never ready, so the update stops in the middle.
-      await cluster.do('PATCH', url, withImage('foo:missing'));
+      await cluster.request('PATCH', url, withImage('foo:missing'));
       const sizes = async () => {
         const isNew = ({ spec }: ReplicaSet) =>
           spec?.template?.spec?.containers[0]?.image === 'foo:missing';
         const sets = (await listSets(cluster)).sort((a, b) => Number(isNew(a)) - Number(isNew(b)));
         return sets.map(({ spec }) => spec?.replicas);
       };
-      await cluster.await(sizes, [4, 3]);
-      await cluster.do('PATCH', url, { spec: { replicas: 12 } });
-      await cluster.await(sizes, [8, 6]);
+      await cluster.eventually(sizes, [4, 3]);
+      await cluster.request('PATCH', url, { spec: { replicas: 12 } });
+      await cluster.eventually(sizes, [8, 6]);
     },
   },
   {
@@ -157,7 +157,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
       const url = await createDeployment(cluster);
       await awaitRollout(cluster, url);
       const labels = { life: cluster.namespace };
-      const patched = await cluster.do('PATCH', url, {
+      const patched = await cluster.request('PATCH', url, {
         metadata: { labels },
         spec: { replicas: 2 },
       });
@@ -165,19 +165,22 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
       await awaitRollout(cluster, url);
       const selector = `labelSelector=life%3D${cluster.namespace}`;
       cluster.expect((await cluster.get(`/apis/apps/v1/deployments?${selector}`)).items.length, 1);
-      const { status, metadata } = await cluster.do('PATCH', `${url}/status`, {
+      const { status, metadata } = await cluster.request('PATCH', `${url}/status`, {
         metadata: { labels: { life: 'lost' } },
         status: { readyReplicas: 0, availableReplicas: 0 },
       });
       cluster.expect(status.readyReplicas ?? 0, 0);
       cluster.expect(metadata.labels.life, cluster.namespace);
-      await cluster.await(async () => (await cluster.get(`${url}/status`)).status.readyReplicas, 2);
+      await cluster.eventually(
+        async () => (await cluster.get(`${url}/status`)).status.readyReplicas,
+        2,
+      );
       await change(cluster, url, ({ spec }) => {
         spec.template.spec.containers[0].image = httpd;
       });
       await awaitRollout(cluster, url);
-      await cluster.do('DELETE', `${cluster.url('deployments')}?${selector}`);
-      await cluster.await(() => changes.at(-1)?.type, 'DELETED');
+      await cluster.request('DELETE', `${cluster.url('deployments')}?${selector}`);
+      await cluster.eventually(() => changes.at(-1)?.type, 'DELETED');
       cluster.expect(changes[0]?.type, 'ADDED');
     },
   },

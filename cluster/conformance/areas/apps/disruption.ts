@@ -1,12 +1,12 @@
 import { formatTime, type Pod, type Stored } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 import { awaitPods, change, listPods, makeWorkload } from './workloads.ts';
 
 const selector = { matchLabels: { name: 'web' } };
 
-async function createBudget(cluster: CheckedCluster, minAvailable: number | string) {
+async function createBudget(cluster: ConformanceClient, minAvailable: number | string) {
   await cluster.create('poddisruptionbudgets', {
     metadata: { name: 'budget' },
     spec: { minAvailable, selector },
@@ -14,17 +14,17 @@ async function createBudget(cluster: CheckedCluster, minAvailable: number | stri
   return cluster.url('poddisruptionbudgets', 'budget');
 }
 
-async function startPods(cluster: CheckedCluster, replicas: number): Promise<void> {
+async function startPods(cluster: ConformanceClient, replicas: number): Promise<void> {
   await cluster.create('replicasets', makeWorkload('web', { replicas }));
   await awaitPods(cluster, 'web', replicas);
 }
 
 /** Asks a Pod to leave. Gives the cause if it must stay. */
-async function evict(cluster: CheckedCluster, pod: Stored<Pod>): Promise<string | undefined> {
+async function evict(cluster: ConformanceClient, pod: Stored<Pod>): Promise<string | undefined> {
   const { name } = pod.metadata;
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } };
   const url = `${cluster.url('pods', name)}/eviction`;
-  const { status, body } = await cluster.ask('POST', url, { body: eviction });
+  const { status, body } = await cluster.send('POST', url, { body: eviction });
   return status === 201 ? undefined : body.details?.causes?.[0]?.reason;
 }
 
@@ -34,24 +34,24 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
     name: 'DisruptionController should create a PodDisruptionBudget',
     async look(cluster) {
       const url = await createBudget(cluster, '1%');
-      await cluster.await(async () => (await cluster.get(url)).status?.observedGeneration, 1);
+      await cluster.eventually(async () => (await cluster.get(url)).status?.observedGeneration, 1);
       const updated = await change(cluster, url, ({ spec }) => {
         spec.minAvailable = '2%';
       });
       cluster.expect(updated.spec.minAvailable, '2%');
-      const patched = await cluster.do('PATCH', url, { spec: { minAvailable: '3%' } });
+      const patched = await cluster.request('PATCH', url, { spec: { minAvailable: '3%' } });
       cluster.expect(patched.spec.minAvailable, '3%');
-      await cluster.do('DELETE', url);
-      await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+      await cluster.request('DELETE', url);
+      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
     },
   },
   {
     name: 'DisruptionController Listing PodDisruptionBudgets for all namespaces should list and delete a collection of PodDisruptionBudgets',
     suspect: 'apiserver/registry',
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('poddisruptionbudgets'),
-        make: () => ({ spec: { minAvailable: 1, selector } }),
+        build: () => ({ spec: { minAvailable: 1, selector } }),
       }),
   },
   {
@@ -60,7 +60,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
       await startPods(cluster, 3);
       const url = await createBudget(cluster, 1);
       const allowed = async () => (await cluster.get(url)).status?.disruptionsAllowed;
-      await cluster.await(allowed, 2);
+      await cluster.eventually(allowed, 2);
     },
   },
   {
@@ -69,14 +69,14 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
       await startPods(cluster, 1);
       const [pod] = await listPods(cluster, 'web');
       const url = await createBudget(cluster, 1);
-      await cluster.await(async () => (await cluster.get(url)).status?.currentHealthy, 1);
+      await cluster.eventually(async () => (await cluster.get(url)).status?.currentHealthy, 1);
       // The controller forgets Pods that are gone, and those that are still there after two minutes.
       const disrupted = { [pod!.metadata.name]: formatTime(Date.now()) };
       await change(cluster, `${url}/status`, ({ status }) => {
         status.disruptedPods = disrupted;
       });
       cluster.expect((await cluster.get(`${url}/status`)).status.disruptedPods, disrupted);
-      const patched = await cluster.do('PATCH', `${url}/status`, {
+      const patched = await cluster.request('PATCH', `${url}/status`, {
         status: { disruptedPods: null },
       });
       cluster.expect(patched.status.disruptedPods, undefined);
@@ -87,18 +87,18 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       await startPods(cluster, 3);
       const url = await createBudget(cluster, 3);
-      await cluster.await(async () => (await cluster.get(url)).status?.currentHealthy, 3);
+      await cluster.eventually(async () => (await cluster.get(url)).status?.currentHealthy, 3);
       const [first] = await awaitPods(cluster, 'web', 3);
       cluster.expect(await evict(cluster, first!), 'DisruptionBudget');
       await change(cluster, url, ({ spec }) => {
         spec.minAvailable = 2;
       });
-      await cluster.await(() => evict(cluster, first!), undefined);
+      await cluster.eventually(() => evict(cluster, first!), undefined);
 
       const [second] = await awaitPods(cluster, 'web', 3);
-      await cluster.do('PATCH', url, { spec: { minAvailable: null, maxUnavailable: 0 } });
+      await cluster.request('PATCH', url, { spec: { minAvailable: null, maxUnavailable: 0 } });
       cluster.expect(await evict(cluster, second!), 'DisruptionBudget');
-      await cluster.do('DELETE', url);
+      await cluster.request('DELETE', url);
       await awaitPods(cluster, 'web', 3);
       cluster.expect(await evict(cluster, second!), undefined);
     },

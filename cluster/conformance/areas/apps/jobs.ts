@@ -1,19 +1,21 @@
 import { controllerOf, type Job, type Pod, type Stored } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { busybox, script } from '../../pods.ts';
+import { busybox, shellCommand } from '../../pods.ts';
 import { awaitPods, change, listPods, makeTemplate } from './workloads.ts';
 
 const suspect = 'controllers/job';
 
 /** Fails at first, and succeeds when it finds what the first run has left behind. */
-const failOnce = script('if [[ -r /data/foo ]]; then exit 0; else touch /data/foo; exit 1; fi');
+const failOnce = shellCommand(
+  'if [[ -r /data/foo ]]; then exit 0; else touch /data/foo; exit 1; fi',
+);
 /** What is kept for the next run: in the Pod, or for all Pods of a node. */
 const data = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
 
 /** Makes a Job of four Pods, two at a time, that do not end by themselves. */
 async function createJob(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   spec: Partial<Job['spec']> = {},
 ): Promise<string> {
   await cluster.create('jobs', {
@@ -30,7 +32,7 @@ async function createJob(
 
 /** Waits until a Job has ended, and gives it. */
 async function awaitEnd(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   url: string,
   end: 'Complete' | 'Failed',
 ): Promise<Stored<Job>> {
@@ -39,12 +41,12 @@ async function awaitEnd(
     const isEnd = (type: string) => type === 'Complete' || type === 'Failed';
     return status?.conditions?.find(({ type, status }) => isEnd(type) && status === 'True')?.type;
   };
-  await cluster.await(ends, end);
+  await cluster.eventually(ends, end);
   return cluster.get(url);
 }
 
 /** A node on which Pods find the same folder again. */
-async function findNode(cluster: CheckedCluster): Promise<string> {
+async function findNode(cluster: ConformanceClient): Promise<string> {
   return (await cluster.get(cluster.url('nodes'))).items[0].metadata.name;
 }
 
@@ -69,8 +71,8 @@ export const jobChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const url = await createJob(cluster);
       await awaitPods(cluster, 'work', 2);
-      await cluster.do('DELETE', url, { propagationPolicy: 'Foreground' });
-      await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+      await cluster.request('DELETE', url, { propagationPolicy: 'Foreground' });
+      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
       cluster.expect(await listPods(cluster, 'work'), []);
     },
   },
@@ -84,17 +86,17 @@ export const jobChecks: readonly ConformanceCheck[] = [
       await change(cluster, url, ({ metadata }) => {
         delete metadata.ownerReferences;
       });
-      await cluster.await(owner, job.metadata.uid);
+      await cluster.eventually(owner, job.metadata.uid);
       await change(cluster, url, ({ metadata }) => {
         delete metadata.labels;
       });
-      await cluster.await(owner, undefined);
+      await cluster.eventually(owner, undefined);
     },
   },
   {
     name: 'Job should create pods for an Indexed job with completion indexes and specified hostname',
     async look(cluster) {
-      const command = script('echo "I am $JOB_COMPLETION_INDEX of $(hostname)"');
+      const command = shellCommand('echo "I am $JOB_COMPLETION_INDEX of $(hostname)"');
       const container = { image: busybox, command };
       const template = makeTemplate('work', container, { restartPolicy: 'Never' });
       const url = await createJob(cluster, { completionMode: 'Indexed', template });
@@ -107,7 +109,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
         const own = metadata.annotations?.[index];
         cluster.expect(spec?.hostname, `work-${own}`);
         const log = `${cluster.url('pods', metadata.name)}/log`;
-        const { text } = await cluster.ask('GET', log, { accept: '*/*' });
+        const { text } = await cluster.send('GET', log, { accept: '*/*' });
         cluster.expect(text, `I am ${own} of work-${own}\n`);
       }
     },
@@ -115,7 +117,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
   {
     name: 'Job should allow to use the pod failure policy on exit code to fail the job early',
     async look(cluster) {
-      const container = { image: busybox, command: script('exit 1') };
+      const container = { image: busybox, command: shellCommand('exit 1') };
       const template = makeTemplate('work', container, { restartPolicy: 'Never' });
       const onExitCodes = { operator: 'In', values: [1] };
       const podFailurePolicy = { rules: [{ action: 'FailJob', onExitCodes }] };
@@ -129,11 +131,11 @@ export const jobChecks: readonly ConformanceCheck[] = [
     needs: ['walls'],
     async look(cluster) {
       const marker = '/data/$JOB_COMPLETION_INDEX';
-      const command = script(
+      const command = shellCommand(
         `if [[ -r ${marker} ]]; then exit 0; else touch ${marker}; sleep 1000000; fi`,
       );
       // A Pod that is evicted before it has left its marker would have a successor that never ends.
-      const exec = { command: script(`test -r ${marker}`) };
+      const exec = { command: shellCommand(`test -r ${marker}`) };
       const readinessProbe = { exec, periodSeconds: 1, timeoutSeconds: 10 };
       const template = makeTemplate(
         'work',
@@ -159,11 +161,11 @@ export const jobChecks: readonly ConformanceCheck[] = [
         podFailurePolicy: { rules: [{ action: 'Ignore', onPodConditions }] },
         template,
       });
-      await cluster.await(async () => (await cluster.get(url)).status?.ready, 3);
+      await cluster.eventually(async () => (await cluster.get(url)).status?.ready, 3);
       for (const { metadata } of await listPods(cluster, 'work')) {
         const { name } = metadata;
         const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } };
-        await cluster.do('POST', `${cluster.url('pods', name)}/eviction`, eviction);
+        await cluster.request('POST', `${cluster.url('pods', name)}/eviction`, eviction);
       }
       const { status } = await awaitEnd(cluster, url, 'Complete');
       cluster.expect(status?.succeeded, 3);
@@ -177,7 +179,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
       const url = await createJob(cluster);
       await awaitPods(cluster, 'work', 2);
       const condition = { type: 'CustomConditionType', status: 'True' };
-      const patched = await cluster.do('PATCH', `${url}/status`, {
+      const patched = await cluster.request('PATCH', `${url}/status`, {
         metadata: { annotations: { patchedstatus: 'true' } },
         status: { conditions: [condition] },
       });
@@ -196,7 +198,9 @@ export const jobChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = await createJob(cluster, { suspend: true });
-      const patched = await cluster.do('PATCH', url, { metadata: { labels: { life: 'patched' } } });
+      const patched = await cluster.request('PATCH', url, {
+        metadata: { labels: { life: 'patched' } },
+      });
       cluster.expect(patched.metadata.labels.life, 'patched');
       const updated = await change(cluster, url, ({ metadata, spec }) => {
         spec.suspend = false;
@@ -206,11 +210,11 @@ export const jobChecks: readonly ConformanceCheck[] = [
       await awaitPods(cluster, 'work', 2);
       const selector = `labelSelector=check%3D${cluster.namespace}`;
       cluster.expect((await cluster.get(`/apis/batch/v1/jobs?${selector}`)).items.length, 1);
-      await cluster.do('DELETE', `${cluster.url('jobs')}?${selector}`, {
+      await cluster.request('DELETE', `${cluster.url('jobs')}?${selector}`, {
         propagationPolicy: 'Background',
       });
-      await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
-      await cluster.await(async () => (await listPods(cluster, 'work')).length, 0);
+      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
+      await cluster.eventually(async () => (await listPods(cluster, 'work')).length, 0);
     },
   },
 ];

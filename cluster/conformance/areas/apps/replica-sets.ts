@@ -54,7 +54,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
         containers: [{ name: 'main', image: httpd }],
       };
       const metadata = { labels: { 'test-rs': 'patched' } };
-      const patched = await cluster.do(
+      const patched = await cluster.request(
         'PATCH',
         url,
         { metadata, spec: { replicas: 3, template: { spec } } },
@@ -63,7 +63,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
       cluster.expect(patched.metadata.labels['test-rs'], 'patched');
       cluster.expect(patched.spec.template.spec.terminationGracePeriodSeconds, 0);
       const ready = async () => (await cluster.get(url)).status.readyReplicas;
-      await cluster.await(ready, 3);
+      await cluster.eventually(ready, 3);
       const images = (await listPods(cluster, 'web')).map((pod) => pod.spec!.containers[0]!.image);
       cluster.expect(images.filter((image) => image === httpd).length, 1);
     },
@@ -73,7 +73,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     async look(cluster) {
       await tryCollection(cluster, 'replicasets', [makeWorkload('web', { replicas: 3 })]);
-      await cluster.await(async () => (await listPods(cluster, 'web')).length, 0);
+      await cluster.eventually(async () => (await listPods(cluster, 'web')).length, 0);
     },
   },
   {

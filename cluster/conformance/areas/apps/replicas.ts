@@ -1,5 +1,5 @@
 import { type Container, controllerOf, type Pod, type Stored } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import { agnhost, pause, startPod } from '../../pods.ts';
 import { awaitPods, listPods, makeTemplate } from './workloads.ts';
 
@@ -24,7 +24,7 @@ export function makeReplicas(
 }
 
 /** Each Pod answers with its name when the apiserver is asked for its page. */
-export async function tryServing(cluster: CheckedCluster, resource: Replicated): Promise<void> {
+export async function tryServing(cluster: ConformanceClient, resource: Replicated): Promise<void> {
   const container = {
     image: agnhost,
     args: ['serve-hostname'],
@@ -33,13 +33,13 @@ export async function tryServing(cluster: CheckedCluster, resource: Replicated):
   await cluster.create(resource, makeReplicas(resource, 2, container));
   for (const { metadata } of await awaitPods(cluster, 'web', 2)) {
     const page = `${cluster.url('pods', metadata.name)}/proxy/`;
-    const answer = async () => (await cluster.ask('GET', page, { accept: '*/*' })).text;
-    await cluster.await(answer, metadata.name);
+    const answer = async () => (await cluster.send('GET', page, { accept: '*/*' })).text;
+    await cluster.eventually(answer, metadata.name);
   }
 }
 
 /** A Pod without an owner is taken, if its labels fit. */
-export async function tryAdoption(cluster: CheckedCluster, resource: Replicated): Promise<void> {
+export async function tryAdoption(cluster: ConformanceClient, resource: Replicated): Promise<void> {
   const { metadata, spec } = makeTemplate('web');
   const orphan = await startPod(cluster, {
     metadata: { ...metadata, name: 'orphan' },
@@ -47,15 +47,15 @@ export async function tryAdoption(cluster: CheckedCluster, resource: Replicated)
   });
   const { uid } = (await cluster.create(resource, makeReplicas(resource, 1))).metadata;
   const url = cluster.url('pods', orphan.metadata!.name);
-  await cluster.await(async () => controllerOf(await cluster.get(url))?.uid, uid);
+  await cluster.eventually(async () => controllerOf(await cluster.get(url))?.uid, uid);
   cluster.expect((await listPods(cluster, 'web')).length, 1);
 }
 
 /** A Pod whose labels fit no more is let go, and another one takes its place. */
-export async function tryRelease(cluster: CheckedCluster): Promise<void> {
+export async function tryRelease(cluster: ConformanceClient): Promise<void> {
   const [pod] = (await listPods(cluster, 'web')) as [Stored<Pod>];
   const url = cluster.url('pods', pod.metadata.name);
-  await cluster.do('PATCH', url, { metadata: { labels: { name: 'other' } } });
-  await cluster.await(async () => controllerOf(await cluster.get(url)) === undefined, true);
+  await cluster.request('PATCH', url, { metadata: { labels: { name: 'other' } } });
+  await cluster.eventually(async () => controllerOf(await cluster.get(url)) === undefined, true);
   await awaitPods(cluster, 'web', 1);
 }

@@ -39,18 +39,18 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
         spec: { hard: { pods: '2' } },
       });
       const quota = cluster.url('resourcequotas', 'two');
-      await cluster.await(async () => (await cluster.get(quota)).status?.hard?.pods, '2');
+      await cluster.eventually(async () => (await cluster.get(quota)).status?.hard?.pods, '2');
       await cluster.create(resource, makeReplicas(resource, 3));
       const url = cluster.url(resource, 'web');
       const failures = async () => {
         const { conditions = [] } = (await cluster.get(url)).status ?? {};
         return conditions.filter(({ type }: { type: string }) => type === 'ReplicaFailure').length;
       };
-      await cluster.await(failures, 1);
-      await cluster.change(url, ({ spec }) => {
+      await cluster.eventually(failures, 1);
+      await cluster.update(url, ({ spec }) => {
         spec.replicas = 2;
       });
-      await cluster.await(failures, 0);
+      await cluster.eventually(failures, 0);
     },
   },
   {
@@ -61,19 +61,21 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
       const { metadata, spec } = makeReplicas(resource, 1);
       const labels = { life: cluster.namespace };
       await cluster.create(resource, { metadata: { ...metadata, labels }, spec });
-      await cluster.await(async () => (await cluster.get(url)).status.readyReplicas, 1);
-      const patched = await cluster.do('PATCH', url, { metadata: { labels: { rc: 'patched' } } });
+      await cluster.eventually(async () => (await cluster.get(url)).status.readyReplicas, 1);
+      const patched = await cluster.request('PATCH', url, {
+        metadata: { labels: { rc: 'patched' } },
+      });
       cluster.expect(patched.metadata.labels, { ...labels, rc: 'patched' });
       const none = { status: { readyReplicas: 0, availableReplicas: 0 } };
-      const { status } = await cluster.do('PATCH', `${url}/status`, none);
+      const { status } = await cluster.request('PATCH', `${url}/status`, none);
       cluster.expect(status.readyReplicas ?? 0, 0);
-      await cluster.await(async () => (await cluster.get(url)).status.readyReplicas, 1);
-      await cluster.do('PATCH', `${url}/scale`, { spec: { replicas: 2 } });
-      await cluster.await(async () => (await cluster.get(url)).status.readyReplicas, 2);
+      await cluster.eventually(async () => (await cluster.get(url)).status.readyReplicas, 1);
+      await cluster.request('PATCH', `${url}/scale`, { spec: { replicas: 2 } });
+      await cluster.eventually(async () => (await cluster.get(url)).status.readyReplicas, 2);
       const selector = `labelSelector=life%3D${cluster.namespace}`;
       cluster.expect((await cluster.get(`/api/v1/${resource}?${selector}`)).items.length, 1);
-      await cluster.do('DELETE', `${cluster.url(resource)}?${selector}`);
-      await cluster.await(() => changes.at(-1)?.type, 'DELETED');
+      await cluster.request('DELETE', `${cluster.url(resource)}?${selector}`);
+      await cluster.eventually(() => changes.at(-1)?.type, 'DELETED');
       cluster.expect(changes[0]?.type, 'ADDED');
     },
   },

@@ -1,6 +1,6 @@
 import type { Container, Pod, Stored } from 'course/kit';
 import { isReady } from '../../../diagnosis/objects.ts';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { makePod, pause, startPod } from '../../pods.ts';
 import {
@@ -25,7 +25,7 @@ const server = {
 };
 
 async function createSet(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   spec: object,
   container: object = { image: pause },
 ): Promise<string> {
@@ -41,18 +41,18 @@ async function createSet(
 }
 
 /** Takes the page away from all Pods, or gives it back, and waits until they are known to be ill or well. */
-async function setHealth(cluster: CheckedCluster, isWell: boolean): Promise<void> {
+async function setHealth(cluster: ConformanceClient, isWell: boolean): Promise<void> {
   const command = isWell ? ['mv', '/tmp/index.html', page] : ['mv', page, '/tmp/'];
   // One that is leaving already cannot be asked.
   for (const { metadata } of await listPods(cluster, 'web'))
     await cluster.exec(metadata.name, command).catch(() => {});
   const isSeen = async () =>
     (await listPods(cluster, 'web')).every((pod) => isReady(pod) === isWell);
-  await cluster.await(isSeen, true);
+  await cluster.eventually(isSeen, true);
 }
 
 /** The images of all Pods in the order of their numbers, if all are ready. */
-async function listImages(cluster: CheckedCluster): Promise<(string | undefined)[]> {
+async function listImages(cluster: ConformanceClient): Promise<(string | undefined)[]> {
   const pods = (await listPods(cluster, 'web')).filter(isReady);
   return pods
     .sort((a, b) => a.metadata.name.localeCompare(b.metadata.name))
@@ -74,19 +74,19 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
       const url = await createSet(cluster, { replicas: 1 }, server);
       await awaitPods(cluster, 'web', 1);
       await setHealth(cluster, false);
-      await cluster.do('PATCH', url, { spec: { replicas: 3 } });
-      await cluster.await(async () => (await cluster.get(url)).status.observedGeneration, 2);
+      await cluster.request('PATCH', url, { spec: { replicas: 3 } });
+      await cluster.eventually(async () => (await cluster.get(url)).status.observedGeneration, 2);
       cluster.expect(names(await listPods(cluster, 'web')), ['web-0']);
       await setHealth(cluster, true);
       await awaitPods(cluster, 'web', 3);
       cluster.expect(seen('ADDED'), ['web-0', 'web-1', 'web-2']);
 
       await setHealth(cluster, false);
-      await cluster.do('PATCH', url, { spec: { replicas: 0 } });
-      await cluster.await(async () => (await cluster.get(url)).status.observedGeneration, 3);
+      await cluster.request('PATCH', url, { spec: { replicas: 0 } });
+      await cluster.eventually(async () => (await cluster.get(url)).status.observedGeneration, 3);
       cluster.expect((await listPods(cluster, 'web')).length, 3);
       await setHealth(cluster, true);
-      await cluster.await(() => seen('DELETED'), ['web-2', 'web-1', 'web-0']);
+      await cluster.eventually(() => seen('DELETED'), ['web-2', 'web-1', 'web-0']);
     },
   },
   {
@@ -98,14 +98,14 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
       const url = await createSet(cluster, spec, server);
       await awaitPods(cluster, 'web', 1);
       await setHealth(cluster, false);
-      await cluster.do('PATCH', url, { spec: { replicas: 3 } });
+      await cluster.request('PATCH', url, { spec: { replicas: 3 } });
       const ready = async () => (await listPods(cluster, 'web')).map(isReady);
-      await cluster.await(ready, [false, true, true]);
+      await cluster.eventually(ready, [false, true, true]);
       await setHealth(cluster, true);
       await awaitPods(cluster, 'web', 3);
       await setHealth(cluster, false);
-      await cluster.do('PATCH', url, { spec: { replicas: 0 } });
-      await cluster.await(async () => (await cluster.get(url)).status.replicas, 0);
+      await cluster.request('PATCH', url, { spec: { replicas: 0 } });
+      await cluster.eventually(async () => (await cluster.get(url)).status.replicas, 0);
     },
   },
   {
@@ -117,8 +117,8 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
       const first = (await cluster.get(url)).status;
       cluster.expect(first.currentRevision, first.updateRevision);
       const changes = await cluster.watch(cluster.url('pods'));
-      await cluster.do('PATCH', url, withImage(httpd));
-      await cluster.await(() => listImages(cluster), [httpd, httpd, httpd]);
+      await cluster.request('PATCH', url, withImage(httpd));
+      await cluster.eventually(() => listImages(cluster), [httpd, httpd, httpd]);
       const deleted = changes.filter(({ type }) => type === 'DELETED');
       cluster.expect(
         deleted.map(({ object }) => object.metadata.name),
@@ -128,11 +128,11 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
         const { currentRevision, updateRevision } = (await cluster.get(url)).status;
         return currentRevision === updateRevision && updateRevision !== first.updateRevision;
       };
-      await cluster.await(isDone, true);
-      await cluster.do('PATCH', url, withImage(pause));
-      await cluster.await(() => listImages(cluster), [pause, pause, pause]);
+      await cluster.eventually(isDone, true);
+      await cluster.request('PATCH', url, withImage(pause));
+      await cluster.eventually(() => listImages(cluster), [pause, pause, pause]);
       const revision = async () => (await cluster.get(url)).status.currentRevision;
-      await cluster.await(revision, first.currentRevision);
+      await cluster.eventually(revision, first.currentRevision);
     },
   },
   {
@@ -144,21 +144,21 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
       });
       const url = await createSet(cluster, { replicas: 3, ...partition(3) });
       await awaitPods(cluster, 'web', 3);
-      await cluster.do('PATCH', url, withImage(httpd));
+      await cluster.request('PATCH', url, withImage(httpd));
       const isKnown = async () => {
         const { currentRevision, updateRevision } = (await cluster.get(url)).status;
         return currentRevision !== updateRevision;
       };
-      await cluster.await(isKnown, true);
+      await cluster.eventually(isKnown, true);
       cluster.expect(await listImages(cluster), [pause, pause, pause]);
-      await cluster.do('PATCH', url, { spec: partition(2) });
-      await cluster.await(() => listImages(cluster), [pause, pause, httpd]);
+      await cluster.request('PATCH', url, { spec: partition(2) });
+      await cluster.eventually(() => listImages(cluster), [pause, pause, httpd]);
       // A Pod that is deleted comes back as its number says.
       for (const name of ['web-0', 'web-2'])
-        await cluster.do('DELETE', cluster.url('pods', name), { gracePeriodSeconds: 0 });
-      await cluster.await(() => listImages(cluster), [pause, pause, httpd]);
-      await cluster.do('PATCH', url, { spec: partition(0) });
-      await cluster.await(() => listImages(cluster), [httpd, httpd, httpd]);
+        await cluster.request('DELETE', cluster.url('pods', name), { gracePeriodSeconds: 0 });
+      await cluster.eventually(() => listImages(cluster), [pause, pause, httpd]);
+      await cluster.request('PATCH', url, { spec: partition(0) });
+      await cluster.eventually(() => listImages(cluster), [httpd, httpd, httpd]);
     },
   },
   {
@@ -177,8 +177,8 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
       const failed = () =>
         changes.some(({ object }) => object.status?.phase === 'Failed') &&
         changes.some(({ type }) => type === 'DELETED');
-      await cluster.await(failed, true);
-      await cluster.do('DELETE', cluster.url('pods', 'neighbour'), { gracePeriodSeconds: 0 });
+      await cluster.eventually(failed, true);
+      await cluster.request('DELETE', cluster.url('pods', 'neighbour'), { gracePeriodSeconds: 0 });
       await awaitPods(cluster, 'web', 1);
     },
   },
@@ -203,7 +203,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
       const template = { spec: { terminationGracePeriodSeconds: 0, containers } };
       const patch = { metadata, spec: { replicas: 2, template } };
       const contentType = 'application/strategic-merge-patch+json';
-      const patched = await cluster.do('PATCH', url, patch, { contentType });
+      const patched = await cluster.request('PATCH', url, patch, { contentType });
       cluster.expect(patched.metadata.labels.patched, 'true');
       const images = patched.spec.template.spec.containers.map((each: Container) => each.image);
       cluster.expect(images, [httpd, pause]);

@@ -1,6 +1,6 @@
 import type { Container, Pod, PodSpec, PodTemplateSpec, ResourceName, Stored } from 'course/kit';
 import { isReady } from '../../../diagnosis/objects.ts';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import { makePod, pause } from '../../pods.ts';
 
 export const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
@@ -37,14 +37,14 @@ export const withImage = (image: string): object => ({
 });
 
 /** The Pods with the label `name=<name>`, without those that are leaving. */
-export async function listPods(cluster: CheckedCluster, name: string): Promise<Stored<Pod>[]> {
+export async function listPods(cluster: ConformanceClient, name: string): Promise<Stored<Pod>[]> {
   const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3D${name}`);
   return items.filter(({ metadata }: Stored<Pod>) => !metadata.deletionTimestamp);
 }
 
 /** Waits until exactly so many Pods with this label are there, all of them ready. Gives them. */
 export async function awaitPods(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   name: string,
   count: number,
 ): Promise<Stored<Pod>[]> {
@@ -52,35 +52,35 @@ export async function awaitPods(
     const pods = await listPods(cluster, name);
     return [pods.length, pods.filter(isReady).length];
   };
-  await cluster.await(seen, [count, count]);
+  await cluster.eventually(seen, [count, count]);
   return listPods(cluster, name);
 }
 
 /** Sends an object again and again, as it is then, until nobody else has changed it in between. Gives what came. */
 export async function change(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   url: string,
   // biome-ignore lint/suspicious/noExplicitAny: objects of any kind.
   edit: (object: any) => void,
 ) {
-  let answer: Awaited<ReturnType<CheckedCluster['ask']>>;
+  let answer: Awaited<ReturnType<ConformanceClient['send']>>;
   const send = async () => {
     const body = await cluster.get(url);
     edit(body);
-    answer = await cluster.ask('PUT', url, { body });
+    answer = await cluster.send('PUT', url, { body });
     return answer.status;
   };
-  await cluster.await(send, 200, 10);
+  await cluster.eventually(send, 200, 10);
   return answer!.body;
 }
 
 /** `scale` tells how many Pods a workload with one Pod wants, and changes it. */
-export async function tryScale(cluster: CheckedCluster, url: string): Promise<void> {
+export async function tryScale(cluster: ConformanceClient, url: string): Promise<void> {
   const scale = await cluster.get(`${url}/scale`);
   cluster.expect(scale.spec.replicas, 1);
   const wanted = async () => (await cluster.get(url)).spec.replicas;
   const { resourceVersion: _, ...metadata } = scale.metadata;
-  const updated = await cluster.do('PUT', `${url}/scale`, {
+  const updated = await cluster.request('PUT', `${url}/scale`, {
     ...scale,
     metadata,
     spec: { replicas: 2 },
@@ -93,14 +93,14 @@ export async function tryScale(cluster: CheckedCluster, url: string): Promise<vo
     spec: { replicas: 3 },
     status: { replicas: 0 },
   };
-  await cluster.do('PATCH', `${url}/scale`, patch, {
+  await cluster.request('PATCH', `${url}/scale`, patch, {
     contentType: 'application/strategic-merge-patch+json',
   });
   cluster.expect(await wanted(), 3);
 }
 
 /** A client can read, replace and patch the status of a workload, and a watch shows it. */
-export async function tryConditions(cluster: CheckedCluster, url: string): Promise<void> {
+export async function tryConditions(cluster: ConformanceClient, url: string): Promise<void> {
   const place = url.slice(0, url.lastIndexOf('/'));
   const changes = await cluster.watch(place);
   const told = (type: string) =>
@@ -111,15 +111,15 @@ export async function tryConditions(cluster: CheckedCluster, url: string): Promi
   await change(cluster, `${url}/status`, ({ status }) => {
     status.conditions = [...(status.conditions ?? []), condition];
   });
-  await cluster.await(() => told('StatusUpdate'), true, 10);
+  await cluster.eventually(() => told('StatusUpdate'), true, 10);
   const patched = { status: { conditions: [{ type: 'StatusPatched', status: 'True' }] } };
-  await cluster.do('PATCH', `${url}/status`, patched);
-  await cluster.await(() => told('StatusPatched'), true, 10);
+  await cluster.request('PATCH', `${url}/status`, patched);
+  await cluster.eventually(() => told('StatusPatched'), true, 10);
 }
 
 /** Objects are found by a label in all namespaces, and deleted together. */
 export async function tryCollection(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   resource: ResourceName,
   objects: readonly { readonly metadata: { readonly name: string } }[],
 ): Promise<void> {
@@ -132,6 +132,6 @@ export async function tryCollection(
   const everywhere = cluster.url(resource).replace(`/namespaces/${cluster.namespace}`, '');
   const count = async () => (await cluster.get(`${everywhere}${query}`)).items.length;
   cluster.expect(await count(), objects.length);
-  await cluster.do('DELETE', `${cluster.url(resource)}${query}`);
-  await cluster.await(count, 0);
+  await cluster.request('DELETE', `${cluster.url(resource)}${query}`);
+  await cluster.eventually(count, 0);
 }

@@ -13,7 +13,7 @@ export const architecture: ConformanceArea = {
           const { items } = await cluster.get(cluster.url('nodes'));
           return items.filter(isOpen).length >= 2;
         };
-        await cluster.await(hasTwo, true);
+        await cluster.eventually(hasTwo, true);
       },
     },
   ],

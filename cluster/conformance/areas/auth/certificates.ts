@@ -1,5 +1,5 @@
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 
 /** `openssl req -new -subj /CN=checked.example.com` wrote this, in base64. */
 const request =
@@ -17,33 +17,33 @@ export const certificateChecks: readonly ConformanceCheck[] = [
       const signerName = `example.com/${name}`;
       const usages = ['digital signature', 'key encipherment', 'server auth'];
       const spec = { request, signerName, expirationSeconds: 3600, usages };
-      await tryOperations(cluster, { url, make: () => ({ spec }) });
-      await cluster.do('POST', url, { metadata: { name }, spec });
+      await verifyApiOperations(cluster, { url, build: () => ({ spec }) });
+      await cluster.request('POST', url, { metadata: { name }, spec });
       const selected = `${url}?fieldSelector=spec.signerName%3D${encodeURIComponent(signerName)}`;
       cluster.expect((await cluster.get(selected)).items.length, 1);
 
       const approval = `${url}/${name}/approval`;
       cluster.expect((await cluster.get(approval)).kind, 'CertificateSigningRequest');
       const conditions = [conditionOf('ApprovalPatch')];
-      const patched = await cluster.do('PATCH', approval, { status: { conditions } });
+      const patched = await cluster.request('PATCH', approval, { status: { conditions } });
       const typesOf = ({ status }: { status: { conditions: { type: string }[] } }) =>
         status.conditions.map(({ type }) => type);
       cluster.expect(typesOf(patched), ['ApprovalPatch']);
       patched.status.conditions.push(conditionOf('Approved'));
-      const approved = await cluster.do('PUT', approval, patched);
+      const approved = await cluster.request('PUT', approval, patched);
       cluster.expect(typesOf(approved), ['ApprovalPatch', 'Approved']);
 
       const status = `${url}/${name}/status`;
       const root = await cluster.get(cluster.url('configmaps', 'kube-root-ca.crt'));
       const certificate = Buffer.from(root.data['ca.crt']).toString('base64');
       const metadata = { annotations: { signed: 'yes' } };
-      const signed = await cluster.do('PATCH', status, { metadata, status: { certificate } });
+      const signed = await cluster.request('PATCH', status, { metadata, status: { certificate } });
       cluster.expect(signed.metadata.annotations?.signed, 'yes');
       cluster.expect(signed.status.certificate, certificate);
       signed.status.conditions.push(conditionOf('StatusUpdate'));
-      const updated = await cluster.do('PUT', status, signed);
+      const updated = await cluster.request('PUT', status, signed);
       cluster.expect(typesOf(updated), ['ApprovalPatch', 'Approved', 'StatusUpdate']);
-      await cluster.do('DELETE', selected);
+      await cluster.request('DELETE', selected);
       cluster.expect((await cluster.get(selected)).items, []);
     },
   },

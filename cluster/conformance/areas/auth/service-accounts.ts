@@ -1,6 +1,6 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 import { agnhost, busybox, makePod, pause, runPod, startPod } from '../../pods.ts';
 
 const suspect = 'apiserver/authentication';
@@ -101,23 +101,26 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     name: 'ServiceAccounts should run through the lifecycle of a ServiceAccount',
     suspect: 'apiserver/registry',
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('serviceaccounts'),
-        make: () => ({ automountServiceAccountToken: false }),
+        build: () => ({ automountServiceAccountToken: false }),
       }),
   },
   {
     name: 'ServiceAccounts should guarantee kube-root-ca.crt exist in any namespace',
     async look(cluster) {
       const url = cluster.url('configmaps', rootCertificate);
-      const read = async () => (await cluster.ask('GET', url)).body.data?.['ca.crt'];
+      const read = async () => (await cluster.send('GET', url)).body.data?.['ca.crt'];
       const isThere = async () => Boolean(await read());
-      await cluster.await(isThere, true);
+      await cluster.eventually(isThere, true);
       const certificate = await read();
-      await cluster.do('DELETE', url, { gracePeriodSeconds: 0 });
-      await cluster.await(read, certificate);
-      await cluster.do('PUT', url, { metadata: { name: rootCertificate }, data: { 'ca.crt': '' } });
-      await cluster.await(read, certificate);
+      await cluster.request('DELETE', url, { gracePeriodSeconds: 0 });
+      await cluster.eventually(read, certificate);
+      await cluster.request('PUT', url, {
+        metadata: { name: rootCertificate },
+        data: { 'ca.crt': '' },
+      });
+      await cluster.eventually(read, certificate);
     },
   },
   {
@@ -132,7 +135,10 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
       cluster.expect(made.automountServiceAccountToken, false);
       const changed = { ...made, automountServiceAccountToken: true };
       const url = cluster.url('serviceaccounts', 'shop');
-      cluster.expect((await cluster.do('PUT', url, changed)).automountServiceAccountToken, true);
+      cluster.expect(
+        (await cluster.request('PUT', url, changed)).automountServiceAccountToken,
+        true,
+      );
     },
   },
   {
@@ -141,14 +147,14 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });
       const url = `${cluster.url('serviceaccounts', 'shop')}/token`;
-      const { status } = await cluster.do('POST', url, {});
+      const { status } = await cluster.request('POST', url, {});
       const { authenticated, error } = await reviewToken(cluster, status.token);
       cluster.expect([authenticated, error], [true, undefined]);
     },
   },
 ];
 
-async function reviewToken(cluster: CheckedCluster, token: string) {
+async function reviewToken(cluster: ConformanceClient, token: string) {
   const url = '/apis/authentication.k8s.io/v1/tokenreviews';
-  return (await cluster.do('POST', url, { spec: { token } })).status;
+  return (await cluster.request('POST', url, { spec: { token } })).status;
 }

@@ -13,12 +13,12 @@ export const subjectReviewChecks: readonly ConformanceCheck[] = [
       const spec = { resourceAttributes, user };
       const root = '/apis/authorization.k8s.io/v1';
       const review = async (url: string, body: object) =>
-        (await cluster.do('POST', `${root}/${url}`, body)).status.allowed;
+        (await cluster.request('POST', `${root}/${url}`, body)).status.allowed;
       const expectAnswer = async (allowed: boolean) => {
         const inside = `namespaces/${namespace}/localsubjectaccessreviews`;
         cluster.expect(await review('subjectaccessreviews', { spec }), allowed);
         cluster.expect(await review(inside, { metadata: { namespace }, spec }), allowed);
-        const { status } = await cluster.ask('GET', cluster.url('configmaps'), { as: user });
+        const { status } = await cluster.send('GET', cluster.url('configmaps'), { as: user });
         cluster.expect(status, allowed ? 200 : 403);
       };
       await expectAnswer(false);
@@ -26,7 +26,7 @@ export const subjectReviewChecks: readonly ConformanceCheck[] = [
       const subjects = [{ kind: 'ServiceAccount', name: 'shop', namespace }];
       await cluster.create('rolebindings', { metadata: { name: 'shop' }, roleRef, subjects });
       // The apiserver hears of the binding a moment later.
-      await cluster.await(() => review('subjectaccessreviews', { spec }), true);
+      await cluster.eventually(() => review('subjectaccessreviews', { spec }), true);
       await expectAnswer(true);
     },
   },

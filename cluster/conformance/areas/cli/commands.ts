@@ -1,6 +1,9 @@
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { agnhost, busybox, makePod, pause, readLog, startPod } from '../../pods.ts';
-import { makeController, startController } from '../../replication-controllers.ts';
+import {
+  makeReplicationController,
+  startReplicationController,
+} from '../../replication-controllers.ts';
 
 const strategic = { contentType: 'application/strategic-merge-patch+json' };
 const idle = { containers: [{ name: 'main', image: pause }] };
@@ -39,21 +42,24 @@ export const commandChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Kubectl describe should check if kubectl describe prints relevant information for rc and pods',
     suspect: 'controllers/replicaset',
     async look(cluster) {
-      const { metadata } = await startController(cluster, makeController('web', 1, idle));
+      const { metadata } = await startReplicationController(
+        cluster,
+        makeReplicationController('web', 1, idle),
+      );
       const [pod] = (await cluster.get(cluster.url('pods'))).items;
       cluster.expect(pod.metadata.ownerReferences[0].uid, metadata!.uid);
       const fields = `involvedObject.name=web,involvedObject.uid=${metadata!.uid}`;
       const events = `${cluster.url('events')}?fieldSelector=${encodeURIComponent(fields)}`;
       const readReasons = async () =>
         (await cluster.get(events)).items.map((event: { reason: string }) => event.reason);
-      await cluster.await(readReasons, ['SuccessfulCreate']);
+      await cluster.eventually(readReasons, ['SuccessfulCreate']);
     },
   },
   {
     name: 'Kubectl client Kubectl diff should check if kubectl diff finds a difference for Deployments',
     suspect: 'apiserver/patch',
     async look(cluster) {
-      const { metadata, spec } = makeController('web', 1, idle);
+      const { metadata, spec } = makeReplicationController('web', 1, idle);
       const selector = { matchLabels: spec!.selector };
       await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
       const containers = [{ name: 'main', image: busybox }];
@@ -61,7 +67,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
       const url = cluster.url('deployments', 'web');
       const imageOf = (deployment: { spec: { template: { spec: typeof idle } } }) =>
         deployment.spec.template.spec.containers[0]!.image;
-      const planned = await cluster.do('PATCH', `${url}?dryRun=All`, patch, strategic);
+      const planned = await cluster.request('PATCH', `${url}?dryRun=All`, patch, strategic);
       cluster.expect([imageOf(planned), imageOf(await cluster.get(url))], [busybox, pause]);
     },
   },
@@ -71,7 +77,10 @@ export const commandChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const args = ['guestbook', '--http-port', '6379'];
       const containers = [{ name: 'main', image: agnhost, args, ports: [{ containerPort: 6379 }] }];
-      await startController(cluster, makeController('web', 1, { containers }));
+      await startReplicationController(
+        cluster,
+        makeReplicationController('web', 1, { containers }),
+      );
       const { spec } = await cluster.get(cluster.url('replicationcontrollers', 'web'));
       for (const [name, port] of [
         ['rm2', 1234],
@@ -83,11 +92,11 @@ export const commandChecks: readonly ConformanceCheck[] = [
           spec: { selector: spec.selector, ports },
         });
         const readPorts = async () => {
-          const { subsets = [] } = (await cluster.ask('GET', cluster.url('endpoints', name))).body;
+          const { subsets = [] } = (await cluster.send('GET', cluster.url('endpoints', name))).body;
           const ready = subsets.filter(({ addresses }: { addresses?: unknown }) => addresses);
           return ready.map((each: { ports: { port: number }[] }) => each.ports[0]!.port);
         };
-        await cluster.await(readPorts, [6379]);
+        await cluster.eventually(readPorts, [6379]);
       }
     },
   },
@@ -98,7 +107,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
       await cluster.create('pods', makePod('web', { image: pause }));
       const url = cluster.url('pods', 'web');
       const write = (value: string | null) =>
-        cluster.do('PATCH', url, { metadata: { labels: { 'testing-label': value } } });
+        cluster.request('PATCH', url, { metadata: { labels: { 'testing-label': value } } });
       await write('testing-label-value');
       const readSelected = async () => {
         const selector = 'labelSelector=testing-label%3Dtesting-label-value';
@@ -113,11 +122,11 @@ export const commandChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Kubectl patch should add annotations for pods in rc',
     suspect: 'apiserver/patch',
     async look(cluster) {
-      await startController(cluster, makeController('web', 2, idle));
+      await startReplicationController(cluster, makeReplicationController('web', 2, idle));
       const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
       for (const { metadata } of items) {
         const url = cluster.url('pods', metadata.name);
-        await cluster.do('PATCH', url, { metadata: { annotations: { x: 'y' } } }, strategic);
+        await cluster.request('PATCH', url, { metadata: { annotations: { x: 'y' } } }, strategic);
         cluster.expect((await cluster.get(url)).metadata.annotations?.x, 'y');
       }
       cluster.expect(items.length, 2);
@@ -132,10 +141,10 @@ export const commandChecks: readonly ConformanceCheck[] = [
       const replace = async () => {
         const pod = await cluster.get(url);
         pod.spec.containers[0].image = busybox;
-        return (await cluster.ask('PUT', url, { body: pod })).status;
+        return (await cluster.send('PUT', url, { body: pod })).status;
       };
       // Its kubelet can write in between.
-      await cluster.await(replace, 200);
+      await cluster.eventually(replace, 200);
       cluster.expect((await cluster.get(url)).spec.containers[0].image, busybox);
     },
   },
@@ -155,7 +164,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
       await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
       const patch = { spec: { containers: [{ name: 'main', image: busybox }] } };
       const url = cluster.url('pods', 'web');
-      const planned = await cluster.do('PATCH', `${url}?dryRun=All`, patch, strategic);
+      const planned = await cluster.request('PATCH', `${url}?dryRun=All`, patch, strategic);
       cluster.expect(planned.spec.containers[0].image, busybox);
       cluster.expect((await cluster.get(url)).spec.containers[0].image, 'httpd:2.4');
     },
@@ -167,7 +176,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
       await cluster.create('pods', makePod('logs', { image: agnhost, args }));
       const read = (query: string) => readLog(cluster, 'logs', `main&${query}`);
       const countLines = async (query: string) => (await read(query)).split('\n').length - 1;
-      await cluster.await(async () => (await countLines('')) >= 20, true);
+      await cluster.eventually(async () => (await countLines('')) >= 20, true);
       cluster.expect((await read('')).includes('/api/v1/namespaces/kube-system'), true);
       cluster.expect(await countLines('tailLines=1'), 1);
       cluster.expect((await read('limitBytes=1')).length, 1);
@@ -176,7 +185,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
       // A line gets its time when it is read, so on a busy computer all lines can be new.
       const leavesOutOld = async () =>
         (await countLines('sinceSeconds=1')) < (await countLines('sinceSeconds=86400'));
-      await cluster.await(leavesOutOld, true, 10);
+      await cluster.eventually(leavesOutOld, true, 10);
     },
   },
 ];

@@ -1,9 +1,12 @@
 import type { Pod, PodSpec } from 'course/kit';
 import { isReady } from '../../../diagnosis/objects.ts';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { agnhost } from '../../pods.ts';
-import { makeController, startController } from '../../replication-controllers.ts';
+import {
+  makeReplicationController,
+  startReplicationController,
+} from '../../replication-controllers.ts';
 
 const suspect = 'controllers/replicaset';
 
@@ -36,39 +39,48 @@ export const workloadChecks: readonly ConformanceCheck[] = [
         const selector = { name };
         await cluster.create('services', { metadata: { name }, spec: { selector, ports } });
         const containers = [{ name, image: agnhost, args, ports: [{ containerPort: port }] }];
-        const { metadata, spec } = makeController(name, 1, { containers });
+        const { metadata, spec } = makeReplicationController(name, 1, { containers });
         const whole = { ...spec, selector: { matchLabels: selector } };
         await cluster.create('deployments', { metadata, spec: whole });
       }
       const ask = async (query: string) => {
         const url = `${cluster.url('services', 'frontend')}/proxy/guestbook?${query}`;
-        return (await cluster.ask('GET', url)).text;
+        return (await cluster.send('GET', url)).text;
       };
-      await cluster.await(() => ask('cmd=get&key=messages'), '{"data":""}');
+      await cluster.eventually(() => ask('cmd=get&key=messages'), '{"data":""}');
       cluster.expect(await ask('cmd=set&key=messages&value=hello'), '{"message":"Updated"}');
-      await cluster.await(() => ask('cmd=get&key=messages'), '{"data":"hello"}');
+      await cluster.eventually(() => ask('cmd=get&key=messages'), '{"data":"hello"}');
     },
   },
   {
     name: 'Kubectl client Update Demo should create and stop a replication controller',
     suspect,
     async look(cluster) {
-      await startController(cluster, makeController('update-demo', 2, nautilus));
+      await startReplicationController(
+        cluster,
+        makeReplicationController('update-demo', 2, nautilus),
+      );
       await awaitPictures(cluster, 2);
       const url = cluster.url('replicationcontrollers', 'update-demo');
-      await cluster.do('DELETE', url, { propagationPolicy: 'Background' });
-      await cluster.await(async () => (await cluster.get(cluster.url('pods'))).items.length, 0);
+      await cluster.request('DELETE', url, { propagationPolicy: 'Background' });
+      await cluster.eventually(
+        async () => (await cluster.get(cluster.url('pods'))).items.length,
+        0,
+      );
     },
   },
   {
     name: 'Kubectl client Update Demo should scale a replication controller',
     suspect,
     async look(cluster) {
-      await startController(cluster, makeController('update-demo', 2, nautilus));
+      await startReplicationController(
+        cluster,
+        makeReplicationController('update-demo', 2, nautilus),
+      );
       await awaitPictures(cluster, 2);
       const url = `${cluster.url('replicationcontrollers', 'update-demo')}/scale`;
       for (const replicas of [1, 2]) {
-        await cluster.change(url, ({ spec }) => {
+        await cluster.update(url, ({ spec }) => {
           spec.replicas = replicas;
         });
         await awaitPictures(cluster, replicas);
@@ -78,17 +90,20 @@ export const workloadChecks: readonly ConformanceCheck[] = [
 ];
 
 /** Waits until so many Pods run, and each tells what it shows. */
-async function awaitPictures(cluster: CheckedCluster, count: number): Promise<void> {
+async function awaitPictures(cluster: ConformanceClient, count: number): Promise<void> {
   const list = async (): Promise<Pod[]> =>
     (await cluster.get(`${cluster.url('pods')}?labelSelector=name%3Dupdate-demo`)).items;
   const areReady = async () => {
     const pods = await list();
     return pods.length === count && pods.every(isReady);
   };
-  await cluster.await(areReady, true);
+  await cluster.eventually(areReady, true);
   for (const { metadata } of await list()) {
     const url = `${cluster.url('pods', metadata!.name!)}/proxy/data.json`;
     // A container runs before its server listens.
-    await cluster.await(async () => (await cluster.ask('GET', url)).body.image, 'nautilus.jpg');
+    await cluster.eventually(
+      async () => (await cluster.send('GET', url)).body.image,
+      'nautilus.jpg',
+    );
   }
 }

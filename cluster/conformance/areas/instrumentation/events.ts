@@ -1,6 +1,6 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 
 /** One of the two API groups that have events. */
 interface EventGroup {
@@ -42,11 +42,11 @@ const groups: readonly EventGroup[] = [
   },
 ];
 
-async function follow(cluster: CheckedCluster, { root, text, make }: EventGroup): Promise<void> {
+async function follow(cluster: ConformanceClient, { root, text, make }: EventGroup): Promise<void> {
   const { namespace } = cluster;
   const url = `${root}/namespaces/${namespace}/events`;
   const metadata = { name: 'event-test', labels: { 'testevent-constant': namespace } };
-  await cluster.do('POST', url, { metadata, ...make(namespace), [text]: 'This is a test' });
+  await cluster.request('POST', url, { metadata, ...make(namespace), [text]: 'This is a test' });
   const isListed = async (place: string) => {
     const { items } = await cluster.get(`${place}?labelSelector=testevent-constant%3D${namespace}`);
     return items.length === 1;
@@ -59,15 +59,15 @@ async function follow(cluster: CheckedCluster, { root, text, make }: EventGroup)
   const said = text === 'message' && { message: 'patched' };
   const patch = { ...said, series: { count: 2, lastObservedTime: first } };
   const contentType = 'application/strategic-merge-patch+json';
-  await cluster.do('PATCH', one, patch, { contentType });
+  await cluster.request('PATCH', one, patch, { contentType });
   const patched = await cluster.get(one);
   cluster.expect(withoutTrace(patched), withoutTrace({ ...before, ...patch }));
   // An event can be replaced without knowing its version.
   const wanted = withoutTrace({ ...patched, series: { count: 100, lastObservedTime: later } });
-  await cluster.do('PUT', one, wanted);
+  await cluster.request('PUT', one, wanted);
   cluster.expect(withoutTrace(await cluster.get(one)), wanted);
 
-  await cluster.do('DELETE', one);
+  await cluster.request('DELETE', one);
   for (const place of [`${root}/events`, url]) cluster.expect(await isListed(place), false);
 }
 
@@ -78,10 +78,10 @@ function withoutTrace({ metadata, ...object }: { metadata: object }): object {
 }
 
 /** Each group can select events by who has told them, in its own words. */
-async function selectReporter(cluster: CheckedCluster): Promise<void> {
+async function selectReporter(cluster: ConformanceClient): Promise<void> {
   const [core, own] = groups as [EventGroup, EventGroup];
   const place = `/namespaces/${cluster.namespace}/events`;
-  await cluster.do('POST', `${own.root}${place}`, {
+  await cluster.request('POST', `${own.root}${place}`, {
     metadata: { name: 'told' },
     ...own.make(cluster.namespace),
   });
@@ -106,9 +106,9 @@ export const eventChecks: readonly ConformanceCheck[] = groups.flatMap((group) =
   {
     name: `${group.called} should delete a collection of events`,
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: `${group.root}/namespaces/${cluster.namespace}/events`,
-        make: () => group.make(cluster.namespace),
+        build: () => group.make(cluster.namespace),
       }),
   },
 ]);

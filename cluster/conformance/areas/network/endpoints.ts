@@ -1,14 +1,14 @@
 import type { EndpointSlice, Endpoints, Stored } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 import { startPod } from '../../pods.ts';
 import { createService, makeServer } from './services.ts';
 
 const suspect = 'proxy/endpointslice-controller';
 
 /** The places behind a Service, as its EndpointSlices tell them: `127.244.1.2:80`. */
-async function listSlices(cluster: CheckedCluster): Promise<string[]> {
+async function listSlices(cluster: ConformanceClient): Promise<string[]> {
   const label = 'kubernetes.io/service-name%3Dweb';
   const { items } = await cluster.get(`${cluster.url('endpointslices')}?labelSelector=${label}`);
   return (items as Stored<EndpointSlice>[])
@@ -21,7 +21,7 @@ async function listSlices(cluster: CheckedCluster): Promise<string[]> {
 }
 
 /** The same as the Endpoints object tells it. */
-async function listEndpoints(cluster: CheckedCluster, name = 'web'): Promise<string[]> {
+async function listEndpoints(cluster: ConformanceClient, name = 'web'): Promise<string[]> {
   const { subsets = [] }: Endpoints = await cluster.get(cluster.url('endpoints', name));
   return subsets
     .flatMap(({ addresses = [], ports = [] }) =>
@@ -30,8 +30,8 @@ async function listEndpoints(cluster: CheckedCluster, name = 'web'): Promise<str
     .sort();
 }
 
-const isThere = async (cluster: CheckedCluster, url: string) =>
-  (await cluster.ask('GET', url)).status === 200;
+const isThere = async (cluster: ConformanceClient, url: string) =>
+  (await cluster.send('GET', url)).status === 200;
 
 /** Upstream: test/e2e/network/endpointslice.go, endpointslicemirroring.go, endpoints.go. */
 export const endpointChecks: readonly ConformanceCheck[] = [
@@ -42,11 +42,11 @@ export const endpointChecks: readonly ConformanceCheck[] = [
       await createService(cluster);
       const slices = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3Dweb`;
       const count = async () => (await cluster.get(slices)).items.length;
-      await cluster.await(() => isThere(cluster, cluster.url('endpoints', 'web')), true);
-      await cluster.await(count, 1);
-      await cluster.do('DELETE', cluster.url('services', 'web'));
-      await cluster.await(() => isThere(cluster, cluster.url('endpoints', 'web')), false);
-      await cluster.await(count, 0);
+      await cluster.eventually(() => isThere(cluster, cluster.url('endpoints', 'web')), true);
+      await cluster.eventually(count, 1);
+      await cluster.request('DELETE', cluster.url('services', 'web'));
+      await cluster.eventually(() => isThere(cluster, cluster.url('endpoints', 'web')), false);
+      await cluster.eventually(count, 0);
     },
   },
   {
@@ -59,17 +59,17 @@ export const endpointChecks: readonly ConformanceCheck[] = [
         ports.map((own, i) => startPod(cluster, makeServer(`web-${i}`, 'web', own))),
       );
       const wanted = pods.map(({ status }, i) => `${status?.podIP}:${ports[i]![0]!.containerPort}`);
-      await cluster.await(() => listSlices(cluster), wanted.sort());
-      await cluster.await(() => listEndpoints(cluster), wanted);
+      await cluster.eventually(() => listSlices(cluster), wanted.sort());
+      await cluster.eventually(() => listEndpoints(cluster), wanted);
     },
   },
   {
     name: 'EndpointSlice should support creating EndpointSlice API operations',
     suspect: 'apiserver/registry',
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('endpointslices'),
-        make: () => ({
+        build: () => ({
           addressType: 'IPv4',
           endpoints: [{ addresses: ['1.2.3.4', '5.6.7.8'] }],
           ports: [{ name: 'main', port: 80 }],
@@ -83,21 +83,21 @@ export const endpointChecks: readonly ConformanceCheck[] = [
       await cluster.create('services', { metadata: { name: 'web' }, spec: { ports } });
       const behind = (ip: string) => [{ addresses: [{ ip }], ports: [{ port: 80 }] }];
       await cluster.create('endpoints', { metadata: { name: 'web' }, subsets: behind('10.1.2.3') });
-      await cluster.await(() => listSlices(cluster), ['10.1.2.3:80'], 12);
+      await cluster.eventually(() => listSlices(cluster), ['10.1.2.3:80'], 12);
       const url = cluster.url('endpoints', 'web');
-      await cluster.do('PUT', url, { metadata: { name: 'web' }, subsets: behind('10.2.3.4') });
-      await cluster.await(() => listSlices(cluster), ['10.2.3.4:80'], 12);
-      await cluster.do('DELETE', url);
-      await cluster.await(() => listSlices(cluster), [], 12);
+      await cluster.request('PUT', url, { metadata: { name: 'web' }, subsets: behind('10.2.3.4') });
+      await cluster.eventually(() => listSlices(cluster), ['10.2.3.4:80'], 12);
+      await cluster.request('DELETE', url);
+      await cluster.eventually(() => listSlices(cluster), [], 12);
     },
   },
   {
     name: 'Endpoints should test the lifecycle of an Endpoint',
     suspect: 'apiserver/registry',
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('endpoints'),
-        make: () => ({
+        build: () => ({
           subsets: [{ addresses: [{ ip: '10.0.0.24' }], ports: [{ name: 'http', port: 80 }] }],
         }),
       }),

@@ -1,5 +1,5 @@
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 
 const suspect = 'apiserver/registry';
 
@@ -9,9 +9,9 @@ export const ingressChecks: readonly ConformanceCheck[] = [
     name: 'Ingress API should support creating Ingress API operations',
     suspect,
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('ingresses'),
-        make: () => ({
+        build: () => ({
           spec: { defaultBackend: { service: { name: 'default-backend', port: { number: 80 } } } },
         }),
         status: { loadBalancer: { ingress: [{ ip: '169.1.1.1' }] } },
@@ -21,9 +21,9 @@ export const ingressChecks: readonly ConformanceCheck[] = [
     name: 'IngressClass API should support creating IngressClass API operations',
     suspect,
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('ingressclasses'),
-        make: () => ({ spec: { controller: 'example.com/controller' } }),
+        build: () => ({ spec: { controller: 'example.com/controller' } }),
       }),
   },
 ];

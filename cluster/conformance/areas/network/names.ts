@@ -1,11 +1,11 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { agnhost, makePod, startPod } from '../../pods.ts';
 
 const suspect = 'addons/cluster-dns';
 
 /** A Pod of the headless Service `group`, called `querier` there. Looks names up. */
-async function startQuerier(cluster: CheckedCluster): Promise<void> {
+async function startQuerier(cluster: ConformanceClient): Promise<void> {
   const selector = { name: 'pod' };
   // Programs in Go send a 0 for what they leave out.
   const ports = [{ name: 'http', port: 80, targetPort: 0 }];
@@ -19,24 +19,24 @@ async function startQuerier(cluster: CheckedCluster): Promise<void> {
 }
 
 /** Waits until dig finds something for each of these names, over UDP and TCP. */
-async function awaitRecords(cluster: CheckedCluster, names: readonly string[]): Promise<void> {
+async function awaitRecords(cluster: ConformanceClient, names: readonly string[]): Promise<void> {
   for (const name of names) {
     const type = name.startsWith('_') ? 'SRV' : name.endsWith('arpa') ? 'PTR' : 'A';
     for (const way of ['+notcp', '+tcp']) {
       const command = ['dig', way, '+noall', '+answer', '+search', name, type];
       const isKnown = async () => (await cluster.exec('pod', command)).stdout.trim() !== '';
-      await cluster.await(isKnown, true, 30);
+      await cluster.eventually(isKnown, true, 30);
     }
   }
 }
 
 /** Waits until a Pod finds an address for each of these names as any program does. */
-async function awaitHosts(cluster: CheckedCluster, names: readonly string[]): Promise<void> {
+async function awaitHosts(cluster: ConformanceClient, names: readonly string[]): Promise<void> {
   const { status } = await cluster.get(cluster.url('pods', 'pod'));
   for (const name of names) {
     const find = async () =>
       (await cluster.exec('pod', ['getent', 'hosts', name])).stdout.split(/\s/)[0];
-    await cluster.await(find, status.podIP, 30);
+    await cluster.eventually(find, status.podIP, 30);
   }
 }
 
@@ -118,14 +118,14 @@ export const nameChecks: readonly ConformanceCheck[] = [
       const name = `outside.${cluster.namespace}.svc.cluster.local`;
       const find = async (type: string) =>
         (await cluster.exec('pod', ['dig', '+short', name, type])).stdout.trim();
-      await cluster.await(() => find('CNAME'), 'foo.example.com.', 30);
-      await cluster.do('PATCH', url, { spec: { externalName: 'bar.example.com' } });
-      await cluster.await(() => find('CNAME'), 'bar.example.com.', 30);
+      await cluster.eventually(() => find('CNAME'), 'foo.example.com.', 30);
+      await cluster.request('PATCH', url, { spec: { externalName: 'bar.example.com' } });
+      await cluster.eventually(() => find('CNAME'), 'bar.example.com.', 30);
       const ports = [{ port: 80 }];
-      const changed = await cluster.do('PATCH', url, {
+      const changed = await cluster.request('PATCH', url, {
         spec: { type: 'ClusterIP', externalName: null, ports },
       });
-      await cluster.await(() => find('A'), changed.spec.clusterIP, 30);
+      await cluster.eventually(() => find('A'), changed.spec.clusterIP, 30);
     },
   },
   {
@@ -137,7 +137,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
       await startPod(cluster, makePod('pod', { image: agnhost }, own));
       const read = async (what: string) =>
         (await cluster.exec('pod', ['/agnhost', what])).stdout.trim();
-      await cluster.await(() => read('dns-suffix'), 'resolv.conf.local', 10);
+      await cluster.eventually(() => read('dns-suffix'), 'resolv.conf.local', 10);
       cluster.expect(await read('dns-server-list'), '1.1.1.1');
     },
   },

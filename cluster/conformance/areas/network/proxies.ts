@@ -1,10 +1,10 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { agnhost, makePod, startPod } from '../../pods.ts';
 import { createService } from './services.ts';
 
 /** Starts a Pod that says what was asked as JSON, and a Service for it. Gives the places of both. */
-async function startPorter(cluster: CheckedCluster): Promise<string[]> {
+async function startPorter(cluster: ConformanceClient): Promise<string[]> {
   const env = [{ name: 'SERVE_PORT_80', value: 'foo' }];
   const command = ['/agnhost', 'porter', '--json-response'];
   const pod = makePod('porter', { image: agnhost, command, env });
@@ -15,9 +15,9 @@ async function startPorter(cluster: CheckedCluster): Promise<string[]> {
 }
 
 /** Asks with a method, and expects to read of it. */
-async function tryMethod(cluster: CheckedCluster, method: string, url: string): Promise<void> {
-  const ask = () => cluster.ask(method, url, { accept: '*/*' });
-  await cluster.await(async () => (await ask()).status, 200, 30);
+async function tryMethod(cluster: ConformanceClient, method: string, url: string): Promise<void> {
+  const ask = () => cluster.send(method, url, { accept: '*/*' });
+  await cluster.eventually(async () => (await ask()).status, 200, 30);
   if (method !== 'HEAD') cluster.expect((await ask()).body, { Method: method, Body: 'foo' });
 }
 
@@ -42,7 +42,7 @@ export const proxyChecks: readonly ConformanceCheck[] = [
           await tryMethod(cluster, method, `${place}/proxy?method=${method}`);
         for (const method of ['GET', 'HEAD']) {
           const url = `${place}/proxy?method=${method}`;
-          const { status, headers } = await cluster.ask(method, url);
+          const { status, headers } = await cluster.send(method, url);
           cluster.expect([status, headers.location], [301, `${place}/proxy/?method=${method}`]);
         }
       }
@@ -85,8 +85,8 @@ export const proxyChecks: readonly ConformanceCheck[] = [
         [pod('https:porter:443')]: link(`${pod('https:porter:443')}/tlsrewriteme`),
       };
       for (const [url, page] of Object.entries(pages)) {
-        const ask = async () => (await cluster.ask('GET', `${url}/`, { accept: '*/*' })).text;
-        await cluster.await(ask, page, 30);
+        const ask = async () => (await cluster.send('GET', `${url}/`, { accept: '*/*' })).text;
+        await cluster.eventually(ask, page, 30);
       }
     },
   },

@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { startPod } from '../../pods.ts';
 import {
@@ -12,22 +12,22 @@ import {
 } from './services.ts';
 
 const suspect = 'proxy/service-proxy';
-const longName = (cluster: CheckedCluster) => `web.${cluster.namespace}.svc.cluster.local`;
+const longName = (cluster: ConformanceClient) => `web.${cluster.namespace}.svc.cluster.local`;
 
-async function startServers(cluster: CheckedCluster, count = 2): Promise<void> {
+async function startServers(cluster: ConformanceClient, count = 2): Promise<void> {
   const names = Array.from({ length: count }, (_, i) => `web-${i}`);
   await Promise.all(names.map((name) => startPod(cluster, makeServer(name))));
 }
 
 /** Waits until the Service answers there as one of its Pods. */
-async function awaitAnswer(cluster: CheckedCluster, place: string): Promise<void> {
+async function awaitAnswer(cluster: ConformanceClient, place: string): Promise<void> {
   const answers = async () =>
     (await callFrom(cluster, `http://${place}/hostname`)).startsWith('web-');
-  await cluster.await(answers, true, 30);
+  await cluster.eventually(answers, true, 30);
 }
 
 /** How many Pods answer a client who asks ten times. */
-async function countAnswering(cluster: CheckedCluster, place: string): Promise<number> {
+async function countAnswering(cluster: ConformanceClient, place: string): Promise<number> {
   const urls = Array.from({ length: 10 }, () => `http://${place}/hostname`);
   const script = `for url in ${urls.join(' ')}; do curl -g -q -s --connect-timeout 2 $url; echo; done`;
   const { stdout } = await cluster.exec('client', ['sh', '-c', script]);
@@ -52,7 +52,7 @@ function checkAffinity(test: string, onNode: boolean, steps: readonly string[]):
       for (const [i, sessionAffinity] of steps.entries()) {
         if (i > 0) await changeService(cluster, { sessionAffinity });
         const isOne = async () => (await countAnswering(cluster, place)) === 1;
-        await cluster.await(isOne, sessionAffinity === 'ClientIP', 30);
+        await cluster.eventually(isOne, sessionAffinity === 'ClientIP', 30);
       }
     },
   };
@@ -128,7 +128,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
   ...['ClusterIP', 'NodePort'].map((type) => ({
     name: `Services should be able to change the type from ${type} to ExternalName`,
     suspect: 'addons/cluster-dns' as const,
-    async look(cluster: CheckedCluster) {
+    async look(cluster: ConformanceClient) {
       await startClient(cluster);
       await createService(cluster, { type });
       await cluster.create('services', {
@@ -146,7 +146,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
         (await cluster.exec('client', ['nslookup', longName(cluster)])).stdout.includes(
           externalName,
         );
-      await cluster.await(lookUp, true, 30);
+      await cluster.eventually(lookUp, true, 30);
     },
   })),
   {
@@ -166,11 +166,11 @@ export const serviceChecks: readonly ConformanceCheck[] = [
         (await callFrom(cluster, `http://${clusterIP}/hostname`)).slice(0, 3),
         await sendFrom(cluster, clusterIP!, 80),
       ];
-      await cluster.await(answers, ['web', 'web'], 30);
+      await cluster.eventually(answers, ['web', 'web'], 30);
       await changeService(cluster, { ports: ports.slice(0, 1) });
-      await cluster.await(answers, ['web', ''], 30);
+      await cluster.eventually(answers, ['web', ''], 30);
       await changeService(cluster, { ports: ports.slice(1) });
-      await cluster.await(answers, ['', 'web'], 30);
+      await cluster.eventually(answers, ['', 'web'], 30);
     },
   },
 ];

@@ -1,5 +1,5 @@
 import type { Endpoints } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { startPod } from '../../pods.ts';
 import { createService, makeServer } from './services.ts';
@@ -7,8 +7,8 @@ import { createService, makeServer } from './services.ts';
 const suspect = 'proxy/endpointslice-controller';
 
 /** Which Pods the Service `web` has behind which of its ports: `one 100`. */
-async function listPlaces(cluster: CheckedCluster): Promise<string[]> {
-  const { status, body } = await cluster.ask('GET', cluster.url('endpoints', 'web'));
+async function listPlaces(cluster: ConformanceClient): Promise<string[]> {
+  const { status, body } = await cluster.send('GET', cluster.url('endpoints', 'web'));
   if (status !== 200) return ['no endpoints'];
   return ((body as Endpoints).subsets ?? [])
     .flatMap(({ addresses = [], ports = [] }) =>
@@ -25,26 +25,26 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
   ].map(({ test, ports }) => ({
     name: test,
     suspect: 'proxy/endpointslice-controller' as const,
-    async look(cluster: CheckedCluster) {
+    async look(cluster: ConformanceClient) {
       const last = ports.at(-1)!;
       await createService(cluster, {
         ports: ports.map((port) => ({ name: `port-${port}`, port, targetPort: `main-${port}` })),
       });
-      await cluster.await(() => listPlaces(cluster), []);
+      await cluster.eventually(() => listPlaces(cluster), []);
       const start = (name: string, port: number) => {
         const own = { name: `main-${port}`, containerPort: 20 + port };
         return startPod(cluster, makeServer(name, 'web', [own]));
       };
       await start('one', 80);
-      await cluster.await(() => listPlaces(cluster), ['one 100']);
+      await cluster.eventually(() => listPlaces(cluster), ['one 100']);
       await start('two', last);
-      await cluster.await(() => listPlaces(cluster), ['one 100', `two ${20 + last}`]);
+      await cluster.eventually(() => listPlaces(cluster), ['one 100', `two ${20 + last}`]);
       const remove = (name: string) =>
-        cluster.do('DELETE', cluster.url('pods', name), { gracePeriodSeconds: 0 });
+        cluster.request('DELETE', cluster.url('pods', name), { gracePeriodSeconds: 0 });
       await remove('one');
-      await cluster.await(() => listPlaces(cluster), [`two ${20 + last}`]);
+      await cluster.eventually(() => listPlaces(cluster), [`two ${20 + last}`]);
       await remove('two');
-      await cluster.await(() => listPlaces(cluster), []);
+      await cluster.eventually(() => listPlaces(cluster), []);
     },
   })),
   {
@@ -58,7 +58,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
       for (const name of names) await cluster.create('services', { metadata: { name }, spec });
       const isServed = (name: string) =>
         changes.some(({ object }) => object.metadata.name === name && object.subsets?.length > 0);
-      await cluster.await(() => names.filter((name) => !isServed(name)), [], 20);
+      await cluster.eventually(() => names.filter((name) => !isServed(name)), [], 20);
     },
   },
   {
@@ -85,12 +85,12 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
           metadata: { name, labels: { kind } },
           spec: { ports: [{ port: 80 }] },
         });
-      await cluster.do('DELETE', `${url}?labelSelector=kind%3Dsome`);
+      await cluster.request('DELETE', `${url}?labelSelector=kind%3Dsome`);
       const names = async () =>
         (await cluster.get(url)).items.map(
           (each: { metadata: { name: string } }) => each.metadata.name,
         );
-      await cluster.await(names, ['c']);
+      await cluster.eventually(names, ['c']);
     },
   },
   {
@@ -101,7 +101,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
       const changes = await cluster.watch(cluster.url('services'));
       await createService(cluster, { type: 'LoadBalancer' });
       const status = { loadBalancer: { ingress: [{ ip: '203.0.113.1', ipMode: 'VIP' }] } };
-      const patched = await cluster.do('PATCH', `${url}/status`, {
+      const patched = await cluster.request('PATCH', `${url}/status`, {
         metadata: { annotations: { patchedstatus: 'true' } },
         status,
       });
@@ -110,15 +110,15 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
       const condition = { type: 'StatusUpdate', status: 'True', reason: 'E2E', message: 'a test' };
       const lastTransitionTime = '2026-12-24T12:00:00Z';
       const conditions = [{ ...condition, lastTransitionTime }];
-      const updated = await cluster.do('PATCH', `${url}/status`, { status: { conditions } });
+      const updated = await cluster.request('PATCH', `${url}/status`, { status: { conditions } });
       cluster.expect(updated.status.conditions, conditions);
       const labels = { service: 'patched' };
       cluster.expect(
-        (await cluster.do('PATCH', url, { metadata: { labels } })).metadata.labels,
+        (await cluster.request('PATCH', url, { metadata: { labels } })).metadata.labels,
         labels,
       );
-      await cluster.do('DELETE', url);
-      await cluster.await(() => changes.at(-1)?.type, 'DELETED');
+      await cluster.request('DELETE', url);
+      await cluster.eventually(() => changes.at(-1)?.type, 'DELETED');
     },
   },
 ];

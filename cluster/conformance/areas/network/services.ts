@@ -1,9 +1,9 @@
 import type { ContainerPort, Pod, ServicePort, ServiceSpec } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import { agnhost, makePod, startPod } from '../../pods.ts';
 
 /** Starts a Pod from which others are called. */
-export function startClient(cluster: CheckedCluster): Promise<Pod> {
+export function startClient(cluster: ConformanceClient): Promise<Pod> {
   return startPod(cluster, makePod('client', { image: agnhost }));
 }
 
@@ -17,7 +17,7 @@ export function makeServer(name: string, app = 'web', ports: readonly ContainerP
 
 /** Makes the Service `web` for Pods with the label `app=web`. Gives its spec. */
 export async function createService(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   spec: Partial<ServiceSpec> = {},
 ): Promise<ServiceSpec> {
   const usual = { selector: { app: 'web' }, ports: [{ port: 80, targetPort: 8080 }] };
@@ -29,14 +29,14 @@ export async function createService(
 }
 
 /** What curl in the client's Pod gets from there; '' if nobody answers. */
-export async function callFrom(cluster: CheckedCluster, url: string): Promise<string> {
+export async function callFrom(cluster: ConformanceClient, url: string): Promise<string> {
   const command = ['curl', '-g', '-q', '-s', '--connect-timeout', '2', '--max-time', '5', url];
   return (await cluster.exec('client', command)).stdout;
 }
 
 /** What comes back on a datagram with `hostname` from the client's Pod. */
 export async function sendFrom(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   host: string,
   port: number,
 ): Promise<string> {
@@ -45,7 +45,7 @@ export async function sendFrom(
 }
 
 /** The addresses of the nodes. */
-export async function listNodeAddresses(cluster: CheckedCluster): Promise<string[]> {
+export async function listNodeAddresses(cluster: ConformanceClient): Promise<string[]> {
   const { items } = await cluster.get(cluster.url('nodes'));
   return items.flatMap(
     ({ status }: { status: { addresses: { type: string; address: string }[] } }) =>
@@ -55,10 +55,11 @@ export async function listNodeAddresses(cluster: CheckedCluster): Promise<string
 
 /** Puts an object again with other fields in its spec. */
 export async function changeService(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   spec: object,
 ): Promise<ServiceSpec & { ports: ServicePort[] }> {
   const url = cluster.url('services', 'web');
   const service = await cluster.get(url);
-  return (await cluster.do('PUT', url, { ...service, spec: { ...service.spec, ...spec } })).spec;
+  return (await cluster.request('PUT', url, { ...service, spec: { ...service.spec, ...spec } }))
+    .spec;
 }

@@ -1,11 +1,11 @@
 import type { Pod } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { agnhost, makePod, startPod } from '../../pods.ts';
 import { callFrom, listNodeAddresses, makeServer, sendFrom } from './services.ts';
 
 /** Starts a server on each node, and a client that has its network from the Pod or from its node. Gives the servers. */
-async function startAll(cluster: CheckedCluster, hostNetwork: boolean): Promise<Pod[]> {
+async function startAll(cluster: ConformanceClient, hostNetwork: boolean): Promise<Pod[]> {
   const { items } = await cluster.get(cluster.url('nodes'));
   const client = startPod(cluster, makePod('client', { image: agnhost }, { hostNetwork }));
   const servers = items.map(({ metadata }: { metadata: { name: string } }, i: number) => {
@@ -19,12 +19,13 @@ const protocols = [
   {
     protocol: 'http',
     needs: [],
-    send: (cluster: CheckedCluster, ip: string) => callFrom(cluster, `http://${ip}:8080/hostName`),
+    send: (cluster: ConformanceClient, ip: string) =>
+      callFrom(cluster, `http://${ip}:8080/hostName`),
   },
   {
     protocol: 'udp',
     needs: ['walls', 'bash'],
-    send: (cluster: CheckedCluster, ip: string) => sendFrom(cluster, ip, 8080),
+    send: (cluster: ConformanceClient, ip: string) => sendFrom(cluster, ip, 8080),
   },
 ] as const;
 
@@ -33,24 +34,24 @@ const networkingChecks = protocols.flatMap(({ protocol, needs, send }) => [
   {
     name: `Networking Granular Checks: Pods should function for intra-pod communication: ${protocol}`,
     needs,
-    async look(cluster: CheckedCluster) {
+    async look(cluster: ConformanceClient) {
       const servers = await startAll(cluster, false);
       const [asked] = servers as [Pod];
       for (const { metadata, status } of servers) {
         const query = `request=hostname&protocol=${protocol}&host=${status?.podIP}&port=8080&tries=1`;
         const url = `http://${asked.status?.podIP}:8080/dial?${query}`;
         const wanted = JSON.stringify({ responses: [metadata?.name] });
-        await cluster.await(() => callFrom(cluster, url), wanted, 30);
+        await cluster.eventually(() => callFrom(cluster, url), wanted, 30);
       }
     },
   },
   {
     name: `Networking Granular Checks: Pods should function for node-pod communication: ${protocol}`,
     needs,
-    async look(cluster: CheckedCluster) {
+    async look(cluster: ConformanceClient) {
       for (const { status } of await startAll(cluster, true)) {
         const answer = async () => (await send(cluster, status?.podIP ?? '')).slice(0, 3);
-        await cluster.await(answer, 'web', 30);
+        await cluster.eventually(answer, 'web', 30);
       }
     },
   },
@@ -83,9 +84,9 @@ export const trafficChecks: readonly ConformanceCheck[] = [
         makePod('client', { image: agnhost }, { hostNetwork: true, nodeName }),
       );
       const ask = (host: string) => callFrom(cluster, `http://${host}:${hostPort}/hostname`);
-      await cluster.await(() => ask('127.0.0.1'), 'pod-1', 30);
-      await cluster.await(() => ask(node!), 'pod-2', 30);
-      await cluster.await(() => sendFrom(cluster, node!, hostPort), 'pod', 30);
+      await cluster.eventually(() => ask('127.0.0.1'), 'pod-1', 30);
+      await cluster.eventually(() => ask(node!), 'pod-2', 30);
+      await cluster.eventually(() => sendFrom(cluster, node!, hostPort), 'pod', 30);
     },
   },
 ];

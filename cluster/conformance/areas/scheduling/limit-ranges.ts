@@ -1,5 +1,5 @@
 import type { ResourceRequirements } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { makePod, pause } from '../../pods.ts';
 import { withSecondNamespace } from '../../second-namespace.ts';
@@ -15,15 +15,15 @@ const much = { cpu: '600m', memory: '600Mi', 'ephemeral-storage': '600Gi' };
 
 type Requests = NonNullable<ResourceRequirements['requests']>;
 
-async function limitPods(cluster: CheckedCluster): Promise<void> {
+async function limitPods(cluster: ConformanceClient): Promise<void> {
   const url = cluster.url('limitranges', 'limits');
   const changes = await cluster.watch(cluster.url('limitranges'));
   const metadata = { name: 'limits' };
   await cluster.create('limitranges', { metadata, spec: { limits: [limit] } });
-  await cluster.await(() => changes.some(({ type }) => type === 'ADDED'), true, 10);
+  await cluster.eventually(() => changes.some(({ type }) => type === 'ADDED'), true, 10);
   const give = async (name: string, resources: ResourceRequirements) => {
     const body = makePod(name, { image: pause, resources });
-    return cluster.ask('POST', cluster.url('pods'), { body });
+    return cluster.send('POST', cluster.url('pods'), { body });
   };
   const isRefused = async (requests: Requests) =>
     (await give('extreme', { requests })).status >= 400;
@@ -43,15 +43,15 @@ async function limitPods(cluster: CheckedCluster): Promise<void> {
 
   const changed = await cluster.get(url);
   changed.spec.limits[0].min = lower;
-  await cluster.do('PUT', url, changed);
-  await cluster.await(() => isRefused(little), false, 20);
-  await cluster.do('DELETE', cluster.url('pods', 'extreme'), { gracePeriodSeconds: 0 });
+  await cluster.request('PUT', url, changed);
+  await cluster.eventually(() => isRefused(little), false, 20);
+  await cluster.request('DELETE', cluster.url('pods', 'extreme'), { gracePeriodSeconds: 0 });
   cluster.expect(await isRefused(much), true);
-  await cluster.do('DELETE', url);
-  await cluster.await(() => isRefused(much), false, 30);
+  await cluster.request('DELETE', url);
+  await cluster.eventually(() => isRefused(much), false, 30);
 }
 
-async function selectLimits(cluster: CheckedCluster): Promise<void> {
+async function selectLimits(cluster: ConformanceClient): Promise<void> {
   const { namespace } = cluster;
   await withSecondNamespace(cluster, async (second) => {
     const url = cluster.url('limitranges');
@@ -59,8 +59,8 @@ async function selectLimits(cluster: CheckedCluster): Promise<void> {
       metadata: { name: 'limits', labels: { limits: namespace } },
       spec: { limits: [limit] },
     };
-    await cluster.do('POST', url, object);
-    await cluster.do('POST', url.replace(namespace, second), object);
+    await cluster.request('POST', url, object);
+    await cluster.request('POST', url.replace(namespace, second), object);
     const countAll = async () =>
       (await cluster.get(`/api/v1/limitranges?labelSelector=limits%3D${namespace}`)).items.length;
     cluster.expect(await countAll(), 2);
@@ -69,10 +69,10 @@ async function selectLimits(cluster: CheckedCluster): Promise<void> {
       spec: { limits: [{ ...limit, min: lower }] },
     };
     const contentType = 'application/strategic-merge-patch+json';
-    const patched = await cluster.do('PATCH', `${url}/limits`, patch, { contentType });
+    const patched = await cluster.request('PATCH', `${url}/limits`, patch, { contentType });
     cluster.expect(patched.spec.limits[0].min, lower);
-    await cluster.do('DELETE', `${url}?labelSelector=patched%3D${namespace}`);
-    await cluster.await(countAll, 1, 10);
+    await cluster.request('DELETE', `${url}?labelSelector=patched%3D${namespace}`);
+    await cluster.eventually(countAll, 1, 10);
   });
 }
 

@@ -5,13 +5,13 @@ import {
   type PodSpec,
   quantityMilliValue,
 } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import { makePod, pause } from '../../pods.ts';
 
 /** Says that a Pod has this node, or that the scheduler has found none. */
 async function expectPlace(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   pod: Pod,
   nodeName: string | undefined,
 ): Promise<void> {
@@ -21,10 +21,10 @@ async function expectPlace(
     const tried = status?.conditions?.find(({ type }) => type === 'PodScheduled');
     return spec?.nodeName ?? tried?.reason;
   };
-  await cluster.await(place, nodeName ?? 'Unschedulable');
+  await cluster.eventually(place, nodeName ?? 'Unschedulable');
 }
 
-async function listNodes(cluster: CheckedCluster): Promise<Node[]> {
+async function listNodes(cluster: ConformanceClient): Promise<Node[]> {
   return (await cluster.get(cluster.url('nodes'))).items;
 }
 
@@ -40,7 +40,7 @@ function makeWorker(name: string, milliCpu: number, spec: Partial<PodSpec> = {})
 }
 
 /** With 70 % of what each node has left in use, half of a whole node is nowhere free. */
-async function fillNodes(cluster: CheckedCluster): Promise<void> {
+async function fillNodes(cluster: ConformanceClient): Promise<void> {
   const pods: Pod[] = (await cluster.get('/api/v1/pods')).items;
   const sizes: number[] = [];
   for (const { metadata, status } of await listNodes(cluster)) {
@@ -59,18 +59,18 @@ async function fillNodes(cluster: CheckedCluster): Promise<void> {
   await expectPlace(cluster, extra, undefined);
 }
 
-async function selectNode(cluster: CheckedCluster): Promise<void> {
+async function selectNode(cluster: ConformanceClient): Promise<void> {
   const [node] = await listNodes(cluster);
   const url = cluster.url('nodes', node!.metadata!.name);
   const key = `kubernetes.io/e2e-${cluster.namespace}`;
-  await cluster.do('PATCH', url, { metadata: { labels: { [key]: '42' } } });
+  await cluster.request('PATCH', url, { metadata: { labels: { [key]: '42' } } });
   const pod = makePod('with-labels', { image: pause }, { nodeSelector: { [key]: '42' } });
   await expectPlace(cluster, pod, node!.metadata!.name!).finally(() =>
-    cluster.do('PATCH', url, { metadata: { labels: { [key]: null } } }),
+    cluster.request('PATCH', url, { metadata: { labels: { [key]: null } } }),
   );
 }
 
-async function takePort(cluster: CheckedCluster): Promise<void> {
+async function takePort(cluster: ConformanceClient): Promise<void> {
   const [node] = await listNodes(cluster);
   const name = node!.metadata!.name!;
   const hostIP = node!.status!.addresses!.find(({ type }) => type === 'InternalIP')!.address;
@@ -87,7 +87,7 @@ export const placingChecks: readonly ConformanceCheck[] = [
   {
     name: 'SchedulerPredicates validates resource limits of pods that are allowed to run',
     suspect: 'scheduler/node-resources-fit',
-    alone: true,
+    serial: true,
     look: fillNodes,
   },
   {

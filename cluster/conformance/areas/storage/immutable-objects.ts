@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import {
   configMapVolume,
@@ -8,19 +8,19 @@ import {
   secretVolume,
 } from './volumes/keyed-volumes.ts';
 
-async function freeze(cluster: CheckedCluster, kind: KeyedVolume): Promise<void> {
+async function freeze(cluster: ConformanceClient, kind: KeyedVolume): Promise<void> {
   const { resource } = kind;
   const url = cluster.url(resource, 'frozen');
   const write = async (change: object) =>
-    (await cluster.ask('PUT', url, { body: { ...(await cluster.get<object>(url)), ...change } }))
+    (await cluster.send('PUT', url, { body: { ...(await cluster.get<object>(url)), ...change } }))
       .status;
   await keep(cluster, kind, 'frozen', { 'data-1': 'value-1' });
   cluster.expect(await write({ data: encode(resource, { 'data-4': 'value-4' }) }), 200);
   cluster.expect(await write({ immutable: true }), 200);
   cluster.expect(await write({ data: encode(resource, { 'data-5': 'value-5' }) }), 422);
   cluster.expect(await write({ immutable: false }), 422);
-  await cluster.do('PATCH', url, { metadata: { labels: { label1: 'value1' } } });
-  await cluster.do('DELETE', url);
+  await cluster.request('PATCH', url, { metadata: { labels: { label1: 'value1' } } });
+  await cluster.request('DELETE', url);
 }
 
 /** Upstream: test/e2e/common/storage/configmap_volume.go and secrets_volume.go. */

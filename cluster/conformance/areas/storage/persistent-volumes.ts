@@ -1,34 +1,34 @@
 import type { PersistentVolumeClaimCondition } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 
 const amount = { storage: '2Gi' };
 const accessModes = ['ReadWriteOnce'];
 
 /** A volume that nobody provides: its driver does not exist. */
-function makeVolume({ namespace }: CheckedCluster): object {
+function makeVolume({ namespace }: ConformanceClient): object {
   const csi = { driver: 'e2e.example.com', volumeHandle: 'e2e' };
   const own = { persistentVolumeReclaimPolicy: 'Retain', storageClassName: namespace };
   return { spec: { accessModes, capacity: amount, csi, ...own } };
 }
 
-function makeClaim({ namespace: storageClassName }: CheckedCluster): object {
+function makeClaim({ namespace: storageClassName }: ConformanceClient): object {
   return { spec: { accessModes, storageClassName, resources: { requests: amount } } };
 }
 
-async function runThrough(cluster: CheckedCluster): Promise<void> {
-  await tryOperations(cluster, {
+async function runThrough(cluster: ConformanceClient): Promise<void> {
+  await verifyApiOperations(cluster, {
     url: cluster.url('persistentvolumes'),
-    make: () => makeVolume(cluster),
+    build: () => makeVolume(cluster),
   });
-  await tryOperations(cluster, {
+  await verifyApiOperations(cluster, {
     url: cluster.url('persistentvolumeclaims'),
-    make: () => makeClaim(cluster),
+    build: () => makeClaim(cluster),
   });
 }
 
-async function changeStatus(cluster: CheckedCluster): Promise<void> {
+async function changeStatus(cluster: ConformanceClient): Promise<void> {
   const metadata = { name: cluster.namespace };
   const made = [
     await cluster.create('persistentvolumes', { metadata, ...makeVolume(cluster) }),
@@ -40,22 +40,22 @@ async function changeStatus(cluster: CheckedCluster): Promise<void> {
   );
   const claim = `${cluster.url('persistentvolumeclaims', metadata.name)}/status`;
   const volume = `${cluster.url('persistentvolumes', metadata.name)}/status`;
-  await cluster.await(async () => (await cluster.get(claim)).status.phase, 'Bound');
-  await cluster.await(async () => (await cluster.get(volume)).status.phase, 'Bound');
+  await cluster.eventually(async () => (await cluster.get(claim)).status.phase, 'Bound');
+  await cluster.eventually(async () => (await cluster.get(volume)).status.phase, 'Bound');
 
   const conditions = [makeCondition('StatusPatched')];
-  const patched = await cluster.do('PATCH', claim, { status: { conditions } });
+  const patched = await cluster.request('PATCH', claim, { status: { conditions } });
   expectCondition(cluster, patched, 'StatusPatched');
   patched.status.conditions.push(makeCondition('StatusUpdated'));
-  expectCondition(cluster, await cluster.do('PUT', claim, patched), 'StatusUpdated');
+  expectCondition(cluster, await cluster.request('PUT', claim, patched), 'StatusUpdated');
 
   const told = { message: 'StatusPatched', reason: 'E2E patchStatus' };
-  const changed = await cluster.do('PATCH', volume, { status: told });
+  const changed = await cluster.request('PATCH', volume, { status: told });
   cluster.expect({ ...changed.status, ...told }, changed.status);
   changed.status.message = 'StatusUpdated';
-  cluster.expect((await cluster.do('PUT', volume, changed)).status.message, 'StatusUpdated');
-  await cluster.do('DELETE', cluster.url('persistentvolumeclaims', metadata.name));
-  await cluster.do('DELETE', cluster.url('persistentvolumes', metadata.name));
+  cluster.expect((await cluster.request('PUT', volume, changed)).status.message, 'StatusUpdated');
+  await cluster.request('DELETE', cluster.url('persistentvolumeclaims', metadata.name));
+  await cluster.request('DELETE', cluster.url('persistentvolumes', metadata.name));
 }
 
 function makeCondition(type: string): PersistentVolumeClaimCondition {
@@ -63,7 +63,7 @@ function makeCondition(type: string): PersistentVolumeClaimCondition {
 }
 
 function expectCondition(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   { status }: { status: { conditions: readonly PersistentVolumeClaimCondition[] } },
   type: string,
 ): void {

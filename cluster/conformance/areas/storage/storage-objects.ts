@@ -1,7 +1,7 @@
 import type { ResourceName } from 'course/kit';
-import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryOperations } from '../../operations.ts';
+import { verifyApiOperations } from '../../operations.ts';
 import { busybox, makePod } from '../../pods.ts';
 
 /** What only is stored, with an object of it, by the official test. */
@@ -33,22 +33,22 @@ function makeAttachment() {
   return { spec: { attacher: 'e2e-test.storage.k8s.io', nodeName: 'node-1', source } };
 }
 
-async function changeAttachment(cluster: CheckedCluster): Promise<void> {
+async function changeAttachment(cluster: ConformanceClient): Promise<void> {
   const url = cluster.url('volumeattachments', cluster.namespace);
   const metadata = { name: cluster.namespace };
   await cluster.create('volumeattachments', { metadata, ...makeAttachment() });
   cluster.expect((await cluster.get(`${url}/status`)).status.attached, false);
-  const patched = await cluster.do('PATCH', `${url}/status`, { status: { attached: true } });
+  const patched = await cluster.request('PATCH', `${url}/status`, { status: { attached: true } });
   cluster.expect(patched.status.attached, true);
   const status = { attached: false };
-  const updated = await cluster.do('PUT', `${url}/status`, { ...patched, status });
+  const updated = await cluster.request('PUT', `${url}/status`, { ...patched, status });
   cluster.expect(updated.status.attached, false);
-  await cluster.do('DELETE', url);
-  await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+  await cluster.request('DELETE', url);
+  await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
 }
 
 /** The driver does not exist, so the Pod waits. */
-async function nameDriver(cluster: CheckedCluster): Promise<void> {
+async function nameDriver(cluster: ConformanceClient): Promise<void> {
   const driver = 'e2e.example.com';
   const volumes = [
     { name: 'one', csi: { driver } },
@@ -57,18 +57,18 @@ async function nameDriver(cluster: CheckedCluster): Promise<void> {
   const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/mnt/${name}` }));
   const pod = makePod('inline', { image: busybox, volumeMounts }, { volumes });
   const made = await cluster.create('pods', pod);
-  cluster.expect((await cluster.ask('POST', cluster.url('pods'), { body: pod })).status, 409);
+  cluster.expect((await cluster.send('POST', cluster.url('pods'), { body: pod })).status, 409);
   const url = cluster.url('pods', 'inline');
   const found = await cluster.get(url);
   cluster.expect(found.metadata.uid, made.metadata.uid);
   cluster.expect(found.spec.volumes.slice(0, 2), volumes);
-  const patched = await cluster.do('PATCH', url, {
+  const patched = await cluster.request('PATCH', url, {
     metadata: { annotations: { patched: 'true' } },
   });
   cluster.expect(patched.metadata.annotations.patched, 'true');
-  await cluster.do('DELETE', url);
+  await cluster.request('DELETE', url);
   const isLeaving = async () => {
-    const { status, body } = await cluster.ask('GET', url);
+    const { status, body } = await cluster.send('GET', url);
     return status === 404 || body.metadata.deletionTimestamp !== undefined;
   };
   cluster.expect(await isLeaving(), true);
@@ -78,8 +78,8 @@ async function nameDriver(cluster: CheckedCluster): Promise<void> {
 export const storageObjectChecks: readonly ConformanceCheck[] = [
   ...Object.entries(stored).map(([test, [resource, object]]) => ({
     name: test,
-    look: (cluster: CheckedCluster) =>
-      tryOperations(cluster, { url: cluster.url(resource), make: () => object }),
+    look: (cluster: ConformanceClient) =>
+      verifyApiOperations(cluster, { url: cluster.url(resource), build: () => object }),
   })),
   {
     name: 'VolumeAttachment Conformance should apply changes to a volumeattachment status',

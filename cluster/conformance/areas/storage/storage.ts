@@ -1,5 +1,5 @@
 import type { ConformanceArea } from '../../conformance-check.ts';
-import { needingWalls } from '../../needs.ts';
+import { requireIsolation } from '../../needs.ts';
 import { immutableChecks } from './immutable-objects.ts';
 import { persistentVolumeChecks } from './persistent-volumes.ts';
 import { storageObjectChecks } from './storage-objects.ts';
@@ -14,13 +14,13 @@ import { subPathChecks } from './volumes/sub-paths.ts';
 export const storage: ConformanceArea = {
   name: 'sig-storage',
   checks: [
-    ...needingWalls(readChecks),
-    ...needingWalls(followChecks),
+    ...requireIsolation(readChecks),
+    ...requireIsolation(followChecks),
     ...immutableChecks,
-    ...needingWalls(ownFieldChecks),
-    ...needingWalls(emptyDirChecks),
-    ...needingWalls(subPathChecks),
-    ...needingWalls([allSourcesCheck]),
+    ...requireIsolation(ownFieldChecks),
+    ...requireIsolation(emptyDirChecks),
+    ...requireIsolation(subPathChecks),
+    ...requireIsolation([allSourcesCheck]),
     ...manyVolumeChecks,
     ...persistentVolumeChecks,
     ...storageObjectChecks,

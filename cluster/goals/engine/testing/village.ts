@@ -76,7 +76,7 @@ export class GoalHarness implements GoalConnection {
   }
 
   async #step(): Promise<void> {
-    this.#backend.standStill(stepSeconds);
+    this.#backend.skipTime(stepSeconds);
     await this.#backend.exchange([], 'all');
     await this.#sendCustomers();
     this.#expectNoFault();
@@ -99,7 +99,7 @@ export class GoalHarness implements GoalConnection {
     const [service] = (await this.#client.get<{ items: Stored<Service>[] }>(url)).items;
     const { clusterIP: address = '', ports = [] } = service?.spec ?? {};
     const dial = { address, port: ports[0]?.port ?? 0 };
-    const { dial: end } = await this.#backend.ask({ dial }, 'dial');
+    const { dial: end } = await this.#backend.callCore({ dial }, 'dial');
     if (typeof end === 'string') return false;
     return Object.values(this.#backend.machines).some((one) =>
       one.isListening(end.address, end.port),
@@ -107,7 +107,7 @@ export class GoalHarness implements GoalConnection {
   }
 
   #expectNoFault(): void {
-    const [fault] = this.#backend.faults.splice(0);
+    const [fault] = this.#backend.failures.splice(0);
     if (fault) throw new Error(`${fault.component}: ${fault.error}`);
   }
 }

@@ -2,7 +2,7 @@
 // one.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { writeRequest } from '../../../client/backend.ts';
+import { toWebRequest } from '../../../client/backend.ts';
 import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import { ApiFrontend } from '../../http/api-frontend.ts';
@@ -41,7 +41,7 @@ function startServer(): Server {
       }
     },
     async send(method, url, body) {
-      const request = writeRequest(method, url, { token: 'you', body });
+      const request = toWebRequest(method, url, { token: 'you', body });
       const [responses, webhookCalls]: [ExternalResponse[], [string, string][]] = [[], []];
       for (;;) {
         const { result, pendingCalls } = apiserver.calls.runRequest(responses, () =>

@@ -1,6 +1,6 @@
 import type { PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
 import { expect, it } from 'vitest';
-import { writeRequest } from '../../../client/backend.ts';
+import { toWebRequest } from '../../../client/backend.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import { simulateCluster } from '../../../client/simulate-cluster.ts';
 import { FakeMachine } from '../../node/runtime/fake-machine.ts';
@@ -48,11 +48,14 @@ it('starts and serves requests with flow control objects that were stored withou
   const header = JSON.stringify({ term: 1, index: 1, revision: 2, leases: 0, kvs: lines.length });
   const saved = { snapshot: [header, ...lines], log: [] };
   const { backend } = simulateCluster(await loadReferences(), FakeMachine, saved);
-  await backend.pass(2);
+  await backend.advance(2);
   const get = async (url: string, extraHeaders: object) => {
-    const web = writeRequest('GET', url, { token: 'you' });
+    const web = toWebRequest('GET', url, { token: 'you' });
     return (
-      await backend.ask({ web: { ...web, headers: { ...web.headers, ...extraHeaders } } }, 'web')
+      await backend.callCore(
+        { web: { ...web, headers: { ...web.headers, ...extraHeaders } } },
+        'web',
+      )
     ).web;
   };
   for (const i of schemas.keys()) {
@@ -65,7 +68,7 @@ it('starts and serves requests with flow control objects that were stored withou
     const { body } = await get(`/apis/${apiVersion}/${resource}`, { accept });
     expect(body.match(/"cells":\["old-/g)).toHaveLength(objects.length);
   }
-  expect(backend.faults).toEqual([]);
+  expect(backend.failures).toEqual([]);
 });
 
 it.each([

@@ -26,10 +26,10 @@ it.each(['reference.ts', ...solutions])(
     const api = simulateCluster(parts, FakeMachine);
     const template = { spec: { restartPolicy: 'Never', containers: [missingImageContainer] } };
     const spec = { template, podReplacementPolicy: 'Failed', backoffLimit: 0 };
-    await api.do('POST', jobsPath, { metadata: { name: 'sum' }, spec });
-    await api.backend.pass(5);
-    await api.do('DELETE', podsPath);
-    await api.backend.pass(5);
+    await api.request('POST', jobsPath, { metadata: { name: 'sum' }, spec });
+    await api.backend.advance(5);
+    await api.request('DELETE', podsPath);
+    await api.backend.advance(5);
     expect((await api.get(podsPath)).items).toEqual([]);
     expect((await api.get(`${jobsPath}/sum`)).status).toMatchObject({ failed: 1, terminating: 0 });
   },
@@ -64,10 +64,13 @@ it.each([
 ])('fails a Pod that is deleted while waiting for %s', async (_, spec, reasons) => {
   const api = simulateCluster(await loadReferences(), FakeMachine);
   const metadata = { name: 'web', finalizers: ['example.com/hold'] };
-  await api.do('POST', podsPath, { metadata, spec: { containers: [validContainer], ...spec } });
-  await api.backend.pass(5);
-  await api.do('DELETE', `${podsPath}/web`);
-  await api.backend.pass(5);
+  await api.request('POST', podsPath, {
+    metadata,
+    spec: { containers: [validContainer], ...spec },
+  });
+  await api.backend.advance(5);
+  await api.request('DELETE', `${podsPath}/web`);
+  await api.backend.advance(5);
   const { status } = await api.get(`${podsPath}/web`);
   const { phase, initContainerStatuses = [], containerStatuses } = status;
   const reasonOf = ({ state }: ContainerStatus) => (state?.terminated ?? state?.waiting)?.reason;

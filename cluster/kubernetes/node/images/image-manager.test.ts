@@ -1,7 +1,7 @@
 import type { Container, Node, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
-import { madeUpBeginning } from '../../../client/simulate-cluster.ts';
+import { simulatedClusterOptions } from '../../../client/simulate-cluster.ts';
 import { SimulatedBackend } from '../../../client/simulated-backend.ts';
 import { LiveCluster } from '../../live/live-cluster.ts';
 import { FakeMachine } from '../runtime/fake-machine.ts';
@@ -19,11 +19,11 @@ class SingleNodeCluster {
   /** Simulates `cluster down` followed by `cluster up`. */
   async restart(): Promise<void> {
     this.#backend = this.#start(this.#backend.now);
-    await this.#backend.pass(25);
+    await this.#backend.advance(25);
   }
 
   async run(name: string, container: Partial<Container>): Promise<void> {
-    await this.#backend.pass(2);
+    await this.#backend.advance(2);
     const containers = [{ name: 'app', image: 'web', ...container }];
     await this.send('POST', pods, { metadata: { name }, spec: { nodeName: 'node-1', containers } });
   }
@@ -31,8 +31,8 @@ class SingleNodeCluster {
   async send(method: string, url: string, body: object): Promise<void> {
     const { status, text } = await this.#backend.send(method, url, { body });
     expect(status, text).toBeLessThan(300);
-    await this.#backend.pass(12);
-    expect(this.#backend.faults).toEqual([]);
+    await this.#backend.advance(12);
+    expect(this.#backend.failures).toEqual([]);
   }
 
   async get<T>(url: string): Promise<T> {
@@ -59,7 +59,7 @@ class SingleNodeCluster {
       rebooted: true,
       saved,
     };
-    const core = new LiveCluster(parts, { ...madeUpBeginning, ...start });
+    const core = new LiveCluster(parts, { ...simulatedClusterOptions, ...start });
     const exchange: LiveCluster['exchange'] = (input) => {
       const output = core.exchange(input);
       Object.assign(this.runtimeStates, output.runtimeStates);

@@ -71,7 +71,7 @@ async function waitForConvergence(session: Session): Promise<void> {
   for (let waited = 0; waited < timeoutSeconds; waited += pollSeconds) {
     for (let step = 0; step < pollSeconds / stepSeconds; step++) await session.step(stepSeconds);
     await releaseDeletedClaims(session);
-    const [failure] = session.backend.faults;
+    const [failure] = session.backend.failures;
     if (failure) throw new Error(`${failure.component} crashed: ${failure.error}`);
     violations = await findViolations(session);
     if (violations.length === 0) return;

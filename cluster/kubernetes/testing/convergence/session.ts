@@ -30,7 +30,7 @@ export class Session {
   /** Runs every component once, then advances the clock. */
   async step(seconds: number): Promise<void> {
     await this.backend.exchange([], 'all');
-    this.backend.standStill(seconds);
+    this.backend.skipTime(seconds);
   }
 
   /** Lists objects across all namespaces. */
@@ -68,13 +68,13 @@ export class Session {
 
   async interfere(action: Interference): Promise<void> {
     this.note(Object.values(action).join(' '));
-    await this.backend.ask({ deed: action }, 'done');
+    await this.backend.callCore({ deed: action }, 'done');
   }
 
   /** A random request may hit a quota, a budget, or a name that is missing or taken. Any other error fails the test. */
   async #send(action: string, method: string, url: string, body: object): Promise<void> {
     const options = Array.isArray(body) ? { contentType: 'application/json-patch+json' } : {};
-    const { status, text } = await this.#client.ask(method, url, { body, ...options });
+    const { status, text } = await this.#client.send(method, url, { body, ...options });
     this.note(status < 300 ? action : `(rejected with ${status}) ${action}`);
     if (status >= 300 && ![403, 404, 409, 429].includes(status)) throw new Error(text);
   }

@@ -1,4 +1,4 @@
-import type { Change, CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient, WatchEvent } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { type DefinedResource, define } from '../definitions.ts';
 import { startHookServer } from '../webhooks/hook-server.ts';
@@ -13,7 +13,7 @@ export const conversionChecks: readonly ConformanceCheck[] = [
     name: `${area} should be able to convert from CR v1 to CR v2`,
     async look(cluster) {
       const resource = await defineConverted(cluster, 'Converted');
-      await cluster.do('POST', resource.at('v1'), resource.make('v1', 'one', place));
+      await cluster.request('POST', resource.at('v1'), resource.make('v1', 'one', place));
       cluster.expect(showPlace(await cluster.get(resource.at('v2', 'one'))), 'v2 localhost 8080');
     },
   },
@@ -21,11 +21,11 @@ export const conversionChecks: readonly ConformanceCheck[] = [
     name: `${area} should be able to convert a non homogeneous list of CRs`,
     async look(cluster) {
       const resource = await defineConverted(cluster, 'Mixed');
-      await cluster.do('POST', resource.at('v1'), resource.make('v1', 'one', place));
-      await cluster.change(resource.url, ({ spec }) => {
+      await cluster.request('POST', resource.at('v1'), resource.make('v1', 'one', place));
+      await cluster.update(resource.url, ({ spec }) => {
         for (const version of spec.versions) version.storage = version.name === 'v2';
       });
-      await cluster.do('POST', resource.at('v1'), resource.make('v1', 'two', place));
+      await cluster.request('POST', resource.at('v1'), resource.make('v1', 'two', place));
       const show = async (version: string) =>
         (await cluster.get(resource.at(version))).items.map(showPlace);
       cluster.expect(await show('v1'), ['v1 localhost:8080', 'v1 localhost:8080']);
@@ -46,7 +46,7 @@ export const conversionChecks: readonly ConformanceCheck[] = [
         await cluster.watch(select('v1', 'hostPort=host1:80')),
       ];
       const create = (name: string, fields: object) =>
-        cluster.do('POST', resource.at('v2'), resource.make('v2', name, fields));
+        cluster.request('POST', resource.at('v2'), resource.make('v2', name, fields));
       await create('a', { host: 'host1', port: '80' });
       await create('b', { host: 'host1', port: '8080' });
       await create('c', { host: 'host2' });
@@ -54,15 +54,15 @@ export const conversionChecks: readonly ConformanceCheck[] = [
       cluster.expect(await list('v2', 'host=host1,port=80'), ['a']);
       cluster.expect(await list('v1', 'hostPort=host1:80'), ['a']);
       cluster.expect(await list('v1', 'hostPort=host1:8080'), ['b']);
-      await cluster.await(() => tell(hosts), ['ADDED a', 'ADDED b']);
-      await cluster.do('DELETE', select('v2', 'host=host1,port=80'));
-      await cluster.change(resource.at('v2', 'b'), (object) => {
+      await cluster.eventually(() => tell(hosts), ['ADDED a', 'ADDED b']);
+      await cluster.request('DELETE', select('v2', 'host=host1,port=80'));
+      await cluster.update(resource.at('v2', 'b'), (object) => {
         object.host = 'host2';
       });
       cluster.expect(await list('v2', 'host=host1'), []);
-      await cluster.await(() => tell(hosts), ['ADDED a', 'ADDED b', 'DELETED a', 'DELETED b']);
-      await cluster.await(() => tell(one), ['ADDED a', 'DELETED a']);
-      await cluster.await(() => tell(joined), ['ADDED a', 'DELETED a']);
+      await cluster.eventually(() => tell(hosts), ['ADDED a', 'ADDED b', 'DELETED a', 'DELETED b']);
+      await cluster.eventually(() => tell(one), ['ADDED a', 'DELETED a']);
+      await cluster.eventually(() => tell(joined), ['ADDED a', 'DELETED a']);
     },
   },
 ];
@@ -70,7 +70,7 @@ export const conversionChecks: readonly ConformanceCheck[] = [
 const place = { hostPort: 'localhost:8080' };
 
 /** The webhook of agnhost knows this group alone, so each check has a kind of its own. */
-async function defineConverted(cluster: CheckedCluster, kind: string): Promise<DefinedResource> {
+async function defineConverted(cluster: ConformanceClient, kind: string): Promise<DefinedResource> {
   const server = await startHookServer(cluster, 'crd-conversion-webhook');
   const clientConfig = server.clientConfig('/crdconvert');
   const webhook = { clientConfig, conversionReviewVersions: ['v1', 'v1beta1'] };
@@ -101,6 +101,6 @@ function nameOf({ metadata }: { metadata: { name: string } }): string {
   return metadata.name;
 }
 
-function tell(changes: readonly Change[]): string[] {
+function tell(changes: readonly WatchEvent[]): string[] {
   return changes.map(({ type, object }) => `${type} ${nameOf(object)}`);
 }

@@ -9,9 +9,12 @@ export const definitionChecks: readonly ConformanceCheck[] = [
     name: `${area} Simple CustomResourceDefinition creating/deleting custom resource definition objects works`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything } });
-      await cluster.do('DELETE', resource.url);
-      await cluster.await(async () => (await cluster.ask('GET', resource.url)).status, 404);
-      await cluster.await(async () => (await cluster.ask('GET', resource.at('v1'))).status, 404);
+      await cluster.request('DELETE', resource.url);
+      await cluster.eventually(async () => (await cluster.send('GET', resource.url)).status, 404);
+      await cluster.eventually(
+        async () => (await cluster.send('GET', resource.at('v1'))).status,
+        404,
+      );
     },
   },
   {
@@ -29,9 +32,9 @@ export const definitionChecks: readonly ConformanceCheck[] = [
         return items.map(({ spec }: { spec: { names: { kind: string } } }) => spec.names.kind);
       };
       cluster.expect((await list()).sort(), [...kinds].sort());
-      await cluster.do('DELETE', selected);
-      await cluster.await(list, []);
-      for (const { url } of resources) cluster.expect((await cluster.ask('GET', url)).status, 404);
+      await cluster.request('DELETE', selected);
+      await cluster.eventually(list, []);
+      for (const { url } of resources) cluster.expect((await cluster.send('GET', url)).status, 404);
       await cluster.get(other.url);
     },
   },
@@ -42,7 +45,7 @@ export const definitionChecks: readonly ConformanceCheck[] = [
       const url = `${resource.url}/status`;
       const { spec } = await cluster.get(resource.url);
       cluster.expect((await cluster.get(url)).spec, spec);
-      const updated = await cluster.change(url, ({ status }) => {
+      const updated = await cluster.update(url, ({ status }) => {
         status.conditions.push({ type: '', status: '', message: 'updated' });
       });
       const tell = (object: { status: { conditions: { message?: string }[] } }, text: string) =>
@@ -51,7 +54,10 @@ export const definitionChecks: readonly ConformanceCheck[] = [
       const value = [{ message: 'patched' }];
       const patch = [{ op: 'add', path: '/status/conditions', value }];
       const contentType = 'application/json-patch+json';
-      cluster.expect(tell(await cluster.do('PATCH', url, patch, { contentType }), 'patched'), true);
+      cluster.expect(
+        tell(await cluster.request('PATCH', url, patch, { contentType }), 'patched'),
+        true,
+      );
     },
   },
   {
@@ -76,9 +82,9 @@ export const definitionChecks: readonly ConformanceCheck[] = [
       const schema = { type: 'object', properties: { a: text, b: text } };
       const resource = await define(cluster, { versions: { v1: schema } });
       const create = (name: string) =>
-        cluster.do('POST', resource.at('v1'), resource.make('v1', name));
+        cluster.request('POST', resource.at('v1'), resource.make('v1', name));
       const patch = (...operations: readonly object[]) =>
-        cluster.do('PATCH', resource.url, operations, {
+        cluster.request('PATCH', resource.url, operations, {
           contentType: 'application/json-patch+json',
         });
       const show = async (name: string) => {
@@ -89,12 +95,12 @@ export const definitionChecks: readonly ConformanceCheck[] = [
         `/spec/versions/0/schema/openAPIV3Schema/properties/${field}/default`;
       cluster.expect((await create('one')).a, undefined);
       await patch({ op: 'add', path: path('a'), value: 'A' });
-      await cluster.await(() => show('one'), { a: 'A', b: undefined });
+      await cluster.eventually(() => show('one'), { a: 'A', b: undefined });
       cluster.expect((await create('two')).a, 'A');
       const added = { op: 'add', path: path('b'), value: 'B' };
       await patch({ op: 'remove', path: path('a') }, added);
       // The default is stored in the second one only.
-      await cluster.await(() => show('two'), { a: 'A', b: 'B' });
+      await cluster.eventually(() => show('two'), { a: 'A', b: 'B' });
       cluster.expect(await show('one'), { a: undefined, b: 'B' });
     },
   },
@@ -106,14 +112,17 @@ export const definitionChecks: readonly ConformanceCheck[] = [
       const watches = await Promise.all(
         names.map((name) => cluster.watch(`${url}?fieldSelector=metadata.name%3D${name}`)),
       );
-      for (const name of names) await cluster.do('POST', url, resource.make('v1', name));
+      for (const name of names) await cluster.request('POST', url, resource.make('v1', name));
       for (const name of names)
-        await cluster.change(resource.at('v1', name), (object) => {
+        await cluster.update(resource.at('v1', name), (object) => {
           object.dummy = 'changed';
         });
-      for (const name of names) await cluster.do('DELETE', resource.at('v1', name));
+      for (const name of names) await cluster.request('DELETE', resource.at('v1', name));
       const all = ['ADDED', 'MODIFIED', 'DELETED'];
-      await cluster.await(() => watches.map((each) => each.map(({ type }) => type)), [all, all]);
+      await cluster.eventually(
+        () => watches.map((each) => each.map(({ type }) => type)),
+        [all, all],
+      );
     },
   },
 ];

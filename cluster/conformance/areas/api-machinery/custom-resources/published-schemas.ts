@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { anything, type DefinedResource, define } from '../definitions.ts';
 
@@ -41,7 +41,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     name: `${area} works for CRD with validation schema`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: foo } });
-      await cluster.await(() => published(cluster, resource, 'v1'), foo);
+      await cluster.eventually(() => published(cluster, resource, 'v1'), foo);
       await writeBoth(cluster, resource, { spec: { bars: [{ name: 'a' }] } });
       const refused = [
         [{ bars: [{ name: 'a', feeling: 'Odd' }] }, 'Unsupported value: "Odd"'],
@@ -51,7 +51,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
       for (const [spec, why] of refused) {
         const body = resource.make('v1', 'bad', { spec });
         const url = `${resource.at('v1')}?fieldValidation=Strict`;
-        const answer = await cluster.ask('POST', url, { body });
+        const answer = await cluster.send('POST', url, { body });
         cluster.expect(findText(answer.body.message, why), why);
       }
       const { description, properties } = await explained(cluster, resource);
@@ -65,7 +65,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     name: `${area} works for CRD without validation schema`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything } });
-      await cluster.await(() => published(cluster, resource, 'v1'), { type: 'object' });
+      await cluster.eventually(() => published(cluster, resource, 'v1'), { type: 'object' });
       await writeBoth(cluster, resource, { a: { b: [{ c: 'd' }] } });
       cluster.expect((await explained(cluster, resource)).description, undefined);
     },
@@ -74,7 +74,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     name: `${area} works for CRD preserving unknown fields at the schema root`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: { ...anything, ...waldo } } });
-      await cluster.await(async () => Boolean(await published(cluster, resource, 'v1')), true);
+      await cluster.eventually(async () => Boolean(await published(cluster, resource, 'v1')), true);
       await writeBoth(cluster, resource, { a: { b: [{ c: 'd' }] } });
       const { 'x-kubernetes-group-version-kind': kinds } = await explained(cluster, resource);
       const { group, kind } = resource;
@@ -87,7 +87,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
       const spec = { ...anything, ...waldo.properties.spec };
       const schema = { ...waldo, properties: { spec } };
       const resource = await define(cluster, { versions: { v1: schema } });
-      await cluster.await(async () => Boolean(await published(cluster, resource, 'v1')), true);
+      await cluster.eventually(async () => Boolean(await published(cluster, resource, 'v1')), true);
       await writeBoth(cluster, resource, { spec: { b: [{ c: 'd' }] } });
       cluster.expect((await explained(cluster, resource)).description, waldo.description);
     },
@@ -106,7 +106,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const many = await define(cluster, { kind: 'Many', versions: { v2: foo, v3: foo } });
       for (const version of ['v2', 'v3'])
-        await cluster.await(() => published(cluster, many, version), foo);
+        await cluster.eventually(() => published(cluster, many, version), foo);
       const first = await define(cluster, { kind: 'Foo', versions: { v4: foo } });
       const second = await define(cluster, { kind: 'Waldo', versions: { v5: waldo } });
       await expectBoth(cluster, [first, 'v4'], [second, 'v5']);
@@ -124,12 +124,12 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     name: `${area} updates the published spec when one version gets renamed`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v2: foo, v3: foo } });
-      await cluster.await(() => published(cluster, resource, 'v3'), foo);
-      await cluster.change(resource.url, ({ spec }) => {
+      await cluster.eventually(() => published(cluster, resource, 'v3'), foo);
+      await cluster.update(resource.url, ({ spec }) => {
         spec.versions[1].name = 'v4';
       });
-      await cluster.await(() => published(cluster, resource, 'v4'), foo);
-      await cluster.await(() => published(cluster, resource, 'v3'), undefined);
+      await cluster.eventually(() => published(cluster, resource, 'v4'), foo);
+      await cluster.eventually(() => published(cluster, resource, 'v3'), undefined);
       cluster.expect(await published(cluster, resource, 'v2'), foo);
     },
   },
@@ -137,11 +137,11 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     name: `${area} removes definition from spec when one version gets changed to not be served`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v5: foo, v6alpha1: foo } });
-      await cluster.await(() => published(cluster, resource, 'v6alpha1'), foo);
-      await cluster.change(resource.url, ({ spec }) => {
+      await cluster.eventually(() => published(cluster, resource, 'v6alpha1'), foo);
+      await cluster.update(resource.url, ({ spec }) => {
         spec.versions[1].served = false;
       });
-      await cluster.await(() => published(cluster, resource, 'v6alpha1'), undefined);
+      await cluster.eventually(() => published(cluster, resource, 'v6alpha1'), undefined);
       cluster.expect(await published(cluster, resource, 'v5'), foo);
     },
   },
@@ -149,14 +149,14 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
 
 type Version = readonly [DefinedResource, string];
 
-async function expectBoth(cluster: CheckedCluster, first: Version, second: Version) {
-  await cluster.await(() => published(cluster, ...first), foo);
-  await cluster.await(() => published(cluster, ...second), waldo);
+async function expectBoth(cluster: ConformanceClient, first: Version, second: Version) {
+  await cluster.eventually(() => published(cluster, ...first), foo);
+  await cluster.eventually(() => published(cluster, ...second), waldo);
 }
 
 /** What the document of the old version says of a kind, without what every object has. */
 async function published(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   { group, kind }: DefinedResource,
   version: string,
 ): Promise<object | undefined> {
@@ -169,7 +169,7 @@ async function published(
 }
 
 /** What `kubectl explain` reads. */
-async function explained(cluster: CheckedCluster, { group, kind }: DefinedResource) {
+async function explained(cluster: ConformanceClient, { group, kind }: DefinedResource) {
   const { components } = await cluster.get(`/openapi/v3/apis/${group}/v1`);
   return components.schemas[nameSchema(group, 'v1', kind)];
 }
@@ -180,15 +180,15 @@ function nameSchema(group: string, version: string, kind: string): string {
 
 /** Creates an object as `kubectl create` does, and another one as `kubectl apply --server-side` does. */
 async function writeBoth(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   resource: DefinedResource,
   fields: object,
 ): Promise<void> {
   const made = resource.make('v1', 'made', fields);
-  await cluster.do('POST', `${resource.at('v1')}?fieldValidation=Strict`, made);
+  await cluster.request('POST', `${resource.at('v1')}?fieldValidation=Strict`, made);
   const url = `${resource.at('v1', 'applied')}?fieldValidation=Strict&fieldManager=check`;
   const contentType = 'application/apply-patch+yaml';
-  await cluster.do('PATCH', url, resource.make('v1', 'applied', fields), { contentType });
+  await cluster.request('PATCH', url, resource.make('v1', 'applied', fields), { contentType });
 }
 
 function findText(text: string, part: string): string {

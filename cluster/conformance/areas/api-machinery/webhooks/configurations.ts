@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { type ConfigurationKind, configure, type Hook, makeHook } from './configure.ts';
 import { startHookServer } from './hook-server.ts';
@@ -59,11 +59,12 @@ export const configurationChecks: readonly ConformanceCheck[] = [
       const usual: Hook = { clientConfig, resources: ['configmaps'] };
       for (const { kind } of sorts) await configure(cluster, kind, [own, usual]);
       const map = { body: { metadata: { generateName: 'any-' } } };
-      const create = async () => (await cluster.ask('POST', cluster.url('configmaps'), map)).status;
-      await cluster.await(create, 500);
+      const create = async () =>
+        (await cluster.send('POST', cluster.url('configmaps'), map)).status;
+      await cluster.eventually(create, 500);
       for (const { kind } of sorts) {
         const url = await configure(cluster, kind, [usual], `${cluster.namespace}-dummy`);
-        await cluster.do('DELETE', url);
+        await cluster.request('DELETE', url);
       }
     },
   },
@@ -78,7 +79,7 @@ export const configurationChecks: readonly ConformanceCheck[] = [
         const all = `${cluster.url(sort.kind)}?labelSelector=list%3D${cluster.namespace}`;
         cluster.expect((await cluster.get(all)).items.length, 10);
         await awaitEffect(cluster, sort, true);
-        await cluster.do('DELETE', all);
+        await cluster.request('DELETE', all);
         await awaitEffect(cluster, sort, false);
       },
     }),
@@ -92,11 +93,11 @@ export const configurationChecks: readonly ConformanceCheck[] = [
         await awaitEffect(cluster, sort, true);
         const stored = await cluster.get(url);
         stored.webhooks[0].rules[0].operations = ['UPDATE'];
-        await cluster.do('PUT', url, stored);
+        await cluster.request('PUT', url, stored);
         await awaitEffect(cluster, sort, false);
         const path = '/webhooks/0/rules/0/operations';
         const patch = [{ op: 'replace', path, value: ['CREATE'] }];
-        await cluster.do('PATCH', url, patch, { contentType: 'application/json-patch+json' });
+        await cluster.request('PATCH', url, patch, { contentType: 'application/json-patch+json' });
         await awaitEffect(cluster, sort, true);
       },
     }),
@@ -114,7 +115,7 @@ export const configurationChecks: readonly ConformanceCheck[] = [
         const stored = await cluster.get(url);
         cluster.expect(stored.webhooks[0].matchConditions, matchConditions.slice(0, 1));
         stored.webhooks[0].matchConditions = matchConditions;
-        await cluster.do('PUT', url, stored);
+        await cluster.request('PUT', url, stored);
         cluster.expect((await cluster.get(url)).webhooks[0].matchConditions, matchConditions);
       },
     }),
@@ -126,7 +127,7 @@ export const configurationChecks: readonly ConformanceCheck[] = [
         const matchConditions = [{ name: 'wrong', expression: '... [] bad expression' }];
         const webhooks = [makeHook(cluster, { ...nobody, matchConditions })];
         const body = { metadata: { name: cluster.namespace }, webhooks };
-        const answer = await cluster.ask('POST', cluster.url(kind), { body });
+        const answer = await cluster.send('POST', cluster.url(kind), { body });
         cluster.expect(answer.status, 422);
         cluster.expect(answer.body.message.includes('compilation failed'), true);
       },
@@ -155,16 +156,20 @@ const nobody: Hook = {
   objectSelector: { matchLabels: { nobody: 'true' } },
 };
 
-async function startHook(cluster: CheckedCluster, { path }: Sort): Promise<Hook> {
+async function startHook(cluster: ConformanceClient, { path }: Sort): Promise<Hook> {
   const { clientConfig } = await startHookServer(cluster, 'webhook');
   return { clientConfig: clientConfig(path), resources: ['configmaps'] };
 }
 
 /** Makes ConfigMaps until the webhook has, or has not, a say in them. */
-async function awaitEffect(cluster: CheckedCluster, { data }: Sort, has: boolean): Promise<void> {
+async function awaitEffect(
+  cluster: ConformanceClient,
+  { data }: Sort,
+  has: boolean,
+): Promise<void> {
   const body = { metadata: { generateName: 'any-' }, data };
-  await cluster.await(async () => {
-    const made = await cluster.ask('POST', cluster.url('configmaps'), { body });
+  await cluster.eventually(async () => {
+    const made = await cluster.send('POST', cluster.url('configmaps'), { body });
     return /denied/.test(made.body.message) || made.body.data?.['mutation-stage-1'] === 'yes';
   }, has);
 }

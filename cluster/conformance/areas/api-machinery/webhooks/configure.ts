@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 
 export type ConfigurationKind = 'validatingwebhookconfigurations' | 'mutatingwebhookconfigurations';
 
@@ -13,7 +13,7 @@ export interface Hook {
 
 /** A webhook that has a say in the check's own namespace only. */
 export function makeHook(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   { resources, operations = ['CREATE'], apiGroups = [''], ...hook }: Hook,
   index = 0,
 ): object {
@@ -29,13 +29,13 @@ export function makeHook(
 
 /** Configures webhooks, which are gone when the check is over. Gives the URL of the configuration. */
 export async function configure(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   kind: ConfigurationKind,
   hooks: readonly Hook[],
   name = cluster.namespace,
 ): Promise<string> {
   const url = cluster.url(kind, name);
-  cluster.removeLater(url);
+  cluster.deferDelete(url);
   const webhooks = hooks.map((hook, i) => makeHook(cluster, hook, i));
   await cluster.create(kind, { metadata: { name, labels: { list: cluster.namespace } }, webhooks });
   return url;

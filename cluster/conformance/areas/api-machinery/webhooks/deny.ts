@@ -1,5 +1,5 @@
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
@@ -14,12 +14,12 @@ const marked = (value: string) => ({ 'webhook-e2e-test': value });
 
 /** A refusal can take a moment: the apiserver first has to see the configuration. */
 async function awaitRefusal(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   [method, url, body]: readonly [method: string, url: string, body?: object],
   text: string,
 ): Promise<void> {
-  await cluster.await(async () => {
-    const answer = await cluster.ask(method, url, body && { body });
+  await cluster.eventually(async () => {
+    const answer = await cluster.send(method, url, body && { body });
     return String(answer.body.message ?? '').includes(text) || answer.text;
   }, true);
 }
@@ -62,9 +62,11 @@ export const denyingChecks: readonly ConformanceCheck[] = [
         'the pod contains unwanted container name',
       );
       await awaitRefusal(cluster, ['POST', pods, unwanted], 'the pod contains unwanted label');
-      const hanging = await cluster.ask('POST', pods, { body: pod('hanging-pod', 'wait-forever') });
+      const hanging = await cluster.send('POST', pods, {
+        body: pod('hanging-pod', 'wait-forever'),
+      });
       cluster.expect(/webhook.*deadline/.test(hanging.body.message), true);
-      cluster.expect((await cluster.ask('GET', `${pods}/hanging-pod`)).status, 404);
+      cluster.expect((await cluster.send('GET', `${pods}/hanging-pod`)).status, 404);
 
       const maps = cluster.url('configmaps');
       const refusal = 'the configmap contains unwanted key and value';
@@ -79,10 +81,10 @@ export const denyingChecks: readonly ConformanceCheck[] = [
       await awaitRefusal(cluster, ['PATCH', url, { data: wrong.data }], refusal);
 
       const namespaces = '/api/v1/namespaces';
-      cluster.removeLater(`${namespaces}/${skipped}`);
+      cluster.deferDelete(`${namespaces}/${skipped}`);
       const labels = { 'skip-webhook-admission': 'yes' };
-      await cluster.do('POST', namespaces, { metadata: { name: skipped, labels } });
-      await cluster.do('POST', `${namespaces}/${skipped}/configmaps`, wrong);
+      await cluster.request('POST', namespaces, { metadata: { name: skipped, labels } });
+      await cluster.request('POST', `${namespaces}/${skipped}/configmaps`, wrong);
     },
   },
   {
@@ -100,7 +102,7 @@ export const denyingChecks: readonly ConformanceCheck[] = [
       const name = 'to-be-attached-pod';
       await cluster.create('pods', makePod(name, { name: 'container1', image: pause }));
       const url = cluster.url('pods', name);
-      await cluster.await(async () => isReady(await cluster.get(url)), true);
+      await cluster.eventually(async () => isReady(await cluster.get(url)), true);
       const attach = `${url}/attach?container=container1&stdin=true&stdout=true`;
       await awaitRefusal(cluster, ['POST', attach], `attaching to pod '${name}' is not allowed`);
     },
@@ -123,12 +125,12 @@ export const denyingChecks: readonly ConformanceCheck[] = [
       const refusal = 'the custom resource contains unwanted data';
       const wrong = make('v1', 'one', data('webhook-disallow'));
       await awaitRefusal(cluster, ['POST', at('v1'), wrong], refusal);
-      await cluster.do('POST', at('v1'), make('v1', 'two', data('webhook-nondeletable')));
+      await cluster.request('POST', at('v1'), make('v1', 'two', data('webhook-nondeletable')));
       const url = at('v1', 'two');
       await awaitRefusal(cluster, ['PATCH', url, data('webhook-disallow')], refusal);
       await awaitRefusal(cluster, ['DELETE', url], 'the custom resource cannot be deleted because');
-      await cluster.do('PATCH', url, data('webhook-allow'));
-      await cluster.do('DELETE', url);
+      await cluster.request('PATCH', url, data('webhook-allow'));
+      await cluster.request('DELETE', url);
     },
   },
   {
@@ -150,7 +152,7 @@ export const denyingChecks: readonly ConformanceCheck[] = [
         versions: { v1: anything },
         labels,
       });
-      cluster.removeLater(url);
+      cluster.deferDelete(url);
       const request = ['POST', url.replace(/\/[^/]*$/, ''), definition] as const;
       await awaitRefusal(cluster, request, 'the crd contains unwanted label');
     },
@@ -170,8 +172,8 @@ export const denyingChecks: readonly ConformanceCheck[] = [
       };
       await configure(cluster, 'validatingwebhookconfigurations', [silent]);
       const body = { metadata: { generateName: 'any-' } };
-      const create = async (url: string) => (await cluster.ask('POST', url, { body })).body.reason;
-      await cluster.await(() => create(cluster.url('configmaps')), 'InternalError');
+      const create = async (url: string) => (await cluster.send('POST', url, { body })).body.reason;
+      await cluster.eventually(() => create(cluster.url('configmaps')), 'InternalError');
       await withSecondNamespace(cluster, async (name) => {
         const reason = await create(`/api/v1/namespaces/${name}/configmaps`);
         cluster.expect(reason, 'InternalError');
@@ -196,14 +198,14 @@ export const denyingChecks: readonly ConformanceCheck[] = [
       const change = async (fields: object) => {
         const { webhooks, ...configuration } = await cluster.get(url);
         const changed = [{ ...webhooks[0], ...fields }];
-        return cluster.do('PUT', url, { ...configuration, webhooks: changed });
+        return cluster.request('PUT', url, { ...configuration, webhooks: changed });
       };
-      const create = async () => (await cluster.ask('POST', maps, { body: request[2] })).status;
+      const create = async () => (await cluster.send('POST', maps, { body: request[2] })).status;
       await change({ failurePolicy: 'Ignore' });
-      await cluster.await(create, 201);
+      await cluster.eventually(create, 201);
       const { webhooks } = await change({ failurePolicy: 'Fail', timeoutSeconds: undefined });
       cluster.expect(webhooks[0].timeoutSeconds, 10);
-      await cluster.await(async () => {
+      await cluster.eventually(async () => {
         const start = Date.now();
         return (await create()) === 201 && Date.now() - start > 4900;
       }, true);

@@ -1,5 +1,5 @@
 import { createAuthority } from '../../../../servers/certificates/authority.ts';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import { agnhost, makePod, startPod } from '../../../pods.ts';
 
 /** A webhook that runs in a Pod behind a Service, with a certificate of its own. */
@@ -13,7 +13,7 @@ const day = 86_400_000;
 
 /** Starts a program of agnhost that answers reviews: `webhook`, `crd-conversion-webhook`. */
 export async function startHookServer(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   program: string,
 ): Promise<HookServer> {
   const { authority, certificate, key } = makeCertificate(`${name}.${cluster.namespace}.svc`);
@@ -24,7 +24,7 @@ export async function startHookServer(
   await cluster.create('services', { metadata: { name }, spec: { selector, ports } });
   await startPod(cluster, makeServer(program));
   const slices = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3D${name}`;
-  await cluster.await(async () => {
+  await cluster.eventually(async () => {
     const { items } = await cluster.get(slices);
     return items.some((slice: { endpoints?: unknown[] }) => (slice.endpoints ?? []).length > 0);
   }, true);

@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod } from '../../../pods.ts';
 import { anything, type DefinedResource, define } from '../definitions.ts';
@@ -24,7 +24,7 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
       };
       await configure(cluster, kind, [hook, hook]);
       const made = { metadata: { generateName: 'any-' }, data: started };
-      await cluster.await(async () => (await cluster.create('configmaps', made)).data, stages);
+      await cluster.eventually(async () => (await cluster.create('configmaps', made)).data, stages);
     },
   },
   {
@@ -36,8 +36,8 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
       await configure(cluster, kind, [hook]);
       const name = 'webhook-to-be-mutated';
       const url = `${cluster.url('pods')}?dryRun=All`;
-      const create = () => cluster.do('POST', url, makePod(name, { name: 'example' }));
-      await cluster.await(async () => (await create()).spec.initContainers?.length, 1);
+      const create = () => cluster.request('POST', url, makePod(name, { name: 'example' }));
+      await cluster.eventually(async () => (await create()).spec.initContainers?.length, 1);
       const [added] = (await create()).spec.initContainers;
       cluster.expect(added.name, 'webhook-added-init-container');
       cluster.expect(added.terminationMessagePolicy, 'File');
@@ -49,7 +49,7 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything } });
       await mutate(cluster, resource);
-      await cluster.await(() => create(cluster, resource), stages);
+      await cluster.eventually(() => create(cluster, resource), stages);
     },
   },
   {
@@ -62,7 +62,7 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
       const schema = { type: 'object', properties: { data: { type: 'object', properties } } };
       const resource = await define(cluster, { versions: { v1: schema, v2: schema } });
       await mutate(cluster, resource);
-      await cluster.await(() => create(cluster, resource), kept);
+      await cluster.eventually(() => create(cluster, resource), kept);
     },
   },
   {
@@ -71,19 +71,19 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything, v2: anything } });
       await mutate(cluster, resource);
-      await cluster.await(() => create(cluster, resource), stages);
+      await cluster.eventually(() => create(cluster, resource), stages);
       const { at, url, make } = resource;
-      await cluster.do('POST', at('v1'), make('v1', 'one', { data: started }));
+      await cluster.request('POST', at('v1'), make('v1', 'one', { data: started }));
       const { spec } = await cluster.get(url);
       const versions = spec.versions.map((each: { name: string }) => ({
         ...each,
         storage: each.name === 'v2',
       }));
       const strategic = 'application/strategic-merge-patch+json';
-      await cluster.do('PATCH', url, { spec: { versions } }, { contentType: strategic });
+      await cluster.request('PATCH', url, { spec: { versions } }, { contentType: strategic });
       const patch = [{ op: 'add', path: '/dummy', value: 'test' }];
       const contentType = 'application/json-patch+json';
-      const patched = await cluster.do('PATCH', at('v2', 'one'), patch, { contentType });
+      const patched = await cluster.request('PATCH', at('v2', 'one'), patch, { contentType });
       cluster.expect(patched.data, stages);
       cluster.expect(patched.dummy, 'test');
     },
@@ -91,7 +91,10 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
 ];
 
 /** Two webhooks, and the second one needs what the first one adds. */
-async function mutate(cluster: CheckedCluster, { group, plural }: DefinedResource): Promise<void> {
+async function mutate(
+  cluster: ConformanceClient,
+  { group, plural }: DefinedResource,
+): Promise<void> {
   const { clientConfig } = await startHookServer(cluster, 'webhook');
   const hook = {
     clientConfig: clientConfig('/mutating-custom-resource'),
@@ -105,7 +108,7 @@ async function mutate(cluster: CheckedCluster, { group, plural }: DefinedResourc
 let made = 0;
 
 /** Gives the data of a new object, as the webhooks want it. */
-async function create(cluster: CheckedCluster, { at, make }: DefinedResource): Promise<object> {
+async function create(cluster: ConformanceClient, { at, make }: DefinedResource): Promise<object> {
   const object = make('v1', `any-${++made}`, { data: started });
-  return (await cluster.do('POST', at('v1'), object)).data;
+  return (await cluster.request('POST', at('v1'), object)).data;
 }

@@ -28,7 +28,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await startPod(cluster, makePod('teller', { image: agnhost }));
-      await cluster.await(() => readLog(cluster, 'teller'), 'Paused\n', 10);
+      await cluster.eventually(() => readLog(cluster, 'teller'), 'Paused\n', 10);
     },
   },
   ...replaced.map(

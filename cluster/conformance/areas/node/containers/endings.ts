@@ -1,8 +1,8 @@
 import type { Container, PodSpec } from 'course/kit';
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { makePod, script } from '../../../pods.ts';
+import { makePod, shellCommand } from '../../../pods.ts';
 
 /** Fails at its first run, is done at its second one, and stays at its third one. */
 const changeful = `echo hello >> /runs/count
@@ -31,26 +31,26 @@ const lastWords: readonly (readonly [
 ])[] = [
   [
     'as empty when pod succeeds and TerminationMessagePolicy FallbackToLogsOnError is set',
-    { command: script('/bin/echo -n DONE; true'), ...fallBack },
+    { command: shellCommand('/bin/echo -n DONE; true'), ...fallBack },
     'Succeeded: ',
   ],
   [
     'from file when pod succeeds and TerminationMessagePolicy FallbackToLogsOnError is set',
     {
-      command: script('/bin/echo -n OK > /dev/termination-log; /bin/echo DONE; true'),
+      command: shellCommand('/bin/echo -n OK > /dev/termination-log; /bin/echo DONE; true'),
       ...fallBack,
     },
     'Succeeded: OK',
   ],
   [
     'from log output if TerminationMessagePolicy FallbackToLogsOnError is set',
-    { command: script('/bin/echo -n DONE; false'), ...fallBack },
+    { command: shellCommand('/bin/echo -n DONE; false'), ...fallBack },
     'Failed: DONE',
   ],
   [
     'if TerminationMessagePath is set as non-root user and at a non-default path',
     {
-      command: script('/bin/echo -n DONE > /dev/termination-custom-log'),
+      command: shellCommand('/bin/echo -n DONE > /dev/termination-custom-log'),
       terminationMessagePath: '/dev/termination-custom-log',
       securityContext: { runAsUser: 10000 },
     },
@@ -80,14 +80,14 @@ export const endingChecks: readonly ConformanceCheck[] = [
           const { phase, containerStatuses } = await readStatus(cluster, longName);
           return `${phase}: ${containerStatuses?.[0].state.terminated?.message ?? ''}`;
         };
-        await cluster.await(said, words);
+        await cluster.eventually(said, words);
       },
     }),
   ),
 ];
 
 async function expectRuns(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   restartPolicy: string,
   seen: (typeof policies)[number][1],
 ): Promise<void> {
@@ -97,14 +97,17 @@ async function expectRuns(
     restartPolicy,
     volumes: [{ name: 'runs', emptyDir: { medium: 'Memory' } }],
   };
-  await cluster.create('pods', makePod(name, { command: script(changeful), volumeMounts }, spec));
-  await cluster.await(async () => {
+  await cluster.create(
+    'pods',
+    makePod(name, { command: shellCommand(changeful), volumeMounts }, spec),
+  );
+  await cluster.eventually(async () => {
     const status = await readStatus(cluster, name);
     const restarts = status.containerStatuses?.[0].restartCount;
     return { restarts, phase: status.phase, ready: isReady({ status }) };
   }, seen);
 }
 
-async function readStatus(cluster: CheckedCluster, pod: string) {
+async function readStatus(cluster: ConformanceClient, pod: string) {
   return (await cluster.get(cluster.url('pods', pod))).status;
 }

@@ -1,5 +1,5 @@
 import type { EphemeralContainer } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { agnhost, busybox, makePod, readLog, startPod } from '../../../pods.ts';
 
@@ -25,7 +25,7 @@ export const ephemeralContainerChecks: readonly ConformanceCheck[] = [
       await joinPod(cluster);
       const url = `${cluster.url('pods', 'target')}/ephemeralcontainers`;
       cluster.expect((await cluster.get(url)).spec.ephemeralContainers.length, 1);
-      await cluster.change(url, ({ spec }) =>
+      await cluster.update(url, ({ spec }) =>
         spec.ephemeralContainers.push({
           name: 'second',
           image: agnhost,
@@ -40,21 +40,21 @@ export const ephemeralContainerChecks: readonly ConformanceCheck[] = [
 ];
 
 /** Starts a container in a Pod that runs, and uses it as any other. */
-async function joinPod(cluster: CheckedCluster): Promise<void> {
+async function joinPod(cluster: ConformanceClient): Promise<void> {
   await startPod(cluster, makePod('target', { command: ['/bin/sleep'], args: ['10000'] }));
   const url = `${cluster.url('pods', 'target')}/ephemeralcontainers`;
   const patch = { spec: { ephemeralContainers: [debuggerContainer] } };
   const contentType = 'application/strategic-merge-patch+json';
-  await cluster.do('PATCH', url, patch, { contentType });
+  await cluster.request('PATCH', url, patch, { contentType });
   await awaitRunning(cluster, 'debugger');
   const { stdout } = await cluster.exec('target', ['/bin/echo', 'marco'], 'debugger');
   cluster.expect(stdout, 'marco\n');
   const log = async () => (await readLog(cluster, 'target', 'debugger')).includes('polo');
-  await cluster.await(log, true, 10);
+  await cluster.eventually(log, true, 10);
 }
 
-async function awaitRunning(cluster: CheckedCluster, container: string): Promise<void> {
-  await cluster.await(async () => {
+async function awaitRunning(cluster: ConformanceClient, container: string): Promise<void> {
+  await cluster.eventually(async () => {
     const { status } = await cluster.get(cluster.url('pods', 'target'));
     const found = status.ephemeralContainerStatuses?.find(
       ({ name }: { name: string }) => name === container,

@@ -1,5 +1,5 @@
 import type { Lifecycle, LifecycleHandler } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { agnhost, busybox, makePod, pause, readLog, startPod } from '../../../pods.ts';
 
@@ -33,7 +33,7 @@ export const hookChecks: readonly ConformanceCheck[] = [
           await liveWithHook(cluster, image, lifecycle);
           const log = async () =>
             (await readLog(cluster, 'server')).includes(`GET /echo?msg=${name}`);
-          await cluster.await(log, true, 30);
+          await cluster.eventually(log, true, 30);
         },
       };
     }),
@@ -49,20 +49,20 @@ export const hookChecks: readonly ConformanceCheck[] = [
       await liveWithHook(cluster, busybox, { preStop: { exec: { command } } });
       const received = async () =>
         (await cluster.get(`${cluster.url('pods', 'server')}/proxy/read`)).Received?.prestop;
-      await cluster.await(received, 1);
+      await cluster.eventually(received, 1);
     },
   },
 ];
 
 /** Starts a Pod with a hook, and deletes it. */
 async function liveWithHook(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   image: string,
   lifecycle: Lifecycle,
 ): Promise<void> {
   const command = image === busybox ? { command: ['sleep', '600'] } : {};
   await startPod(cluster, makePod('hooked', { image, lifecycle, ...command }));
   const url = cluster.url('pods', 'hooked');
-  await cluster.do('DELETE', url, { gracePeriodSeconds: 15 });
-  await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+  await cluster.request('DELETE', url, { gracePeriodSeconds: 15 });
+  await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
 }

@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { busybox, makePod, pause } from '../../../pods.ts';
 
@@ -17,7 +17,7 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
           'pods',
           prepared(['true', 'true'], makePod('p', own, { restartPolicy })),
         );
-        await cluster.await(async () => (await readStatus(cluster)).phase, phase);
+        await cluster.eventually(async () => (await readStatus(cluster)).phase, phase);
         const { initContainerStatuses, conditions } = await readStatus(cluster);
         cluster.expect(findInitialized(conditions).status, 'True');
         for (const { ready, state } of initContainerStatuses)
@@ -33,7 +33,7 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
       const pod = makePod('p', { image: pause }, { restartPolicy: 'Always' });
       await cluster.create('pods', prepared(['false', 'true'], pod));
       const isTriedAgain = async () => (await failing(cluster)).restartCount >= 2;
-      await cluster.await(isTriedAgain, true);
+      await cluster.eventually(isTriedAgain, true);
       await expectNotBegun(cluster, 'Pending', '[init-0 init-1]');
       const second = (await readStatus(cluster)).initContainerStatuses[1];
       cluster.expect(second.state.waiting?.reason, 'PodInitializing');
@@ -47,7 +47,7 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
         'pods',
         prepared(['true', 'false'], makePod('p', { command: ['true'] })),
       );
-      await cluster.await(async () => (await readStatus(cluster)).phase, 'Failed');
+      await cluster.eventually(async () => (await readStatus(cluster)).phase, 'Failed');
       await expectNotBegun(cluster, 'Failed', '[init-1]');
     },
   },
@@ -63,7 +63,11 @@ function prepared(programs: readonly string[], { metadata, spec }: Pod): Pod {
   return { metadata, spec: { ...spec!, initContainers } };
 }
 
-async function expectNotBegun(cluster: CheckedCluster, phase: string, open: string): Promise<void> {
+async function expectNotBegun(
+  cluster: ConformanceClient,
+  phase: string,
+  open: string,
+): Promise<void> {
   const { conditions, containerStatuses, ...status } = await readStatus(cluster);
   cluster.expect(status.phase, phase);
   const { status: is, reason, message } = findInitialized(conditions);
@@ -78,11 +82,11 @@ async function expectNotBegun(cluster: CheckedCluster, phase: string, open: stri
   cluster.expect(containerStatuses[0].state.waiting?.reason, 'PodInitializing');
 }
 
-async function failing(cluster: CheckedCluster): Promise<{ restartCount: number }> {
+async function failing(cluster: ConformanceClient): Promise<{ restartCount: number }> {
   return (await readStatus(cluster)).initContainerStatuses?.[0] ?? { restartCount: 0 };
 }
 
-async function readStatus(cluster: CheckedCluster) {
+async function readStatus(cluster: ConformanceClient) {
   return (await cluster.get(cluster.url('pods', 'p'))).status;
 }
 

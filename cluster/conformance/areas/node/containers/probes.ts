@@ -1,8 +1,8 @@
 import type { Container, Pod, Probe } from 'course/kit';
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { agnhost, busybox, makePod, script, startPod } from '../../../pods.ts';
+import { agnhost, busybox, makePod, shellCommand, startPod } from '../../../pods.ts';
 
 const often = { periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 1 };
 /** Well for ten seconds, and then ill, while its port stays open. */
@@ -13,7 +13,7 @@ const healthServer = { image: agnhost, args: ['grpc-health-checking'] };
 /** The file lies in the working directory, because Pods without walls have the /tmp of this computer. */
 function readHealth(seconds: number): Partial<Container> {
   const text = `echo ok > health; sleep ${seconds}; rm -f health; sleep 600`;
-  return { image: busybox, command: script(text) };
+  return { image: busybox, command: shellCommand(text) };
 }
 
 /** Containers that answer their liveness probe as long as it is looked. */
@@ -42,7 +42,11 @@ export const probeChecks: readonly ConformanceCheck[] = [
         const startupProbe = { ...probe, periodSeconds: 1, failureThreshold: 60 };
         const livenessProbe = { ...often, ...probe };
         await startPod(cluster, keptPod({ ...container, startupProbe, livenessProbe }));
-        await cluster.stay(() => countRestarts(cluster), 0, container === liveness ? 13 : 4);
+        await cluster.consistently(
+          () => countRestarts(cluster),
+          0,
+          container === liveness ? 13 : 4,
+        );
       },
     }),
   ),
@@ -53,7 +57,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
       async look(cluster) {
         const livenessProbe = { ...often, initialDelaySeconds: 1, ...probe };
         await startPod(cluster, keptPod({ ...container, livenessProbe }, 1));
-        await cluster.await(async () => Math.min(await countRestarts(cluster), 1), 1);
+        await cluster.eventually(async () => Math.min(await countRestarts(cluster), 1), 1);
       },
     }),
   ),
@@ -71,7 +75,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
         most = count;
         return most >= 3;
       };
-      await cluster.await(isThird, true, 90);
+      await cluster.eventually(isThird, true, 90);
     },
   },
   {
@@ -96,8 +100,8 @@ export const probeChecks: readonly ConformanceCheck[] = [
       const readinessProbe = { ...often, exec: { command: ['false'] } };
       await cluster.create('pods', keptPod({ ...webServer, readinessProbe }));
       const url = cluster.url('pods', 'probed');
-      await cluster.await(async () => (await cluster.get(url)).status.phase, 'Running');
-      await cluster.stay(async () => isReady(await cluster.get(url)), false, 5);
+      await cluster.eventually(async () => (await cluster.get(url)).status.phase, 'Running');
+      await cluster.consistently(async () => isReady(await cluster.get(url)), false, 5);
       cluster.expect(await countRestarts(cluster), 0);
     },
   },
@@ -107,7 +111,7 @@ function keptPod(container: Partial<Container>, terminationGracePeriodSeconds = 
   return makePod('probed', container, { restartPolicy: 'Always', terminationGracePeriodSeconds });
 }
 
-async function countRestarts(cluster: CheckedCluster): Promise<number> {
+async function countRestarts(cluster: ConformanceClient): Promise<number> {
   const { status } = await cluster.get(cluster.url('pods', 'probed'));
   return status.containerStatuses?.[0].restartCount ?? 0;
 }

@@ -1,6 +1,6 @@
 import type { PodSecurityContext, SecurityContext } from 'course/kit';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { makePod, runPod, script } from '../../../pods.ts';
+import { makePod, runPod, shellCommand } from '../../../pods.ts';
 
 const ofPod: PodSecurityContext = { runAsUser: 1001, runAsGroup: 2001 };
 const ofContainer: SecurityContext = { runAsUser: 1002, runAsGroup: 2002 };
@@ -14,7 +14,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
       const securityContext = { runAsUser: 65534 };
       const log = await runPod(
         cluster,
-        makePod('who', { command: script('id -u'), securityContext }),
+        makePod('who', { command: shellCommand('id -u'), securityContext }),
       );
       cluster.expect(log, '65534\n');
     },
@@ -23,7 +23,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     name: 'Security Context should support pod.Spec.SecurityContext.RunAsUser And pod.Spec.SecurityContext.RunAsGroup',
     needs: ['walls'],
     async look(cluster) {
-      const pod = makePod('who', { command: script('id') }, { securityContext: ofPod });
+      const pod = makePod('who', { command: shellCommand('id') }, { securityContext: ofPod });
       cluster.expect(readIds(await runPod(cluster, pod)), ['1001', '2001']);
     },
   },
@@ -31,7 +31,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     name: 'Security Context should support container.SecurityContext.RunAsUser And container.SecurityContext.RunAsGroup',
     needs: ['walls'],
     async look(cluster) {
-      const container = { command: script('id'), securityContext: ofContainer };
+      const container = { command: shellCommand('id'), securityContext: ofContainer };
       const pod = makePod('who', container, { securityContext: ofPod });
       cluster.expect(readIds(await runPod(cluster, pod)), ['1002', '2002']);
     },
@@ -42,7 +42,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
       const securityContext = { readOnlyRootFilesystem: false };
       await runPod(
         cluster,
-        makePod('writer', { command: script('echo > checkfile'), securityContext }),
+        makePod('writer', { command: shellCommand('echo > checkfile'), securityContext }),
       );
     },
   },
@@ -50,7 +50,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     name: 'Security Context When creating a pod with privileged should run the container as unprivileged when false',
     needs: ['walls', 'ip'],
     async look(cluster) {
-      const command = script('ip link add dummy0 type dummy || true');
+      const command = shellCommand('ip link add dummy0 type dummy || true');
       const pod = makePod('maker', { command, securityContext: { privileged: false } });
       const log = await runPod(cluster, pod);
       if (!log.includes('Operation not permitted'))

@@ -1,5 +1,5 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { tryOperations } from '../../../operations.ts';
+import { verifyApiOperations } from '../../../operations.ts';
 
 /** Upstream: test/e2e/node/node_lifecycle.go and test/e2e/common/node/lease.go. */
 export const nodeChecks: readonly ConformanceCheck[] = [
@@ -7,7 +7,7 @@ export const nodeChecks: readonly ConformanceCheck[] = [
     name: 'Node Lifecycle should run through the lifecycle of a node',
     suspect: 'apiserver/registry',
     // A new node would get Pods of DaemonSets.
-    alone: true,
+    serial: true,
     async look(cluster) {
       const name = cluster.namespace;
       const ready = { type: 'Ready', status: 'True', reason: 'Check', message: 'Set by a check' };
@@ -15,17 +15,17 @@ export const nodeChecks: readonly ConformanceCheck[] = [
       const made = await cluster.create('nodes', { metadata: { name }, ...node });
       cluster.expect(made.metadata.name, name);
       const url = cluster.url('nodes', name);
-      await cluster.do('PATCH', url, { metadata: { labels: { [name]: 'patched' } } });
+      await cluster.request('PATCH', url, { metadata: { labels: { [name]: 'patched' } } });
       const { items } = await cluster.get(
         `${cluster.url('nodes')}?labelSelector=${name}%3Dpatched`,
       );
       cluster.expect(items.length, 1);
-      const updated = await cluster.change(url, ({ metadata }) => {
+      const updated = await cluster.update(url, ({ metadata }) => {
         metadata.labels[name] = 'updated';
       });
       cluster.expect(updated.metadata.labels[name], 'updated');
-      await cluster.do('DELETE', url);
-      await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+      await cluster.request('DELETE', url);
+      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
     },
   },
   {
@@ -43,11 +43,11 @@ export const nodeChecks: readonly ConformanceCheck[] = [
       const url = cluster.url('leases', 'lock');
       cluster.expect((await cluster.get(url)).spec, spec);
       const next = { ...spec, holderIdentity: 'next', leaseTransitions: 1 };
-      await cluster.do('PUT', url, { ...made, spec: next });
+      await cluster.request('PUT', url, { ...made, spec: next });
       cluster.expect((await cluster.get(url)).spec, next);
-      await cluster.do('PATCH', url, { spec: { leaseDurationSeconds: 60 } });
+      await cluster.request('PATCH', url, { spec: { leaseDurationSeconds: 60 } });
       cluster.expect((await cluster.get(url)).spec, { ...next, leaseDurationSeconds: 60 });
-      await tryOperations(cluster, { url: cluster.url('leases'), make: () => ({ spec }) });
+      await verifyApiOperations(cluster, { url: cluster.url('leases'), build: () => ({ spec }) });
     },
   },
 ];

@@ -1,7 +1,7 @@
 import type { Pod } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { isLeaving, makePod, pause, startPod } from '../../../pods.ts';
+import { isTerminatingOrGone, makePod, pause, startPod } from '../../../pods.ts';
 
 const taint = {
   key: 'kubernetes.io/e2e-evict-taint-key',
@@ -14,27 +14,27 @@ export const taintChecks: readonly ConformanceCheck[] = [
   {
     name: 'NoExecuteTaintManager Multiple Pods evicts pods with minTolerationSeconds',
     suspect: 'controllers/node-lifecycle',
-    alone: true,
+    serial: true,
     async look(cluster) {
       const { spec } = await startPod(cluster, tolerantPod('short', 1));
       await startPod(cluster, tolerantPod('long', 4, spec!.nodeName));
       await withTaint(cluster, spec!.nodeName!, async () => {
-        await cluster.await(() => isLeaving(cluster, 'short'), true, 10);
-        cluster.expect(await isLeaving(cluster, 'long'), false);
-        await cluster.await(() => isLeaving(cluster, 'long'), true, 15);
+        await cluster.eventually(() => isTerminatingOrGone(cluster, 'short'), true, 10);
+        cluster.expect(await isTerminatingOrGone(cluster, 'long'), false);
+        await cluster.eventually(() => isTerminatingOrGone(cluster, 'long'), true, 15);
       });
     },
   },
   {
     name: 'NoExecuteTaintManager Single Pod removing taint cancels eviction',
     suspect: 'controllers/node-lifecycle',
-    alone: true,
+    serial: true,
     async look(cluster) {
       const { spec } = await startPod(cluster, tolerantPod('patient', 4));
       await withTaint(cluster, spec!.nodeName!, () =>
-        cluster.stay(() => isLeaving(cluster, 'patient'), false, 1),
+        cluster.consistently(() => isTerminatingOrGone(cluster, 'patient'), false, 1),
       );
-      await cluster.stay(() => isLeaving(cluster, 'patient'), false, 5);
+      await cluster.consistently(() => isTerminatingOrGone(cluster, 'patient'), false, 5);
     },
   },
 ];
@@ -46,16 +46,16 @@ function tolerantPod(name: string, tolerationSeconds: number, nodeName?: string)
 
 /** Does something while a node has the taint. */
 async function withTaint(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   node: string,
   work: () => Promise<void>,
 ): Promise<void> {
   const url = cluster.url('nodes', node);
   const { taints = [] } = (await cluster.get(url)).spec;
-  await cluster.do('PATCH', url, { spec: { taints: [...taints, taint] } });
+  await cluster.request('PATCH', url, { spec: { taints: [...taints, taint] } });
   try {
     await work();
   } finally {
-    await cluster.do('PATCH', url, { spec: { taints } });
+    await cluster.request('PATCH', url, { spec: { taints } });
   }
 }

@@ -1,7 +1,7 @@
 import type { Container, Pod, Volume, VolumeMount } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { agnhost, makePod, readLog, runPod, script, startPod } from '../../../pods.ts';
+import { agnhost, makePod, readLog, runPod, shellCommand, startPod } from '../../../pods.ts';
 
 const managed = '# Kubernetes-managed hosts file.';
 const [hosts, original] = ['/etc/hosts', '/etc/hosts-original'];
@@ -12,8 +12,11 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     name: 'Kubelet when scheduling a busybox command in a pod should print the output to logs',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
-      await startPod(cluster, makePod('p', { command: script("echo 'Hello World' ; sleep 240") }));
-      await cluster.await(() => readLog(cluster, 'p'), 'Hello World\n', 10);
+      await startPod(
+        cluster,
+        makePod('p', { command: shellCommand("echo 'Hello World' ; sleep 240") }),
+      );
+      await cluster.eventually(() => readLog(cluster, 'p'), 'Hello World\n', 10);
     },
   },
   {
@@ -21,9 +24,9 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await cluster.create('pods', makePod('p', { command: ['false'] }));
-      await cluster.do('DELETE', cluster.url('pods', 'p'));
-      const status = async () => (await cluster.ask('GET', cluster.url('pods', 'p'))).status;
-      await cluster.await(status, 404);
+      await cluster.request('DELETE', cluster.url('pods', 'p'));
+      const status = async () => (await cluster.send('GET', cluster.url('pods', 'p'))).status;
+      await cluster.eventually(status, 404);
     },
   },
   {
@@ -36,7 +39,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
         const { exitCode = 0, reason = '' } = containerStatuses[0]?.state.terminated ?? {};
         return exitCode !== 0 && reason !== '';
       };
-      await cluster.await(end, true);
+      await cluster.eventually(end, true);
     },
   },
   {
@@ -44,12 +47,12 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     needs: ['walls'],
     async look(cluster) {
       const securityContext = { readOnlyRootFilesystem: true };
-      const command = script('echo test > /file; sleep 240');
+      const command = shellCommand('echo test > /file; sleep 240');
       await startPod(cluster, makePod('p', { command, securityContext }));
       // Each shell begins this sentence in its own way.
       const isRefused = async () =>
         (await readLog(cluster, 'p')).endsWith('/file: Read-only file system\n');
-      await cluster.await(isRefused, true, 10);
+      await cluster.eventually(isRefused, true, 10);
     },
   },
   {
@@ -94,7 +97,7 @@ function readHosts(
 
 /** Whether the kubelet has written this container's /etc/hosts, and it is not that of the node. */
 async function isManaged(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   pod: string,
   container: string,
 ): Promise<boolean> {

@@ -1,4 +1,4 @@
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { agnhost } from '../../../pods.ts';
 
@@ -16,10 +16,10 @@ export const podTemplateChecks: readonly ConformanceCheck[] = [
       await make(cluster, 'one');
       const url = cluster.url('podtemplates', 'one');
       cluster.expect((await cluster.get(url)).metadata.name, 'one');
-      await cluster.do('PATCH', url, { metadata: { labels: { patched: 'true' } } });
+      await cluster.request('PATCH', url, { metadata: { labels: { patched: 'true' } } });
       cluster.expect((await cluster.get(url)).metadata.labels.patched, 'true');
       cluster.expect(await count(), 1);
-      await cluster.do('DELETE', url);
+      await cluster.request('DELETE', url);
       cluster.expect(await count(), 0);
     },
   },
@@ -30,8 +30,8 @@ export const podTemplateChecks: readonly ConformanceCheck[] = [
       for (const name of ['one', 'two', 'three']) await make(cluster, name);
       const all = `${cluster.url('podtemplates')}?labelSelector=mine%3D${cluster.namespace}`;
       cluster.expect((await cluster.get(all)).items.length, 3);
-      await cluster.do('DELETE', all);
-      await cluster.await(async () => (await cluster.get(all)).items.length, 0);
+      await cluster.request('DELETE', all);
+      await cluster.eventually(async () => (await cluster.get(all)).items.length, 0);
     },
   },
   {
@@ -41,13 +41,13 @@ export const podTemplateChecks: readonly ConformanceCheck[] = [
       const made = await make(cluster, 'one');
       const metadata = { ...made.metadata, annotations: { updated: 'true' } };
       const url = cluster.url('podtemplates', 'one');
-      const replaced = await cluster.do('PUT', url, { ...made, metadata });
+      const replaced = await cluster.request('PUT', url, { ...made, metadata });
       cluster.expect(replaced.metadata.annotations, { updated: 'true' });
     },
   },
 ];
 
-function make(cluster: CheckedCluster, name: string) {
+function make(cluster: ConformanceClient, name: string) {
   const metadata = { name, labels: { mine: cluster.namespace } };
   return cluster.create('podtemplates', { metadata, template });
 }

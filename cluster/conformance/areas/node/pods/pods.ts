@@ -1,8 +1,8 @@
 import type { Pod, PodCondition } from 'course/kit';
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { agnhost, makePod, pause, runPod, script, startPod } from '../../../pods.ts';
+import { agnhost, makePod, pause, runPod, shellCommand, startPod } from '../../../pods.ts';
 
 const nginx = 'registry.k8s.io/e2e-test-images/nginx:1.14-4';
 const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
@@ -26,7 +26,7 @@ export const podChecks: readonly ConformanceCheck[] = [
       const url = cluster.url('pods', 'placed');
       const hasAddress = async () =>
         /^\d+\.\d+\.\d+\.\d+$/.test((await cluster.get(url)).status.hostIP ?? '');
-      await cluster.await(hasAddress, true);
+      await cluster.eventually(hasAddress, true);
     },
   },
   {
@@ -39,8 +39,8 @@ export const podChecks: readonly ConformanceCheck[] = [
       const changes = await cluster.watch(`${mine}&resourceVersion=${metadata.resourceVersion}`);
       await startPod(cluster, makePod('web', { image: nginx }));
       cluster.expect(changes[0]?.type, 'ADDED');
-      await cluster.do('DELETE', cluster.url('pods', 'web'), { gracePeriodSeconds: 30 });
-      await cluster.await(() => changes.at(-1)?.type, 'DELETED');
+      await cluster.request('DELETE', cluster.url('pods', 'web'), { gracePeriodSeconds: 30 });
+      await cluster.eventually(() => changes.at(-1)?.type, 'DELETED');
       const { object } = changes.at(-1)!;
       cluster.expect(typeof object.metadata.deletionTimestamp, 'string');
       cluster.expect(object.spec.terminationGracePeriodSeconds > 0, true);
@@ -53,7 +53,7 @@ export const podChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const pod = await startPod(cluster, makePod('web', { image: nginx }));
       const url = cluster.url('pods', 'web');
-      await cluster.do('PATCH', url, { metadata: { labels: { time: 'later' } } });
+      await cluster.request('PATCH', url, { metadata: { labels: { time: 'later' } } });
       const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=time%3Dlater`);
       cluster.expect(items.map(uidOf), [uidOf(pod)]);
       cluster.expect(items[0].status.phase, 'Running');
@@ -65,14 +65,14 @@ export const podChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       await startPod(cluster, makePod('web', { image: nginx }));
       const url = cluster.url('pods', 'web');
-      await cluster.change(url, ({ spec }) => {
+      await cluster.update(url, ({ spec }) => {
         spec.activeDeadlineSeconds = 3;
       });
       const end = async () => {
         const { phase, reason } = (await cluster.get(url)).status;
         return { phase, reason };
       };
-      await cluster.await(end, { phase: 'Failed', reason: 'DeadlineExceeded' });
+      await cluster.eventually(end, { phase: 'Failed', reason: 'DeadlineExceeded' });
     },
   },
   {
@@ -82,7 +82,7 @@ export const podChecks: readonly ConformanceCheck[] = [
       const port = { port: 8765, targetPort: 8080 };
       const spec = { ports: [port], selector: { name: 'server' } };
       const made = await cluster.create('services', { metadata: { name: 'fooservice' }, spec });
-      const log = await runPod(cluster, makePod('client', { command: script('env') }));
+      const log = await runPod(cluster, makePod('client', { command: shellCommand('env') }));
       const address = made.spec.clusterIP;
       for (const line of [
         `FOOSERVICE_SERVICE_HOST=${address}`,
@@ -109,8 +109,8 @@ export const podChecks: readonly ConformanceCheck[] = [
         }),
       );
       const all = `${cluster.url('pods')}?labelSelector=type%3DTesting`;
-      await cluster.do('DELETE', all, { gracePeriodSeconds: 1 });
-      await cluster.await(async () => (await cluster.get(all)).items.length, 0);
+      await cluster.request('DELETE', all, { gracePeriodSeconds: 1 });
+      await cluster.eventually(async () => (await cluster.get(all)).items.length, 0);
     },
   },
   {
@@ -119,7 +119,9 @@ export const podChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       await startPod(cluster, makePod('web', { image: agnhost }));
       const status = { message: 'Patched by a check', reason: 'Check' };
-      const patched = await cluster.do('PATCH', `${cluster.url('pods', 'web')}/status`, { status });
+      const patched = await cluster.request('PATCH', `${cluster.url('pods', 'web')}/status`, {
+        status,
+      });
       cluster.expect([patched.status.message, patched.status.reason], Object.values(status));
     },
   },
@@ -131,7 +133,7 @@ export const podChecks: readonly ConformanceCheck[] = [
 ];
 
 /** The image and a label are patched, the status is replaced, and the Pod is deleted with all others that have its label. */
-async function live(cluster: CheckedCluster): Promise<void> {
+async function live(cluster: ConformanceClient): Promise<void> {
   const [url, all] = [
     cluster.url('pods', 'web'),
     `${cluster.url('pods')}?labelSelector=name%3Dweb`,
@@ -143,13 +145,13 @@ async function live(cluster: CheckedCluster): Promise<void> {
     spec: { terminationGracePeriodSeconds: 1, containers: [{ name: 'main', image: httpd }] },
   };
   const contentType = 'application/strategic-merge-patch+json';
-  await cluster.do('PATCH', url, change, { contentType });
+  await cluster.request('PATCH', url, change, { contentType });
   const patched = await cluster.get(url);
   cluster.expect(patched.metadata.labels, { name: 'web', 'test-pod': 'patched' });
   cluster.expect(patched.spec.containers[0].image, httpd);
 
-  await cluster.await(async () => isReady(await cluster.get(url)), true);
-  const replaced = await cluster.change(`${url}/status`, (pod) => {
+  await cluster.eventually(async () => isReady(await cluster.get(url)), true);
+  const replaced = await cluster.update(`${url}/status`, (pod) => {
     for (const condition of readiness(pod)) condition.status = 'False';
   });
   cluster.expect(
@@ -157,8 +159,8 @@ async function live(cluster: CheckedCluster): Promise<void> {
     ['False', 'False'],
   );
 
-  await cluster.do('DELETE', all, { gracePeriodSeconds: 1 });
-  await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+  await cluster.request('DELETE', all, { gracePeriodSeconds: 1 });
+  await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
 }
 
 function readiness({ status }: Pod): PodCondition[] {

@@ -1,6 +1,6 @@
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { tryOperations } from '../../../operations.ts';
+import { verifyApiOperations } from '../../../operations.ts';
 import { makePod, pause } from '../../../pods.ts';
 
 const classes = '/apis/node.k8s.io/v1/runtimeclasses';
@@ -11,7 +11,10 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
   {
     name: 'RuntimeClass should support RuntimeClasses API operations',
     look: (cluster) =>
-      tryOperations(cluster, { url: classes, make: () => ({ ...runtimeClass, handler: 'any' }) }),
+      verifyApiOperations(cluster, {
+        url: classes,
+        build: () => ({ ...runtimeClass, handler: 'any' }),
+      }),
   },
   {
     name: 'RuntimeClass should reject a Pod requesting a non-existent RuntimeClass',
@@ -21,7 +24,7 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
     name: 'RuntimeClass should reject a Pod requesting a deleted RuntimeClass',
     async look(cluster) {
       await makeClass(cluster, {});
-      await cluster.do('DELETE', `${classes}/${cluster.namespace}`);
+      await cluster.request('DELETE', `${classes}/${cluster.namespace}`);
       await expectRefusal(cluster);
     },
   },
@@ -37,29 +40,29 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
 
 const runtimeClass = { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass' };
 
-async function makeClass(cluster: CheckedCluster, more: object): Promise<void> {
+async function makeClass(cluster: ConformanceClient, more: object): Promise<void> {
   const metadata = { name: cluster.namespace };
-  await cluster.do('POST', classes, { ...runtimeClass, metadata, handler: 'runc', ...more });
+  await cluster.request('POST', classes, { ...runtimeClass, metadata, handler: 'runc', ...more });
 }
 
-function podOfClass(cluster: CheckedCluster) {
+function podOfClass(cluster: ConformanceClient) {
   return makePod('classy', { image: pause }, { runtimeClassName: cluster.namespace });
 }
 
-async function expectRefusal(cluster: CheckedCluster): Promise<void> {
-  const answer = await cluster.ask('POST', cluster.url('pods'), { body: podOfClass(cluster) });
+async function expectRefusal(cluster: ConformanceClient): Promise<void> {
+  const answer = await cluster.send('POST', cluster.url('pods'), { body: podOfClass(cluster) });
   cluster.expect(answer.status, 403);
 }
 
 async function expectOverhead(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   more: object,
   overhead: object | undefined,
 ): Promise<void> {
   await makeClass(cluster, more);
   await cluster.create('pods', podOfClass(cluster));
   const url = cluster.url('pods', 'classy');
-  await cluster.await(async () => (await cluster.get(url)).spec.nodeName !== undefined, true);
+  await cluster.eventually(async () => (await cluster.get(url)).spec.nodeName !== undefined, true);
   cluster.expect((await cluster.get(url)).spec.overhead, overhead);
-  await cluster.do('DELETE', `${classes}/${cluster.namespace}`);
+  await cluster.request('DELETE', `${classes}/${cluster.namespace}`);
 }

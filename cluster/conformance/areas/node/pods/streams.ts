@@ -1,7 +1,7 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { makePod, script, startPod } from '../../../pods.ts';
+import { makePod, shellCommand, startPod } from '../../../pods.ts';
 
-const alive = makePod('teller', { command: script('echo container is alive; sleep 600') });
+const alive = makePod('teller', { command: shellCommand('echo container is alive; sleep 600') });
 /** The first byte of a message with what a command prints. */
 const stdout = 1;
 
@@ -14,7 +14,7 @@ export const streamChecks: readonly ConformanceCheck[] = [
       const query = 'stderr=1&stdout=1&container=main&command=echo&command=remote+execution+test';
       const path = `${cluster.url('pods', 'teller')}/exec?${query}`;
       // The first messages are empty, one for each stream.
-      const said = (await cluster.receive(path, 'channel.k8s.io')).filter(
+      const said = (await cluster.readWebSocket(path, 'channel.k8s.io')).filter(
         ({ length }) => length > 1,
       );
       const text = said.map((message) => message.subarray(1)).join('');
@@ -27,8 +27,8 @@ export const streamChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       await startPod(cluster, alive);
       const path = `${cluster.url('pods', 'teller')}/log?container=main`;
-      const log = async () => (await cluster.receive(path, 'binary.k8s.io')).join('');
-      await cluster.await(log, 'container is alive\n', 10);
+      const log = async () => (await cluster.readWebSocket(path, 'binary.k8s.io')).join('');
+      await cluster.eventually(log, 'container is alive\n', 10);
     },
   },
 ];

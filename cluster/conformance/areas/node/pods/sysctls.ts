@@ -13,7 +13,7 @@ export const sysctlChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const sysctls = [...wrong, ...right].map((name) => ({ name, value: '100000000' }));
       const body = makePod('tuned', {}, { securityContext: { sysctls } });
-      const answer = await cluster.ask('POST', cluster.url('pods'), { body });
+      const answer = await cluster.send('POST', cluster.url('pods'), { body });
       cluster.expect(answer.status, 422);
       for (const name of wrong)
         cluster.expect(answer.body.message.includes(`Invalid value: "${name}"`), true);

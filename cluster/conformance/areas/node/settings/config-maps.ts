@@ -1,6 +1,6 @@
 import type { Container } from 'course/kit';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { tryOperations } from '../../../operations.ts';
+import { verifyApiOperations } from '../../../operations.ts';
 import { makePod, runPod } from '../../../pods.ts';
 
 const printAll: Partial<Container> = { command: ['env'] };
@@ -38,7 +38,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
     name: 'ConfigMap should fail to create ConfigMap with empty key',
     async look(cluster) {
       const options = { body: { metadata: { name: 'empty' }, data: { '': 'one' } } };
-      const { status } = await cluster.ask('POST', cluster.url('configmaps'), options);
+      const { status } = await cluster.send('POST', cluster.url('configmaps'), options);
       cluster.expect(status, 422);
     },
   },
@@ -46,9 +46,9 @@ export const configMapChecks: readonly ConformanceCheck[] = [
     name: 'ConfigMap should run through a ConfigMap lifecycle',
     suspect: 'apiserver/registry',
     look: (cluster) =>
-      tryOperations(cluster, {
+      verifyApiOperations(cluster, {
         url: cluster.url('configmaps'),
-        make: () => ({ data: { words: 'some' } }),
+        build: () => ({ data: { words: 'some' } }),
       }),
   },
   {
@@ -57,7 +57,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
     async look(cluster) {
       const made = await cluster.create('configmaps', { metadata: { name: 'words' } });
       const url = cluster.url('configmaps', 'words');
-      await cluster.do('PUT', url, { ...made, data: { one: '1' } });
+      await cluster.request('PUT', url, { ...made, data: { one: '1' } });
       cluster.expect((await cluster.get(url)).data, { one: '1' });
     },
   },

@@ -1,7 +1,7 @@
 import type { EnvVar, ResourceRequirements } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { makePod, runPod, script } from '../../../pods.ts';
+import { makePod, runPod, shellCommand } from '../../../pods.ts';
 
 const address = String.raw`\d+\.\d+\.\d+\.\d+`;
 const resources: ResourceRequirements = {
@@ -75,12 +75,12 @@ function resource(name: string): EnvVar {
 
 /** Runs a container with these variables, and looks whether each has a value like this. */
 async function expectVariables(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   wanted: readonly (readonly [variable: EnvVar, value: string])[],
   uses = resources,
 ): Promise<void> {
   const env = wanted.map(([variable], index) => ({ ...variable, name: `VALUE_${index}` }));
-  const container = { command: script('env'), env, resources: uses };
+  const container = { command: shellCommand('env'), env, resources: uses };
   const lines = (await runPod(cluster, makePod('reader', container))).split('\n');
   for (const [index, [, value]] of wanted.entries()) {
     const line = new RegExp(`^VALUE_${index}=${value}$`);

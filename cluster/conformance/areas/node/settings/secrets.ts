@@ -35,7 +35,7 @@ export const secretChecks: readonly ConformanceCheck[] = [
     name: 'Secrets should fail to create secret due to empty secret key',
     async look(cluster) {
       const options = { body: { metadata: { name: 'empty' }, data: { '': data['data-1'] } } };
-      const { status } = await cluster.ask('POST', cluster.url('secrets'), options);
+      const { status } = await cluster.send('POST', cluster.url('secrets'), options);
       cluster.expect(status, 422);
     },
   },
@@ -52,11 +52,11 @@ export const secretChecks: readonly ConformanceCheck[] = [
       const url = cluster.url('secrets', 'words');
       const patch = { metadata: { labels: { patched: 'true' } }, data: { 'data-1': btoa('new') } };
       const contentType = 'application/strategic-merge-patch+json';
-      await cluster.do('PATCH', url, patch, { contentType });
+      await cluster.request('PATCH', url, patch, { contentType });
       const patched = await cluster.get(url);
       cluster.expect(patched.data, { ...data, 'data-1': btoa('new') });
       cluster.expect(patched.metadata.labels, { ...labels, patched: 'true' });
-      await cluster.do('DELETE', `${cluster.url('secrets')}?labelSelector=patched%3Dtrue`);
+      await cluster.request('DELETE', `${cluster.url('secrets')}?labelSelector=patched%3Dtrue`);
       cluster.expect(await names(), []);
     },
   },

@@ -1,6 +1,6 @@
 import type { Container, Pod, VolumeMount } from 'course/kit';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { makePod, runPod, script, startPod } from '../../../pods.ts';
+import { makePod, runPod, shellCommand, startPod } from '../../../pods.ts';
 
 const testValue = { env: [{ name: 'TEST_VAR', value: 'test-value' }] };
 const print = 'TEST_VAR=wrong echo "$(TEST_VAR)"';
@@ -16,13 +16,13 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
         { name: 'BAR', value: 'bar-value' },
         { name: 'FOOBAR', value: '$(FOO);;$(BAR)' },
       ];
-      const log = await runPod(cluster, makePod('reader', { command: script('env'), env }));
+      const log = await runPod(cluster, makePod('reader', { command: shellCommand('env'), env }));
       for (const line of ['FOO=foo-value', 'BAR=bar-value', 'FOOBAR=foo-value;;bar-value'])
         cluster.expect(log.split('\n').includes(line), true);
     },
   },
   ...Object.entries({
-    command: { command: script(print) },
+    command: { command: shellCommand(print) },
     args: { command: ['sh', '-c'], args: [print] },
   }).map(
     ([where, words]): ConformanceCheck => ({
@@ -55,7 +55,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
         const url = cluster.url('pods', 'reader');
         const reason = async () =>
           (await cluster.get(url)).status.containerStatuses?.[0]?.state.waiting?.reason;
-        await cluster.await(reason, 'CreateContainerConfigError');
+        await cluster.eventually(reason, 'CreateContainerConfigError');
       },
     }),
   ),
@@ -67,9 +67,9 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
       await cluster.create('pods', { metadata: { ...metadata, annotations: { not: 'it' } }, spec });
       const url = cluster.url('pods', 'reader');
       const phase = async () => (await cluster.get(url)).status.phase;
-      await cluster.stay(phase, 'Pending');
-      await cluster.do('PATCH', url, { metadata: { annotations: { part: 'mypath' } } });
-      await cluster.await(phase, 'Running');
+      await cluster.consistently(phase, 'Pending');
+      await cluster.request('PATCH', url, { metadata: { annotations: { part: 'mypath' } } });
+      await cluster.eventually(phase, 'Running');
     },
   },
   {
@@ -78,13 +78,13 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await startPod(cluster, mountOfAnnotation());
-      const write = script('touch /whole/mypath/foo/test.log && test -f /part/test.log');
+      const write = shellCommand('touch /whole/mypath/foo/test.log && test -f /part/test.log');
       cluster.expect((await cluster.exec('reader', write)).status, 'Success');
       const url = cluster.url('pods', 'reader');
-      await cluster.do('PATCH', url, { metadata: { annotations: { part: 'mynewpath' } } });
-      await cluster.stay(async () => (await cluster.get(url)).status.phase, 'Running', 1);
-      await cluster.do('DELETE', url, { gracePeriodSeconds: 1 });
-      await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+      await cluster.request('PATCH', url, { metadata: { annotations: { part: 'mynewpath' } } });
+      await cluster.consistently(async () => (await cluster.get(url)).status.phase, 'Running', 1);
+      await cluster.request('DELETE', url, { gracePeriodSeconds: 1 });
+      await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
     },
   },
 ];
@@ -96,7 +96,7 @@ function mountPart(subPathExpr: string, command: string, env: Container['env']):
     { name: 'work', mountPath: '/whole' },
   ];
   const volumes = [{ name: 'work', emptyDir: {} }];
-  return makePod('reader', { command: script(command), env, volumeMounts }, { volumes });
+  return makePod('reader', { command: shellCommand(command), env, volumeMounts }, { volumes });
 }
 
 function mountOfAnnotation(): Pod {

@@ -1,5 +1,5 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { makePod, runPod, script } from '../../../pods.ts';
+import { makePod, runPod, shellCommand } from '../../../pods.ts';
 import { configMapVolume, keep, secretVolume } from './keyed-volumes.ts';
 
 /** Upstream: test/e2e/common/storage/projected_combined.go. */
@@ -14,7 +14,7 @@ export const allSourcesCheck: ConformanceCheck = {
       { secret: { name: 'secret' } },
       { configMap: { name: 'map' } },
     ];
-    const command = script(
+    const command = shellCommand(
       'cd /all; for file in podname secret-data map-data; do cat $file; echo; done',
     );
     const container = { command, volumeMounts: [{ name: 'all', mountPath: '/all' }] };

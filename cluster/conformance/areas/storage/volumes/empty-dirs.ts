@@ -1,6 +1,6 @@
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { makePod, readLog, script } from '../../../pods.ts';
+import { makePod, readLog, shellCommand } from '../../../pods.ts';
 import { expectLines, lookInto, place } from './mount-test.ts';
 
 /** By their names in the official tests. */
@@ -11,7 +11,7 @@ const modes = { '0644': '-rw-r--r--', '0666': '-rw-rw-rw-', '0777': '-rwxrwxrwx'
 const file = `${place}/new`;
 
 async function look(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   medium: string,
   flags: readonly string[],
   lines: readonly string[],
@@ -32,7 +32,7 @@ const writing: readonly ConformanceCheck[] = Object.entries(users).flatMap(([who
   Object.entries(modes).flatMap(([mode, shown]) =>
     Object.entries(mediums).map(([where, medium]) => ({
       name: `EmptyDir volumes should support (${who},${mode},${where})`,
-      look: (cluster: CheckedCluster) =>
+      look: (cluster: ConformanceClient) =>
         look(
           cluster,
           medium,
@@ -53,9 +53,9 @@ const beingThere: readonly ConformanceCheck[] = Object.entries({
     look(cluster, medium, [`file_perm=${place}`], [`perms of file "${place}": -rwxrwxrwx`]),
 }));
 
-async function share(cluster: CheckedCluster): Promise<void> {
+async function share(cluster: ConformanceClient): Promise<void> {
   const makeContainer = (name: string, text: string) => ({
-    ...makePod(name, { name, command: script(text) }).spec!.containers[0]!,
+    ...makePod(name, { name, command: shellCommand(text) }).spec!.containers[0]!,
     volumeMounts: [{ name: 'shared', mountPath: `/${name}` }],
   });
   const pod = makePod(
@@ -70,7 +70,7 @@ async function share(cluster: CheckedCluster): Promise<void> {
     },
   );
   await cluster.create('pods', pod);
-  await cluster.await(() => readLog(cluster, 'sharing', 'reader'), 'hello from the writer\n');
+  await cluster.eventually(() => readLog(cluster, 'sharing', 'reader'), 'hello from the writer\n');
 }
 
 /** Upstream: test/e2e/common/storage/empty_dir.go. */

@@ -1,7 +1,7 @@
 import type { Container, Pod } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { agnhost, busybox, makePod, readLog, script, startPod } from '../../../pods.ts';
+import { agnhost, busybox, makePod, readLog, shellCommand, startPod } from '../../../pods.ts';
 import {
   configMapVolume,
   encode,
@@ -23,12 +23,16 @@ export function makeFollower(name: string, file: string): Container {
 }
 
 /** Waits until a container has told this. */
-export function awaitLog(cluster: CheckedCluster, container: string, text: string): Promise<void> {
+export function awaitLog(
+  cluster: ConformanceClient,
+  container: string,
+  text: string,
+): Promise<void> {
   const isTold = async () => (await readLog(cluster, 'follower', container)).includes(text);
-  return cluster.await(isTold, true);
+  return cluster.eventually(isTold, true);
 }
 
-async function followUpdate(cluster: CheckedCluster, volume: KeyedVolume): Promise<void> {
+async function followUpdate(cluster: ConformanceClient, volume: KeyedVolume): Promise<void> {
   await keep(cluster, volume, 'texts', { 'data-1': 'value-1' });
   const volumes = [{ name: 'texts', ...volume.of('texts') }];
   await startPod(cluster, makePod('follower', makeFollower('texts', 'data-1'), { volumes }));
@@ -38,7 +42,7 @@ async function followUpdate(cluster: CheckedCluster, volume: KeyedVolume): Promi
 }
 
 /** One object goes, one changes its keys, and one comes later. The Pod can do without all of them. */
-async function followOptional(cluster: CheckedCluster, volume: KeyedVolume): Promise<void> {
+async function followOptional(cluster: ConformanceClient, volume: KeyedVolume): Promise<void> {
   const files = { deleted: 'data-1', updated: 'data-3', created: 'data-1' };
   const names = Object.keys(files);
   const volumes = names.map((name) => ({ name, ...volume.of(name, { optional: true }) }));
@@ -50,7 +54,7 @@ async function followOptional(cluster: CheckedCluster, volume: KeyedVolume): Pro
   await awaitLog(cluster, 'updated', 'Error reading file /etc/updated/data-3');
   await awaitLog(cluster, 'deleted', 'value-1');
 
-  await cluster.do('DELETE', cluster.url(volume.resource, 'deleted'));
+  await cluster.request('DELETE', cluster.url(volume.resource, 'deleted'));
   await replace(cluster, volume, 'updated', { 'data-3': 'value-3' });
   await keep(cluster, volume, 'created', { 'data-1': 'value-1' });
   await awaitLog(cluster, 'created', 'value-1');
@@ -59,26 +63,26 @@ async function followOptional(cluster: CheckedCluster, volume: KeyedVolume): Pro
 }
 
 async function replace(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   { resource }: KeyedVolume,
   name: string,
   texts: Readonly<Record<string, string>>,
 ): Promise<void> {
   const url = cluster.url(resource, name);
-  await cluster.do('PUT', url, {
+  await cluster.request('PUT', url, {
     ...(await cluster.get<object>(url)),
     data: encode(resource, texts),
   });
 }
 
-async function readBinary(cluster: CheckedCluster): Promise<void> {
+async function readBinary(cluster: ConformanceClient): Promise<void> {
   await cluster.create('configmaps', {
     metadata: { name: 'bytes' },
     data: { 'data-1': 'value-1' },
     binaryData: { 'dump.bin': '3sr+utD+/w==' },
   });
   const volumeMounts = [{ name: 'text', mountPath: '/etc/text' }];
-  const command = script('od -An -tx1 /etc/text/dump.bin; sleep 60');
+  const command = shellCommand('od -An -tx1 /etc/text/dump.bin; sleep 60');
   const pod: Pod = makePod(
     'follower',
     {},
@@ -99,11 +103,11 @@ async function readBinary(cluster: CheckedCluster): Promise<void> {
 export const followChecks: readonly ConformanceCheck[] = [
   ...[configMapVolume, projectedConfigMap].map((volume) => ({
     name: `${volume.called} updates should be reflected in volume`,
-    look: (cluster: CheckedCluster) => followUpdate(cluster, volume),
+    look: (cluster: ConformanceClient) => followUpdate(cluster, volume),
   })),
   ...keyedVolumes.map((volume) => ({
     name: `${volume.called} optional updates should be reflected in volume`,
-    look: (cluster: CheckedCluster) => followOptional(cluster, volume),
+    look: (cluster: ConformanceClient) => followOptional(cluster, volume),
   })),
   { name: 'ConfigMap binary data should be reflected in volume', look: readBinary },
 ];

@@ -1,5 +1,5 @@
 import { base64, type KeyToPath, type Volume } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 
 /** What is wanted of the files of a volume. */
 export interface FileWishes {
@@ -50,7 +50,7 @@ export const keyedVolumes = [configMapVolume, secretVolume, projectedConfigMap, 
 
 /** Makes a ConfigMap or a Secret with these texts. */
 export function keep(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   { resource }: KeyedVolume,
   name: string,
   texts: Readonly<Record<string, string>>,

@@ -1,11 +1,11 @@
 import type { Pod, Volume } from 'course/kit';
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { agnhost, makePod, pause, startPod } from '../../../pods.ts';
 import { configMapVolume, keep, secretVolume } from './keyed-volumes.ts';
 
-async function mountBoth(cluster: CheckedCluster): Promise<void> {
+async function mountBoth(cluster: ConformanceClient): Promise<void> {
   const kinds = [configMapVolume, secretVolume];
   for (const kind of kinds) await keep(cluster, kind, 'same-name', { 'data-1': 'value-1\n' });
   const volumes = kinds.map((kind) => ({ name: kind.resource, ...kind.of('same-name') }));
@@ -15,7 +15,7 @@ async function mountBoth(cluster: CheckedCluster): Promise<void> {
 }
 
 /** 50 volumes in each of 5 Pods that start together on one node. */
-async function mountMany(cluster: CheckedCluster): Promise<void> {
+async function mountMany(cluster: ConformanceClient): Promise<void> {
   const names = Array.from({ length: 50 }, (_, i) => `map-${i}`);
   await Promise.all(
     names.map((name) => keep(cluster, configMapVolume, name, { 'data-1': 'value-1' })),
@@ -35,7 +35,7 @@ async function mountMany(cluster: CheckedCluster): Promise<void> {
     const { items: pods } = await cluster.get(cluster.url('pods'));
     return pods.filter((pod: Pod) => isReady(pod)).length;
   };
-  await cluster.await(countReady, 5, 120);
+  await cluster.eventually(countReady, 5, 120);
 }
 
 /** Upstream: test/e2e/storage/empty_dir_wrapper.go. */

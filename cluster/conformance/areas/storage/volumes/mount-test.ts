@@ -1,5 +1,5 @@
 import type { PodSpec, Volume } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import { agnhost, makePod, runPod } from '../../../pods.ts';
 
 /** Where the volume is in the container that looks at it. */
@@ -7,7 +7,7 @@ export const place = '/etc/test-volume';
 
 /** Starts a Pod that looks at a volume, and gives what it tells. The flags are those of `agnhost mounttest`. */
 export function lookInto(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   volume: Partial<Volume>,
   flags: readonly string[],
   spec: Partial<PodSpec> = {},
@@ -20,7 +20,11 @@ export function lookInto(
 }
 
 /** Says that each of these lines was told. */
-export function expectLines(cluster: CheckedCluster, log: string, lines: readonly string[]): void {
+export function expectLines(
+  cluster: ConformanceClient,
+  log: string,
+  lines: readonly string[],
+): void {
   const told = log.split('\n');
   cluster.expect(
     lines.filter((line) => told.includes(line)),

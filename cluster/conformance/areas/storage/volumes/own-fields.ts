@@ -1,5 +1,5 @@
 import type { DownwardAPIVolumeFile, DownwardAPIVolumeSource, Volume } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { agnhost, makePod, runPod, startPod } from '../../../pods.ts';
 import { awaitLog, makeFollower } from './follow-volumes.ts';
@@ -41,7 +41,7 @@ const resources = {
 };
 
 async function readAmount(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   make: MakeVolume,
   resource: string,
   told: RegExp,
@@ -58,7 +58,7 @@ async function readAmount(
 }
 
 async function followMap(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   make: MakeVolume,
   map: 'labels' | 'annotations',
 ): Promise<void> {
@@ -67,14 +67,14 @@ async function followMap(
   const pod = makePod('follower', makeFollower('own', 'told'), { volumes });
   await startPod(cluster, { ...pod, metadata: { name: 'follower', [map]: { key1: 'value1' } } });
   await awaitLog(cluster, 'own', 'key1="value1"\n');
-  await cluster.do('PATCH', cluster.url('pods', 'follower'), {
+  await cluster.request('PATCH', cluster.url('pods', 'follower'), {
     metadata: { [map]: { key1: 'changed', key3: 'value3' } },
   });
   await awaitLog(cluster, 'own', 'key1="changed"\nkey3="value3"\n');
 }
 
 async function readMode(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   make: MakeVolume,
   source: DownwardAPIVolumeSource,
 ): Promise<void> {
@@ -86,7 +86,7 @@ function checkKind(called: string, make: MakeVolume): ConformanceCheck[] {
   return [
     ...[...amounts, ...defaults].map(([test, resource, told]) => ({
       name: `${called} should provide ${test}`,
-      look: (cluster: CheckedCluster) =>
+      look: (cluster: ConformanceClient) =>
         readAmount(cluster, make, resource, told, test.startsWith('node') ? {} : { resources }),
     })),
     {
@@ -106,7 +106,7 @@ function checkKind(called: string, make: MakeVolume): ConformanceCheck[] {
     },
     ...(['labels', 'annotations'] as const).map((map) => ({
       name: `${called} should update ${map} on modification`,
-      look: (cluster: CheckedCluster) => followMap(cluster, make, map),
+      look: (cluster: ConformanceClient) => followMap(cluster, make, map),
     })),
   ];
 }

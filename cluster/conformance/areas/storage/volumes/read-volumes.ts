@@ -1,5 +1,5 @@
 import type { PodSecurityContext } from 'course/kit';
-import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { agnhost, makePod, runPod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
@@ -69,7 +69,7 @@ const ofSecrets: readonly Reading[] = [
 ];
 
 async function readKey(
-  cluster: CheckedCluster,
+  cluster: ConformanceClient,
   volume: KeyedVolume,
   { mapped, mode, shown = '-rw-r--r--', user }: Reading,
 ): Promise<void> {
@@ -86,7 +86,7 @@ async function readKey(
   ]);
 }
 
-async function readTwice(cluster: CheckedCluster, volume: KeyedVolume): Promise<void> {
+async function readTwice(cluster: ConformanceClient, volume: KeyedVolume): Promise<void> {
   await keep(cluster, volume, 'texts', { 'data-1': 'value-1' });
   const names = ['one', 'two'];
   const volumes = names.map((name) => ({ name, ...volume.of('texts') }));
@@ -110,14 +110,14 @@ export const readChecks: readonly ConformanceCheck[] = [
   ...[secretVolume, projectedSecret].flatMap((each) => checkReadings(each, ofSecrets)),
   ...keyedVolumes.map((volume) => ({
     name: `${volume.called} should be consumable in multiple volumes in ${volume.resource === 'secrets' ? 'a' : 'the same'} pod`,
-    look: (cluster: CheckedCluster) => readTwice(cluster, volume),
+    look: (cluster: ConformanceClient) => readTwice(cluster, volume),
   })),
   {
     name: 'Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace',
     look: (cluster) =>
       withSecondNamespace(cluster, async (second) => {
         const url = cluster.url('secrets').replace(cluster.namespace, second);
-        await cluster.do('POST', url, {
+        await cluster.request('POST', url, {
           metadata: { name: 'texts' },
           data: { 'data-1': 'b3RoZXI=' },
         });
