@@ -1,6 +1,6 @@
 import type { PartName } from '#cluster';
 import type { ClusterClient } from './cluster-client.ts';
-import { type Mismatch, MismatchError } from './surprise.ts';
+import { type Mismatch, MismatchError } from './mismatch.ts';
 
 /** A test of one behavior that every correct cluster has. */
 export interface Check<Client extends ClusterClient> {

@@ -1,6 +1,6 @@
 import { deepEqual } from 'course/kit';
 import type { Backend, HttpResponse, SendOptions } from './backend.ts';
-import { formatCheckValue, MismatchError } from './surprise.ts';
+import { formatCheckValue, MismatchError } from './mismatch.ts';
 
 /** Untyped JSON from the apiserver. */
 // biome-ignore lint/suspicious/noExplicitAny: checks and tests look into all kinds of objects.

@@ -3,8 +3,8 @@ import type { Mistake } from '../kubernetes/live/component-switches.ts';
 import { LiveCluster, type LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 import { ClusterClient } from './cluster-client.ts';
-import { testAccess } from './fake-access.ts';
 import { type Machine, type MachineClass, SimulatedBackend } from './simulated-backend.ts';
+import { testAccess } from './test-access.ts';
 
 /** The initial state of a deterministic cluster with two fake machines. */
 export const simulatedClusterOptions: LiveClusterOptions = {

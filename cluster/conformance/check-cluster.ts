@@ -1,9 +1,9 @@
-import type { Mismatch } from '../client/surprise.ts';
+import type { Mismatch } from '../client/mismatch.ts';
 import { ClusterFolder } from '../daemon/cluster-folder.ts';
 import { findCluster } from '../daemon/running-cluster.ts';
 import { conformanceAreas } from './areas.ts';
 import type { ConformanceArea, SkippedTest } from './conformance-check.ts';
-import { getHostCapabilities, selectRunnableChecks } from './needs.ts';
+import { getHostCapabilities, selectRunnableChecks } from './host-requirements.ts';
 import { type Checked, takeChecks } from './take-checks.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Check } from '../client/check.ts';
-import type { ConformanceClient } from './checked-cluster.ts';
+import type { ConformanceClient } from './conformance-client.ts';
 
 /**
  * Something that a check requires of the host. `walls` means Pod isolation (each Pod has its own

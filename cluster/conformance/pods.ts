@@ -1,6 +1,6 @@
 import type { Container, Pod, PodSpec } from 'course/kit';
 import { isReady } from '../diagnosis/objects.ts';
-import type { ConformanceClient } from './checked-cluster.ts';
+import type { ConformanceClient } from './conformance-client.ts';
 
 /** Upstream's multipurpose test image, which includes a web server, a client and file readers. */
 export const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.53';

@@ -1,5 +1,5 @@
 import type { PodSpec, ReplicationController } from 'course/kit';
-import type { ConformanceClient } from './checked-cluster.ts';
+import type { ConformanceClient } from './conformance-client.ts';
 
 /** Builds a ReplicationController whose Pods have a `name` label. */
 export function makeReplicationController(

@@ -1,4 +1,4 @@
-import type { ConformanceClient } from './checked-cluster.ts';
+import type { ConformanceClient } from './conformance-client.ts';
 
 /** Runs `action` with an additional namespace, which is deleted afterward. */
 export async function withSecondNamespace(

@@ -1,7 +1,7 @@
 import { runCheck } from '../client/check.ts';
-import type { Mismatch } from '../client/surprise.ts';
-import { type ClusterAddress, ConformanceClient } from './checked-cluster.ts';
+import type { Mismatch } from '../client/mismatch.ts';
 import type { ConformanceCheck } from './conformance-check.ts';
+import { type ClusterAddress, ConformanceClient } from './conformance-client.ts';
 
 /** What came of a check; `seen` is there if the cluster does not do it. */
 export interface Checked {

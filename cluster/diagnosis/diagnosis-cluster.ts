@@ -1,7 +1,7 @@
 import type { Check } from '../client/check.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
+import { formatCheckValue } from '../client/mismatch.ts';
 import type { SimulatedBackend } from '../client/simulated-backend.ts';
-import { formatCheckValue } from '../client/surprise.ts';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { EtcdCall, EtcdResults, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
 import type { Dial, Interference } from '../kubernetes/live/exchange.ts';

@@ -1,6 +1,6 @@
 import { runCheck } from '../client/check.ts';
+import type { Mismatch } from '../client/mismatch.ts';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
-import type { Mismatch } from '../client/surprise.ts';
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import { FakeMachine } from '../kubernetes/node/runtime/fake-machine.ts';

@@ -1,6 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { conformanceAreas } from '../../cluster/conformance/areas.ts';
-import { getHostCapabilities, selectRunnableChecks } from '../../cluster/conformance/needs.ts';
+import {
+  getHostCapabilities,
+  selectRunnableChecks,
+} from '../../cluster/conformance/host-requirements.ts';
 import { takeChecks } from '../../cluster/conformance/take-checks.ts';
 import { findIsolation } from '../../cluster/runtime/isolation/find-isolation.ts';
 import { LivingWorkspace } from '../support/living-workspace.ts';

@@ -1,5 +1,5 @@
 import { manualClock } from 'course/kit';
-import { testAccess } from '../../cluster/client/fake-access.ts';
+import { testAccess } from '../../cluster/client/test-access.ts';
 import { expressions } from '../../cluster/kubernetes/apiserver/cel/compile.ts';
 import { Cluster } from '../../cluster/kubernetes/cluster.ts';
 import { ApiFrontend } from '../../cluster/kubernetes/http/api-frontend.ts';

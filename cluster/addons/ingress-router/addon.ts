@@ -4,7 +4,7 @@ import type {
 } from '../../kubernetes/components/ingress-router/queries.ts';
 import { hostClient } from '../../runtime/network/firewall.ts';
 import type { Addon } from '../addon.ts';
-import { createTlsOptions } from './choose-certificate.ts';
+import { createTlsOptions } from './create-tls-options.ts';
 import { HttpRouter, type HttpRouterOptions } from './http-router.ts';
 
 /** Every machine has this address, and names ending in `.localhost` resolve to it. */

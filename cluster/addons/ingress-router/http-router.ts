@@ -20,8 +20,8 @@ import type {
 import { DroppedError } from '../../runtime/network/dropped-error.ts';
 import { joinStreams } from '../../runtime/network/join-streams.ts';
 import { NoPodError } from '../../runtime/network/no-pod-error.ts';
-import { forwardRequest } from './pass-request.ts';
-import { getForwardedHeaders, parseRequestTarget, toHeaderPairs } from './read-request.ts';
+import { forwardRequest } from './forward-request.ts';
+import { getForwardedHeaders, parseRequestTarget, toHeaderPairs } from './parse-request.ts';
 
 /** How long ingress-nginx waits for a Pod to accept a connection. */
 const connectTimeoutMs = 5000;

@@ -8,7 +8,7 @@ import type {
   LogOwner,
 } from '../../kubernetes/components/log-collector/request.ts';
 import type { LogFolder } from '../../runtime/log/log-folder.ts';
-import { CheckpointStore } from './known-logs.ts';
+import { CheckpointStore } from './checkpoint-store.ts';
 import { LineStore, type StoreLimits } from './line-store.ts';
 import { findNodeLogs, type NodeLog, readLogChunk } from './node-logs.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { testAccess } from '../../client/fake-access.ts';
 import { loadReferences } from '../../client/load-references.ts';
+import { testAccess } from '../../client/test-access.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 
 it('publishes the current CA certificate in a namespace and replaces an outdated one', async () => {

@@ -4,8 +4,8 @@ import {
   ann,
   authority,
 } from '../../../grader/answer-keys/apiserver/authentication/certificates.ts';
-import { testAccess } from '../../client/fake-access.ts';
 import { loadReferences } from '../../client/load-references.ts';
+import { testAccess } from '../../client/test-access.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { ApiFrontend, type HandledRequest } from './api-frontend.ts';
 import type { WebRequest } from './web-request.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { testAccess } from '../../client/fake-access.ts';
 import { loadReferences } from '../../client/load-references.ts';
+import { testAccess } from '../../client/test-access.ts';
 import type { ClusterParts } from '../parts.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import type { ApiFrontend } from './api-frontend.ts';

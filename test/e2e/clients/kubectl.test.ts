@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { testAccess } from '../../../cluster/client/fake-access.ts';
 import { loadReferences } from '../../../cluster/client/load-references.ts';
+import { testAccess } from '../../../cluster/client/test-access.ts';
 import { createFrontWithMetrics } from '../../../cluster/kubernetes/http/testing/front-with-metrics.ts';
 import { readsProtobuf } from '../../../cluster/kubernetes/http/testing/reads-protobuf.ts';
 import {

@@ -1,6 +1,6 @@
 import type { KubernetesList } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 
 const suspect = 'apiserver/registry';
 const count = 40;

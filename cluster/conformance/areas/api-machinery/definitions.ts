@@ -1,4 +1,4 @@
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 
 /** What a check says of a resource that it defines; the rest is usual. */
 export interface Defined {

@@ -1,5 +1,5 @@
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { anything, define } from './definitions.ts';
 
 const aggregated = 'AggregatedDiscovery should support';

@@ -1,6 +1,6 @@
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import { type ApiOperationsOptions, verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { type ApiOperationsOptions, verifyApiOperations } from '../../operations.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 
 const nobody = { kind: 'User', user: { name: 'nobody-is-called-so' } };
 const everywhere = { verbs: ['*'], nonResourceURLs: ['*'] };

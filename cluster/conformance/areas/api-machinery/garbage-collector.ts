@@ -5,8 +5,8 @@ import type {
   PodSpec,
   ResourceName,
 } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { pause } from '../../pods.ts';
 import {
   makeReplicationController,

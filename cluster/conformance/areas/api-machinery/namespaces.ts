@@ -1,6 +1,6 @@
 import type { Namespace, Stored } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { makePod, pause, startPod } from '../../pods.ts';
 
 const finalizer = 'example.com/wait';

@@ -1,4 +1,4 @@
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 
 type Amounts = Readonly<Record<string, string>>;
 

@@ -1,5 +1,5 @@
-import type { ConformanceClient, WatchEvent } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient, WatchEvent } from '../../conformance-client.ts';
 
 const suspect = 'apiserver/registry';
 

@@ -1,8 +1,8 @@
 import type { ControllerRevision, Pod, Stored } from 'course/kit';
 import { restoringPatch } from '#small-cluster';
 import { isReady } from '../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { pause } from '../../pods.ts';
 import {
   change,

@@ -1,6 +1,6 @@
 import type { Deployment, Pod, ReplicaSet, Stored } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { agnhost, pause } from '../../pods.ts';
 import {
   awaitPods,

@@ -1,7 +1,7 @@
 import { formatTime, type Pod, type Stored } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { verifyApiOperations } from '../../operations.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { awaitPods, change, listPods, makeWorkload } from './workloads.ts';
 
 const selector = { matchLabels: { name: 'web' } };

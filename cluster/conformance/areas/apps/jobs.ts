@@ -1,6 +1,6 @@
 import { controllerOf, type Job, type Pod, type Stored } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { busybox, shellCommand } from '../../pods.ts';
 import { awaitPods, change, listPods, makeTemplate } from './workloads.ts';
 

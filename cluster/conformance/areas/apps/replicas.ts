@@ -1,5 +1,5 @@
 import { type Container, controllerOf, type Pod, type Stored } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { agnhost, pause, startPod } from '../../pods.ts';
 import { awaitPods, listPods, makeTemplate } from './workloads.ts';
 

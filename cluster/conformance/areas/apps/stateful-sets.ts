@@ -1,7 +1,7 @@
 import type { Container, Pod, Stored } from 'course/kit';
 import { isReady } from '../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { makePod, pause, startPod } from '../../pods.ts';
 import {
   awaitPods,

@@ -1,6 +1,6 @@
 import type { Container, Pod, PodSpec, PodTemplateSpec, ResourceName, Stored } from 'course/kit';
 import { isReady } from '../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { makePod, pause } from '../../pods.ts';
 
 export const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';

@@ -1,5 +1,5 @@
+import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { verifyApiOperations } from '../../operations.ts';
 
 /** `openssl req -new -subj /CN=checked.example.com` wrote this, in base64. */
 const request =

@@ -1,6 +1,6 @@
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { verifyApiOperations } from '../../operations.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 
 /** One of the two API groups that have events. */
 interface EventGroup {

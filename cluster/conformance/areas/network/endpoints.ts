@@ -1,7 +1,7 @@
 import type { EndpointSlice, Endpoints, Stored } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { verifyApiOperations } from '../../operations.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { startPod } from '../../pods.ts';
 import { createService, makeServer } from './services.ts';
 

@@ -1,6 +1,6 @@
 import type { Endpoints } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { startPod } from '../../pods.ts';
 import { createService, makeServer } from './services.ts';
 

@@ -1,5 +1,5 @@
 import type { ContainerPort, Pod, ServicePort, ServiceSpec } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { agnhost, makePod, startPod } from '../../pods.ts';
 
 /** Starts a Pod from which others are called. */

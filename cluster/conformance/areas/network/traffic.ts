@@ -1,6 +1,6 @@
 import type { Pod } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { agnhost, makePod, startPod } from '../../pods.ts';
 import { callFrom, listNodeAddresses, makeServer, sendFrom } from './services.ts';
 

@@ -1,6 +1,6 @@
 import type { ResourceRequirements } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { makePod, pause } from '../../pods.ts';
 import { withSecondNamespace } from '../../second-namespace.ts';
 

@@ -5,8 +5,8 @@ import {
   type PodSpec,
   quantityMilliValue,
 } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { makePod, pause } from '../../pods.ts';
 
 /** Says that a Pod has this node, or that the scheduler has found none. */

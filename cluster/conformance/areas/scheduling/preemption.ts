@@ -1,7 +1,7 @@
 import type { Node, Pod, PodSpec } from 'course/kit';
 import { isReady } from '../../../diagnosis/objects.ts';
-import type { ConformanceClient, WatchEvent } from '../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
+import type { ConformanceClient, WatchEvent } from '../../conformance-client.ts';
 import { isTerminatingOrGone, makePod, pause, startPod } from '../../pods.ts';
 
 /** Something that no real node has, so that only these checks use it. */

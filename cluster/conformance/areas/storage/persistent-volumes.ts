@@ -1,7 +1,7 @@
 import type { PersistentVolumeClaimCondition } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { verifyApiOperations } from '../../operations.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 
 const amount = { storage: '2Gi' };
 const accessModes = ['ReadWriteOnce'];

@@ -1,7 +1,7 @@
 import type { ResourceName } from 'course/kit';
-import type { ConformanceClient } from '../../checked-cluster.ts';
+import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { verifyApiOperations } from '../../operations.ts';
+import type { ConformanceClient } from '../../conformance-client.ts';
 import { busybox, makePod } from '../../pods.ts';
 
 /** What only is stored, with an object of it, by the official test. */

@@ -1,5 +1,5 @@
 import type { ConformanceArea } from '../../conformance-check.ts';
-import { requireIsolation } from '../../needs.ts';
+import { requireIsolation } from '../../host-requirements.ts';
 import { immutableChecks } from './immutable-objects.ts';
 import { persistentVolumeChecks } from './persistent-volumes.ts';
 import { storageObjectChecks } from './storage-objects.ts';

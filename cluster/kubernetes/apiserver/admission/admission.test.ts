@@ -1,7 +1,7 @@
 import type { Unstructured } from 'course/kit';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
+import { testAccess } from '../../../client/test-access.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { TestApi, type TestResponse } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { toWebRequest } from '../../../client/backend.ts';
-import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
+import { testAccess } from '../../../client/test-access.ts';
 import { ApiFrontend } from '../../http/api-frontend.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import type { ExternalResponse } from './external-calls.ts';

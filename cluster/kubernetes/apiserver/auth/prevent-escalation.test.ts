@@ -1,7 +1,7 @@
 import type { PolicyRule } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
+import { testAccess } from '../../../client/test-access.ts';
 import { ApiFrontend } from '../../http/api-frontend.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 

@@ -1,8 +1,8 @@
 import { type Client, manualClock } from 'course/kit';
 import type { FlowSchema } from 'kubernetes-types/flowcontrol/v1';
 import { beforeEach, expect, it } from 'vitest';
-import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
+import { testAccess } from '../../../client/test-access.ts';
 import { Cluster } from '../../cluster.ts';
 import { yaml } from '../../yaml/read-yaml.ts';
 import { expressions } from '../cel/compile.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
-import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
+import { testAccess } from '../../../client/test-access.ts';
 import { crdsPath, TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, expect, it } from 'vitest';
-import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
+import { testAccess } from '../../../client/test-access.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 

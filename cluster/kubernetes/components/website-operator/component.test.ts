@@ -6,8 +6,8 @@ import {
   websiteLabel,
 } from 'course/kit';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
+import { testAccess } from '../../../client/test-access.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { crdsPath, TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';

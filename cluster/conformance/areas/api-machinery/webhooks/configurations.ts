@@ -1,5 +1,5 @@
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { type ConfigurationKind, configure, type Hook, makeHook } from './configure.ts';
 import { startHookServer } from './hook-server.ts';
 

@@ -1,6 +1,6 @@
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
 import { anything, define, describeDefinition } from '../definitions.ts';

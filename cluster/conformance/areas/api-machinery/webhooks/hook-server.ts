@@ -1,5 +1,5 @@
 import { createAuthority } from '../../../../servers/certificates/authority.ts';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, startPod } from '../../../pods.ts';
 
 /** A webhook that runs in a Pod behind a Service, with a certificate of its own. */

@@ -1,5 +1,5 @@
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod } from '../../../pods.ts';
 import { anything, type DefinedResource, define } from '../definitions.ts';
 import { configure } from './configure.ts';

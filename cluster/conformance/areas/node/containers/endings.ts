@@ -1,7 +1,7 @@
 import type { Container, PodSpec } from 'course/kit';
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod, shellCommand } from '../../../pods.ts';
 
 /** Fails at its first run, is done at its second one, and stays at its third one. */

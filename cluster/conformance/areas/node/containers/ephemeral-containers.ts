@@ -1,6 +1,6 @@
 import type { EphemeralContainer } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, busybox, makePod, readLog, startPod } from '../../../pods.ts';
 
 const debuggerContainer: EphemeralContainer = {

@@ -1,6 +1,6 @@
 import type { Lifecycle, LifecycleHandler } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, busybox, makePod, pause, readLog, startPod } from '../../../pods.ts';
 
 /** The ways in which a hook can tell another Pod of itself, and the image that can do it. */

@@ -1,6 +1,6 @@
 import type { Pod } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { busybox, makePod, pause } from '../../../pods.ts';
 
 /** Upstream: test/e2e/common/node/init_container.go. */

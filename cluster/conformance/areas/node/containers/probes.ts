@@ -1,7 +1,7 @@
 import type { Container, Pod, Probe } from 'course/kit';
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, busybox, makePod, shellCommand, startPod } from '../../../pods.ts';
 
 const often = { periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 1 };

@@ -1,5 +1,5 @@
+import { verifyApiOperations } from '../../../api-operations.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { verifyApiOperations } from '../../../operations.ts';
 
 /** Upstream: test/e2e/node/node_lifecycle.go and test/e2e/common/node/lease.go. */
 export const nodeChecks: readonly ConformanceCheck[] = [

@@ -1,6 +1,6 @@
 import type { Pod } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { isTerminatingOrGone, makePod, pause, startPod } from '../../../pods.ts';
 
 const taint = {

@@ -1,6 +1,6 @@
 import type { Container, Pod, Volume, VolumeMount } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, readLog, runPod, shellCommand, startPod } from '../../../pods.ts';
 
 const managed = '# Kubernetes-managed hosts file.';

@@ -1,7 +1,7 @@
 import type { Pod, PodCondition } from 'course/kit';
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, pause, runPod, shellCommand, startPod } from '../../../pods.ts';
 
 const nginx = 'registry.k8s.io/e2e-test-images/nginx:1.14-4';

@@ -1,6 +1,6 @@
 import type { Container } from 'course/kit';
+import { verifyApiOperations } from '../../../api-operations.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { verifyApiOperations } from '../../../operations.ts';
 import { makePod, runPod } from '../../../pods.ts';
 
 const printAll: Partial<Container> = { command: ['env'] };

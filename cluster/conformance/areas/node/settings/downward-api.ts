@@ -1,6 +1,6 @@
 import type { EnvVar, ResourceRequirements } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod, runPod, shellCommand } from '../../../pods.ts';
 
 const address = String.raw`\d+\.\d+\.\d+\.\d+`;

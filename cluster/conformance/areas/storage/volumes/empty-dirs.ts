@@ -1,5 +1,5 @@
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod, readLog, shellCommand } from '../../../pods.ts';
 import { expectLines, lookInto, place } from './mount-test.ts';
 

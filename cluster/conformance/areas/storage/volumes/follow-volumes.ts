@@ -1,6 +1,6 @@
 import type { Container, Pod } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, busybox, makePod, readLog, shellCommand, startPod } from '../../../pods.ts';
 import {
   configMapVolume,

@@ -1,5 +1,5 @@
 import { base64, type KeyToPath, type Volume } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 
 /** What is wanted of the files of a volume. */
 export interface FileWishes {

@@ -1,7 +1,7 @@
 import type { Pod, Volume } from 'course/kit';
 import { isReady } from '../../../../diagnosis/objects.ts';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, pause, startPod } from '../../../pods.ts';
 import { configMapVolume, keep, secretVolume } from './keyed-volumes.ts';
 

@@ -1,5 +1,5 @@
 import type { PodSpec, Volume } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, runPod } from '../../../pods.ts';
 
 /** Where the volume is in the container that looks at it. */

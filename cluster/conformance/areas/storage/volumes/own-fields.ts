@@ -1,6 +1,6 @@
 import type { DownwardAPIVolumeFile, DownwardAPIVolumeSource, Volume } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, runPod, startPod } from '../../../pods.ts';
 import { awaitLog, makeFollower } from './follow-volumes.ts';
 import { expectLines, lookInto, place } from './mount-test.ts';

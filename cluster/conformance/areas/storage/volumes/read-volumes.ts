@@ -1,6 +1,6 @@
 import type { PodSecurityContext } from 'course/kit';
-import type { ConformanceClient } from '../../../checked-cluster.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
+import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, runPod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
 import {

@@ -1,7 +1,7 @@
 import { apiResources, base64 } from 'course/kit';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { testAccess } from '../../../../client/fake-access.ts';
 import { loadReferences } from '../../../../client/load-references.ts';
+import { testAccess } from '../../../../client/test-access.ts';
 import { ApiFrontend } from '../../../http/api-frontend.ts';
 import type { WebResponse } from '../../../http/web-request.ts';
 import type { ClusterParts } from '../../../parts.ts';

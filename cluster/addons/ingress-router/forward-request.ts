@@ -1,6 +1,6 @@
 import { type IncomingMessage, type ServerResponse, request as sendRequest } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { getForwardedHeaders, parseRequestTarget, toHeaderPairs } from './read-request.ts';
+import { getForwardedHeaders, parseRequestTarget, toHeaderPairs } from './parse-request.ts';
 
 /**
  * Forwards a request over a connection to a Pod and streams the response back. Calls `onNoResponse`

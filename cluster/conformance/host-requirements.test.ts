@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { conformanceAreas } from './areas.ts';
-import { type HostCapabilities, selectRunnableChecks } from './needs.ts';
+import { type HostCapabilities, selectRunnableChecks } from './host-requirements.ts';
 
 /** Returns the reason for each check that a host skips, keyed by test name. */
 function getSkipReasons(host: HostCapabilities): Map<string, string> {
