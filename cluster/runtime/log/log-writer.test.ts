@@ -8,7 +8,7 @@ import { LogWriter } from './log-writer.ts';
 
 vi.mock('../../supervisor/store/append-atomically.ts', async (load) => {
   const real = await load<typeof import('../../supervisor/store/append-atomically.ts')>();
-  return { appendWhole: vi.fn(real.appendAtomically) };
+  return { appendAtomically: vi.fn(real.appendAtomically) };
 });
 
 it('drops lines while the disk is full, then resumes writing', async () => {
