@@ -77,10 +77,10 @@ const excuse =
 async function run(change: Change): Promise<{ written: string[]; rendered: number }> {
   const pages = await course.snapshotPages();
   await change(course);
-  const [write, recordOf] = [vi.spyOn(course, 'write'), vi.spyOn(course, 'recordOf')];
+  const [write, getRecord] = [vi.spyOn(course, 'write'), vi.spyOn(course, 'getLearnerRecord')];
   await pages.update(0);
   const written = write.mock.calls.map(([file]) => basename(file)).sort();
-  const rendered = recordOf.mock.calls.length;
+  const rendered = getRecord.mock.calls.length;
   vi.restoreAllMocks();
   return { written, rendered };
 }

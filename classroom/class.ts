@@ -148,7 +148,7 @@ export class CourseClass extends OpenedClass {
   }
 
   /** Returns whether the class has a different assignment, whose grades `enroll` would replace. */
-  hasAnother(assignment: Assignment): boolean {
+  hasDifferentAssignment(assignment: Assignment): boolean {
     return this.cachedRules !== null && isDifferentAssignment(this.cachedRules, assignment);
   }
 

@@ -70,7 +70,7 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
     );
     const hasOnlyUnrelated = hasOnlyUnrelatedFiles(learner.attempts, ids);
     for (const exercise of exercises) {
-      const context = { trees, files, isLost: hasOnlyUnrelated, suite: suites.get(exercise.id)! };
+      const context = { trees, files, hasOnlyUnrelated, suite: suites.get(exercise.id)! };
       for (const [work, job] of createWorks(learner, exercise, context)) {
         works.push(work);
         if (job) jobs.set(job.id, job);

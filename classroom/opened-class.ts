@@ -73,7 +73,7 @@ export class OpenedClass {
   }
 
   /** Returns the submitted text of the file that a job grades. */
-  async readHandedIn(job: string): Promise<string> {
+  async readSubmittedFile(job: string): Promise<string> {
     const { tree, file } = await this.store.data.getFileLocation(job);
     const { submissions } = this.store;
     // The submission may have been imported on another host.
@@ -82,13 +82,13 @@ export class OpenedClass {
   }
 
   /** Returns a job's record as learners may see it, or null if there is none yet. */
-  async recordOf(job: string | null): Promise<ResultRecord | null> {
+  async getLearnerRecord(job: string | null): Promise<ResultRecord | null> {
     const record = job === null ? null : await this.store.data.getRecord(job);
-    return record && this.viewRecord(record);
+    return record && this.redactRecord(record);
   }
 
   /** Redacts a record according to the assignment's `feedback` setting. */
-  viewRecord(record: ResultRecord): ResultRecord {
+  redactRecord(record: ResultRecord): ResultRecord {
     if (this.rules().feedback === 'practice') return record;
     const { shown } = this.exercise(record.exercise);
     return redactForClass(record, (group) => shown[group]);

@@ -64,7 +64,7 @@ export async function gatherFeedback(
     parts.push({
       exercise: course.exercise(cell.exercise),
       cell,
-      record: await course.recordOf(cell.job),
+      record: await course.getLearnerRecord(cell.job),
       comments: await commented.place(row.learner.id, cell),
     });
   return { title: rules.title, row, of, parts };

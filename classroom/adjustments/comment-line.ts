@@ -30,7 +30,7 @@ export async function commentLine(
       `${learner} has no file for ${exercise}.`,
       'You can only comment on a file that was submitted.',
     );
-  const lines = splitLines(await course.readHandedIn(job));
+  const lines = splitLines(await course.readSubmittedFile(job));
   const code = lines[line - 1];
   if (code === undefined)
     throw new ClassInputError(

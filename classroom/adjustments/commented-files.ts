@@ -63,9 +63,10 @@ export class CommentedFiles {
     { job }: GradebookCell,
   ): Promise<PlacedComments> {
     if (comments.length === 0) return { placed: [], lost: [] };
-    const file = job === null ? '' : await this.course.readHandedIn(job);
+    const file = job === null ? '' : await this.course.readSubmittedFile(job);
     const originalFiles = new Map<string, string>();
-    for (const { job: id } of comments) originalFiles.set(id, await this.course.readHandedIn(id));
+    for (const { job: id } of comments)
+      originalFiles.set(id, await this.course.readSubmittedFile(id));
     return placeComments(comments, file, (id) => originalFiles.get(id)!);
   }
 }

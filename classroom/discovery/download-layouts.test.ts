@@ -69,7 +69,7 @@ async function enroll(): Promise<{ graded: string[]; issues: string[] }> {
   const { rows } = await course.gradebook();
   const cells = people.map(({ id }) => rows.find(({ learner }) => learner.id === id)!.cells[0]!);
   const graded = await Promise.all(
-    cells.map(({ held, job }) => (job && !held ? course.readHandedIn(job) : '-')),
+    cells.map(({ held, job }) => (job && !held ? course.readSubmittedFile(job) : '-')),
   );
   const questions = findings.questions.map(({ text }) => text);
   return { graded, issues: [...findings.notMatched, ...findings.notInRoster, ...questions] };

@@ -66,7 +66,7 @@ async function listGraded(): Promise<string[]> {
   const cells = rows.filter(({ learner }) => learner.inRoster).map((row) => row.cells[0]!);
   return Promise.all(
     cells.map(({ held, job, status }) =>
-      held ? 'asked' : job ? course.readHandedIn(job) : status,
+      held ? 'asked' : job ? course.readSubmittedFile(job) : status,
     ),
   );
 }

@@ -59,7 +59,7 @@ async function enroll({ hasRoster = true, answers, groups }: Options = {}) {
     rows.map(async ({ learner, cells }) => {
       const { held, job, status } = cells[0]!;
       if (held || status === 'not-gradable') return `${learner.id}:?`;
-      return `${learner.id}:${job ? await course.readHandedIn(job) : 0}`;
+      return `${learner.id}:${job ? await course.readSubmittedFile(job) : 0}`;
     }),
   );
   const reported = [...findings.questions, ...findings.notGraded].map(({ text }) => text);

@@ -23,7 +23,7 @@ export async function listExerciseResults(
   const results: ExerciseResult[] = [];
   for (const cell of row.cells) {
     const exercise = course.exercise(cell.exercise);
-    const part = { exercise, cell, record: await course.recordOf(cell.job) };
+    const part = { exercise, cell, record: await course.getLearnerRecord(cell.job) };
     const record = getVisibleRecord(part);
     results.push({
       cell,

@@ -40,7 +40,7 @@ async function grade(rules: object, ...attempts: readonly string[]): Promise<voi
   await queue.startRun(() => false);
   for (const _ of attempts)
     for (const { id } of await queue.claim('me', 1000))
-      await queue.record(id, 'me', { record: createRecord(await course.readHandedIn(id)) });
+      await queue.record(id, 'me', { record: createRecord(await course.readSubmittedFile(id)) });
 }
 
 function createRecord(attempt: string) {

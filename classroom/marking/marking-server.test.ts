@@ -78,7 +78,7 @@ it('accepts points based on the current value, and rejects a stale update with 4
 
 it('accepts the rest of a comment while its first part is still unacknowledged', async () => {
   // The fixture database doesn't include the submitted files.
-  vi.spyOn(course, 'readHandedIn').mockResolvedValue('let taints;\n');
+  vi.spyOn(course, 'readSubmittedFile').mockResolvedValue('let taints;\n');
   const mark = { do: 'comment', learner: 'ada', exercise, line: 1, was: null };
   const send = async (fields: object) =>
     (await sendRequest('/mark', { 'x-course-key': key() }, { ...mark, ...fields })).status;

@@ -245,7 +245,7 @@ const codeMissingMessage =
 /** Reads the lines of a submitted file. Returns undefined if the file has been deleted. */
 async function readCode(course: OpenedClass, job: string): Promise<string[] | undefined> {
   try {
-    return splitLines(await course.readHandedIn(job));
+    return splitLines(await course.readSubmittedFile(job));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;

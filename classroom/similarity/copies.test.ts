@@ -76,7 +76,7 @@ it('reports copies of solutions and of other students, but not teams, stubs or b
 
 it('lists copies on the class page with escaped names, without rereading files', async () => {
   const before = await course.gradebook();
-  const readSpy = vi.spyOn(course, 'readHandedIn');
+  const readSpy = vi.spyOn(course, 'readSubmittedFile');
   expect(await findCopies(course, before)).not.toEqual([]);
   expect(readSpy).not.toHaveBeenCalled();
   expect(read(await course.report(0))).toMatch(/each other<\/td><td class="text"><a [^>]+>&\S+ada/);

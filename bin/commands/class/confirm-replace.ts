@@ -9,7 +9,7 @@ import { confirm } from '../confirm.ts';
  * UsageError unless the user agrees.
  */
 export async function confirmReplace(course: CourseClass, assignment: Assignment): Promise<void> {
-  if (!course.hasAnother(assignment)) return;
+  if (!course.hasDifferentAssignment(assignment)) return;
   const { title, exercises } = course.rules();
   const existing = describeAssignment(
     title,
