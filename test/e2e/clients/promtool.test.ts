@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
-import { TrialCluster } from '../lessons/trial-cluster.ts';
+import { LessonCluster } from '../lessons/trial-cluster.ts';
 
 const kubectl = (await findClients(newest))?.kubectl ?? '';
 const canRun = kubectl !== '' && spawnSync('promtool', ['--version']).status === 0;
@@ -14,14 +14,14 @@ if (!canRun)
   );
 
 it.skipIf(!canRun)("promtool accepts the cluster's metrics and the lesson's queries", async () => {
-  const cluster = new TrialCluster(kubectl);
+  const cluster = new LessonCluster(kubectl);
   onTestFinished(() => cluster.close());
   const steps = [
     { command: 'kubectl create deployment web --image=web', shows: [] },
     { command: 'kubectl rollout status deployment web', shows: ['… successfully rolled out'] },
     { command: 'kubectl get --raw /metrics > metrics.txt', shows: [] },
   ];
-  expect(await cluster.type(steps)).toBeNull();
+  expect(await cluster.runSteps(steps)).toBeNull();
   const input = readFileSync(join(cluster.workspace, 'metrics.txt'), 'utf8');
   for (const name of ['apiserver_request', 'etcd_request', 'workqueue_work'])
     expect(input).toContain(`# TYPE ${name}_duration_seconds histogram\n`);

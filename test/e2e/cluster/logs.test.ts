@@ -5,10 +5,10 @@ import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { LogFolder } from '../../../cluster/runtime/log/log-folder.ts';
 import { LivingWorkspace } from '../../support/living-workspace.ts';
 
-/** So many fill three files of a log. */
-const count = 100_000;
+/** Enough lines to fill three log files. */
+const lineCount = 100_000;
 const script = (name: string) =>
-  `seq -f '${name} %06g ${'x'.repeat(100)}' 1 ${count}; printf 'the end'`;
+  `seq -f '${name} %06g ${'x'.repeat(100)}' 1 ${lineCount}; printf 'the end'`;
 
 let workspace: LivingWorkspace;
 beforeAll(async () => {
@@ -17,56 +17,62 @@ beforeAll(async () => {
 });
 afterAll(() => workspace.remove());
 
-const pods = '/api/v1/namespaces/default/pods';
+const podsPath = '/api/v1/namespaces/default/pods';
 
-function print(name: string): Promise<unknown> {
+function createLoggingPod(name: string): Promise<unknown> {
   const containers = [{ name: 'app', image: 'busybox', command: ['sh', '-c', script(name)] }];
-  return workspace.api.request('POST', pods, {
+  return workspace.api.request('POST', podsPath, {
     metadata: { name, labels: { app: name } },
     spec: { containers, restartPolicy: 'Never' },
   });
 }
 
-const texts = (wish: LineFilter) =>
-  Array.from(new LineReader(workspace.root, wish).read(), ({ text }) => text);
+const readLines = (query: LineFilter) =>
+  Array.from(new LineReader(workspace.root, query).read(), ({ text }) => text);
 
-/** The last number that a Pod has printed before its node was lost. */
+/** Returns the last line number that a Pod printed before its node was killed. */
 function readLastNumber(name: string): number {
   const cluster = new ClusterFolder(workspace.root);
   const logs = ['node-1', 'node-2'].flatMap((node) =>
     new LogFolder(cluster.logsOf(node), true).list(),
   );
   const { files } = logs.find((log) => log.name.includes(`_${name}_`))!;
-  // The newest file can be empty, or end in the middle of a line.
+  // The newest file may be empty or end in the middle of a line.
   const text = files.map(({ path }) => readFileSync(path, 'utf8')).join('\n');
   return Number(text.match(/\d{6}(?= x{100}\n)/g)!.at(-1));
 }
 
-/** The numbers that are missing among the collected lines of a Pod, up to the last one that its log had. */
-function findLosses(name: string, last = count): number[] {
-  const found = new Set(
-    texts({ selector: `app=${name}` }).map((text) => Number(text.split(' ')[1])),
+/** Returns the line numbers from 1 to `last` that are missing from a Pod's collected logs. */
+function findMissingLines(name: string, last = lineCount): number[] {
+  const collected = new Set(
+    readLines({ selector: `app=${name}` }).map((text) => Number(text.split(' ')[1])),
   );
-  return Array.from({ length: last }, (_, i) => i + 1).filter((number) => !found.has(number));
+  return Array.from({ length: last }, (_, i) => i + 1).filter((number) => !collected.has(number));
 }
 
 it.skipIf(process.platform !== 'linux')(
-  'each line is found after many files, a lost core, a lost cluster and a deleted Pod',
+  'collects every line across log rotation, a core crash, a cluster crash and Pod deletion',
   async () => {
     const isCore = ({ command }: { readonly command: string }) => /node.*box\.cjs/.test(command);
-    await print('one');
-    await expect.poll(() => texts({ pod: 'one' }).length, { timeout: 30_000 }).toBeGreaterThan(0);
+    await createLoggingPod('one');
+    await expect
+      .poll(() => readLines({ pod: 'one' }).length, { timeout: 30_000 })
+      .toBeGreaterThan(0);
     await workspace.kill(workspace.processes.find(isCore)!.pid);
-    await expect.poll(() => texts({ text: 'the end' }), { timeout: 60_000 }).toEqual(['the end']);
-    expect(findLosses('one')).toEqual([]);
+    await expect
+      .poll(() => readLines({ text: 'the end' }), { timeout: 60_000 })
+      .toEqual(['the end']);
+    expect(findMissingLines('one')).toEqual([]);
 
-    await print('two');
-    await workspace.api.request('DELETE', `${pods}/one`);
-    await expect.poll(() => texts({ pod: 'two' }).length, { timeout: 30_000 }).toBeGreaterThan(0);
+    await createLoggingPod('two');
+    await workspace.api.request('DELETE', `${podsPath}/one`);
+    await expect
+      .poll(() => readLines({ pod: 'two' }).length, { timeout: 30_000 })
+      .toBeGreaterThan(0);
     await workspace.kill(workspace.cluster.pid);
     const written = readLastNumber('two');
     await workspace.up();
-    await expect.poll(() => findLosses('two', written), { timeout: 60_000 }).toEqual([]);
-    expect(findLosses('one'), 'its Pod is gone').toEqual([]);
+    await expect.poll(() => findMissingLines('two', written), { timeout: 60_000 }).toEqual([]);
+    expect(findMissingLines('one'), 'its Pod is gone').toEqual([]);
   },
 );

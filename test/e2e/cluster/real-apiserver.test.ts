@@ -1,4 +1,5 @@
-// The real kube-apiserver and controller manager on an etcd that is made of accepted solutions.
+// Runs the real kube-apiserver and kube-controller-manager against an etcd built from accepted
+// solutions.
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -16,112 +17,136 @@ import { findClients, newest } from '../../support/clients/find-clients.ts';
 import { nightly } from '../../support/nightly.ts';
 import { findRealProgram } from '../../support/real-programs.ts';
 
-const client = (await findClients(newest))?.kubectl ?? '';
-const manager = findRealProgram(
+const kubectlPath = (await findClients(newest))?.kubectl ?? '';
+const managerPath = findRealProgram(
   'kube-controller-manager',
   'the real apiserver on accepted solutions',
 );
 const parts = readCatalog(courseRoot).filter(({ component }) => component === 'etcd');
-const patience = { timeout: 120_000, interval: 1000 };
+const pollOptions = { timeout: 120_000, interval: 1000 };
 
-describe.skipIf(!client || !manager)('the real apiserver on accepted solutions', nightly, () => {
-  let folder: string;
-  let command: ChildProcess;
-  let controllers: TiedProcess | undefined;
-  let told = '';
-  const kept = (name: string) => join(folder, 'my-cluster', '.course', 'cluster', name);
-  const up = () => course(folder, ['cluster', 'up', '--with', ...parts.map(({ id }) => id)]);
+describe.skipIf(!kubectlPath || !managerPath)(
+  'the real apiserver on accepted solutions',
+  nightly,
+  () => {
+    let folder: string;
+    let command: ChildProcess;
+    let controllers: TiedProcess | undefined;
+    let output = '';
+    const clusterPath = (name: string) => join(folder, 'my-cluster', '.course', 'cluster', name);
+    const up = () => course(folder, ['cluster', 'up', '--with', ...parts.map(({ id }) => id)]);
 
-  function kubectl(words: string): string {
-    const flags = [`--kubeconfig=${kept('real.kubeconfig')}`, `--cache-dir=${folder}/cache`];
-    const args = [...flags, '--request-timeout=20s', ...words.split(' ')];
-    const { stdout, stderr } = spawnSync(client, args, { encoding: 'utf8', env: {} });
-    return stdout + stderr;
-  }
-
-  /** The code for a stranger, or why nothing answers. */
-  function askAsStranger(): Promise<unknown> {
-    const ca = readFileSync(kept('real-apiserver/ca.crt'));
-    return new Promise((resolve) =>
-      get(`${/https:[/\d.]+:\d+/.exec(told)![0]}/version`, { ca, agent: false }, (response) =>
-        resolve(response.resume().statusCode),
-      ).on('error', (error: NodeJS.ErrnoException) => resolve(error.code)),
-    );
-  }
-
-  /** No kubelet makes Pods ready, so the Deployment must not wait for that. */
-  async function rollOut(image: string): Promise<void> {
-    await expect
-      .poll(() => kubectl(`set image deployment/web web=${image}`), patience)
-      .toContain('updated');
-    await expect
-      .poll(() => kubectl('get pods -o jsonpath={.items[*].spec.containers[0].image}'), patience)
-      .toBe([image, image, image].join(' '));
-  }
-
-  beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'course-real-'));
-    course(folder, ['init']);
-    for (const { id, file } of parts) {
-      const accepted = join(courseRoot, 'grader', 'answer-keys', id, 'accepted');
-      const last = readdirSync(accepted).sort().at(-1)!;
-      copyFileSync(join(accepted, last), join(folder, 'my-cluster', file));
+    function kubectl(commandLine: string): string {
+      const flags = [
+        `--kubeconfig=${clusterPath('real.kubeconfig')}`,
+        `--cache-dir=${folder}/cache`,
+      ];
+      const args = [...flags, '--request-timeout=20s', ...commandLine.split(' ')];
+      const { stdout, stderr } = spawnSync(kubectlPath, args, { encoding: 'utf8', env: {} });
+      return stdout + stderr;
     }
-    expect(up().code).toBe(0);
-    const args = [builtFile('course.js'), 'cluster', 'real-apiserver'];
-    command = spawn(process.execPath, args, { cwd: join(folder, 'my-cluster') });
-    for (const stream of [command.stdout!, command.stderr!])
-      stream.on('data', (chunk: Buffer) => {
-        told += chunk;
-      });
-    await vi.waitFor(() => expect(told).toContain('is ready'), patience);
-  });
-  afterAll(async () => {
-    command?.kill();
-    await controllers?.stop();
-    course(folder, ['cluster', 'down', '--delete']);
-    rmSync(folder, { recursive: true, force: true });
-  });
 
-  it('refuses a stranger, and a second start', async () => {
-    expect(await askAsStranger()).toBe(401);
-    const second = course(folder, ['cluster', 'real-apiserver']);
-    expect(second).toMatchObject({ code: 2, err: expect.stringContaining('is already running') });
-  });
+    /**
+     * Sends an unauthenticated request. Returns the HTTP status, or the error code if the connection
+     * fails.
+     */
+    function requestAnonymously(): Promise<unknown> {
+      const ca = readFileSync(clusterPath('real-apiserver/ca.crt'));
+      return new Promise((resolve) =>
+        get(`${/https:[/\d.]+:\d+/.exec(output)![0]}/version`, { ca, agent: false }, (response) =>
+          resolve(response.resume().statusCode),
+        ).on('error', (error: NodeJS.ErrnoException) => resolve(error.code)),
+      );
+    }
 
-  it('answers from its cache at a revision that a write of another kind has made', () => {
-    const revision = kubectl('create configmap a -o jsonpath={.metadata.resourceVersion}');
-    const url = `/api/v1/secrets?resourceVersion=${revision}&resourceVersionMatch=NotOlderThan`;
-    expect(kubectl(`get --raw ${url}`)).toContain('"kind":"SecretList"');
-  });
+    /**
+     * Rolls out an image. There's no kubelet to make Pods ready, so the Deployment must not wait for
+     * readiness.
+     */
+    async function rollOut(image: string): Promise<void> {
+      await expect
+        .poll(() => kubectl(`set image deployment/web web=${image}`), pollOptions)
+        .toContain('updated');
+      await expect
+        .poll(
+          () => kubectl('get pods -o jsonpath={.items[*].spec.containers[0].image}'),
+          pollOptions,
+        )
+        .toBe([image, image, image].join(' '));
+    }
 
-  it('carries a rollout, also after a restart of the cluster', async () => {
-    const flags = [
-      '--secure-port=0',
-      '--leader-elect=false',
-      `--kubeconfig=${kept('real.kubeconfig')}`,
-    ];
-    const chosen = '--controllers=deployment,replicaset,serviceaccount';
-    controllers = new TiedProcess(manager!, [...flags, chosen], join(folder, 'controllers.log'));
-    kubectl('create deployment web --image=web:1 --replicas=3');
-    kubectl('patch deployment web -p {"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":3}}}}');
-    await rollOut('web:2');
-    expect(course(folder, ['cluster', 'down']).code).toBe(0);
-    expect(up().code).toBe(0);
-    await rollOut('web:3');
-  });
+    beforeAll(async () => {
+      folder = mkdtempSync(join(tmpdir(), 'course-real-'));
+      course(folder, ['init']);
+      for (const { id, file } of parts) {
+        const accepted = join(courseRoot, 'grader', 'answer-keys', id, 'accepted');
+        const last = readdirSync(accepted).sort().at(-1)!;
+        copyFileSync(join(accepted, last), join(folder, 'my-cluster', file));
+      }
+      expect(up().code).toBe(0);
+      const args = [builtFile('course.js'), 'cluster', 'real-apiserver'];
+      command = spawn(process.execPath, args, { cwd: join(folder, 'my-cluster') });
+      for (const stream of [command.stdout!, command.stderr!])
+        stream.on('data', (chunk: Buffer) => {
+          output += chunk;
+        });
+      await vi.waitFor(() => expect(output).toContain('is ready'), pollOptions);
+    });
+    afterAll(async () => {
+      command?.kill();
+      await controllers?.stop();
+      course(folder, ['cluster', 'down', '--delete']);
+      rmSync(folder, { recursive: true, force: true });
+    });
 
-  it('has run on the accepted files to the end, and has no complaint about its cache', () => {
-    const { out } = course(folder, ['cluster', 'status', '--json']);
-    const all: ClusterView['parts'] = JSON.parse(out).parts;
-    const own = all.filter((part) => part.own).map(({ exercise }) => exercise);
-    expect(own.sort()).toEqual(parts.map(({ id }) => id).sort());
-    expect(readFileSync(kept('real-apiserver/log'), 'utf8')).not.toContain('Too large resource');
-  });
+    it('rejects anonymous requests and a second start', async () => {
+      expect(await requestAnonymously()).toBe(401);
+      const second = course(folder, ['cluster', 'real-apiserver']);
+      expect(second).toMatchObject({ code: 2, err: expect.stringContaining('is already running') });
+    });
 
-  it('ends with its command, even if that is killed', async () => {
-    command.kill('SIGKILL');
-    await once(command, 'exit');
-    await expect.poll(askAsStranger, patience).toBe('ECONNREFUSED');
-  });
-});
+    it('serves from its cache at a revision created by a write to another resource', () => {
+      const revision = kubectl('create configmap a -o jsonpath={.metadata.resourceVersion}');
+      const url = `/api/v1/secrets?resourceVersion=${revision}&resourceVersionMatch=NotOlderThan`;
+      expect(kubectl(`get --raw ${url}`)).toContain('"kind":"SecretList"');
+    });
+
+    it('completes a rollout before and after a cluster restart', async () => {
+      const flags = [
+        '--secure-port=0',
+        '--leader-elect=false',
+        `--kubeconfig=${clusterPath('real.kubeconfig')}`,
+      ];
+      const controllersFlag = '--controllers=deployment,replicaset,serviceaccount';
+      controllers = new TiedProcess(
+        managerPath!,
+        [...flags, controllersFlag],
+        join(folder, 'controllers.log'),
+      );
+      kubectl('create deployment web --image=web:1 --replicas=3');
+      kubectl(
+        'patch deployment web -p {"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":3}}}}',
+      );
+      await rollOut('web:2');
+      expect(course(folder, ['cluster', 'down']).code).toBe(0);
+      expect(up().code).toBe(0);
+      await rollOut('web:3');
+    });
+
+    it('used the accepted solutions throughout and logged no cache errors', () => {
+      const { out } = course(folder, ['cluster', 'status', '--json']);
+      const allParts: ClusterView['parts'] = JSON.parse(out).parts;
+      const learnerParts = allParts.filter((part) => part.own).map(({ exercise }) => exercise);
+      expect(learnerParts.sort()).toEqual(parts.map(({ id }) => id).sort());
+      expect(readFileSync(clusterPath('real-apiserver/log'), 'utf8')).not.toContain(
+        'Too large resource',
+      );
+    });
+
+    it('exits with its parent command, even if the command is killed', async () => {
+      command.kill('SIGKILL');
+      await once(command, 'exit');
+      await expect.poll(requestAnonymously, pollOptions).toBe('ECONNREFUSED');
+    });
+  },
+);

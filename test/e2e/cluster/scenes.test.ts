@@ -13,8 +13,8 @@ import { reserveNetwork } from '../../support/own-network.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-scenes-'));
 const workspace = join(folder, 'my-cluster');
-const stars = readCatalog(courseRoot).filter(({ heart }) => heart);
-const warmUp = stars.find(({ id }) => id === 'start/warm-up')!;
+const corePathExercises = readCatalog(courseRoot).filter(({ heart }) => heart);
+const warmUp = corePathExercises.find(({ id }) => id === 'start/warm-up')!;
 
 beforeAll(() => {
   reserveNetwork(folder);
@@ -25,13 +25,16 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** With an accepted solution, which is not what the cluster has anyway. */
+/**
+ * Writes an accepted solution to the workspace. It differs from the reference solution, which the
+ * cluster would run anyway.
+ */
 function solve({ answerKey, file }: Exercise): void {
   const accepted = join(answerKey, 'accepted');
   cpSync(join(accepted, readdirSync(accepted).sort()[0]!), join(workspace, file));
 }
 
-function play(...name: string[]) {
+function playScene(...name: string[]) {
   const { code, out } = course(workspace, ['scene', ...name, '--json'], { XDG_STATE_HOME: folder });
   const events = out
     .trim()
@@ -41,7 +44,7 @@ function play(...name: string[]) {
   return { code, called, end: events.at(-1) };
 }
 
-/** The namespaces and nodes of scenes that are not on their way out. */
+/** Lists the namespaces and nodes that scenes created and that aren't being deleted. */
 async function listLeftovers(): Promise<string[]> {
   type List = { items: { metadata: { name: string; deletionTimestamp?: string } }[] };
   const cluster = (await findCluster(workspace))!;
@@ -54,7 +57,10 @@ async function listLeftovers(): Promise<string[]> {
   return all.filter(({ deletionTimestamp }) => !deletionTimestamp).map(({ name }) => name);
 }
 
-/** Sends a signal to the kubelet's scene after its first call. It then has seconds to go. */
+/**
+ * Signals the kubelet scene after its first call, while it still has several seconds to run.
+ * Returns its output.
+ */
 async function interrupt(signal: NodeJS.Signals): Promise<string> {
   const args = [builtFile('course.js'), 'scene', 'compute-pod-actions', '--json'];
   const child = spawn(process.execPath, args, { cwd: workspace });
@@ -67,27 +73,30 @@ async function interrupt(signal: NodeJS.Signals): Promise<string> {
   return out;
 }
 
-it('without a pass, a scene is simulated, says what to do and starts no cluster', async () => {
+it('simulates the scene of an unsolved exercise, says what to do next, and starts no cluster', async () => {
   expect(course(workspace, ['scene']).code).toBe(2);
   expect(course(workspace, ['scene', 'etcd/lease']).err).toContain('has no scene');
-  expect(play('warm-up')).toMatchObject({
+  expect(playScene('warm-up')).toMatchObject({
     code: 1,
     end: { ok: false, text: expect.stringContaining('npx course grade start/warm-up') },
   });
   expect(await findCluster(workspace)).toBeUndefined();
 });
 
-it.each(stars)('the scene of $id shows that file at work, and leaves nothing', async (exercise) => {
-  solve(exercise);
-  const { code, called, end } = play(exercise.id);
-  expect(end).toMatchObject({ ok: true });
-  expect(code).toBe(0);
-  expect(new Set(called)).toEqual(new Set([exercise.id]));
-  expect(await listLeftovers()).toEqual([]);
-});
+it.each(corePathExercises)(
+  'the scene for $id shows calls to that file and cleans up',
+  async (exercise) => {
+    solve(exercise);
+    const { code, called, end } = playScene(exercise.id);
+    expect(end).toMatchObject({ ok: true });
+    expect(code).toBe(0);
+    expect(new Set(called)).toEqual(new Set([exercise.id]));
+    expect(await listLeftovers()).toEqual([]);
+  },
+);
 
-it('in the finale, one Pod meets all eight parts', () => {
-  const { called, end } = play('finale');
+it('the finale follows one Pod through all eight parts', () => {
+  const { called, end } = playScene('finale');
   expect(end).toMatchObject({ ok: true });
   expect(called).toEqual([
     'controllers/replicaset',
@@ -101,26 +110,26 @@ it('in the finale, one Pod meets all eight parts', () => {
   ]);
 });
 
-it('the log of the cluster has the work of each of these parts', async () => {
+it('the cluster log records calls to each of those parts', async () => {
   const { happenings } = await (await findCluster(workspace))!.view();
-  const worked = happenings.flatMap((each) =>
+  const calledParts = happenings.flatMap((each) =>
     each.kind === 'work' ? Object.keys(each.calls) : [],
   );
-  const parts = stars.filter((each) => each !== warmUp).map(({ id }) => id);
-  expect(new Set(worked)).toEqual(new Set(parts));
+  const parts = corePathExercises.filter((each) => each !== warmUp).map(({ id }) => id);
+  expect(new Set(calledParts)).toEqual(new Set(parts));
 });
 
-it('Ctrl+C cleans up, and the next scene cleans up after one that was killed', async () => {
+it('cleans up on Ctrl+C, and cleans up after a killed scene on the next run', async () => {
   expect(await interrupt('SIGINT')).toContain('You stopped the scene.');
   expect(await listLeftovers()).toEqual([]);
   await interrupt('SIGKILL');
   expect(await listLeftovers()).toHaveLength(1);
   course(workspace, ['grade', warmUp.id]);
-  expect(play()).toMatchObject({ code: 0, called: Array(6).fill(warmUp.id) });
+  expect(playScene()).toMatchObject({ code: 0, called: Array(6).fill(warmUp.id) });
   expect(await listLeftovers()).toEqual([]);
 });
 
-it('a file that fails after its pass plays on a simulated cluster', () => {
+it('uses a simulated cluster for a file that passed earlier but now fails', () => {
   cpSync(join(warmUp.dir, 'stub.ts'), join(workspace, warmUp.file));
-  expect(play()).toMatchObject({ code: 1, end: { ok: false, outcome: 'wrong' } });
+  expect(playScene()).toMatchObject({ code: 1, end: { ok: false, outcome: 'wrong' } });
 });

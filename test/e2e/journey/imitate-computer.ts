@@ -1,4 +1,5 @@
-// Another computer inside this one: namespaces in which an ordinary user sees other programs, a home and a network of their own.
+// Emulates another machine using Linux namespaces, in which an unprivileged user gets a different
+// set of binaries, a home directory and a private network.
 import { execFileSync } from 'node:child_process';
 import {
   cpSync,
@@ -11,84 +12,99 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Computer } from './computers.ts';
+import type { HostProfile } from './computers.ts';
 
-/** What is copied to the computer. */
-export interface Programs {
-  /** The program itself. */
+/** Paths of the tools to copy to the emulated host. */
+export interface ToolPaths {
+  /** The Node binary. */
   readonly node: string;
-  /** The folder of the package. */
+  /** The npm package directory. */
   readonly npm: string;
   readonly kubectl: string;
 }
 
-/** How commands are run on a computer. */
-export interface Login {
-  /** The user's home, as it is seen from here. */
+/** Describes how to run commands on a host. */
+export interface HostAccess {
+  /** The user's home directory, as seen from the test process. */
   readonly home: string;
-  /** What stands before a command that is to run there. Only one with `online` reaches the registry. */
-  command(options?: { readonly online?: boolean }): string[];
-  /** The path there of a program of this computer, also if that computer lacks it. */
-  borrow(program: string): string;
-  /** Called when the course is installed in this folder. */
-  adapt(installed: string): void;
+  /**
+   * Returns the argv prefix that runs a command on the host. The npm registry is only reachable
+   * with `online`.
+   */
+  commandPrefix(options?: { readonly online?: boolean }): string[];
+  /**
+   * Returns the path, inside the host, of one of the real machine's binaries, even if the host's
+   * profile omits it.
+   */
+  getRealBinaryPath(program: string): string;
+  /** Called after the course has been installed in the given directory. */
+  afterInstall(installed: string): void;
 }
 
 const homeInside = '/home/learner';
-/** Where the imitation keeps the programs of this computer. It is below /usr, because a Pod sees nothing else. */
-const hiddenPrograms = '/usr/src';
-/** Where a Mac has what Linux tells in /proc, for `ps` and /dev/fd. It has as many letters as /proc. */
+/**
+ * Where the real machine's binaries are mounted. It's under /usr because that's all a Pod can see.
+ */
+const realBinDir = '/usr/src';
+/**
+ * Where procfs is mounted on the emulated Mac, for `ps` and /dev/fd. It must have the same length
+ * as "/proc".
+ */
 const hiddenProc = '/mnt/';
-const nobody = 65534;
+const nobodyId = 65534;
 
-/** Prepares the computer in an empty folder. Needs Linux with a working bubblewrap, `unshare` and `ip`. */
-export function imitateComputer(computer: Computer, programs: Programs, folder: string): Login {
+/**
+ * Sets up the emulated host in an empty directory. Requires Linux with a working bubblewrap,
+ * `unshare` and `ip`.
+ */
+export function emulateHost(profile: HostProfile, tools: ToolPaths, folder: string): HostAccess {
   for (const name of ['home', 'tmp', 'bin', 'opt/bin'])
     mkdirSync(join(folder, name), { recursive: true });
-  linkSystemPrograms(computer, join(folder, 'bin'));
-  copyPrograms(programs, join(folder, 'opt'), computer.isMac === true);
-  if (computer.isMac) copyPs(join(folder, 'opt'));
+  linkSystemBinaries(profile, join(folder, 'bin'));
+  copyTools(tools, join(folder, 'opt'), profile.isMac === true);
+  if (profile.isMac) copyPs(join(folder, 'opt'));
   const isRoot = process.getuid!() === 0;
-  if (isRoot) execFileSync('chown', ['-R', `${nobody}:${nobody}`, folder]);
-  const [uid, gid] = isRoot ? [nobody, nobody] : [process.getuid!(), process.getgid!()];
+  if (isRoot) execFileSync('chown', ['-R', `${nobodyId}:${nobodyId}`, folder]);
+  const [uid, gid] = isRoot ? [nobodyId, nobodyId] : [process.getuid!(), process.getgid!()];
   const asUser = isRoot ? ['setpriv', `--reuid=${uid}`, `--regid=${gid}`, '--clear-groups'] : [];
   return {
     home: join(folder, 'home'),
-    command: ({ online } = {}) => [
+    commandPrefix: ({ online } = {}) => [
       ...asUser,
-      ...(online ? [] : ownNetwork(computer)),
+      ...(online ? [] : privateNetworkArgs(profile)),
       ...['bwrap', '--unshare-user', '--uid', `${uid}`, '--gid', `${gid}`, '--cap-drop', 'ALL'],
       ...['--unshare-pid', '--die-with-parent', '--chdir', homeInside],
-      ...mounts(folder),
-      ...environment(),
-      ...(computer.isMac && !online ? withoutProc : ['--proc', '/proc', '--']),
+      ...mountArgs(folder),
+      ...environmentArgs(),
+      ...(profile.isMac && !online ? withoutProcArgs : ['--proc', '/proc', '--']),
     ],
-    borrow: (program) => join(hiddenPrograms, program),
-    adapt: (installed) => computer.isMac && takeMacBranches(installed),
+    getRealBinaryPath: (program) => join(realBinDir, program),
+    afterInstall: (installed) => profile.isMac && patchPlatformToDarwin(installed),
   };
 }
 
-function linkSystemPrograms({ has, scripts, isMac }: Computer, bin: string): void {
-  const own = { ...scripts, ...(isMac && { ps: 'LD_LIBRARY_PATH=/opt exec /opt/ps "$@"' }) };
-  const replaced = ['node', 'npm', 'npx', 'kubectl', ...Object.keys(own)];
+function linkSystemBinaries({ has, scripts, isMac }: HostProfile, bin: string): void {
+  const replacementScripts = {
+    ...scripts,
+    ...(isMac && { ps: 'LD_LIBRARY_PATH=/opt exec /opt/ps "$@"' }),
+  };
+  const replaced = ['node', 'npm', 'npx', 'kubectl', ...Object.keys(replacementScripts)];
   for (const name of readdirSync('/usr/bin')) {
     if (!has(name) || replaced.includes(name)) continue;
     const path = join('/usr/bin', name);
-    const target = lstatSync(path).isSymbolicLink()
-      ? readlinkSync(path)
-      : join(hiddenPrograms, name);
+    const target = lstatSync(path).isSymbolicLink() ? readlinkSync(path) : join(realBinDir, name);
     symlinkSync(target, join(bin, name));
   }
-  for (const [name, text] of Object.entries(own)) writeScript(join(bin, name), text);
+  for (const [name, text] of Object.entries(replacementScripts)) writeScript(join(bin, name), text);
 }
 
-function copyPrograms({ node, npm, kubectl }: Programs, opt: string, isMac: boolean): void {
+function copyTools({ node, npm, kubectl }: ToolPaths, opt: string, isMac: boolean): void {
   cpSync(node, join(opt, 'node'));
   cpSync(npm, join(opt, 'npm'), { recursive: true });
   cpSync(kubectl, join(opt, 'bin', 'kubectl'));
   for (const name of ['npm', 'npx'])
     symlinkSync(`/opt/npm/bin/${name}-cli.js`, join(opt, 'bin', name));
-  // Without /proc, Node knows its own path only if it is started by it.
+  // Without /proc, Node can only find its own path if it's started by that path.
   if (isMac) writeScript(join(opt, 'bin', 'node'), 'exec /opt/node "$@"');
   else symlinkSync('/opt/node', join(opt, 'bin', 'node'));
 }
@@ -97,22 +113,22 @@ function writeScript(path: string, text: string): void {
   writeFileSync(path, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
 }
 
-function ownNetwork({ isMac }: Computer): string[] {
+function privateNetworkArgs({ isMac }: HostProfile): string[] {
   const oneAddress = 'ip address del 127.0.0.1/8 dev lo && ip address add 127.0.0.1/32 dev lo';
   const steps = ['ip link set lo up', ...(isMac ? [oneAddress] : []), 'exec "$@"'];
   return ['unshare', '--map-root-user', '--net', 'sh', '-c', steps.join(' && '), 'sh'];
 }
 
-function mounts(folder: string): string[] {
+function mountArgs(folder: string): string[] {
   return [
     ...['--ro-bind', '/', '/', '--dev', '/dev', '--tmpfs', '/usr/local'],
-    ...['--ro-bind', '/usr/bin', hiddenPrograms, '--ro-bind', join(folder, 'bin'), '/usr/bin'],
+    ...['--ro-bind', '/usr/bin', realBinDir, '--ro-bind', join(folder, 'bin'), '/usr/bin'],
     ...['--ro-bind', join(folder, 'opt'), '/opt', '--bind', join(folder, 'tmp'), '/tmp'],
     ...['--tmpfs', '/home', '--bind', join(folder, 'home'), homeInside],
   ];
 }
 
-function environment(): string[] {
+function environmentArgs(): string[] {
   const variables = {
     HOME: homeInside,
     PATH: '/opt/bin:/usr/bin:/bin',
@@ -123,12 +139,15 @@ function environment(): string[] {
   return ['--clearenv', ...Object.entries(variables).flatMap((pair) => ['--setenv', ...pair])];
 }
 
-/** A Mac's `ps` needs no /proc. This is Linux's with its library, in which the name of that folder is replaced. */
+/**
+ * Copies Linux's `ps` and its library with "/proc" patched to the hidden mount, because `ps` on
+ * macOS works without /proc.
+ */
 function copyPs(opt: string): void {
   const [library] = /\S*\/libproc\S*/.exec(execFileSync('ldd', ['/usr/bin/ps']).toString())!;
   for (const path of ['/usr/bin/ps', library]) {
-    const changed = readFileSync(path, 'latin1').replaceAll('/proc', hiddenProc);
-    writeFileSync(join(opt, basename(path)), changed, { encoding: 'latin1', mode: 0o755 });
+    const patched = readFileSync(path, 'latin1').replaceAll('/proc', hiddenProc);
+    writeFileSync(join(opt, basename(path)), patched, { encoding: 'latin1', mode: 0o755 });
   }
 }
 
@@ -136,14 +155,17 @@ const linkDescriptors = ['stdin', 'stdout', 'stderr']
   .map((name, descriptor) => `ln -sfn fd/${descriptor} /dev/${name}`)
   .join(' && ');
 
-const withoutProc = [
+const withoutProcArgs = [
   ...['--proc', hiddenProc, '--tmpfs', '/proc', '--remount-ro', '/proc', '--', 'sh', '-c'],
   `ln -sfn ${hiddenProc}self/fd /dev/fd && ${linkDescriptors} && exec "$@"`,
   'sh',
 ];
 
-/** Only the course's own programs. Node, npm and the native programs stay those for Linux. */
-function takeMacBranches(installed: string): void {
+/**
+ * Replaces `process.platform` with "darwin" in the course's own bundles. Node, npm and native
+ * binaries remain the Linux ones.
+ */
+function patchPlatformToDarwin(installed: string): void {
   const dist = join(installed, 'dist');
   for (const name of readdirSync(dist, { recursive: true, encoding: 'utf8' })) {
     if (!/\.c?js$/.test(name)) continue;

@@ -1,15 +1,15 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Login } from './imitate-computer.ts';
+import type { HostAccess } from './imitate-computer.ts';
 
-/** This computer as it is, with a new home in an empty folder. */
-export function prepareThisComputer(folder: string): Login {
+/** Uses this machine without emulation, with a new home directory inside `folder`. */
+export function prepareLocalHost(folder: string): HostAccess {
   const home = join(folder, 'home');
   mkdirSync(home);
   const variables = [`HOME=${home}`, `PATH=${process.env.PATH}`, `SHELL=${process.env.SHELL}`];
   return {
     home,
-    command: () => [
+    commandPrefix: () => [
       'sh',
       '-c',
       'cd "$0" && exec "$@"',
@@ -19,7 +19,7 @@ export function prepareThisComputer(folder: string): Login {
       ...variables,
       'LANG=en_US.UTF-8',
     ],
-    borrow: (program) => program,
-    adapt: () => {},
+    getRealBinaryPath: (program) => program,
+    afterInstall: () => {},
   };
 }

@@ -1,4 +1,4 @@
-// A learner's way with nothing but Node, so that Windows can play it, too.
+// Runs a learner's first steps using only Node, so that the test also works on Windows.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,83 +12,86 @@ import { DevtoolsClient } from '../../../grader/debugging/testing/devtools-clien
 import { isWindows } from '../../../platform/windows/windows.ts';
 
 const warmUp = 'start/warm-up';
-const answer = readFileSync(join(courseRoot, 'grader/answer-keys', warmUp, 'reference.ts'), 'utf8');
+const solution = readFileSync(
+  join(courseRoot, 'grader/answer-keys', warmUp, 'reference.ts'),
+  'utf8',
+);
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'course journey é ')));
 const workspace = join(folder, 'my-cluster');
-/** Lets pipes pass for a terminal, because Node has none to give on Windows. */
-const asTerminal = `data:text/javascript,
+/** Makes pipes look like a terminal, because Node can't create one on Windows. */
+const fakeTtyModule = `data:text/javascript,
   Object.assign(process.stdin, { isTTY: true, setRawMode() {} });
   Object.assign(process.stdout, { isTTY: true, columns: 80, rows: 24, getColorDepth: () => 1 });`;
-const started: ChildProcess[] = [];
+const children: ChildProcess[] = [];
 
 afterEach(() => {
-  for (const child of started.splice(0)) child.kill();
+  for (const child of children.splice(0)) child.kill();
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 10 }));
 
 function start(args: string[], nodeFlags: string[] = []) {
-  // With CI set, Ink draws only its last picture.
+  // When CI is set, Ink only renders the last frame.
   const env = { ...process.env, CI: 'false', TERM: 'xterm', NO_COLOR: '1' };
-  const words = [...nodeFlags, builtFile('course.js'), ...args];
-  const child = spawn(process.execPath, words, { cwd: folder, env });
-  started.push(child);
-  let printed = '';
+  const argv = [...nodeFlags, builtFile('course.js'), ...args];
+  const child = spawn(process.execPath, argv, { cwd: folder, env });
+  children.push(child);
+  let rawOutput = '';
   for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', (text) => (printed += text));
-  const said = () => stripVTControlCharacters(printed);
-  const ended = once(child, 'close').then(([code]) => ({ code, said: said() }));
-  return { said, ended, press: (key: string) => child.stdin.write(key) };
+    stream.setEncoding('utf8').on('data', (text) => (rawOutput += text));
+  const output = () => stripVTControlCharacters(rawOutput);
+  const exited = once(child, 'close').then(([code]) => ({ code, output: output() }));
+  return { output, exited, press: (key: string) => child.stdin.write(key) };
 }
 
 async function expectCourse(args: string[], code: number, text: string): Promise<void> {
-  const { ended } = start(args);
-  expect(await ended).toEqual({ code, said: expect.stringContaining(text) });
+  const { exited } = start(args);
+  expect(await exited).toEqual({ code, output: expect.stringContaining(text) });
 }
 
 function save(text: string): void {
   writeFileSync(join(workspace, `${warmUp}.ts`), text.replaceAll('\n', '\r\n'));
 }
 
-it('launch makes the workspace, plays the warm-up, and grades a save', async () => {
-  const { said, press, ended } = start(['launch'], ['--import', asTerminal]);
-  await expect.poll(said).toContain('Enter create');
+it('launch creates the workspace, plays the warm-up scene, and grades on save', async () => {
+  const { output, press, exited } = start(['launch'], ['--import', fakeTtyModule]);
+  await expect.poll(output).toContain('Enter create');
   press('\r');
-  await expect.poll(said).toContain('node-1 is overloaded');
-  save(answer);
-  await expect.poll(said).toMatch(/100 of 100/);
+  await expect.poll(output).toContain('node-1 is overloaded');
+  save(solution);
+  await expect.poll(output).toMatch(/100 of 100/);
   press('q');
-  expect((await ended).code).toBe(0);
+  expect((await exited).code).toBe(0);
 });
 
-it('a lesson is printed', () => expectCourse(['read', 'etcd/revisions'], 0, 'revision'));
+it('read prints a lesson', () => expectCourse(['read', 'etcd/revisions'], 0, 'revision'));
 
-it('a failure has its line', async () => {
+it('grade reports the line of a failure', async () => {
   save('export function chooseNode() {\n  throw new Error("not yet");\n}\n');
   await expectCourse(['grade', warmUp], 1, 'start/warm-up.ts:2');
 });
 
-it('a debugger stops in the file', async () => {
-  const { said, ended } = start(['debug', warmUp, '--port', '0']);
+it("debug pauses in the learner's file", async () => {
+  const { output, exited } = start(['debug', warmUp, '--port', '0']);
   const waiting = /Waiting for a debugger on 127\.0\.0\.1:(\d+)/;
-  await expect.poll(said).toMatch(waiting);
-  const client = await DevtoolsClient.connect(Number(waiting.exec(said())![1]));
+  await expect.poll(output).toMatch(waiting);
+  const client = await DevtoolsClient.connect(Number(waiting.exec(output())![1]));
   await client.release();
-  expect((await ended).code).toBe(1);
+  expect((await exited).code).toBe(1);
   expect(client.pauses).toMatchObject([{ name: 'chooseNode', line: 2 }]);
 });
 
-it('hand-in makes its file', async () => {
-  save(answer);
+it('hand-in creates the archive', async () => {
+  save(solution);
   await expectCourse(['hand-in'], 0, 'hand-in.zip');
   expect(readFileSync(join(folder, 'hand-in.zip'), 'latin1')).toContain(`${warmUp}.ts`);
 });
 
-it.runIf(isWindows)('an endless loop is ended', async () => {
+it.runIf(isWindows)('an infinite loop times out', async () => {
   save('export function chooseNode() {\n  for (;;);\n}\n');
   await expectCourse(['grade', warmUp, '--json'], 1, 'timed-out');
 });
 
-it.runIf(isWindows)('the cluster and the sandbox say that they need WSL', async () => {
+it.runIf(isWindows)('the cluster and the sandbox report that they need WSL', async () => {
   await expectCourse(['cluster', 'up'], 2, 'the cluster needs WSL');
   await expectCourse(['doctor'], 0, 'the sandbox requires WSL');
 });

@@ -6,19 +6,19 @@ web-7d4f   1/1     Running
 old        0/1     Pending
 `;
 
-it('finds nothing missing in what the output shows, whatever the columns', () => {
+it('returns null if all lines appear, regardless of column widths', () => {
   expect(findMissingLine(['NAME READY STATUS', 'web-…   1/1 Running'], output)).toBeNull();
   expect(findMissingLine(['NAME …', '…', 'old 0/1 Pending'], output)).toBeNull();
 });
 
-it('names the line that is not there, or not in this order', () => {
+it('returns the first line that is missing or out of order', () => {
   expect(findMissingLine(['web-… 0/1 …'], output)).toBe('web-… 0/1 …');
   expect(findMissingLine(['old 0/1 Pending', 'web-… 1/1 Running'], output)).toBe(
     'web-… 1/1 Running',
   );
 });
 
-it('takes signs for what they are', () => {
+it('treats regex metacharacters literally', () => {
   expect(findMissingLine(['a.c'], 'abc')).toBe('a.c');
   expect(findMissingLine(['(a) [b]'], '(a)  [b]')).toBeNull();
 });

@@ -1,24 +1,26 @@
 /**
- * The first of these lines that an output does not show, in their order; null when it shows them all. `…` in a line stands for
- * anything, and columns can be wider or narrower.
+ * Returns the first expected line that doesn't appear in the output in order, or null if they all
+ * do. `…` matches any text, and column widths are ignored.
  */
 export function findMissingLine(expected: readonly string[], output: string): string | null {
-  const rows = output.split('\n').map(joinColumns);
+  const rows = output.split('\n').map(collapseWhitespace);
   let from = 0;
   for (const line of expected) {
-    const pattern = new RegExp(`^${joinColumns(line).split('…').map(escapeSigns).join('.*')}$`);
+    const pattern = new RegExp(
+      `^${collapseWhitespace(line).split('…').map(escapeRegExp).join('.*')}$`,
+    );
     const at = rows.findIndex((row, i) => i >= from && pattern.test(row));
     if (at < 0) return line;
-    // A line that stands for any number of lines takes none: the next one may be anywhere below.
+    // A line with only `…` matches any number of lines, including none, so it consumes nothing.
     from = line.trim() === '…' ? from : at + 1;
   }
   return null;
 }
 
-function joinColumns(line: string): string {
+function collapseWhitespace(line: string): string {
   return line.trim().replace(/\s+/g, ' ');
 }
 
-function escapeSigns(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }

@@ -15,123 +15,151 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { planAddresses } from '../../../cluster/kubernetes/live/addresses.ts';
 import type { TryStep } from '../../../content/lesson.ts';
 import { reserveNetwork } from '../../support/own-network.ts';
-import { course, TypedCommand, type User } from './typed-command.ts';
+import { cliPath, LessonCommand, type User } from './typed-command.ts';
 
-/** A reader waits, too, until Pods run, until an autoscaler has new numbers, or 50 seconds for a lost node. */
-const patienceMs = 120_000;
-const pauseMs = 500;
-/** Where lessons reach Ingresses and names, and how the addresses of Services and Pods begin. */
-const usualDoors = [':8880', '@127.0.0.1 -p 8053', ...listPrefixes(0)];
-const nobody = 65534;
-const forbidden = '#!/bin/sh\necho "bwrap: setting up uid map: Permission denied" >&2\nexit 1\n';
+/**
+ * Long enough for what a reader also waits for: Pods starting, new autoscaler metrics, or the 50
+ * seconds until a node counts as lost.
+ */
+const timeoutMs = 120_000;
+const retryDelayMs = 500;
+/**
+ * The addresses that lessons use: the Ingress port, the DNS server, and the Service and Pod IP
+ * prefixes.
+ */
+const defaultAddresses = [':8880', '@127.0.0.1 -p 8053', ...listPrefixes(0)];
+const nobodyId = 65534;
+const blockedBwrapScript =
+  '#!/bin/sh\necho "bwrap: setting up uid map: Permission denied" >&2\nexit 1\n';
 
-/** A new cluster as a reader has it, for the commands of one lesson. */
-export class TrialCluster {
+/** A fresh cluster, set up like a reader's, for running one lesson's commands. */
+export class LessonCluster {
   readonly #home = mkdtempSync(join(tmpdir(), 'course-try-'));
-  readonly #left: TypedCommand[] = [];
-  /** Those that were the last of their fence, and go on until the lesson ends. */
-  readonly #lasting: TypedCommand[] = [];
+  readonly #background: LessonCommand[] = [];
+  /** Background commands that came last in their code block. They run until the lesson ends. */
+  readonly #longRunning: LessonCommand[] = [];
   readonly #environment: NodeJS.ProcessEnv;
-  /** Another cluster of this computer can have the doors that the lessons name. */
-  readonly #ownDoors: readonly string[];
+  /**
+   * This cluster's equivalents of `defaultAddresses`, which another cluster on this machine may be
+   * using.
+   */
+  readonly #addresses: readonly string[];
 
   readonly #user: User;
 
-  /** Without `walls`, bubblewrap is forbidden as on Ubuntu, and the reader is an ordinary user, also if root runs the test. */
-  constructor(kubectl: string, walls = true) {
-    const programs = join(this.#home, 'programs');
-    mkdirSync(programs);
-    this.#user = walls || process.getuid!() !== 0 ? {} : { uid: nobody, gid: nobody };
+  /**
+   * If `useBubblewrap` is false, bubblewrap is blocked as it is on Ubuntu, and commands run as an
+   * unprivileged user even if the test runs as root.
+   */
+  constructor(kubectl: string, useBubblewrap = true) {
+    const binDir = join(this.#home, 'programs');
+    mkdirSync(binDir);
+    this.#user = useBubblewrap || process.getuid!() !== 0 ? {} : { uid: nobodyId, gid: nobodyId };
     const network = reserveNetwork(join(this.#home, '.local', 'state'));
-    if (this.#user.uid) execFileSync('chown', ['-R', `${nobody}:${nobody}`, this.#home]);
-    // Another user cannot follow a link into root's home.
-    (this.#user.uid ? copyFileSync : symlinkSync)(kubectl, join(programs, 'kubectl'));
-    if (!walls) writeFileSync(join(programs, 'bwrap'), forbidden, { mode: 0o755 });
-    const PATH = `${programs}${delimiter}${process.env.PATH}`;
+    if (this.#user.uid) execFileSync('chown', ['-R', `${nobodyId}:${nobodyId}`, this.#home]);
+    // Another user can't follow a symlink into root's home directory.
+    (this.#user.uid ? copyFileSync : symlinkSync)(kubectl, join(binDir, 'kubectl'));
+    if (!useBubblewrap) writeFileSync(join(binDir, 'bwrap'), blockedBwrapScript, { mode: 0o755 });
+    const PATH = `${binDir}${delimiter}${process.env.PATH}`;
     this.#environment = { PATH, HOME: this.#home, KUBECACHEDIR: join(this.#home, 'cache') };
-    this.#course('init', 'my-cluster');
-    const told = this.#course('cluster', 'up');
-    this.#ownDoors = [
-      /shop\.localhost(:\d+)/.exec(told)![1]!,
-      /@[\d.]+( -p \d+)?/.exec(told)![0],
+    this.#runCourse('init', 'my-cluster');
+    const upOutput = this.#runCourse('cluster', 'up');
+    this.#addresses = [
+      /shop\.localhost(:\d+)/.exec(upOutput)![1]!,
+      /@[\d.]+( -p \d+)?/.exec(upOutput)![0],
       ...listPrefixes(network),
     ];
-    for (const [line, name] of this.#course('cluster', 'env').matchAll(/^export (\w+)=.*/gm))
-      this.#environment[name!] = this.#valueAfter(line, name!);
+    for (const [line, name] of this.#runCourse('cluster', 'env').matchAll(/^export (\w+)=.*/gm))
+      this.#environment[name!] = this.#readVariableAfter(line, name!);
   }
 
-  /** Types the commands of one fence, one after the other. Says which line was not shown; null when all were. */
-  async type(steps: readonly TryStep[]): Promise<string | null> {
-    for (const step of steps.map((each) => this.#atOwnDoor(each))) {
+  /**
+   * Runs the commands of one code block in order. Returns a description of the first missing output
+   * line, or null if all appeared.
+   */
+  async runSteps(steps: readonly TryStep[]): Promise<string | null> {
+    for (const step of steps.map((each) => this.#substituteAddresses(each))) {
       const exported = /^export (\w+)=/.exec(step.command)?.[1];
-      if (exported) this.#environment[exported] = this.#valueAfter(step.command, exported);
-      const missing = exported ? null : await this.#typeUntilShown(step);
+      if (exported) this.#environment[exported] = this.#readVariableAfter(step.command, exported);
+      const missing = exported ? null : await this.#runUntilOutputMatches(step);
       if (missing !== null) return missing;
     }
-    const lasting = steps.at(-1)?.command.endsWith('&') ? this.#left.pop() : undefined;
-    if (lasting) this.#lasting.push(lasting);
-    for (const running of this.#left.splice(0)) {
-      const missing = await running.waitFor();
-      running.end();
+    const longRunning = steps.at(-1)?.command.endsWith('&') ? this.#background.pop() : undefined;
+    if (longRunning) this.#longRunning.push(longRunning);
+    for (const running of this.#background.splice(0)) {
+      const missing = await running.waitForExpectedOutput();
+      running.kill();
       if (missing !== null) return missing;
     }
-    return lasting ? lasting.waitFor() : null;
+    return longRunning ? longRunning.waitForExpectedOutput() : null;
   }
 
   close(): void {
-    for (const running of [...this.#left, ...this.#lasting]) running.end();
-    // A lesson can have made a second workspace.
+    for (const running of [...this.#background, ...this.#longRunning]) running.kill();
+    // A lesson may have created a second workspace.
     for (const name of readdirSync(this.#home)) {
       const workspace = join(this.#home, name);
       if (existsSync(join(workspace, '.course')))
-        this.#course('cluster', 'down', '--delete', '--workspace', workspace);
+        this.#runCourse('cluster', 'down', '--delete', '--workspace', workspace);
     }
     rmSync(this.#home, { recursive: true, force: true });
   }
 
-  /** As a reader does it who has looked into `cluster status`. */
-  #atOwnDoor({ command, shows }: TryStep): TryStep {
-    const mend = (text: string) =>
-      usualDoors.reduce((mended, door, i) => mended.replaceAll(door, this.#ownDoors[i]!), text);
-    return { command: mend(command), shows: shows.map(mend) };
+  /** Substitutes this cluster's addresses, as a reader would after checking `cluster status`. */
+  #substituteAddresses({ command, shows }: TryStep): TryStep {
+    const substitute = (text: string) =>
+      defaultAddresses.reduce(
+        (result, address, i) => result.replaceAll(address, this.#addresses[i]!),
+        text,
+      );
+    return { command: substitute(command), shows: shows.map(substitute) };
   }
 
-  #start(step: TryStep): TypedCommand {
-    return new TypedCommand(step, this.workspace, this.#environment, patienceMs, this.#user);
+  #start(step: TryStep): LessonCommand {
+    return new LessonCommand(step, this.workspace, this.#environment, timeoutMs, this.#user);
   }
 
-  /** Readers see that a watch runs before they type the next command. etcdctl does not show that, so its watch gets a revision. */
-  async #leaveRunning({ command, shows }: TryStep): Promise<null> {
+  /**
+   * Starts a background command and waits for its first output, as a reader would. `etcdctl watch`
+   * prints nothing at startup, so it gets an explicit revision instead.
+   */
+  async #startInBackground({ command, shows }: TryStep): Promise<null> {
     const isSilent = /^etcdctl watch (?!.*--rev)/.test(command);
-    const typed = isSilent
+    const commandLine = isSilent
       ? command.replace('watch', `watch --rev=${this.#nextRevision()}`)
       : command;
-    const running = this.#start({ command: typed, shows });
-    this.#left.push(running);
-    if (!isSilent) await running.waitForOutput();
+    const running = this.#start({ command: commandLine, shows });
+    this.#background.push(running);
+    if (!isSilent) await running.waitForAnyOutput();
     return null;
   }
 
   #nextRevision(): number {
-    const answer = this.#valueAfter('answer=$(etcdctl get any -w json)', 'answer');
-    return JSON.parse(answer).header.revision + 1;
+    const response = this.#readVariableAfter('answer=$(etcdctl get any -w json)', 'answer');
+    return JSON.parse(response).header.revision + 1;
   }
 
-  /** A command that ends is typed again while it does not show its lines, if it only reads. One with `&` at its end goes on. */
-  async #typeUntilShown(step: TryStep): Promise<string | null> {
-    if (step.command.endsWith('&')) return this.#leaveRunning(step);
-    const ends = Date.now() + patienceMs;
+  /**
+   * Runs a step, retrying a read-only command until the expected output appears. A command ending
+   * in `&` runs in the background.
+   */
+  async #runUntilOutputMatches(step: TryStep): Promise<string | null> {
+    if (step.command.endsWith('&')) return this.#startInBackground(step);
+    const deadline = Date.now() + timeoutMs;
     for (;;) {
       const running = this.#start(step);
-      const missing = await running.waitFor();
-      running.end();
-      if (missing === null || !onlyReads(step.command) || Date.now() > ends) return missing;
-      await sleep(pauseMs);
+      const missing = await running.waitForExpectedOutput();
+      running.kill();
+      if (missing === null || !isReadOnly(step.command) || Date.now() > deadline) return missing;
+      await sleep(retryDelayMs);
     }
   }
 
-  /** What a reader exports holds for all later commands. */
-  #valueAfter(command: string, variable: string): string {
+  /**
+   * Runs a command and returns a shell variable's value afterward, so that exports can carry over
+   * to later commands.
+   */
+  #readVariableAfter(command: string, variable: string): string {
     const options = {
       ...this.#user,
       cwd: this.workspace,
@@ -141,30 +169,33 @@ export class TrialCluster {
     return execFileSync('bash', ['--norc', '-c', `${command}; printf %s "$${variable}"`], options);
   }
 
-  /** Where the reader types. */
+  /** The working directory for commands. */
   get workspace(): string {
-    const made = join(this.#home, 'my-cluster');
-    return existsSync(made) ? made : this.#home;
+    const path = join(this.#home, 'my-cluster');
+    return existsSync(path) ? path : this.#home;
   }
 
-  #course(...args: string[]): string {
+  #runCourse(...args: string[]): string {
     const options = {
       ...this.#user,
       cwd: this.workspace,
       env: this.#environment,
       encoding: 'utf8',
     } as const;
-    return execFileSync(process.execPath, [course, ...args], options);
+    return execFileSync(process.execPath, [cliPath, ...args], options);
   }
 }
 
-/** `127.96.` and `127.244.` in the first network. */
+/**
+ * Returns the Service and Pod IP prefixes of a network, such as `127.96.` and `127.244.` for the
+ * first one.
+ */
 function listPrefixes(network: number): string[] {
   const { services, pods } = planAddresses(network);
   return [services, pods].map((range) => range.replace('0.0/16', ''));
 }
 
-function onlyReads(command: string): boolean {
+function isReadOnly(command: string): boolean {
   return /^(?:kubectl (?:get|describe|logs|top|events|exec \S+ -- curl)|etcdctl (?:get|endpoint|member)|curl|dig|npx course cluster (?:get|logs)) /.test(
     command,
   );

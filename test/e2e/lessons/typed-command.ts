@@ -4,35 +4,36 @@ import type { TryStep } from '../../../content/lesson.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { findMissingLine } from './missing-line.ts';
 
-/** What `npx course` runs. */
-export const course = builtFile('course.js');
+/** The script that `npx course` runs. */
+export const cliPath = builtFile('course.js');
 
-/** Who types; empty: the user of the test. */
+/** The user to run commands as. Empty means the user running the test. */
 export interface User {
   readonly uid?: number;
   readonly gid?: number;
 }
 
-/** A command that was typed. */
-export class TypedCommand {
+/** A running shell command from a lesson, along with the output that the lesson says it prints. */
+export class LessonCommand {
   readonly #step: TryStep;
   readonly #child: ChildProcess;
   #output = '';
-  #hasEnded = false;
+  #hasExited = false;
 
   constructor(
     step: TryStep,
     cwd: string,
     env: NodeJS.ProcessEnv,
-    private readonly patienceMs: number,
+    private readonly timeoutMs: number,
     user: User = {},
   ) {
     this.#step = step;
-    const typed = step.command
+    const commandLine = step.command
       .replace(/\s*&$/, '')
-      .replace(/^npx course /, `'${process.execPath}' '${course}' `);
-    // A group of its own, so that a watch ends with its shell. One pipe, because two would not keep the order of the lines.
-    this.#child = spawn('bash', ['--norc', '-c', `exec 2>&1; ${typed}`], {
+      .replace(/^npx course /, `'${process.execPath}' '${cliPath}' `);
+    // Use a separate process group so that a watch is killed with its shell, and a single pipe to
+    // keep stdout and stderr in order.
+    this.#child = spawn('bash', ['--norc', '-c', `exec 2>&1; ${commandLine}`], {
       ...user,
       cwd,
       env,
@@ -44,35 +45,38 @@ export class TypedCommand {
         this.#output += chunk;
       });
     this.#child.once('close', () => {
-      this.#hasEnded = true;
+      this.#hasExited = true;
     });
   }
 
-  /** Waits until the lines were shown, and without any until it has ended. Says what is missing, with what came instead. */
-  async waitFor(): Promise<string | null> {
+  /**
+   * Waits until the expected lines appear or, if there are none, until the command exits. Returns
+   * null on success, or a message with the missing line and the actual output.
+   */
+  async waitForExpectedOutput(): Promise<string | null> {
     const { command, shows } = this.#step;
-    const ends = Date.now() + this.patienceMs;
+    const deadline = Date.now() + this.timeoutMs;
     for (;;) {
       const missing = findMissingLine(shows, this.#output);
-      if (missing === null && (shows.length > 0 || this.#hasEnded)) return null;
-      if (this.#hasEnded || Date.now() > ends)
+      if (missing === null && (shows.length > 0 || this.#hasExited)) return null;
+      if (this.#hasExited || Date.now() > deadline)
         return `$ ${command}\nshould show: ${missing ?? 'its end'}\n${this.#output}`;
       await sleep(50);
     }
   }
 
-  /** Waits until it has shown anything. */
-  async waitForOutput(): Promise<void> {
-    const ends = Date.now() + this.patienceMs;
-    while (this.#output === '' && !this.#hasEnded && Date.now() < ends) await sleep(50);
+  /** Waits until the command prints something, exits or times out. */
+  async waitForAnyOutput(): Promise<void> {
+    const deadline = Date.now() + this.timeoutMs;
+    while (this.#output === '' && !this.#hasExited && Date.now() < deadline) await sleep(50);
   }
 
-  end(): void {
-    if (this.#hasEnded) return;
+  kill(): void {
+    if (this.#hasExited) return;
     try {
       process.kill(-this.#child.pid!, 'SIGTERM');
     } catch {
-      // It has just ended.
+      // It has already exited.
     }
   }
 }

@@ -1,4 +1,5 @@
-// One cluster of an ordinary user whose bubblewrap is forbidden: the manual's first example, the warnings, and each goal.
+// Tests the manual's first example, the warnings and every goal on one cluster, run by an
+// unprivileged user with bubblewrap blocked.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -14,53 +15,54 @@ import {
 import { courseRoot } from '../../../grader/index.ts';
 import { findOnPath } from '../../../grader/sandbox/host.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
-import { TrialCluster } from './trial-cluster.ts';
+import { LessonCluster } from './trial-cluster.ts';
 
 const kubectl = (await findClients(newest))?.kubectl ?? '';
 const hasTools = kubectl !== '' && Boolean(findOnPath('curl'));
 if (!hasTools)
   console.warn('SKIPPED: a cluster without bubblewrap, because kubectl or curl is missing');
 
-/** A throwaway goal would break the cluster for those after it. A task that builds has no plays.ts. */
+/** A throwaway goal would break the cluster for later goals, and build goals have no plays.ts. */
 const goals = readGoals(courseRoot).filter(
   ({ kind, throwaway }) => kind === 'repair' && !throwaway,
 );
 
 describe.skipIf(!hasTools)('without bubblewrap', () => {
-  let trial: TrialCluster;
+  let lessonCluster: LessonCluster;
   beforeAll(() => {
-    trial = new TrialCluster(kubectl, false);
+    lessonCluster = new LessonCluster(kubectl, false);
   });
-  afterAll(() => trial.close());
+  afterAll(() => lessonCluster.close());
 
-  async function see(command: string, ...shows: string[]): Promise<void> {
-    expect(await trial.type([{ command, shows }])).toBeNull();
+  async function expectOutput(command: string, ...shows: string[]): Promise<void> {
+    expect(await lessonCluster.runSteps([{ command, shows }])).toBeNull();
   }
 
-  it('the first example of the manual works', async () => {
+  it('the first example in the manual works', async () => {
     const manual = readFileSync(join(courseRoot, 'docs/cluster.md'), 'utf8');
     const [, example = ''] = manual.split('```');
-    for (const [command] of example.matchAll(/^kubectl [^#\n]*/gm)) await see(command.trim());
-    await see(
+    for (const [command] of example.matchAll(/^kubectl [^#\n]*/gm))
+      await expectOutput(command.trim());
+    await expectOutput(
       "curl $(kubectl get service web -o 'jsonpath={.spec.clusterIP}')",
       'web-… answers GET /',
     );
   });
 
-  it('doctor starts a Pod, and has a command for Ubuntu', async () => {
-    await see(
+  it('doctor starts a Pod and suggests a fix for Ubuntu', async () => {
+    await expectOutput(
       'npx course doctor',
       "- pods a Pod started and responded. Pods aren't isolated…",
       'To do: … sudo …',
     );
   });
 
-  it('kubectl warns of what is not confined, and of what is not at its place', async () => {
-    await see(
+  it('kubectl warns about unsandboxed commands and relocated mounts', async () => {
+    await expectOutput(
       'kubectl run own --image=busybox -- sleep 600',
       `Warning: commands in container "own" aren't sandboxed…`,
     );
-    await see(
+    await expectOutput(
       'kubectl exec deployment/web -- echo hello',
       "Warning: this command isn't sandboxed…",
       'hello',
@@ -72,37 +74,37 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
       volumeMounts: [{ name: 'v', mountPath: '/data' }],
     };
     const spec = { containers: [container], volumes: [{ name: 'v', emptyDir: {} }] };
-    await see(
+    await expectOutput(
       `kubectl run files --image=nginx --overrides='${JSON.stringify({ spec })}'`,
       'Warning: …/data at $POD_FILES/data',
       'Warning: …ignores spec.containers.workingDir',
     );
-    await see(
+    await expectOutput(
       'kubectl run plain --image=http-echo -- -text=hi 2>&1 | head -1',
       'pod/plain created',
     );
-    await see('kubectl delete deployments,pods --all --now');
+    await expectOutput('kubectl delete deployments,pods --all --now');
   });
 
   it.each(goals.filter((goal) => !needsBubblewrap(goal)))(
-    'the goal $name is reached by its solution',
-    (goal) => playSolution(goal, trial),
+    'the solution to $name reaches the goal',
+    (goal) => runSolution(goal, lessonCluster),
   );
 });
 
-const confined = goals.filter(needsBubblewrap);
+const bubblewrapGoals = goals.filter(needsBubblewrap);
 
-describe.runIf(hasTools && confined.length > 0 && (await canIsolatePods()))(
+describe.runIf(hasTools && bubblewrapGoals.length > 0 && (await canIsolatePods()))(
   'with bubblewrap',
   () => {
-    let trial: TrialCluster;
+    let lessonCluster: LessonCluster;
     beforeAll(() => {
-      trial = new TrialCluster(kubectl);
+      lessonCluster = new LessonCluster(kubectl);
     });
-    afterAll(() => trial.close());
+    afterAll(() => lessonCluster.close());
 
-    it.each(confined)('the goal $name is reached by its solution', (goal) =>
-      playSolution(goal, trial),
+    it.each(bubblewrapGoals)('the solution to $name reaches the goal', (goal) =>
+      runSolution(goal, lessonCluster),
     );
   },
 );
@@ -111,8 +113,8 @@ function needsBubblewrap({ needs = [] }: Goal): boolean {
   return needs.includes('bubblewrap');
 }
 
-async function playSolution(goal: Goal, trial: TrialCluster): Promise<void> {
-  const { request, accessContainer } = (await findCluster(trial.workspace))!;
+async function runSolution(goal: Goal, lessonCluster: LessonCluster): Promise<void> {
+  const { request, accessContainer } = (await findCluster(lessonCluster.workspace))!;
   const player = { meanwhile: async () => {} };
   const pause = () => sleep(250).then(() => player.meanwhile());
   const rules = await loadRules(goal.name);

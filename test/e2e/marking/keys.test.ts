@@ -1,4 +1,4 @@
-// One person marks a section with the keyboard, faster than the server answers.
+// One teacher marks a section using the keyboard, typing faster than the server responds.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,17 +25,17 @@ dee,Dee Rees,A
 eve,Eve Arnold,B
 `;
 
-describe.skipIf(!browser)('marking by keys', () => {
+describe.skipIf(!browser)('marking with the keyboard', () => {
   let course: CourseClass;
   let marking: MarkingServer;
   let page: BrowserPage;
 
   beforeAll(async () => {
     const reference = readFileSync(join(taints.answerKey, 'reference.ts'), 'utf8');
-    const wrong = `${reference.replace('===', '!==')}// <img src=x>\n`;
+    const buggy = `${reference.replace('===', '!==')}// <img src=x>\n`;
     writeFiles(folder, {
-      [`class/ada/${taints.file}`]: wrong,
-      [`class/ben/${taints.file}`]: wrong,
+      [`class/ada/${taints.file}`]: buggy,
+      [`class/ben/${taints.file}`]: buggy,
       [`class/cy/${taints.file}`]: `${reference}}\n`,
       'class/dee.zip': 'PK\x03\x04 cut off',
       'class/assignment.json': JSON.stringify({ exercises: { [taints.id]: 10 } }),
@@ -55,15 +55,15 @@ describe.skipIf(!browser)('marking by keys', () => {
   });
 
   const readText = (selector: string) =>
-    page.read(`document.querySelector('${selector}')?.innerText`);
-  const shows = (text: string) =>
+    page.evaluate(`document.querySelector('${selector}')?.innerText`);
+  const waitForText = (text: string) =>
     page.waitFor(`document.body.innerText.includes(${JSON.stringify(text)})`);
 
   async function press(...keys: string[]): Promise<void> {
     for (const key of keys) await page.press(key);
   }
 
-  it('shows coloured code as text, whose lines they are, and the whole failure', async () => {
+  it('shows escaped, highlighted code, which lines the learner wrote, and the full failure', async () => {
     expect(await readText('.line .hljs-keyword')).toBeTruthy();
     expect(await readText('main')).toContain('// <img src=x>');
     expect(await readText('.line:not(.own)')).toBeTruthy();
@@ -71,16 +71,16 @@ describe.skipIf(!browser)('marking by keys', () => {
     expect(await readText('aside details pre')).toMatch(/expected/i);
   });
 
-  it('counts and walks only the chosen section', async () => {
-    await shows('0 of 4 marked');
-    await page.read(
+  it('counts and navigates only the selected section', async () => {
+    await waitForText('0 of 4 marked');
+    await page.evaluate(
       "(s => { s.value = 'A'; s.onchange(); })(document.querySelector('nav select'))",
     );
-    await shows('0 of 3 marked');
-    await shows('Wentworth, 1 of 3');
+    await waitForText('0 of 3 marked');
+    await waitForText('Wentworth, 1 of 3');
   });
 
-  it('gives each key to the work that it was meant for', async () => {
+  it('applies each keystroke to the submission that it was meant for', async () => {
     await press('o', ...'Nice', 'Escape', 'g', '8', 'Escape', 'j', 'c', ...'Why?', 'Escape');
     let resolve = () => {};
     const promise = new Promise<void>((done) => {
@@ -91,8 +91,8 @@ describe.skipIf(!browser)('marking by keys', () => {
     await press('m', 'g', '3', 'Tab', ...'Close', 'Escape', 'o', ...'One too manyy', 'Backspace');
     await press('Escape', 'm');
     resolve();
-    await shows('Dee Rees, 3 of 3');
-    await shows('2 of 3 marked');
+    await waitForText('Dee Rees, 3 of 3');
+    await waitForText('2 of 3 marked');
     const [ada, , cy] = (await course.gradebook()).rows;
     expect(ada).toMatchObject({ comment: 'Nice', total: 8, marked: true });
     expect(cy).toMatchObject({ comment: 'One too many', total: 3, marked: true });
@@ -100,11 +100,11 @@ describe.skipIf(!browser)('marking by keys', () => {
     expect(await course.store.data.adjustments.comments()).toMatchObject([{ text: 'Why?' }]);
   });
 
-  it('tells why there is no grade, and why no test ran', async () => {
+  it("explains why there's no grade and why no tests ran", async () => {
     expect(await readText('nav [aria-current]')).toMatch(/no grade\s+could not be graded/);
     expect(await readText('.cause')).toContain("The upload couldn't be read");
     await press('p');
-    await shows('has a syntax error');
+    await waitForText('has a syntax error');
     expect(await readText('nav [aria-current]')).toContain('no tests ran');
     expect(await readText('aside ol')).toContain('set the points to 3: Close');
   });

@@ -1,4 +1,4 @@
-// Two people mark one class in real browsers, each on a computer of their own.
+// Two teachers mark the same class in real browsers, each with their own server.
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,38 +19,38 @@ const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres) console.warn('SKIPPED: marking together, because PostgreSQL is not installed');
 
 const catalog = readCatalog(courseRoot);
-const store = catalog.find(({ id }) => id === 'etcd/mvcc-store')!;
+const mvccStore = catalog.find(({ id }) => id === 'etcd/mvcc-store')!;
 const folder = mkdtempSync(join(tmpdir(), 'course-marking-'));
-/** Ctrl, for the browser. */
-const control = 2;
+/** The DevTools protocol's modifier bit for Ctrl. */
+const ctrlModifier = 2;
 
-class Desk {
+class MarkingSession {
   private constructor(
     readonly course: CourseClass,
     readonly marking: MarkingServer,
     readonly page: BrowserPage,
   ) {}
 
-  /** Somebody who has a copy of the class's folder. */
-  static async open(name: string): Promise<Desk> {
+  /** Opens a session for a teacher with their own copy of the results directory. */
+  static async open(name: string): Promise<MarkingSession> {
     const out = join(folder, name);
     cpSync(join(folder, 'results'), out, { recursive: true });
     const course = await CourseClass.open(out, catalog);
     const marking = await MarkingServer.open(course, 0);
     const page = await BrowserPage.open(browser!, marking.address);
     await page.waitFor("document.querySelectorAll('.line').length > 30");
-    return new Desk(course, marking, page);
+    return new MarkingSession(course, marking, page);
   }
 
-  /** Opens a line with the keys, and writes beside it. */
+  /** Opens the comment editor on a line and types into it without saving. */
   async write(line: number, text: string): Promise<void> {
-    await this.page.read(`document.querySelectorAll('.line')[${line - 1}].click()`);
+    await this.page.evaluate(`document.querySelectorAll('.line')[${line - 1}].click()`);
     await this.page.waitFor("document.activeElement.matches('textarea')");
     await this.page.type(text);
   }
 
   async save(): Promise<void> {
-    await this.page.press('Enter', control);
+    await this.page.press('Enter', ctrlModifier);
   }
 
   async comment(line: number, text: string): Promise<void> {
@@ -67,74 +67,85 @@ class Desk {
   }
 }
 
-describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner at once', () => {
-  let postgres: TestPostgres;
-  let ada: Desk;
-  let bob: Desk;
+describe.skipIf(!browser || !hasPostgres)(
+  'two teachers marking the same learner concurrently',
+  () => {
+    let postgres: TestPostgres;
+    let ada: MarkingSession;
+    let bob: MarkingSession;
 
-  beforeAll(async () => {
-    postgres = await TestPostgres.start();
-    for (const learner of ['grace', 'alan']) {
-      mkdirSync(join(folder, 'class', learner, 'etcd'), { recursive: true });
-      cpSync(join(store.answerKey, 'reference.ts'), join(folder, 'class', learner, store.file));
-    }
-    const args = ['--out', 'results', '--database', postgres.address, '--sandbox', 'auto'];
-    const { code, err } = await runCourseInProcess(folder, ['class', 'grade', 'class', ...args]);
-    expect(code, err).toBe(0);
-    [ada, bob] = [await Desk.open('ada'), await Desk.open('bob')];
-  });
-  afterAll(async () => {
-    await ada?.close();
-    await bob?.close();
-    await postgres?.destroy();
-    rmSync(folder, { recursive: true, force: true });
-  });
+    beforeAll(async () => {
+      postgres = await TestPostgres.start();
+      for (const learner of ['grace', 'alan']) {
+        mkdirSync(join(folder, 'class', learner, 'etcd'), { recursive: true });
+        cpSync(
+          join(mvccStore.answerKey, 'reference.ts'),
+          join(folder, 'class', learner, mvccStore.file),
+        );
+      }
+      const args = ['--out', 'results', '--database', postgres.address, '--sandbox', 'auto'];
+      const { code, err } = await runCourseInProcess(folder, ['class', 'grade', 'class', ...args]);
+      expect(code, err).toBe(0);
+      [ada, bob] = [await MarkingSession.open('ada'), await MarkingSession.open('bob')];
+    });
+    afterAll(async () => {
+      await ada?.close();
+      await bob?.close();
+      await postgres?.destroy();
+      rmSync(folder, { recursive: true, force: true });
+    });
 
-  const readComments = async () =>
-    (await ada.course.store.data.adjustments.comments()).map(({ line, text }) => `${line} ${text}`);
+    const readComments = async () =>
+      (await ada.course.store.data.adjustments.comments()).map(
+        ({ line, text }) => `${line} ${text}`,
+      );
 
-  it('lose none of ten comments each', async () => {
-    const work = async (desk: Desk, name: string, from: number) => {
-      for (let i = 0; i < 10; i++) await desk.comment(from + i, `${name} ${i} <b>&`);
-    };
-    await Promise.all([work(ada, 'Ada', 1), work(bob, 'Bob', 15)]);
-    const kept = await readComments();
-    expect(kept).toHaveLength(20);
-    expect(new Set(kept).size).toBe(20);
-  });
+    it('keep all comments when each writes ten', async () => {
+      const addComments = async (session: MarkingSession, name: string, from: number) => {
+        for (let i = 0; i < 10; i++) await session.comment(from + i, `${name} ${i} <b>&`);
+      };
+      await Promise.all([addComments(ada, 'Ada', 1), addComments(bob, 'Bob', 15)]);
+      const saved = await readComments();
+      expect(saved).toHaveLength(20);
+      expect(new Set(saved).size).toBe(20);
+    });
 
-  it('are told when both write at one line, and no text is lost', async () => {
-    // Ada types only afterwards, because a pause would keep her text before his.
-    await ada.write(30, '');
-    await bob.comment(30, 'His');
-    // In one turn: after a pause, the page would have told her already, and the key would replace his text.
-    await ada.page.read(`document.execCommand('insertText', false, 'Mine'),
+    it('get a warning when both comment on the same line, and lose no text', async () => {
+      // Ada doesn't type yet, because autosave would store her text before Bob's.
+      await ada.write(30, '');
+      await bob.comment(30, 'His');
+      // Type and save in one tick. After a pause, the page would already have warned her, and the key
+      // would overwrite his text.
+      await ada.page.evaluate(`document.execCommand('insertText', false, 'Mine'),
       document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, bubbles: true }))`);
-    await ada.page.waitFor("document.querySelector('.note .warn')?.textContent.includes('“His”')");
-    expect(await ada.page.read("document.querySelector('main textarea').value")).toBe('Mine');
-    await ada.save();
-    await ada.page.waitFor("!document.querySelector('main textarea')");
-    expect((await readComments()).slice(-2)).toEqual(['30 His', '30 Mine']);
-  });
+      await ada.page.waitFor(
+        "document.querySelector('.note .warn')?.textContent.includes('“His”')",
+      );
+      expect(await ada.page.evaluate("document.querySelector('main textarea').value")).toBe('Mine');
+      await ada.save();
+      await ada.page.waitFor("!document.querySelector('main textarea')");
+      expect((await readComments()).slice(-2)).toEqual(['30 His', '30 Mine']);
+    });
 
-  it('can change points, and see what the other one has changed', async () => {
-    await ada.page.read(
-      "(() => { const input = document.querySelector('aside table input'); input.value = '7,5'; input.dispatchEvent(new Event('change')); })()",
-    );
-    await bob.page.waitFor("document.querySelector('aside h2').textContent.startsWith('7.5 of')");
-    const { rows } = await bob.course.gradebook();
-    expect(
-      rows.map(({ cells }) => cells.find(({ exercise }) => exercise === store.id)!.points),
-    ).toContain(7.5);
-  });
+    it("can change points and see each other's changes", async () => {
+      await ada.page.evaluate(
+        "(() => { const input = document.querySelector('aside table input'); input.value = '7,5'; input.dispatchEvent(new Event('change')); })()",
+      );
+      await bob.page.waitFor("document.querySelector('aside h2').textContent.startsWith('7.5 of')");
+      const { rows } = await bob.course.gradebook();
+      expect(
+        rows.map(({ cells }) => cells.find(({ exercise }) => exercise === mvccStore.id)!.points),
+      ).toContain(7.5);
+    });
 
-  it('keep what is being written when the page is closed', async () => {
-    await bob.write(40, 'Half a sentence');
-    // A pause is enough.
-    await expect.poll(readComments).toContain('40 Half a sentence');
-    await bob.page.type(', and more');
-    await bob.page.ask('Page.navigate', { url: 'about:blank' });
-    await expect.poll(readComments).toContain('40 Half a sentence, and more');
-    await Promise.all([bob.page.close(), ada.page.close()]);
-  });
-});
+    it('keep a draft comment when the page is closed', async () => {
+      await bob.write(40, 'Half a sentence');
+      // A pause in typing triggers a save.
+      await expect.poll(readComments).toContain('40 Half a sentence');
+      await bob.page.type(', and more');
+      await bob.page.send('Page.navigate', { url: 'about:blank' });
+      await expect.poll(readComments).toContain('40 Half a sentence, and more');
+      await Promise.all([bob.page.close(), ada.page.close()]);
+    });
+  },
+);

@@ -6,10 +6,10 @@ import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { isReady } from '../../../cluster/diagnosis/objects.ts';
 import { enforcesNetworkPolicies } from '../../../cluster/runtime/network/firewall.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
-import { PolicyCluster, type Trial } from './policy-cluster.ts';
+import { PolicyCluster, type PolicyScenario } from './policy-cluster.ts';
 
 const kubectl = (await findClients(newest))?.kubectl;
-const recipes: Record<string, Trial> = parse(
+const recipes: Record<string, PolicyScenario> = parse(
   readFileSync(new URL('recipes.yaml', import.meta.url), 'utf8'),
 );
 const denyAll = { podSelector: {}, policyTypes: ['Ingress', 'Egress'] };
@@ -19,7 +19,7 @@ const allowFrom = (peer: object, ports: object[] = []) => ({
   ingress: [{ from: [peer], ports }],
 });
 const monitors = { podSelector: { matchLabels: { role: 'monitoring' } } };
-const ways = (outcome: string, ...calls: string[]) =>
+const allWithOutcome = (outcome: string, ...calls: string[]) =>
   Object.fromEntries(calls.map((call) => [call, outcome]));
 const fromOutside = ['computer get $balancer', 'computer get $nodePort', 'computer wait $ingress'];
 const fromPod = [
@@ -30,7 +30,7 @@ const fromPod = [
 ];
 
 describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
-  'a living cluster',
+  'NetworkPolicy on a live cluster',
   { timeout: 90_000 },
   () => {
     let cluster: PolicyCluster;
@@ -40,24 +40,29 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
     }, 180_000);
     afterAll(() => cluster.remove());
 
-    it.each(Object.entries(recipes))('follows the recipe %s', (_, recipe) => cluster.try(recipe));
+    it.each(Object.entries(recipes))('enforces the recipe %s', (_, recipe) =>
+      cluster.runScenario(recipe),
+    );
 
-    it('drops calls on every way to a Pod, and lets them through when the policy has gone', async () => {
-      await cluster.try({
+    it('drops traffic on every path to a Pod, and allows it again once the policy is deleted', async () => {
+      await cluster.runScenario({
         policies: [denyIngress],
-        calls: ways('hangs', ...fromOutside, ...fromPod),
+        calls: allWithOutcome('hangs', ...fromOutside, ...fromPod),
       });
-      await cluster.try({ policies: [], calls: ways('works', ...fromOutside, ...fromPod) });
+      await cluster.runScenario({
+        policies: [],
+        calls: allWithOutcome('works', ...fromOutside, ...fromPod),
+      });
     });
 
-    it('takes this computer for the address 127.0.0.1', () =>
-      cluster.try({
+    it('treats traffic from the host as coming from 127.0.0.1', () =>
+      cluster.runScenario({
         policies: [allowFrom({ ipBlock: { cidr: '127.0.0.1/32' } })],
-        calls: { ...ways('works', ...fromOutside), 'plain get web': 'hangs' },
+        calls: { ...allWithOutcome('works', ...fromOutside), 'plain get web': 'hangs' },
       }));
 
-    it('judges a datagram by its protocol and the port of the Pod', () =>
-      cluster.try({
+    it("matches a datagram by its protocol and the Pod's port", () =>
+      cluster.runScenario({
         policies: [
           allowFrom(monitors, [
             { port: 8081, protocol: 'UDP' },
@@ -66,12 +71,12 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
         ],
         calls: {
           'monitor send echo 7': 'works',
-          ...ways('hangs', 'plain send echo 7', 'monitor get web'),
+          ...allWithOutcome('hangs', 'plain send echo 7', 'monitor get web'),
         },
       }));
 
-    it('follows a change of labels', async () => {
-      await cluster.try({
+    it('reacts to label changes', async () => {
+      await cluster.runScenario({
         policies: [allowFrom(monitors)],
         calls: { 'catalog connect web 80': 'hangs' },
       });
@@ -81,18 +86,18 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
         '/api/v1/namespaces/default/pods/catalog',
         patch,
       );
-      await cluster.expect({ 'catalog get web': 'works' });
+      await cluster.expectOutcomes({ 'catalog get web': 'works' });
     });
 
-    it('cuts the way to the apiserver unless a rule allows it', async () => {
+    it('blocks traffic to the apiserver unless a rule allows it', async () => {
       const call = 'plain connect $apiserver 443';
-      await cluster.try({ policies: [denyAll], calls: { [call]: 'hangs' } });
+      await cluster.runScenario({ policies: [denyAll], calls: { [call]: 'hangs' } });
       const egress = [{ to: [{ ipBlock: { cidr: '127.96.0.0/11' } }], ports: [{ port: 443 }] }];
-      await cluster.try({ policies: [{ ...denyAll, egress }], calls: { [call]: 'works' } });
+      await cluster.runScenario({ policies: [{ ...denyAll, egress }], calls: { [call]: 'works' } });
     });
 
-    it('never cuts localhost, probes and the calls of the apiserver', async () => {
-      await cluster.try({
+    it('never blocks localhost, probes or traffic from the apiserver', async () => {
+      await cluster.runScenario({
         policies: [denyAll],
         calls: { 'web get localhost': 'works', 'plain get $pod': 'hangs' },
       });
@@ -104,15 +109,18 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
       expect((await api.send('GET', `${url}/late:80/proxy/`)).status).toBe(200);
     });
 
-    it('says once at its start that stored policies now cut traffic', async () => {
+    it('warns once at startup that existing policies now block traffic', async () => {
       const { workspace } = cluster;
-      await cluster.try({ policies: [denyIngress], calls: {} });
+      await cluster.runScenario({ policies: [denyIngress], calls: {} });
       await workspace.down();
       rmSync(new ClusterFolder(workspace.root).policyMark);
       expect(await workspace.up()).toContainEqual(
         expect.stringMatching(/may block traffic: default\/policy-0\./),
       );
-      await cluster.expect({ 'plain resolve web': 'works', 'plain connect web 80': 'hangs' });
+      await cluster.expectOutcomes({
+        'plain resolve web': 'works',
+        'plain connect web 80': 'hangs',
+      });
       await workspace.down();
       expect((await workspace.up()).join()).not.toContain('NetworkPolicies');
     });

@@ -5,14 +5,17 @@ import { isReady, type List } from '../../../cluster/diagnosis/objects.ts';
 import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
 import { LivingWorkspace } from '../../support/living-workspace.ts';
 
-/** Policies, and what becomes of calls under them. */
-export interface Trial {
+/**
+ * A set of policies and the expected outcome (`works` or `hangs`) of each call. A call has the form
+ * `<client> <probe> <args>`, where the client is a Pod, or `computer` for the host.
+ */
+export interface PolicyScenario {
   readonly policies: readonly object[];
   readonly calls: Readonly<Record<string, string>>;
 }
 
-const inDefault = '/api/v1/namespaces/default';
-const networking = '/apis/networking.k8s.io/v1/namespaces/default';
+const defaultNamespacePath = '/api/v1/namespaces/default';
+const networkingPath = '/apis/networking.k8s.io/v1/namespaces/default';
 
 const serve = (port: number): Container => ({
   name: `port-${port}`,
@@ -45,7 +48,7 @@ const pods: Readonly<Record<string, readonly [StringMap, ...Container[]]>> = {
   'prod/monitor': [{ type: 'monitoring' }, idle],
 };
 const services: Readonly<Record<string, NonNullable<Service['spec']>>> = {
-  // Other clusters of this computer have the same addresses, so the way from outside has a rare port.
+  // Other clusters on this machine use the same addresses, so the external port is an uncommon one.
   web: {
     type: 'LoadBalancer',
     ports: [
@@ -64,21 +67,24 @@ const services: Readonly<Record<string, NonNullable<Service['spec']>>> = {
   },
 };
 
-/** Each ends with 0 if it works. `silence` is what it prints if nobody answers, in place of a refusal. */
-const probes: Readonly<Record<string, { script: string; silence: RegExp }>> = {
-  get: { script: 'curl -fsS -m 1 "$1"', silence: /timed out|Timeout/ },
-  wait: { script: 'curl -fsS "$1"', silence: /504/ },
-  connect: { script: 'nc -zv -w 1 "$@"', silence: /timed out/ },
-  resolve: { script: 'dig +search +time=1 +tries=1 "$@"', silence: /timed out/ },
-  send: { script: 'echo echo back | nc -u -w 1 "$@" | grep back', silence: /^$/ },
+/**
+ * Each script exits with 0 on success. `timeoutOutput` matches what it prints when traffic is
+ * dropped rather than refused.
+ */
+const probes: Readonly<Record<string, { script: string; timeoutOutput: RegExp }>> = {
+  get: { script: 'curl -fsS -m 1 "$1"', timeoutOutput: /timed out|Timeout/ },
+  wait: { script: 'curl -fsS "$1"', timeoutOutput: /504/ },
+  connect: { script: 'nc -zv -w 1 "$@"', timeoutOutput: /timed out/ },
+  resolve: { script: 'dig +search +time=1 +tries=1 "$@"', timeoutOutput: /timed out/ },
+  send: { script: 'echo echo back | nc -u -w 1 "$@" | grep back', timeoutOutput: /^$/ },
 };
 
-/** A living cluster with Pods that call each other. */
+/** A live cluster with Pods that call each other. */
 export class PolicyCluster {
   readonly workspace = new LivingWorkspace();
   #kubectl: ClientProgram | undefined;
-  /** What `$name` means in a call. */
-  #places: StringMap = {};
+  /** The values of the `$name` placeholders in calls. */
+  #addresses: StringMap = {};
 
   async start(kubectl: string): Promise<void> {
     await this.workspace.up();
@@ -91,23 +97,29 @@ export class PolicyCluster {
       Object.keys(pods).length,
       120,
     );
-    this.#places = await this.#findPlaces();
+    this.#addresses = await this.#findAddresses();
   }
 
-  /** Makes these the only policies. Rejects if the calls do not come to end as the trial says. */
-  async try({ policies, calls }: Trial): Promise<void> {
+  /**
+   * Replaces all policies with the scenario's. Rejects unless the calls eventually have the
+   * expected outcomes.
+   */
+  async runScenario({ policies, calls }: PolicyScenario): Promise<void> {
     const { api } = this.workspace;
-    await api.request('DELETE', `${networking}/networkpolicies`);
+    await api.request('DELETE', `${networkingPath}/networkpolicies`);
     for (const [index, spec] of policies.entries())
-      await api.request('POST', `${networking}/networkpolicies`, {
+      await api.request('POST', `${networkingPath}/networkpolicies`, {
         metadata: { name: `policy-${index}` },
         spec,
       });
-    await this.expect(calls);
+    await this.expectOutcomes(calls);
   }
 
-  /** All calls at once. On a busy computer, an allowed one can take too long, so they are tried again. */
-  expect(calls: Trial['calls']): Promise<void> {
+  /**
+   * Makes all calls concurrently, and retries because an allowed call may time out on a busy
+   * machine.
+   */
+  expectOutcomes(calls: PolicyScenario['calls']): Promise<void> {
     const callAll = () =>
       Promise.all(Object.keys(calls).map(async (call) => [call, await this.#call(call)]));
     return this.workspace.api.eventually(async () => Object.fromEntries(await callAll()), calls);
@@ -119,17 +131,17 @@ export class PolicyCluster {
   }
 
   async #call(call: string): Promise<string> {
-    const filled = call.replace(/\$(\w+)/g, (_, name: string) => this.#places[name]!);
-    const [client = '', probe = '', ...words] = filled.split(' ');
-    const { script, silence } = probes[probe]!;
-    const args = ['-c', script, 'sh', ...words];
+    const expanded = call.replace(/\$(\w+)/g, (_, name: string) => this.#addresses[name]!);
+    const [client = '', probe = '', ...probeArgs] = expanded.split(' ');
+    const { script, timeoutOutput } = probes[probe]!;
+    const args = ['-c', script, 'sh', ...probeArgs];
     const [namespace, name] = splitName(client);
     const { code, out, err } = await (client === 'computer'
-      ? runHere(args)
+      ? runOnHost(args)
       : this.#kubectl!.run(['exec', '-n', namespace, name, '--', 'sh', ...args]));
     if (code === 0) return 'works';
-    const said = `${out}${err}`.replace(/command terminated.*/, '').trim();
-    return silence.test(said) ? 'hangs' : said;
+    const output = `${out}${err}`.replace(/command terminated.*/, '').trim();
+    return timeoutOutput.test(output) ? 'hangs' : output;
   }
 
   async #create(): Promise<void> {
@@ -137,12 +149,12 @@ export class PolicyCluster {
     for (const [name, labels] of Object.entries(namespaces))
       await api.request('POST', '/api/v1/namespaces', { metadata: { name, labels } });
     for (const [name, spec] of Object.entries(services))
-      await api.request('POST', `${inDefault}/services`, {
+      await api.request('POST', `${defaultNamespacePath}/services`, {
         metadata: { name },
         spec: { ...spec, selector: pods[name]![0] },
       });
     const defaultBackend = { service: { name: 'web', port: { number: 80 } } };
-    await api.request('POST', `${networking}/ingresses`, {
+    await api.request('POST', `${networkingPath}/ingresses`, {
       metadata: { name: 'web' },
       spec: { defaultBackend },
     });
@@ -155,14 +167,14 @@ export class PolicyCluster {
     }
   }
 
-  async #findPlaces(): Promise<StringMap> {
+  async #findAddresses(): Promise<StringMap> {
     const { api, cluster } = this.workspace;
-    const web = await api.get<Service>(`${inDefault}/services/web`);
-    const { status } = await api.get<Pod>(`${inDefault}/pods/web`);
+    const web = await api.get<Service>(`${defaultNamespacePath}/services/web`);
+    const { status } = await api.get<Pod>(`${defaultNamespacePath}/pods/web`);
     const { port, nodePort } = web.spec!.ports![0]!;
-    const places = await cluster.listReachable();
-    const findOwn = (address?: string, port?: number) => {
-      const { at, problem } = places.find(
+    const reachable = await cluster.listReachable();
+    const findHostAddress = (address?: string, port?: number) => {
+      const { at, problem } = reachable.find(
         ({ target }) => target.address === address && target.port === port,
       )!;
       if (!at) throw new Error(problem);
@@ -170,10 +182,11 @@ export class PolicyCluster {
     };
     return {
       pod: status!.podIP!,
-      balancer: findOwn(web.status!.loadBalancer!.ingress![0]!.ip, port),
-      nodePort: findOwn(status!.hostIP, nodePort),
+      balancer: findHostAddress(web.status!.loadBalancer!.ingress![0]!.ip, port),
+      nodePort: findHostAddress(status!.hostIP, nodePort),
       ingress: `127.0.0.1${/shop\.localhost(:\d+)/.exec(JSON.stringify(await cluster.view()))![1]}`,
-      apiserver: (await api.get<Service>(`${inDefault}/services/kubernetes`)).spec!.clusterIP!,
+      apiserver: (await api.get<Service>(`${defaultNamespacePath}/services/kubernetes`)).spec!
+        .clusterIP!,
     };
   }
 }
@@ -182,7 +195,7 @@ function splitName(key: string): [namespace: string, name: string] {
   return (key.includes('/') ? key.split('/') : ['default', key]) as [string, string];
 }
 
-function runHere(args: readonly string[]): ReturnType<ClientProgram['run']> {
+function runOnHost(args: readonly string[]): ReturnType<ClientProgram['run']> {
   return new Promise((resolve) =>
     execFile('sh', args, { env: { PATH: process.env.PATH } }, (error, out, err) =>
       resolve({ code: error ? 1 : 0, out, err }),
