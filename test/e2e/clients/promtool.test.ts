@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
-import { LessonCluster } from '../lessons/trial-cluster.ts';
+import { LessonCluster } from '../lessons/lesson-cluster.ts';
 
 const kubectl = (await findClients(newest))?.kubectl ?? '';
 const canRun = kubectl !== '' && spawnSync('promtool', ['--version']).status === 0;

@@ -12,11 +12,11 @@ import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
 import { readPacked } from '../../support/packed.ts';
 import { hasTmux, type Terminal } from '../../support/tmux.ts';
-import { type HostProfile, hostProfiles } from './computers.ts';
-import { emulateHost, type HostAccess } from './imitate-computer.ts';
-import { courseFolder, type RunningHost, startHost } from './open-computer.ts';
+import { emulateHost, type HostAccess } from './emulate-host.ts';
+import { type HostProfile, hostProfiles } from './host-profiles.ts';
+import { prepareLocalHost } from './local-host.ts';
 import { runCommand, startCommand } from './shell.ts';
-import { prepareLocalHost } from './this-computer.ts';
+import { courseFolder, type RunningHost, startHost } from './start-host.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const solution = readFileSync(join(root, 'grader/answer-keys/start/warm-up/reference.ts'), 'utf8');

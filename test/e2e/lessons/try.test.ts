@@ -6,8 +6,8 @@ import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
 import { splitCases } from '../../support/nightly.ts';
 import { findRealProgram } from '../../support/real-programs.ts';
-import { LessonCluster } from './trial-cluster.ts';
-import { LessonCommand } from './typed-command.ts';
+import { LessonCluster } from './lesson-cluster.ts';
+import { LessonCommand } from './lesson-command.ts';
 
 const lessons = readLessons(courseRoot).flatMap(({ id, blocks }) => {
   const fences = blocks.flatMap((block) => (block.type === 'try' ? [block.steps] : []));

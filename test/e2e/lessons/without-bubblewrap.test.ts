@@ -15,7 +15,7 @@ import {
 import { courseRoot } from '../../../grader/index.ts';
 import { findOnPath } from '../../../grader/sandbox/host.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
-import { LessonCluster } from './trial-cluster.ts';
+import { LessonCluster } from './lesson-cluster.ts';
 
 const kubectl = (await findClients(newest))?.kubectl ?? '';
 const hasTools = kubectl !== '' && Boolean(findOnPath('curl'));

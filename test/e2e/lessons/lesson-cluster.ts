@@ -15,7 +15,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { planAddresses } from '../../../cluster/kubernetes/live/addresses.ts';
 import type { TryStep } from '../../../content/lesson.ts';
 import { reserveNetwork } from '../../support/own-network.ts';
-import { cliPath, LessonCommand, type User } from './typed-command.ts';
+import { cliPath, LessonCommand, type User } from './lesson-command.ts';
 
 /**
  * Long enough for what a reader also waits for: Pods starting, new autoscaler metrics, or the 50

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { vi } from 'vitest';
 import { joinServer, type Terminal } from '../../support/tmux.ts';
-import type { HostAccess } from './imitate-computer.ts';
+import type { HostAccess } from './emulate-host.ts';
 
 /** A running host with the course installed. */
 export interface RunningHost {

@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { HostProfile } from './computers.ts';
+import type { HostProfile } from './host-profiles.ts';
 
 /** Paths of the tools to copy to the emulated host. */
 export interface ToolPaths {

@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { HostAccess } from './imitate-computer.ts';
+import type { HostAccess } from './emulate-host.ts';
 
 /** Uses this machine without emulation, with a new home directory inside `folder`. */
 export function prepareLocalHost(folder: string): HostAccess {
