@@ -178,7 +178,7 @@ const classes = fc.record({
   ids: shuffled(ids),
   logins: shuffled(logins),
   enrolled: fc.integer({ min: 2, max: names.length }),
-  handedIn: fc.subarray([...names.keys()], { minLength: 3 }),
+  submitters: fc.subarray([...names.keys()], { minLength: 3 }),
   clues: fc.shuffledSubarray(['names', 'ids', 'logins'] as const, { minLength: 1 }),
   before: fc.subarray(noiseWords, { maxLength: 2 }),
   after: fc.subarray(noiseWords, { maxLength: 2 }),
@@ -204,11 +204,11 @@ it('never assigns work to the wrong student, for any class and naming scheme', (
   let assignedCount = 0;
   fc.assert(
     fc.property(classes, (generated) => {
-      const { enrolled, handedIn, clues, before, after, gap } = generated;
+      const { enrolled, submitters, clues, before, after, gap } = generated;
       const roster = generated.names.map(
         (name, index) => `${generated.ids[index]},${name},${generated.logins[index]}`,
       );
-      const stems = handedIn.map((index) =>
+      const stems = submitters.map((index) =>
         [...before, ...clues.map((clue) => generated[clue][index]), ...after].join(gap),
       );
       const assigned = assign(stems, roster.slice(0, enrolled));
@@ -216,8 +216,8 @@ it('never assigns work to the wrong student, for any class and naming scheme', (
       const misassigned = stems.filter(
         (_, index) =>
           assigned[index] &&
-          assigned[index] !== generated.ids[handedIn[index]!] &&
-          !spellsAnotherName(generated, handedIn[index]!),
+          assigned[index] !== generated.ids[submitters[index]!] &&
+          !spellsAnotherName(generated, submitters[index]!),
       );
       expect(misassigned).toEqual([]);
     }),

@@ -66,7 +66,7 @@ describe('id comparison', () => {
   });
 });
 
-describe('uncertain matches', () => {
+describe('when a match is uncertain', () => {
   it('assigns nothing when two students have the same name', () => {
     const summary = summarize(['doejo_77_901_a.zip'], 'id,name', '1,Jo Doe', '2,Jo Doe');
     expect(summary[1]).toMatch(/^\? .*could be from Jo Doe \(1\) or Jo Doe \(2\)/);
@@ -91,7 +91,7 @@ describe('uncertain matches', () => {
     expect(summary[1]).toContain('the names are very similar');
   });
 
-  it('are resolved by the roster\'s "entry" column', () => {
+  it('uses the roster\'s "entry" column to decide', () => {
     const entries = ['doejo_77_901_a.zip', 'doejo_78_902_a.zip'];
     const roster = ['id,name,entry', '1,Jo Doe,doejo_77_901_a.zip', '2,Jo Doe,78'];
     expect(summarize(entries, ...roster)).toEqual({ 1: entries[0], 2: entries[1] });

@@ -3,10 +3,7 @@ import { hashBytes } from '../intake/hash-tree.ts';
 
 const maxNameLength = 100;
 
-/**
- * Maps each id to a unique, readable file name without an extension that's safe on any file system
- * and in URLs.
- */
+/** Maps each id to a unique, readable base name that's safe on any file system and in URLs. */
 export function assignFileNames(ids: readonly string[]): ReadonlyMap<string, string> {
   const taken = new Set<string>();
   return new Map(

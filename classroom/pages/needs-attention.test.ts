@@ -14,7 +14,7 @@ import { renderQuestionItem } from './question-item.ts';
 
 const catalog = readCatalog(courseRoot);
 const { id: exercise, answerKey, dir } = catalog.find(({ id }) => id === 'start/warm-up')!;
-const root = mkdtempSync(join(tmpdir(), 'needs a look '));
+const root = mkdtempSync(join(tmpdir(), 'needs attention '));
 let course: CourseClass;
 let ungraded: Gradebook;
 
