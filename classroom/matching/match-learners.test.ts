@@ -26,7 +26,7 @@ function match(names: readonly string[], ...roster: string[]) {
 function summarize(...args: Parameters<typeof match>) {
   return Object.fromEntries(
     match(...args).map(({ person, submissions, possibleMatches, inRoster }) => [
-      `${inRoster ? '' : 'stranger '}${person.id}`,
+      `${inRoster ? '' : 'unknown '}${person.id}`,
       [
         ...submissions.flatMap(({ names }) => names),
         ...possibleMatches.map((text) => `? ${text}`),
@@ -71,7 +71,7 @@ describe('when a match is uncertain', () => {
     const summary = summarize(['doejo_77_901_a.zip'], 'id,name', '1,Jo Doe', '2,Jo Doe');
     expect(summary[1]).toMatch(/^\? .*could be from Jo Doe \(1\) or Jo Doe \(2\)/);
     expect(summary[2]).toBe(summary[1]);
-    expect(summary['stranger 77']).toContain('doejo_77_901_a.zip');
+    expect(summary['unknown 77']).toContain('doejo_77_901_a.zip');
   });
 
   it('assigns nothing when two entries have the same name', () => {
@@ -82,7 +82,7 @@ describe('when a match is uncertain', () => {
   it("doesn't match on a first name alone", () => {
     expect(summarize(['ann'], 'id,name', '1,Ann Example')).toEqual({
       1: '',
-      'stranger ann': 'ann',
+      'unknown ann': 'ann',
     });
   });
 
@@ -122,7 +122,7 @@ describe("a platform's internal id", () => {
     expect(summarize([entry], ...roster)).toEqual({
       1001: '',
       1002: '',
-      [`stranger ${unknownId}`]: entry,
+      [`unknown ${unknownId}`]: entry,
     });
   });
 
@@ -206,7 +206,7 @@ it('assumes that GitHub usernames start at the same position in every entry', ()
 it("doesn't reuse a roster id for an unknown owner, even if that student has another entry", () => {
   const summary = summarize(['ann', 'ann-2'], 'id,entry', 'ann,ann-2');
   expect(summary).toMatchObject({ ann: 'ann-2' });
-  expect(Object.keys(summary)).toEqual(['ann', 'stranger ann (ann)']);
+  expect(Object.keys(summary)).toEqual(['ann', 'unknown ann (ann)']);
 });
 
 it("shares members' submissions, and those under the group's name, with the whole group", () => {
