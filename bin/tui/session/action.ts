@@ -43,6 +43,7 @@ export type Action =
       /** Whether to switch to the verdict pane. */
       readonly focusVerdict: boolean;
     }
+  /** The file that was graded is still the untouched stub. */
   | { readonly type: 'not-begun'; readonly exercise: string }
   /**
    * A preview of the learner's file running in the exercise's simulation, or null if it can't run
@@ -78,7 +79,9 @@ export type Action =
       readonly moments: readonly SimulationMoment[];
     }
   | { readonly type: 'simulation-failed'; readonly runId: number; readonly error: string }
+  /** The playing scene emitted an event. */
   | { readonly type: 'scene-told'; readonly event: SceneEvent }
+  /** One tick of a scene's animation timer. */
   | { readonly type: 'scene-beat' }
   /** The scene restarted after a save. */
   | { readonly type: 'scene-begun' }
@@ -86,6 +89,7 @@ export type Action =
   | { readonly type: 'cluster-seen'; readonly view: ClusterView }
   /** No cluster is running. `error` is set if one failed to start. */
   | { readonly type: 'cluster-absent'; readonly error: string | null }
+  /** An action on a machine finished. */
   | { readonly type: 'interfered'; readonly note: string }
   | {
       readonly type: 'goal-seen';
@@ -94,5 +98,7 @@ export type Action =
       readonly detail: string | null;
     }
   | { readonly type: 'news'; readonly notices: readonly string[] }
+  /** The workspace couldn't be created. */
   | { readonly type: 'not-created'; readonly error: string }
+  /** Shows a message in the status line. */
   | { readonly type: 'said'; readonly message: string };
