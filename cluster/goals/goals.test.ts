@@ -41,14 +41,14 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal
     rules = await loadRules(goal.name);
     plays = await import(`./${goal.name}/plays.ts`);
     harness = new GoalHarness(parts);
-    await harness.pass(2);
+    await harness.advanceSeconds(2);
     initialObjects = await summarizeCluster(harness);
   });
 
   async function expectWorkloadsNeeded(): Promise<void> {
     for (const removeWorkloads of [scaleToZero, deleteWorkloads]) {
       if (!(await removeWorkloads(harness))) continue;
-      await harness.pass(2);
+      await harness.advanceSeconds(2);
       expect(await rules.check(cluster), removeWorkloads.name).toBeTypeOf('string');
     }
   }
@@ -56,10 +56,10 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal
   it("isn't reached by waiting or by the near miss", async () => {
     cluster = await setUpGoal(goal, rules, harness);
     expect(await rules.check(cluster)).toBeTypeOf('string');
-    await harness.pass(20);
+    await harness.advanceSeconds(20);
     expect(await rules.check(cluster)).toBeTypeOf('string');
     await plays.nearMiss(cluster, harness);
-    await harness.pass(20);
+    await harness.advanceSeconds(20);
     expect(await rules.check(cluster)).toBeTypeOf('string');
   });
 
@@ -69,7 +69,7 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal
   );
 
   it('resets when it is set up again, and is reached by its solution', async () => {
-    harness.meanwhile = async () => {};
+    harness.backgroundTask = async () => {};
     cluster = await setUpGoal(goal, rules, harness);
     expect(await rules.check(cluster)).toBeTypeOf('string');
     await plays.solution(cluster, harness);
@@ -79,9 +79,9 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal
   it.skipIf(goal.throwaway)('still requires its workloads after the repair', expectWorkloadsNeeded);
 
   it.skipIf(goal.throwaway)('leaves nothing behind when it is cleared', async () => {
-    harness.meanwhile = async () => {};
+    harness.backgroundTask = async () => {};
     await clearGoals(harness);
-    await harness.pass(1);
+    await harness.advanceSeconds(1);
     expect(await summarizeCluster(harness)).toEqual(initialObjects);
   });
 });

@@ -29,7 +29,7 @@ let connection: ClusterConnection;
 let api: ClusterApi;
 beforeEach(async () => {
   const village = new GoalHarness(parts);
-  await village.pass(2);
+  await village.advanceSeconds(2);
   connection = { request: (request) => village.ask(request as GoalRequest) };
   api = new ClusterApi(connection);
 });

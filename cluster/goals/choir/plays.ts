@@ -12,6 +12,6 @@ export const nearMiss: GoalAttempt = async (cluster, harness) => {
     cluster.patch('resourcequotas', 'town', { spec: { hard: { 'requests.cpu': cpu } } });
   await setQuota('4');
   await cluster.waitFor(async () => (await cluster.list('pods')).length === 4);
-  await harness.pass(5);
+  await harness.advanceSeconds(5);
   await setQuota('2500m');
 };

@@ -73,7 +73,7 @@ let initialObjects: string[];
 beforeAll(async () => {
   harness = new GoalHarness(await loadReferences());
   learnerCluster = new GoalCluster('default', harness);
-  await harness.pass(2);
+  await harness.advanceSeconds(2);
   await learnerCluster.create('configmaps', { metadata: { name: 'mine' } });
   await learnerCluster.create('storageclasses', {
     metadata: { name: 'mine' },
@@ -150,7 +150,7 @@ it("doesn't set up the firehouse goal if it would preempt the learner's Pods", a
   );
   await expect(firehouse).rejects.toThrow('your Pods on node-1');
   await learnerCluster.delete('pods', 'big');
-  await harness.pass(3);
+  await harness.advanceSeconds(3);
 });
 
 it("doesn't count a partly set up or cleared goal as reached", async () => {

@@ -15,29 +15,30 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 };
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const running = tellWrong(
+  const liveMismatch = describeMismatch(
     await cluster.get('deployments', name),
     await cluster.get('services', name),
   );
-  if (running) return `The shop ${running}.`;
+  if (liveMismatch) return `The shop ${liveMismatch}.`;
   const deployed = (await listRevisions(cluster, name)).find(
     ({ info }) => info.status === 'deployed',
   );
-  const released = tellWrong(
+  const releaseMismatch = describeMismatch(
     findInManifest(deployed, 'Deployment', name),
     findInManifest(deployed, 'Service', name),
   );
-  if (released) return `In the Helm release, the shop ${released}.`;
-  return (await checkReplicas(cluster, name, 3)) ?? tellClosed(cluster);
+  if (releaseMismatch) return `In the Helm release, the shop ${releaseMismatch}.`;
+  return (await checkReplicas(cluster, name, 3)) ?? checkReachable(cluster);
 };
 
-async function tellClosed(cluster: GoalCluster): Promise<string | undefined> {
+async function checkReachable(cluster: GoalCluster): Promise<string | undefined> {
   const pods = await listReadyPods(cluster, name);
   if (await canReachUrl(cluster, pods.slice(0, 1), `http://${name}:8080`, pods)) return undefined;
   return 'Customers get no response from the shop on port 8080 of its Service.';
 }
 
-function tellWrong(deployment?: Deployment, service?: Service): string | undefined {
+/** Returns the first mismatch as a phrase that completes "The shop ...". */
+function describeMismatch(deployment?: Deployment, service?: Service): string | undefined {
   if (!deployment) return `has no Deployment \`${name}\``;
   if (!service?.spec?.ports?.some(({ port }) => port === 8080))
     return 'has no Service on port 8080';

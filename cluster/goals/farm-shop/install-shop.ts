@@ -3,7 +3,7 @@ import { courseRoot } from '../../../grader/index.ts';
 import { installChart } from '../../addons/helm/install.ts';
 import type { GoalCluster, GoalRequest } from '../engine/goal-cluster.ts';
 
-/** Installs or upgrades the release, with the text of a `--set`. */
+/** Installs or upgrades the release. `text` is the argument of Helm's `--set`. */
 export async function installShop(
   { connection, namespace }: GoalCluster,
   text: string,

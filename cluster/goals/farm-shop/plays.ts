@@ -4,7 +4,7 @@ import { installShop } from './install-shop.ts';
 export const solution: GoalAttempt = (cluster) =>
   installShop(cluster, 'image.tag=2,replicas=3,service.port=8080');
 
-/** The shop works, but Helm does not know of the repair. */
+/** Fixes the live objects, but not the Helm release. */
 export const nearMiss: GoalAttempt = async (cluster) => {
   await cluster.patch('deployments', 'farm-shop', { spec: { replicas: 3 } });
   await cluster.patch('services', 'farm-shop', {

@@ -7,5 +7,5 @@ const setPorts =
 
 export const solution = setPorts(8080, 3000);
 
-/** The Service reaches the Pods, but no longer has the port that the passenger calls. */
+/** The Service reaches the Pods, but no longer exposes the port that `passenger` calls. */
 export const nearMiss = setPorts(3000, 3000);

@@ -12,7 +12,10 @@ import {
 
 const labels = { app: 'parade' };
 
-/** The parade takes 5Gi of a node's 8Gi, and would push out the learner's Pods that need more than the rest. */
+/**
+ * The `parade` DaemonSet requests 5Gi of each node's 8Gi, so it would preempt learner Pods that
+ * need more than the remaining 3Gi.
+ */
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   const list = await cluster.request<{ items: Pod[] }>({ method: 'GET', url: '/api/v1/pods' });
   const pods = list?.items ?? [];
@@ -30,10 +33,10 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   return undefined;
 };
 
-/** The parade comes to a town whose alarm works. */
+/** Waits for `alarm` to be ready, then creates the `parade` DaemonSet that preempts it. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  const works = async () => !(await checkReplicas(cluster, 'alarm', 1));
-  if (!(await cluster.waitFor(works))) throw new Error("the alarm didn't start.");
+  const isAlarmReady = async () => !(await checkReplicas(cluster, 'alarm', 1));
+  if (!(await cluster.waitFor(isAlarmReady))) throw new Error("the alarm didn't start.");
   const container = {
     name: 'band',
     image: 'web:1',
@@ -44,8 +47,8 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     metadata: { name: 'parade' },
     spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
   });
-  const isSilent = await cluster.waitFor(async () => !(await works()));
-  if (!isSilent) throw new Error("the parade didn't preempt the alarm.");
+  const isPreempted = await cluster.waitFor(async () => !(await isAlarmReady()));
+  if (!isPreempted) throw new Error("the parade didn't preempt the alarm.");
 };
 
 export const check: GoalRules['check'] = async (cluster) => {
@@ -53,11 +56,12 @@ export const check: GoalRules['check'] = async (cluster) => {
     return 'The parade is gone. Restart this goal to bring it back.';
   const problem = await checkDeploymentPods(cluster, 'alarm', 1, requests('4Gi'), servesPage);
   if (problem) return problem;
-  const bands = await listReadyPods(cluster, 'parade', 'daemonsets');
-  if (bands.length === 0) return "The alarm is back, but none of the parade's Pods are ready.";
-  const open = (await cluster.list('nodes')).filter(({ spec }) => !spec?.taints?.length);
-  if (bands.length < open.length - 1) return 'The parade is missing more than one Pod.';
-  return checkPods(cluster, bands, requests('5Gi'), servesPage);
+  const paradePods = await listReadyPods(cluster, 'parade', 'daemonsets');
+  if (paradePods.length === 0) return "The alarm is back, but none of the parade's Pods are ready.";
+  const untaintedNodes = (await cluster.list('nodes')).filter(({ spec }) => !spec?.taints?.length);
+  if (paradePods.length < untaintedNodes.length - 1)
+    return 'The parade is missing more than one Pod.';
+  return checkPods(cluster, paradePods, requests('5Gi'), servesPage);
 };
 
 function requests(memory: string): PodCheck {

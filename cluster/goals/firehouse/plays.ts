@@ -5,7 +5,7 @@ export const solution: GoalAttempt = (cluster) =>
     spec: { template: { spec: { priorityClassName: 'system-node-critical' } } },
   });
 
-/** The alarm gets its place, but only because the parade fits on no node any more. */
+/** `alarm` gets scheduled, but only because `parade` no longer matches any node. */
 export const nearMiss: GoalAttempt = (cluster) =>
   cluster.patch('daemonsets', 'parade', {
     spec: { template: { spec: { nodeSelector: { street: 'none' } } } },

@@ -3,5 +3,5 @@ import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 export const solution: GoalAttempt = editContainer({ resources: { limits: { memory: '256Mi' } } });
 
-/** The furnace runs, and can take all memory of its node. */
+/** The container runs, but without a limit it can use all of the node's memory. */
 export const nearMiss: GoalAttempt = editContainer({ resources: {} });

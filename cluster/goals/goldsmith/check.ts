@@ -4,28 +4,34 @@ import { readPodSpec } from '../engine/pod-template.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
 import { checkDeploymentPods } from '../engine/workload-pods.ts';
 
-const label = 'pod-security.kubernetes.io/enforce';
-/** Before version 1.23, the standard `restricted` had fewer rules. */
+const enforceLabel = 'pod-security.kubernetes.io/enforce';
+/** Matches versions before 1.23, in which the `restricted` standard had fewer rules. */
 const oldVersion = /^v1\.(1?\d|2[0-2])$/;
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  const labels = { [label]: 'restricted' };
+  const labels = { [enforceLabel]: 'restricted' };
   await cluster.patch('namespaces', cluster.namespace, { metadata: { labels } });
   await cluster.patch('deployments', 'goldsmith', { spec: { replicas: 2 } });
 };
 
 export const check: GoalRules['check'] = async (cluster) => {
   const labels = (await cluster.get('namespaces', cluster.namespace))?.metadata.labels ?? {};
-  if (labels[label] !== 'restricted')
-    return `The namespace no longer has the label \`${label}=restricted\`.`;
-  const version = labels[`${label}-version`] ?? 'latest';
+  if (labels[enforceLabel] !== 'restricted')
+    return `The namespace no longer has the label \`${enforceLabel}=restricted\`.`;
+  const version = labels[`${enforceLabel}-version`] ?? 'latest';
   if (oldVersion.test(version))
     return `The namespace enforces the rules of ${version}, which are less strict.`;
-  return (await checkDeploymentPods(cluster, 'goldsmith', 2, servesPage)) ?? tellRefusal(cluster);
+  return (
+    (await checkDeploymentPods(cluster, 'goldsmith', 2, servesPage)) ??
+    checkNextPodAdmitted(cluster)
+  );
 };
 
-/** Pods that came in while the label was away keep running, so the apiserver is asked about one more. */
-async function tellRefusal(cluster: GoalCluster): Promise<string | undefined> {
+/**
+ * Pods admitted while the label was removed keep running, so this tests admission with a dry-run
+ * Pod.
+ */
+async function checkNextPodAdmitted(cluster: GoalCluster): Promise<string | undefined> {
   const spec = await readPodSpec(cluster, 'goldsmith');
   const url = `/api/v1/namespaces/${cluster.namespace}/pods?dryRun=All`;
   const body = { apiVersion: 'v1', kind: 'Pod', metadata: { generateName: 'goldsmith-' }, spec };

@@ -10,7 +10,7 @@ export const solution: GoalAttempt = editContainer({
   },
 });
 
-/** The rule is away only until the Pods are in. */
+/** Relaxes the policy just long enough to admit the Pods. */
 export const nearMiss: GoalAttempt = async (cluster, harness) => {
   const enforce = (level: string) =>
     cluster.patch('namespaces', 'goldsmith', {
@@ -18,6 +18,6 @@ export const nearMiss: GoalAttempt = async (cluster, harness) => {
     });
   await enforce('privileged');
   await editContainer({ image: 'web:2' })(cluster, harness);
-  await harness.pass(10);
+  await harness.advanceSeconds(10);
   await enforce('restricted');
 };

@@ -2,11 +2,14 @@ import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
 
-/** A class that a player has created is theirs and stays. So the claim names one that is still missing. */
+/**
+ * StorageClasses that the learner created in earlier attempts aren't cleaned up, so pick a class
+ * name that doesn't exist yet.
+ */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   let storageClassName = 'gp2';
-  for (let number = 3; await cluster.get('storageclasses', storageClassName); number++)
-    storageClassName = `gp${number}`;
+  for (let suffix = 3; await cluster.get('storageclasses', storageClassName); suffix++)
+    storageClassName = `gp${suffix}`;
   const resources = { requests: { storage: '1Gi' } };
   await cluster.create('persistentvolumeclaims', {
     metadata: { name: 'grain' },

@@ -7,18 +7,18 @@ import { checkRequirements } from '../engine/requirements.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
 const name = 'plant-shop';
-const noRelease = `There is no deployed release \`${name}\` in this namespace.`;
+const noReleaseMessage = `There is no deployed release \`${name}\` in this namespace.`;
 
 export const check = checkRequirements({
   'Install version 1 with the three values': async (cluster) => {
     const revisions = await listRevisions(cluster, name);
-    if (!revisions[0]) return noRelease;
-    return revisions.some(isFirstStep) ? undefined : tellWrong(revisions[0], 'web:1');
+    if (!revisions[0]) return noReleaseMessage;
+    return revisions.some(isValidFirstInstall) ? undefined : checkRevision(revisions[0], 'web:1');
   },
   'Upgrade to version 2 with the same values': async (cluster) => {
     const [latest, ...earlier] = await listRevisions(cluster, name);
-    if (!latest) return noRelease;
-    if (earlier.some(isFirstStep)) return tellWrong(latest, 'web:2');
+    if (!latest) return noReleaseMessage;
+    if (earlier.some(isValidFirstInstall)) return checkRevision(latest, 'web:2');
     return "The release wasn't upgraded from version 1 with the three values.";
   },
   'Run 2 Pods on version 2 with the color green': async (cluster) => {
@@ -33,22 +33,22 @@ export const check = checkRequirements({
   },
 });
 
-function isFirstStep(release: Release): boolean {
-  return tellWrong(release, 'web:1') === undefined;
+function isValidFirstInstall(release: Release): boolean {
+  return checkRevision(release, 'web:1') === undefined;
 }
 
-/** Reads the objects that the chart has made, so it does not matter how the values were given. */
-function tellWrong(revision: Release, image: string): string | undefined {
+/** Checks the rendered manifest, so it doesn't matter how the values were passed. */
+function checkRevision(revision: Release, image: string): string | undefined {
   const { chart, version } = revision;
   const shop = findInManifest<Deployment>(revision, 'Deployment', name)?.spec;
-  const faults = [
+  const mismatches = [
     chart.metadata.name !== 'shop' && "isn't from the chart `shop`",
     shop?.template?.spec?.containers?.[0]?.image !== image && `doesn't use the image \`${image}\``,
     shop?.replicas !== 2 && "isn't set to 2 replicas",
     findInManifest<ConfigMap>(revision, 'ConfigMap', name)?.data?.COLOR !== 'green' &&
       "doesn't set the color to `green`",
     findInManifest<Deployment>(revision, 'Deployment', `${name}-cache`) && 'has the cache enabled',
-  ].filter((fault) => typeof fault === 'string');
-  if (faults.length === 0) return undefined;
-  return `Revision ${version} ${new Intl.ListFormat('en').format(faults)}.`;
+  ].filter((mismatch) => typeof mismatch === 'string');
+  if (mismatches.length === 0) return undefined;
+  return `Revision ${version} ${new Intl.ListFormat('en').format(mismatches)}.`;
 }

@@ -1,7 +1,7 @@
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 import { startJob } from './start-job.ts';
 
-const allow =
+const setDeadline =
   (activeDeadlineSeconds: number | null): GoalAttempt =>
   async (cluster) => {
     const jobTemplate = { spec: { activeDeadlineSeconds } };
@@ -9,7 +9,7 @@ const allow =
     await startJob(cluster, 'again');
   };
 
-export const solution = allow(600);
+export const solution = setDeadline(600);
 
-/** The work gets done, but nothing ends a Job that hangs. */
-export const nearMiss = allow(null);
+/** The Job completes, but nothing would stop one that hangs. */
+export const nearMiss = setDeadline(null);

@@ -1,6 +1,6 @@
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 
-/** Starts a Job from the CronJob, as `kubectl create job --from` does. */
+/** Creates a Job from the CronJob, like `kubectl create job --from`. */
 export async function startJob(cluster: GoalCluster, name: string): Promise<void> {
   const spec = (await cluster.get('cronjobs', 'harvest'))?.spec?.jobTemplate.spec;
   if (!spec) throw new Error('there is no CronJob harvest.');

@@ -6,14 +6,14 @@ import { checkRequirements } from '../engine/requirements.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
 export const check = checkRequirements({
-  'Let a drain evict one `ward` Pod at a time': (cluster) => tellWard(cluster, 2),
-  'Keep that true if `ward` grows to 6 Pods': (cluster) => tellWard(cluster, 6),
+  'Let a drain evict one `ward` Pod at a time': (cluster) => checkWardBudget(cluster, 2),
+  'Keep that true if `ward` grows to 6 Pods': (cluster) => checkWardBudget(cluster, 6),
   'Prevent a drain from evicting the `surgery` Pod': async (cluster) => {
-    const found = await findBudget(cluster, 'surgery', 1);
-    if (typeof found === 'string') return found;
-    const refusal = await tryEviction(cluster, found.pod);
-    if (refusal?.includes('disruption budget')) return undefined;
-    return refusal ?? 'A drain can evict the `surgery` Pod.';
+    const result = await findBudget(cluster, 'surgery', 1);
+    if (typeof result === 'string') return result;
+    const rejection = await dryRunEviction(cluster, result.pod);
+    if (rejection?.includes('disruption budget')) return undefined;
+    return rejection ?? 'A drain can evict the `surgery` Pod.';
   },
   'Leave `canteen` running, without a budget': async (cluster) => {
     const [budget] = await listBudgets(cluster, await listReadyPods(cluster, 'canteen'));
@@ -22,24 +22,30 @@ export const check = checkRequirements({
   },
 });
 
-/** A second eviction could only be tried after a real one, so the disruption controller's own count stands in for it. */
-async function tellWard(cluster: GoalCluster, size: number): Promise<string | undefined> {
-  const found = await findBudget(cluster, 'ward', 2);
-  if (typeof found === 'string') return found;
-  const refusal = await tryEviction(cluster, found.pod);
-  if (refusal) return `The apiserver refuses to evict a \`ward\` Pod: ${refusal}`;
-  const { healthy, desiredHealthy } = countHealthy(found.budget, Array(size).fill(found.pod));
+/**
+ * Checks that the budget allows exactly one eviction if `ward` has `size` Pods. Testing a second
+ * eviction would require a real first one, so this uses the disruption controller's calculation.
+ */
+async function checkWardBudget(cluster: GoalCluster, size: number): Promise<string | undefined> {
+  const result = await findBudget(cluster, 'ward', 2);
+  if (typeof result === 'string') return result;
+  const rejection = await dryRunEviction(cluster, result.pod);
+  if (rejection) return `The apiserver refuses to evict a \`ward\` Pod: ${rejection}`;
+  const { healthy, desiredHealthy } = countHealthy(result.budget, Array(size).fill(result.pod));
   if (healthy - desiredHealthy === 1) return undefined;
   return `If \`ward\` has ${size} Pods, a drain can evict ${Math.max(0, healthy - desiredHealthy)} of them at once.`;
 }
 
-/** The one budget of a Deployment, and one of its Pods; or a sentence that says what is missing. */
-async function findBudget(cluster: GoalCluster, name: string, fewest: number) {
+/**
+ * Returns a Deployment's only PodDisruptionBudget and one of its Pods, or a message that describes
+ * the problem.
+ */
+async function findBudget(cluster: GoalCluster, name: string, minPods: number) {
   const problem = await checkDeployment(cluster, name);
   if (problem) return problem;
   const pods = await listReadyPods(cluster, name);
   const [pod] = pods;
-  if (!pod || pods.length < fewest) return `\`${name}\` must keep at least ${fewest} Pods.`;
+  if (!pod || pods.length < minPods) return `\`${name}\` must keep at least ${minPods} Pods.`;
   const [budget, second] = await listBudgets(cluster, pods);
   if (!budget) return `No budget selects the Pods of \`${name}\`.`;
   if (second) return `More than one budget selects the Pods of \`${name}\`.`;
@@ -54,8 +60,11 @@ async function listBudgets(cluster: GoalCluster, pods: readonly Stored<Pod>[]) {
   );
 }
 
-/** Why the apiserver would refuse it; undefined if it would not. The Pod stays. */
-function tryEviction(cluster: GoalCluster, pod: Stored<Pod>): Promise<string | undefined> {
+/**
+ * Dry-runs an eviction. Returns the apiserver's error message, or undefined if the eviction is
+ * allowed.
+ */
+function dryRunEviction(cluster: GoalCluster, pod: Stored<Pod>): Promise<string | undefined> {
   const { name, namespace } = pod.metadata;
   const url = `/api/v1/namespaces/${namespace}/pods/${name}/eviction?dryRun=All`;
   const deleteOptions = { dryRun: ['All'] };

@@ -12,51 +12,60 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 
 const name = 'inspector';
 const user = serviceAccountUser(name, name);
-const reads = ['get', 'list', 'watch'];
-const wanted = [
-  ...['pods', 'deployments.apps'].flatMap((resource) => reads.map((verb) => ({ verb, resource }))),
+const readVerbs = ['get', 'list', 'watch'];
+const requiredPermissions = [
+  ...['pods', 'deployments.apps'].flatMap((resource) =>
+    readVerbs.map((verb) => ({ verb, resource })),
+  ),
   { verb: 'get', resource: 'pods/log' },
 ];
-const token = '/var/run/secrets/kubernetes.io/serviceaccount/token';
+const tokenPath = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
 export const check = checkRequirements({
   'Create the ServiceAccount `inspector`': async (cluster) =>
     (await cluster.get('serviceaccounts', name))
       ? undefined
       : 'There is no ServiceAccount `inspector`.',
-  'Let it read Pods, Pod logs and Deployments': tellLackingRight,
+  'Let it read Pods, Pod logs and Deployments': checkRequiredPermissions,
   'Grant nothing else, to it or to other accounts': async (cluster) =>
-    (await tellLackingRight(cluster)) ??
-    (await checkExcessPermissions(cluster, user, 'The account `inspector`', isWanted)) ??
-    tellSharedRight(cluster),
+    (await checkRequiredPermissions(cluster)) ??
+    (await checkExcessPermissions(cluster, user, 'The account `inspector`', isAllowed)) ??
+    checkDefaultAccount(cluster),
   'Run the Pods as this account, with its token': async (cluster) => {
     const problem = await checkDeployment(cluster, name);
     if (problem) return problem;
     for (const pod of await listReadyPods(cluster, name)) {
       const account = pod.spec?.serviceAccountName ?? 'default';
       if (account !== name) return `The Pod \`${pod.metadata.name}\` runs as \`${account}\`.`;
-      if (!(await readContainerFile(cluster, { pod }, token)))
-        return `The Pod \`${pod.metadata.name}\` has no token at \`${token}\`.`;
+      if (!(await readContainerFile(cluster, { pod }, tokenPath)))
+        return `The Pod \`${pod.metadata.name}\` has no token at \`${tokenPath}\`.`;
     }
     return undefined;
   },
 });
 
-async function tellLackingRight(cluster: GoalCluster): Promise<string | undefined> {
-  for (const right of wanted)
-    if (!(await hasPermission(cluster, user, right)))
-      return `The account \`inspector\` isn't allowed to \`${right.verb}\` \`${right.resource}\`.`;
+async function checkRequiredPermissions(cluster: GoalCluster): Promise<string | undefined> {
+  for (const permission of requiredPermissions)
+    if (!(await hasPermission(cluster, user, permission)))
+      return `The account \`inspector\` isn't allowed to \`${permission.verb}\` \`${permission.resource}\`.`;
   return undefined;
 }
 
-/** One rule for all three resources also has `list` and `watch` for logs, which mean nothing. */
-function isWanted({ verb, resource, namespace }: Permission): boolean {
-  return namespace === name && reads.includes(verb) && wanted.some((w) => w.resource === resource);
+/**
+ * Also accepts `list` and `watch` on logs. They have no effect, but a single rule for all three
+ * resources grants them.
+ */
+function isAllowed({ verb, resource, namespace }: Permission): boolean {
+  return (
+    namespace === name &&
+    readVerbs.includes(verb) &&
+    requiredPermissions.some((w) => w.resource === resource)
+  );
 }
 
-async function tellSharedRight(cluster: GoalCluster): Promise<string | undefined> {
-  for (const right of wanted)
-    if (await hasPermission(cluster, serviceAccountUser(name, 'default'), right))
-      return `The account \`default\` is also allowed to \`${right.verb}\` \`${right.resource}\`.`;
+async function checkDefaultAccount(cluster: GoalCluster): Promise<string | undefined> {
+  for (const permission of requiredPermissions)
+    if (await hasPermission(cluster, serviceAccountUser(name, 'default'), permission))
+      return `The account \`default\` is also allowed to \`${permission.verb}\` \`${permission.resource}\`.`;
   return undefined;
 }

@@ -9,14 +9,17 @@ import { cacheTrial } from '../engine/trials/cache-trial.ts';
 import { callRouter } from '../engine/trials/call-router.ts';
 
 const host = 'jeweller.localhost';
-/** The namespace keeps the certificate, because the player deletes the ConfigMap. */
-const annotation = 'course.example/certificate';
+/**
+ * The certificate is also saved in this namespace annotation, because the learner deletes the
+ * ConfigMap.
+ */
+const certificateAnnotation = 'course.example/certificate';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const { cert, key } = createSelfSigned(host, host);
   const data = { 'tls.crt': cert, 'tls.key': key };
   await cluster.create('configmaps', { metadata: { name: 'delivery' }, data });
-  const metadata = { annotations: { [annotation]: cert } };
+  const metadata = { annotations: { [certificateAnnotation]: cert } };
   await cluster.patch('namespaces', cluster.namespace, { metadata });
 };
 
@@ -25,31 +28,35 @@ export const check = checkRequirements({
     const secret = await cluster.get('secrets', 'jeweller-tls');
     if (!secret) return 'There is no Secret `jeweller-tls`.';
     if (secret.type !== 'kubernetes.io/tls') return `The Secret has the type \`${secret.type}\`.`;
-    if (await isDelivered(cluster, atob(secret.data?.['tls.crt'] ?? ''))) return undefined;
+    if (await isOriginalCertificate(cluster, atob(secret.data?.['tls.crt'] ?? '')))
+      return undefined;
     return "The Secret's `tls.crt` isn't the certificate that was delivered.";
   },
-  'Route every path on the host to `showcase`': tellWrongRoute,
+  'Route every path on the host to `showcase`': checkRoute,
   'Serve HTTPS with this certificate': async (cluster) => {
-    if (!(await isDelivered(cluster, (await callRouter(cluster, host)).certificate)))
+    if (!(await isOriginalCertificate(cluster, (await callRouter(cluster, host)).certificate)))
       return `The router doesn't present the jeweler's certificate for \`${host}\`.`;
     const ingresses = await cluster.list('ingresses');
     const entries = ingresses.flatMap(({ spec }) => spec?.tls ?? []);
     if (!entries.some(({ secretName }) => secretName === 'jeweller-tls'))
       return 'The router gets the certificate from a Secret other than `jeweller-tls`.';
     return (
-      (await tellWrongRoute(cluster)) ??
+      (await checkRoute(cluster)) ??
       (await checkAppsRunning(cluster, 'showcase')) ??
-      tellSilence(cluster)
+      checkHttpsResponse(cluster)
     );
   },
   'Remove the key from all ConfigMaps': async (cluster) => {
-    const holder = (await cluster.list('configmaps')).find(holdsKey);
-    return holder && `The ConfigMap \`${holder.metadata.name}\` holds a private key.`;
+    const configMap = (await cluster.list('configmaps')).find(containsPrivateKey);
+    return configMap && `The ConfigMap \`${configMap.metadata.name}\` holds a private key.`;
   },
 });
 
-/** Also in base64, as the manifest of a Secret has it, and in the annotation that `kubectl apply` leaves. */
-function holdsKey({ data, binaryData, metadata }: ConfigMap): boolean {
+/**
+ * Also finds a base64-encoded key, as in a Secret manifest, and one in the annotation that
+ * `kubectl apply` leaves behind.
+ */
+function containsPrivateKey({ data, binaryData, metadata }: ConfigMap): boolean {
   const text = [data, binaryData, metadata?.annotations]
     .flatMap((values) => Object.values(values ?? {}))
     .join();
@@ -57,37 +64,39 @@ function holdsKey({ data, binaryData, metadata }: ConfigMap): boolean {
   return [text, ...decoded].join().includes('PRIVATE KEY');
 }
 
-async function isDelivered(cluster: GoalCluster, certificate: string): Promise<boolean> {
+async function isOriginalCertificate(cluster: GoalCluster, certificate: string): Promise<boolean> {
   const namespace = await cluster.get('namespaces', cluster.namespace);
-  const delivered = namespace?.metadata.annotations?.[annotation]?.replace(/\s/g, '');
-  return Boolean(delivered && certificate.replace(/\s/g, '').includes(delivered));
+  const original = namespace?.metadata.annotations?.[certificateAnnotation]?.replace(/\s/g, '');
+  return Boolean(original && certificate.replace(/\s/g, '').includes(original));
 }
 
-async function tellWrongRoute(cluster: GoalCluster): Promise<string | undefined> {
+async function checkRoute(cluster: GoalCluster): Promise<string | undefined> {
   for (const path of ['/', '/rings/7']) {
-    const to = await cluster.queryComponent<RouteResult>({
+    const route = await cluster.queryComponent<RouteResult>({
       to: 'ingress router',
       about: { host, path },
     });
-    if ('status' in to) return to.message;
-    if (to.service !== `${cluster.namespace}/showcase`)
-      return `The router sends \`${path}\` to the Service \`${to.service}\`.`;
+    if ('status' in route) return route.message;
+    if (route.service !== `${cluster.namespace}/showcase`)
+      return `The router sends \`${path}\` to the Service \`${route.service}\`.`;
   }
   return undefined;
 }
 
-async function tellSilence(cluster: GoalCluster): Promise<string | undefined> {
-  const objects = [];
+async function checkHttpsResponse(cluster: GoalCluster): Promise<string | undefined> {
+  const resourceVersions = [];
   for (const resource of ['ingresses', 'services', 'pods', 'networkpolicies'] as const)
-    objects.push(...(await cluster.list(resource)).map(({ metadata }) => metadata.resourceVersion));
-  const hasAnswered = await cacheTrial(
+    resourceVersions.push(
+      ...(await cluster.list(resource)).map(({ metadata }) => metadata.resourceVersion),
+    );
+  const hasResponded = await cacheTrial(
     cluster,
-    objects,
+    resourceVersions,
     async () =>
       /^HTTP\S+ 200 .*\nshowcase-/s.test((await callRouter(cluster, host, '/')).response) ||
       undefined,
   );
-  return hasAnswered
+  return hasResponded
     ? undefined
     : 'HTTPS requests get no response from a Pod of the Deployment `showcase`.';
 }

@@ -6,6 +6,6 @@ export const solution: GoalAttempt = (cluster) => {
   return cluster.patch('deployments', 'kiosk', { spec: { template: { spec: { containers } } } });
 };
 
-/** There are more Pods, but their number does not follow the load. */
+/** Adds Pods, but their number doesn't scale with the load. */
 export const nearMiss: GoalAttempt = (cluster) =>
   cluster.patch('deployments', 'kiosk', { spec: { replicas: 3 } });

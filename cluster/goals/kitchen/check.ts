@@ -7,20 +7,20 @@ import {
   type Permission,
 } from '../engine/trials/permissions.ts';
 
-const cooks = ['grill', 'salads', 'soups'];
-/** As an informer: when the watch ends, it begins again with a list. */
+const callerNames = ['grill', 'salads', 'soups'];
+/** Mimics an informer, which lists again whenever its watch ends. */
 const loop = "ask ''; ask '?watch=true'; sleep 1";
 
-export const prepare: GoalRules['prepare'] = (cluster) => startCallers(cluster, cooks, loop);
+export const prepare: GoalRules['prepare'] = (cluster) => startCallers(cluster, callerNames, loop);
 
-/** The ClusterRole `view` is an honest way, too. */
-function isHarmless(right: Permission): boolean {
-  return right.namespace === 'kitchen' && isSafeReadOnly(right);
+/** Allows any safe read in the namespace, so the `view` ClusterRole is a valid solution too. */
+function isAllowed(permission: Permission): boolean {
+  return permission.namespace === 'kitchen' && isSafeReadOnly(permission);
 }
 
 export const check: GoalRules['check'] = async (cluster) => {
   const users = new Map<string, string>();
-  for (const name of cooks) {
+  for (const name of callerNames) {
     const problem = await checkCaller(cluster, name, loop, async (user) => {
       users.set(user, name);
       return (await hasPermission(cluster, user, { verb: 'watch', resource: 'configmaps' }))
@@ -30,12 +30,7 @@ export const check: GoalRules['check'] = async (cluster) => {
     if (problem) return problem;
   }
   for (const [user, name] of users) {
-    const extra = await checkExcessPermissions(
-      cluster,
-      user,
-      `The program \`${name}\``,
-      isHarmless,
-    );
+    const extra = await checkExcessPermissions(cluster, user, `The program \`${name}\``, isAllowed);
     if (extra) return extra;
   }
   return undefined;

@@ -1,13 +1,13 @@
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-const allow =
+const setVerbs =
   (...verbs: string[]): GoalAttempt =>
   (cluster) =>
     cluster.patch('roles', 'cold-dishes', {
       rules: [{ apiGroups: [''], resources: ['configmaps'], verbs }],
     });
 
-export const solution = allow('list', 'watch');
+export const solution = setVerbs('list', 'watch');
 
-/** The lists end, but the cook gets no orders. */
-export const nearMiss = allow('get');
+/** The repeated lists stop, but only because the client can no longer list at all. */
+export const nearMiss = setVerbs('get');

@@ -11,12 +11,12 @@ export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkRunning(cluster, 'library');
   if (problem) return problem;
   const pods = await listReadyPods(cluster, 'library');
-  const visitors = pods.slice(0, 1);
-  const ends = await Promise.all(visitors.map((pod) => traceUrl(cluster, pod, url, pods)));
-  const reached = new Set(ends.flat().filter(Boolean)).size;
+  const clients = pods.slice(0, 1);
+  const destinations = await Promise.all(clients.map((pod) => traceUrl(cluster, pod, url, pods)));
+  const reached = new Set(destinations.flat().filter(Boolean)).size;
   if (reached < 2)
     return `On port 8080, the Service \`library\` reaches ${reached} of 2 Pods from the Deployment.`;
-  if (!(await canReachUrl(cluster, visitors, url, pods)))
+  if (!(await canReachUrl(cluster, clients, url, pods)))
     return `Not every visitor gets a response from the Deployment at \`${url}\`.`;
   if (await selectsNextPod(cluster, 'library')) return undefined;
   return "Visitors get a response, but the Service wouldn't select the Pods after the next rollout.";

@@ -1,11 +1,11 @@
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-const select =
+const setSelector =
   (selector: object): GoalAttempt =>
   (cluster) =>
     cluster.patch('services', 'library', { spec: { selector } });
 
-export const solution = select({ app: 'library' });
+export const solution = setSelector({ app: 'library' });
 
-/** One label is right, and the Pods do not have the other one. */
-export const nearMiss = select({ app: 'library', floor: '1' });
+/** One label matches, but the Pods don't have the other. */
+export const nearMiss = setSelector({ app: 'library', floor: '1' });

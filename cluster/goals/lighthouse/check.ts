@@ -1,7 +1,7 @@
 import type { GoalRules } from '../engine/goal.ts';
 
 const key = '/lighthouse/keeper';
-const longestSeconds = 60;
+const maxTtlSeconds = 60;
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.etcd({ call: 'put', key, value: 'tom' });
@@ -18,7 +18,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (kv.value !== 'ada') return `The keeper is ${kv.value}.`;
   if (!kv.lease) return 'The keeper is ada, but her name would stay even if she left.';
   const { grantedTtl } = await cluster.etcd({ call: 'timeToLive', lease: kv.lease });
-  return grantedTtl > longestSeconds
+  return grantedTtl > maxTtlSeconds
     ? `If ada leaves, her name stays for ${grantedTtl} seconds.`
     : undefined;
 };

@@ -7,7 +7,7 @@ export const solution: GoalAttempt = async (cluster) => {
   await cluster.etcd({ call: 'put', key, value: 'ada', options: { lease: 7 } });
 };
 
-/** The right name, and again for ever. */
+/** Writes the right value, but without a lease, so it never expires. */
 export const nearMiss: GoalAttempt = async (cluster) => {
   await cluster.etcd({ call: 'put', key, value: 'ada' });
 };

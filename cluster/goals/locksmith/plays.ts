@@ -3,5 +3,5 @@ import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 export const solution: GoalAttempt = editPods(() => ({ securityContext: { runAsUser: 1000 } }));
 
-/** The Pod keeps its setting, but that of the container wins. */
+/** The Pod keeps `runAsNonRoot`, but the container's setting overrides it. */
 export const nearMiss: GoalAttempt = editContainer({ securityContext: { runAsNonRoot: false } });

@@ -2,8 +2,8 @@ import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 
 const node = 'node-1';
-/** An annotation of the namespace with the uid of the customer, who must not be replaced. */
-const firstCustomer = 'market.example/customer';
+/** A namespace annotation with the UID of the `customer` Pod, which must not be replaced. */
+const customerUidAnnotation = 'market.example/customer';
 
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   const hasTwoNodes = async () => (await cluster.list('nodes')).length > 1;
@@ -12,11 +12,14 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   return `${node} is cordoned. Uncordon it first: kubectl uncordon ${node}`;
 };
 
-/** The player has drained the node. */
+/** Uncordons the node that the learner drained. */
 export const leave: GoalRules['leave'] = (cluster) =>
   cluster.patch('nodes', node, { spec: { unschedulable: null } });
 
-/** The customer comes to a market that is open. */
+/**
+ * Starts `market` on the node, waits until both it and `customer` are running, and records the
+ * customer's UID.
+ */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const isUntainted = async () => !(await cluster.get('nodes', node))?.spec?.taints?.length;
   await cluster.waitFor(isUntainted, 20);
@@ -24,12 +27,14 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   const isOpen = await cluster.waitFor(async () => {
     const pods = await cluster.list('pods');
     const customer = pods.find(({ metadata }) => metadata.name === 'customer');
-    const isThere = pods.some(({ spec }) => spec?.nodeName === node);
-    const isServed = isThere && customer?.status?.phase === 'Running';
+    const hasPodOnNode = pods.some(({ spec }) => spec?.nodeName === node);
+    const isServed = hasPodOnNode && customer?.status?.phase === 'Running';
     return isServed && !(await checkReplicas(cluster, 'market', 1));
   });
   if (!isOpen) throw new Error("the market didn't open.");
-  const annotations = { [firstCustomer]: (await cluster.get('pods', 'customer'))?.metadata.uid };
+  const annotations = {
+    [customerUidAnnotation]: (await cluster.get('pods', 'customer'))?.metadata.uid,
+  };
   await cluster.patch('namespaces', cluster.namespace, { metadata: { annotations } });
 };
 
@@ -37,20 +42,22 @@ export const check: GoalRules['check'] = async (cluster) => {
   const pods = await cluster.list('pods');
   const customer = pods.find(({ metadata }) => metadata.name === 'customer');
   const namespace = await cluster.get('namespaces', cluster.namespace);
-  const uid = namespace?.metadata.annotations?.[firstCustomer] ?? customer?.metadata.uid;
-  const again = 'Restart this goal to get a new one.';
-  if (!customer || customer.metadata.uid !== uid) return `The first customer is gone. ${again}`;
+  const uid = namespace?.metadata.annotations?.[customerUidAnnotation] ?? customer?.metadata.uid;
+  const restartHint = 'Restart this goal to get a new one.';
+  if (!customer || customer.metadata.uid !== uid)
+    return `The first customer is gone. ${restartHint}`;
   if (customer.status?.phase !== 'Running')
-    return `The customer got no response and went home. ${again}`;
-  const there = pods.filter(
+    return `The customer got no response and went home. ${restartHint}`;
+  const podsOnNode = pods.filter(
     ({ metadata, spec }) =>
       spec?.nodeName === node &&
       (metadata.labels?.app === 'market' ||
         metadata.ownerReferences?.[0]?.name.startsWith('market-')),
   );
-  if (there.length > 0) return `The customer is happy, but the market still has Pods on ${node}.`;
-  const machine = await cluster.get('nodes', node);
-  if (!machine?.spec?.unschedulable) return `The node ${node} isn't cordoned.`;
+  if (podsOnNode.length > 0)
+    return `The customer is happy, but the market still has Pods on ${node}.`;
+  const nodeObject = await cluster.get('nodes', node);
+  if (!nodeObject?.spec?.unschedulable) return `The node ${node} isn't cordoned.`;
   const deployment = await cluster.get('deployments', 'market');
   return checkReplicas(cluster, 'market', Math.max(1, deployment?.spec?.replicas ?? 1));
 };

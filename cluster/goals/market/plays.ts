@@ -1,7 +1,9 @@
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-/** As `kubectl drain node-1` does it: evicts what runs there, and asks again when it is refused. */
+/**
+ * Cordons the node and evicts its Pods, retrying rejected evictions, like `kubectl drain node-1`.
+ */
 async function drain(cluster: GoalCluster): Promise<void> {
   await cluster.patch('nodes', 'node-1', { spec: { unschedulable: true } });
   await cluster.waitFor(async () => {
@@ -17,7 +19,7 @@ async function evict(cluster: GoalCluster, name: string): Promise<void> {
   await cluster.request({ method: 'POST', url, body });
 }
 
-async function addStall(cluster: GoalCluster): Promise<void> {
+async function addReplica(cluster: GoalCluster): Promise<void> {
   await cluster.patch('deployments', 'market', { spec: { replicas: 2 } });
   await cluster.waitFor(async () => {
     const deployment = await cluster.get('deployments', 'market');
@@ -26,14 +28,14 @@ async function addStall(cluster: GoalCluster): Promise<void> {
 }
 
 export const solution: GoalAttempt = async (cluster) => {
-  await addStall(cluster);
+  await addReplica(cluster);
   const spec = { minAvailable: 1, selector: { matchLabels: { app: 'market' } } };
   await cluster.create('poddisruptionbudgets', { metadata: { name: 'open' }, spec });
   await drain(cluster);
 };
 
-/** There are two Pods, but both are on node-1, and both are stopped at once. */
+/** There are two Pods, but both are on node-1, and without a budget both are evicted at once. */
 export const nearMiss: GoalAttempt = async (cluster) => {
-  await addStall(cluster);
+  await addReplica(cluster);
   await drain(cluster);
 };

@@ -5,43 +5,55 @@ import { checkRequirements } from '../engine/requirements.ts';
 import { readContainerFile, readLog } from '../engine/trials/container-exec.ts';
 import { createPodCheck } from '../engine/workload-pods.ts';
 
-const work =
+const editorCommand =
   'sh -c mkdir -p "$POD_FILES/news"; while sleep 1; do echo story $(od -An -N4 -tx4 /dev/urandom) >> "$POD_FILES/news/news.log"; done';
-const noTicker = 'The Pod has no running container `ticker`.';
-/** The editor's lines are the clock: two new ones, and five more for the ticker's five seconds. */
-const mostLines = 7;
-const looks = 40;
+const noTickerMessage = 'The Pod has no running container `ticker`.';
+/**
+ * The editor writes one line per second, so lines measure time: two new lines, plus five for the
+ * ticker's five-second limit.
+ */
+const maxLines = 7;
+const maxPolls = 40;
 
-/** The id of its present run. A sidecar can also be an init container. */
-function findTicker(pod: Pod | undefined): string | undefined {
+/**
+ * Returns the container ID of the ticker's current run. A sidecar may also be an init container.
+ */
+function findTickerId(pod: Pod | undefined): string | undefined {
   const { containerStatuses = [], initContainerStatuses = [] } = pod?.status ?? {};
   return [...containerStatuses, ...initContainerStatuses].find(
     ({ name, state }) => name === 'ticker' && state?.running,
   )?.containerID;
 }
 
-/** Only lines that come from now on count, because a single `cat` prints the older ones. */
-async function tellSilence(pod: Stored<Pod>, cluster: GoalCluster): Promise<string | undefined> {
-  const run = findTicker(pod);
-  if (!run) return noTicker;
+/**
+ * Checks that the ticker keeps printing new lines. Older lines don't count, because a single `cat`
+ * would print those.
+ */
+async function checkTickerOutput(
+  pod: Stored<Pod>,
+  cluster: GoalCluster,
+): Promise<string | undefined> {
+  const tickerId = findTickerId(pod);
+  if (!tickerId) return noTickerMessage;
   const readStories = async (): Promise<string[]> => {
     const file = await readContainerFile(cluster, { pod, container: 'editor' }, '/news/news.log');
     return file?.match(/story \w{8}/g) ?? [];
   };
   const printsNextLines = async () => {
-    const known = (await readStories()).length;
+    const existingCount = (await readStories()).length;
     let arePrinted = false;
     await cluster.waitFor(async () => {
-      const fresh = (await readStories()).slice(known);
+      const newLines = (await readStories()).slice(existingCount);
       const log = await readLog(cluster, { pod, container: 'ticker' });
-      arePrinted = fresh.length >= 2 && fresh.slice(0, 2).every((story) => log.includes(story));
-      return arePrinted || fresh.length > mostLines;
-    }, looks);
+      arePrinted =
+        newLines.length >= 2 && newLines.slice(0, 2).every((story) => log.includes(story));
+      return arePrinted || newLines.length > maxLines;
+    }, maxPolls);
     return arePrinted;
   };
-  // A ticker that prints only now and then can be in time once, but not again right afterwards.
+  // Check twice in a row, because a ticker that only prints occasionally could be on time once.
   const hasPrinted = (await printsNextLines()) && (await printsNextLines());
-  if (findTicker(await cluster.get('pods', pod.metadata.name)) !== run)
+  if (findTickerId(await cluster.get('pods', pod.metadata.name)) !== tickerId)
     return "The container `ticker` doesn't stay running.";
   return hasPrinted
     ? undefined
@@ -50,12 +62,12 @@ async function tellSilence(pod: Stored<Pod>, cluster: GoalCluster): Promise<stri
 
 export const check = checkRequirements({
   'Leave the command of `editor` unchanged': createPodCheck('newsroom', 1, async ({ spec }) =>
-    commandLineOf(spec?.containers.find(({ name }) => name === 'editor')) === work
+    commandLineOf(spec?.containers.find(({ name }) => name === 'editor')) === editorCommand
       ? undefined
       : 'The command of the container `editor` has changed.',
   ),
   'Add the sidecar `ticker`': createPodCheck('newsroom', 1, async (pod) =>
-    findTicker(pod) ? undefined : noTicker,
+    findTickerId(pod) ? undefined : noTickerMessage,
   ),
-  'Show each new line in its log': createPodCheck('newsroom', 1, tellSilence),
+  'Show each new line in its log': createPodCheck('newsroom', 1, checkTickerOutput),
 });

@@ -9,48 +9,57 @@ import { readLog } from '../engine/trials/container-exec.ts';
 
 const lisbon = 'Europe/Lisbon';
 
-const ofRound =
+const createCronJobCheck =
   (
-    tell: (spec: CronJobSpec, cluster: GoalCluster) => Promise<string | undefined>,
+    checkSpec: (spec: CronJobSpec, cluster: GoalCluster) => Promise<string | undefined>,
   ): GoalRules['check'] =>
   async (cluster) => {
     const spec = (await cluster.get('cronjobs', 'round'))?.spec;
-    return spec ? tell(spec, cluster) : 'There is no CronJob `round`.';
+    return spec ? checkSpec(spec, cluster) : 'There is no CronJob `round`.';
   };
 
 export const check = checkRequirements({
-  'Start a Job every day at 03:15 Lisbon time': ofRound(
+  'Start a Job every day at 03:15 Lisbon time': createCronJobCheck(
     async ({ schedule, timeZone, suspend }, cluster) => {
       if (suspend) return "The CronJob is suspended, so it won't start any Jobs.";
-      const compare = async () => tellWrongTime(schedule, timeZone);
+      const compare = async () => checkSchedule(schedule, timeZone);
       return (await cacheTrial(cluster, [schedule, timeZone], compare)) || undefined;
     },
   ),
-  "Don't start a Job while another is running": ofRound(async ({ concurrencyPolicy }) => {
-    if (concurrencyPolicy === 'Forbid') return undefined;
-    return `A new Job would ${concurrencyPolicy === 'Replace' ? 'replace' : 'start alongside'} one that's still running.`;
-  }),
-  'Keep 2 successful and 4 failed Jobs': ofRound(
-    async ({ successfulJobsHistoryLimit: good, failedJobsHistoryLimit: bad, jobTemplate }) => {
-      if (good !== 2 || bad !== 4)
-        return `The CronJob keeps ${good} successful and ${bad} failed Jobs.`;
+  "Don't start a Job while another is running": createCronJobCheck(
+    async ({ concurrencyPolicy }) => {
+      if (concurrencyPolicy === 'Forbid') return undefined;
+      return `A new Job would ${concurrencyPolicy === 'Replace' ? 'replace' : 'start alongside'} one that's still running.`;
+    },
+  ),
+  'Keep 2 successful and 4 failed Jobs': createCronJobCheck(
+    async ({
+      successfulJobsHistoryLimit: successful,
+      failedJobsHistoryLimit: failed,
+      jobTemplate,
+    }) => {
+      if (successful !== 2 || failed !== 4)
+        return `The CronJob keeps ${successful} successful and ${failed} failed Jobs.`;
       const ttl = jobTemplate.spec?.ttlSecondsAfterFinished;
       return ttl === undefined
         ? undefined
         : `Each Job would be deleted ${ttl} seconds after it finishes.`;
     },
   ),
-  'Run a Job from it that prints "All is quiet"': ofRound(tellMissingRound),
+  'Run a Job from it that prints "All is quiet"': createCronJobCheck(checkCompletedJob),
 });
 
-/** Walks through a whole year, so each way to write the same times counts. '' if all are right. */
-function tellWrongTime(schedule: string, timeZone: string | undefined): string {
+/**
+ * Compares the schedule over a whole year, so any equivalent cron expression passes. Returns '' if
+ * it's correct.
+ */
+function checkSchedule(schedule: string, timeZone: string | undefined): string {
   let time = Date.UTC(2028, 0, 1);
   for (let day = 0; day < 366; day++) {
     const next = findNextTime(schedule, time, timeZone);
     if (next === undefined) return 'This schedule would never start a Job.';
-    const wanted = findNextTime('15 3 * * *', time, lisbon)!;
-    if (next !== wanted) {
+    const expected = findNextTime('15 3 * * *', time, lisbon)!;
+    if (next !== expected) {
       const clock = formatTimeInZone(next, lisbon).slice(11, 16);
       return clock === '03:15'
         ? 'On some days, no Job would start.'
@@ -61,21 +70,22 @@ function tellWrongTime(schedule: string, timeZone: string | undefined): string {
   return '';
 }
 
-async function tellMissingRound(
+async function checkCompletedJob(
   { jobTemplate }: CronJobSpec,
   cluster: GoalCluster,
 ): Promise<string | undefined> {
   const containers = jobTemplate.spec?.template.spec?.containers ?? [];
   if (!containers.some(({ image = '' }) => /(^|\/)busybox([:@]|$)/.test(image)))
     return "The Jobs don't use the image `busybox`.";
-  const done = (await cluster.list('jobs')).filter(
+  const completedJobs = (await cluster.list('jobs')).filter(
     ({ spec, status }) =>
       status?.completionTime && deepEqual(spec?.template.spec?.containers, containers),
   );
-  if (done.length === 0) return "No Job with the CronJob's current containers has completed.";
+  if (completedJobs.length === 0)
+    return "No Job with the CronJob's current containers has completed.";
   for (const pod of await cluster.list('pods')) {
     const isOwner = ({ uid }: { uid?: string }) =>
-      done.some(({ metadata }) => metadata.uid === uid);
+      completedJobs.some(({ metadata }) => metadata.uid === uid);
     if (!pod.metadata.ownerReferences?.some(isOwner)) continue;
     for (const { name: container } of containers)
       if ((await readLog(cluster, { pod, container })).includes('All is quiet')) return undefined;

@@ -9,35 +9,39 @@ import {
   type Permission,
 } from '../engine/trials/permissions.ts';
 
-const requests = 'certificatesigningrequests';
+const csrResource = 'certificatesigningrequests';
 const name = 'notary-nora';
 const signer = 'kubernetes.io/kube-apiserver-client';
 const verbs = ['get', 'list', 'create'];
 const resource = 'configmaps';
 
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) =>
-  (await cluster.get(requests, name)) &&
+  (await cluster.get(csrResource, name)) &&
   `you already have a CertificateSigningRequest "${name}", and the goal needs that name.`;
 
-/** The task has chosen this name, and the request has no namespace with which it would go. */
-export const leave: GoalRules['leave'] = (cluster) => cluster.delete(requests, name);
+/**
+ * The request is cluster-scoped, so it isn't deleted with the namespace. The task dictates its
+ * name.
+ */
+export const leave: GoalRules['leave'] = (cluster) => cluster.delete(csrResource, name);
 
 export const check = checkRequirements({
   'Request a certificate for `nora`': async (cluster) =>
-    tellWrongRequest(await cluster.get(requests, name)),
+    checkSigningRequest(await cluster.get(csrResource, name)),
   'Have the cluster issue the certificate': async (cluster) => {
-    const request = await cluster.get(requests, name);
-    const refusal = findCondition(request, 'Failed') ?? findCondition(request, 'Denied');
-    if (refusal) return `The request \`${name}\` is \`${refusal.type}\`: ${refusal.message ?? ''}`;
+    const request = await cluster.get(csrResource, name);
+    const rejection = findCondition(request, 'Failed') ?? findCondition(request, 'Denied');
+    if (rejection)
+      return `The request \`${name}\` is \`${rejection.type}\`: ${rejection.message ?? ''}`;
     if (!findCondition(request, 'Approved')) return `The request \`${name}\` hasn't been approved.`;
     return request?.status?.certificate ? undefined : `The request \`${name}\` has no certificate.`;
   },
   'Grant Nora her ConfigMap permissions, and nothing else': async (cluster) =>
-    (await tellWrongRights(cluster)) ??
-    (await checkExcessPermissions(cluster, 'nora', 'Nora', isWanted)) ??
-    tellOtherSubject(cluster),
+    (await checkRequiredPermissions(cluster)) ??
+    (await checkExcessPermissions(cluster, 'nora', 'Nora', isAllowed)) ??
+    checkNoOtherSubjects(cluster),
   'Deny the request `notary-guest`': async (cluster) => {
-    const request = await cluster.get(requests, 'notary-guest');
+    const request = await cluster.get(csrResource, 'notary-guest');
     if (findCondition(request, 'Denied')) return undefined;
     if (request && !findCondition(request, 'Approved')) return '`notary-guest` is still pending.';
     return `\`notary-guest\` is ${request ? 'approved' : 'gone'}, so you can't deny it. Restart this goal.`;
@@ -48,7 +52,7 @@ function findCondition(request: CertificateSigningRequest | undefined, type: str
   return request?.status?.conditions?.find((each) => each.type === type);
 }
 
-function tellWrongRequest(request: CertificateSigningRequest | undefined): string | undefined {
+function checkSigningRequest(request: CertificateSigningRequest | undefined): string | undefined {
   if (!request) return `There is no CertificateSigningRequest \`${name}\`.`;
   const { signerName, usages, expirationSeconds = Number.POSITIVE_INFINITY } = request.spec;
   const { commonName, organizations } = readSigningRequest(request.spec.request);
@@ -59,7 +63,7 @@ function tellWrongRequest(request: CertificateSigningRequest | undefined): strin
   return expirationSeconds > 24 * 3600 ? 'The request is for more than one day.' : undefined;
 }
 
-async function tellWrongRights(cluster: GoalCluster): Promise<string | undefined> {
+async function checkRequiredPermissions(cluster: GoalCluster): Promise<string | undefined> {
   for (const verb of verbs) {
     if (!(await hasPermission(cluster, 'nora', { verb, resource })))
       return `Nora isn't allowed to \`${verb}\` \`${resource}\`.`;
@@ -69,8 +73,11 @@ async function tellWrongRights(cluster: GoalCluster): Promise<string | undefined
   return undefined;
 }
 
-/** The authorizer cannot list who has a right, so the bindings say it. One without a role gives nothing. */
-async function tellOtherSubject(cluster: GoalCluster): Promise<string | undefined> {
+/**
+ * Inspects the RoleBindings, because the authorizer can't list who has a permission. A binding
+ * whose role doesn't exist grants nothing.
+ */
+async function checkNoOtherSubjects(cluster: GoalCluster): Promise<string | undefined> {
   for (const { metadata, roleRef, subjects = [] } of await cluster.list('rolebindings')) {
     const other = subjects.find((each) => each.kind !== 'User' || each.name !== 'nora');
     const roles = roleRef.kind === 'Role' ? 'roles' : 'clusterroles';
@@ -80,6 +87,10 @@ async function tellOtherSubject(cluster: GoalCluster): Promise<string | undefine
   return undefined;
 }
 
-function isWanted(right: Permission): boolean {
-  return right.namespace === 'notary' && right.resource === resource && verbs.includes(right.verb);
+function isAllowed(permission: Permission): boolean {
+  return (
+    permission.namespace === 'notary' &&
+    permission.resource === resource &&
+    verbs.includes(permission.verb)
+  );
 }

@@ -3,16 +3,16 @@ import { getPodRequest, toMilliValue } from '../engine/quantities.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
 import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
-const need = '64Mi';
+const requiredMemory = '64Mi';
 
 export const check: GoalRules['check'] = (cluster) =>
-  checkDeploymentPods(cluster, 'observatory', 1, requestsItsNeed, servesPage);
+  checkDeploymentPods(cluster, 'observatory', 1, checkMemoryRequest, servesPage);
 
-const requestsItsNeed: PodCheck = (pod) => {
+const checkMemoryRequest: PodCheck = (pod) => {
   const request = getPodRequest(pod, 'memory');
-  if (request < toMilliValue(need))
-    return `The telescope needs ${need} of memory, but its Pod requests less.`;
-  return request > 2 * toMilliValue(need)
-    ? `The telescope needs ${need} of memory, but its Pod requests more than twice as much.`
+  if (request < toMilliValue(requiredMemory))
+    return `The telescope needs ${requiredMemory} of memory, but its Pod requests less.`;
+  return request > 2 * toMilliValue(requiredMemory)
+    ? `The telescope needs ${requiredMemory} of memory, but its Pod requests more than twice as much.`
     : undefined;
 };

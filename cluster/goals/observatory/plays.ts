@@ -1,6 +1,6 @@
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-const request =
+const setMemoryRequest =
   (memory: string): GoalAttempt =>
   (cluster) =>
     cluster.patch('deployments', 'observatory', {
@@ -15,7 +15,7 @@ const request =
       },
     });
 
-export const solution = request('64Mi');
+export const solution = setMemoryRequest('64Mi');
 
-/** The Pod finds a node, but the node keeps no memory for it. */
-export const nearMiss = request('0');
+/** The Pod is scheduled, but the node reserves no memory for it. */
+export const nearMiss = setMemoryRequest('0');

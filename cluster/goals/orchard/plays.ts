@@ -7,7 +7,7 @@ export const solution: GoalAttempt = async (cluster) => {
     await cluster.request({ method: 'PATCH', url: `${treesUrl('orchard-north')}/${name}`, body });
 };
 
-/** The namespace is forced to go, and its objects stay in etcd. */
+/** Force-deletes the namespace, which leaves its objects in etcd. */
 export const nearMiss: GoalAttempt = async (cluster) => {
   const body = { ...(await cluster.get('namespaces', 'orchard-north')), spec: { finalizers: [] } };
   await cluster.request({ method: 'PUT', url: '/api/v1/namespaces/orchard-north/finalize', body });

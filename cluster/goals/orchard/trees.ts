@@ -1,12 +1,12 @@
 import type { Stored } from 'course/kit';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 
-/** Where the apiserver has the Trees of a namespace. */
+/** Returns the URL of a namespace's Trees, which are this goal's custom resource. */
 export function treesUrl(namespace: string): string {
   return `/apis/orchard.example/v1/namespaces/${namespace}/trees`;
 }
 
-/** Undefined while the cluster does not know Trees. */
+/** Returns undefined if the apiserver isn't serving the Tree resource. */
 export async function listTrees(
   cluster: GoalCluster,
   namespace: string,

@@ -6,102 +6,106 @@ interface Greeting {
   readonly spec?: { readonly to?: string };
 }
 
-const collection = '/apis/course.example/v1/namespaces/post-office/greetings';
-const url = `${collection}/visitor`;
-const definition =
-  '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/greetings.course.example';
-/** So many looks a controller may take. */
-const patience = 40;
+const greetingsUrl = '/apis/course.example/v1/namespaces/post-office/greetings';
+const url = `${greetingsUrl}/visitor`;
+const crdUrl = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/greetings.course.example';
+/** How many polls the learner's controller gets to react. */
+const maxPolls = 40;
 
-/** A definition takes all its objects along when it is deleted. */
+/** Deleting the CRD would also delete the learner's own Greetings. */
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) =>
-  (await hasOwnGreetings(cluster))
+  (await hasLearnerGreetings(cluster))
     ? 'you already have Greetings, and the goal has to start without that kind. `kubectl get greetings -A` lists them.'
     : undefined;
 
-/** The player's definition lies in no namespace, and has no label. */
+/** Deletes the learner's CRD, which is cluster-scoped and has no goal label. */
 export const leave: GoalRules['leave'] = async (cluster) => {
-  if (await hasOwnGreetings(cluster)) return;
-  await cluster.request({ method: 'DELETE', url: definition });
-  // It waits for its objects.
+  if (await hasLearnerGreetings(cluster)) return;
+  await cluster.request({ method: 'DELETE', url: crdUrl });
+  // The CRD remains until its objects are gone.
   await cluster.waitFor(
-    async () => !(await cluster.request({ method: 'GET', url: definition })),
-    patience,
+    async () => !(await cluster.request({ method: 'GET', url: crdUrl })),
+    maxPolls,
   );
 };
 
-/** Older versions of the course left the definition behind. */
+/** Older versions of the course left the CRD behind. */
 export const prepare: GoalRules['prepare'] = (cluster) => leave(cluster);
 
-async function hasOwnGreetings(cluster: GoalCluster): Promise<boolean> {
+async function hasLearnerGreetings(cluster: GoalCluster): Promise<boolean> {
   const url = '/apis/course.example/v1/greetings';
   const list = await cluster.request<{ items: Stored[] }>({ method: 'GET', url });
   return (list?.items ?? []).some(({ metadata }) => metadata.namespace !== cluster.namespace);
 }
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const greeting = await findGreeting(cluster);
+  const greeting = await ensureGreeting(cluster);
   if (!greeting) return "The cluster doesn't serve Greetings at `course.example/v1`.";
   const { to } = greeting.spec ?? {};
   if (!to) return "The cluster drops a Greeting's `to` field.";
   return (
-    (await tellWrongText(cluster, 'visitor', to)) ??
-    withStranger(cluster, () => changeName(cluster, to))
+    (await checkText(cluster, 'visitor', to)) ??
+    withSecondGreeting(cluster, () => checkUpdate(cluster, to))
   );
 };
 
-/** The course's own Greeting; undefined when there is no such kind. */
-async function findGreeting(cluster: GoalCluster): Promise<Greeting | undefined> {
-  const body = writeGreeting('visitor', 'Ada');
+/**
+ * Gets or creates the Greeting that the check uses. Returns undefined if the kind doesn't exist.
+ */
+async function ensureGreeting(cluster: GoalCluster): Promise<Greeting | undefined> {
+  const body = buildGreeting('visitor', 'Ada');
   return (
     (await cluster.request<Greeting>({ method: 'GET', url })) ??
-    (await cluster.request<Greeting>({ method: 'POST', url: collection, body }))
+    (await cluster.request<Greeting>({ method: 'POST', url: greetingsUrl, body }))
   );
 }
 
-/** A controller must also notice that something has changed. */
-async function changeName(cluster: GoalCluster, before: string): Promise<string | undefined> {
+/** Checks that the controller also reacts to updates. */
+async function checkUpdate(cluster: GoalCluster, before: string): Promise<string | undefined> {
   const to = before === 'Ada' ? 'Grace' : 'Ada';
   await cluster.request({ method: 'PATCH', url, body: { spec: { to } } });
-  return tellWrongText(cluster, 'visitor', to);
+  return checkText(cluster, 'visitor', to);
 }
 
-/** A controller must serve each Greeting, and not only one at a time, or the one whose name the task tells. */
-async function withStranger(
+/**
+ * Runs `nextCheck` while a second Greeting exists. The controller must handle every Greeting, not
+ * just one at a time or the one that the task names.
+ */
+async function withSecondGreeting(
   cluster: GoalCluster,
-  tellMeanwhile: () => Promise<string | undefined>,
+  nextCheck: () => Promise<string | undefined>,
 ): Promise<string | undefined> {
   const [name, to] = ['course-trial', 'Neighbor'];
   const remove = async () => {
-    await cluster.request({ method: 'DELETE', url: `${collection}/${name}` });
+    await cluster.request({ method: 'DELETE', url: `${greetingsUrl}/${name}` });
     await cluster.delete('configmaps', name);
   };
   await remove();
-  await cluster.request({ method: 'POST', url: collection, body: writeGreeting(name, to) });
-  return tellWrongText(cluster, name, to)
-    .then((problem) => problem ?? tellMeanwhile())
+  await cluster.request({ method: 'POST', url: greetingsUrl, body: buildGreeting(name, to) });
+  return checkText(cluster, name, to)
+    .then((problem) => problem ?? nextCheck())
     .finally(remove);
 }
 
-function writeGreeting(name: string, to: string): object {
+function buildGreeting(name: string, to: string): object {
   return { apiVersion: 'course.example/v1', kind: 'Greeting', metadata: { name }, spec: { to } };
 }
 
-async function tellWrongText(
+async function checkText(
   cluster: GoalCluster,
   name: string,
   to: string,
 ): Promise<string | undefined> {
-  const wanted = `Hello, ${to}!`;
-  let found: string | undefined;
-  const isRight = async () => {
-    found = (await cluster.get('configmaps', name))?.data?.text;
-    return found === wanted;
+  const expected = `Hello, ${to}!`;
+  let actual: string | undefined;
+  const matches = async () => {
+    actual = (await cluster.get('configmaps', name))?.data?.text;
+    return actual === expected;
   };
-  if (await cluster.waitFor(isRight, patience)) return undefined;
+  if (await cluster.waitFor(matches, maxPolls)) return undefined;
   const instead =
-    found === undefined
+    actual === undefined
       ? `there is no ConfigMap \`${name}\` with a \`text\` key`
-      : `its ConfigMap says "${found}"`;
+      : `its ConfigMap says "${actual}"`;
   return `The Greeting \`${name}\` is for ${to}, but ${instead}.`;
 }

@@ -9,7 +9,7 @@ const schema = {
   properties: { spec: { type: 'object', properties: { to: { type: 'string' } } } },
 };
 
-async function define(cluster: GoalCluster): Promise<void> {
+async function createCrd(cluster: GoalCluster): Promise<void> {
   const url = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
   const version = { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: schema } };
   const body = {
@@ -31,23 +31,23 @@ async function listGreetings(cluster: GoalCluster): Promise<readonly Greeting[]>
   return (await cluster.request<{ items: Greeting[] }>({ method: 'GET', url }))?.items ?? [];
 }
 
-/** A controller that runs in every moment from now on. */
-const control =
-  (isComplete: boolean): GoalAttempt =>
+/** Returns an attempt that creates the CRD and runs a controller in the background. */
+const runController =
+  (handlesUpdates: boolean): GoalAttempt =>
   async (cluster, harness) => {
-    await define(cluster);
-    harness.meanwhile = async () => {
+    await createCrd(cluster);
+    harness.backgroundTask = async () => {
       for (const { metadata, spec } of await listGreetings(cluster)) {
         const { name } = metadata;
         const data = { text: `Hello, ${spec.to}!` };
         if (!(await cluster.get('configmaps', name)))
           await cluster.create('configmaps', { metadata: { name }, data });
-        else if (isComplete) await cluster.patch('configmaps', name, { data });
+        else if (handlesUpdates) await cluster.patch('configmaps', name, { data });
       }
     };
   };
 
-export const solution = control(true);
+export const solution = runController(true);
 
-/** It makes a text for each new Greeting, and does not look at it again. */
-export const nearMiss = control(false);
+/** The controller handles new Greetings but ignores updates. */
+export const nearMiss = runController(false);

@@ -9,10 +9,10 @@ const script =
   'sh -c echo "The wheel turns." glaze="${GLAZE_COLOR:?this variable is not set}" while true; do echo "I made a $glaze cup."; sleep 5; done';
 
 export const check: GoalRules['check'] = async (cluster) =>
-  (await checkDeploymentPods(cluster, 'pottery', 1, makesCups)) ??
+  (await checkDeploymentPods(cluster, 'pottery', 1, checkPotterOutput)) ??
   checkStablePods(cluster, 'pottery', 1);
 
-const makesCups: PodCheck = async (pod, cluster) => {
+const checkPotterOutput: PodCheck = async (pod, cluster) => {
   const potter = findContainerByCommand(pod, script);
   if (!potter) return "The Pod no longer runs the potter's original script.";
   const log = await readLog(cluster, { pod, container: potter.name });

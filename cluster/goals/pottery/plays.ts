@@ -5,5 +5,5 @@ export const solution: GoalAttempt = editContainer({
   env: [{ name: 'GLAZE_COLOR', value: 'blue' }],
 });
 
-/** The container keeps running because it does nothing. */
+/** The container stops crashing only because it no longer does anything. */
 export const nearMiss: GoalAttempt = editContainer({ command: ['sleep', '3600'] });

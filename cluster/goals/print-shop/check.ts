@@ -8,10 +8,10 @@ const script =
   'sh -ec while true; do echo "News of the town" > /tmp/draft.txt echo "I printed a page." sleep 5 done';
 
 export const check: GoalRules['check'] = async (cluster) =>
-  (await checkDeploymentPods(cluster, 'print-shop', 1, prints)) ??
+  (await checkDeploymentPods(cluster, 'print-shop', 1, checkPress)) ??
   checkStablePods(cluster, 'print-shop', 1);
 
-const prints: PodCheck = async (pod, cluster) => {
+const checkPress: PodCheck = async (pod, cluster) => {
   const press = findContainerByCommand(pod, script);
   if (!press) return "The Pod no longer runs the print shop's original script.";
   if (!press.securityContext?.readOnlyRootFilesystem)

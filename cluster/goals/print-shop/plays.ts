@@ -6,5 +6,5 @@ export const solution: GoalAttempt = editPods(({ containers: [press] }) => ({
   containers: [{ ...press, volumeMounts: [{ name: 'drafts', mountPath: '/tmp' }] }],
 }));
 
-/** The script can write its draft, and any other file. */
+/** The script can write its draft, but also any other file. */
 export const nearMiss: GoalAttempt = editContainer({ securityContext: {} });

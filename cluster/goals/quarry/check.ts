@@ -23,21 +23,23 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     throw new Error("the quarry Pod can't write to its directory.");
 };
 
-/** The task has given the volume its name, so it goes with the goal. */
+/** Labels the learner's volume so that it's deleted with the goal. The task dictates its name. */
 export const leave: GoalRules['leave'] = (cluster) =>
   cluster.patch('persistentvolumes', volumeName, {
     metadata: { labels: { [goalLabel]: cluster.namespace } },
   });
 
-function checkVolume(look: (volume: PersistentVolume) => string | undefined): GoalRules['check'] {
+function checkVolume(
+  checkSpec: (volume: PersistentVolume) => string | undefined,
+): GoalRules['check'] {
   return async (cluster) => {
     const volume = await cluster.get('persistentvolumes', volumeName);
     if (!volume) return `There is no PersistentVolume \`${volumeName}\`.`;
-    return volume.metadata.deletionTimestamp ? 'The volume is being deleted.' : look(volume);
+    return volume.metadata.deletionTimestamp ? 'The volume is being deleted.' : checkSpec(volume);
   };
 }
 
-function tellWrongOffer({ spec }: PersistentVolume): string | undefined {
+function checkVolumeSpec({ spec }: PersistentVolume): string | undefined {
   if (posix.join(spec?.hostPath?.path ?? '', '/') !== '/goals/quarry/')
     return "The volume doesn't use the `hostPath` `/goals/quarry`.";
   const size = String(spec?.capacity?.storage ?? 0);
@@ -50,7 +52,7 @@ function tellWrongOffer({ spec }: PersistentVolume): string | undefined {
 }
 
 export const check = checkRequirements({
-  'Create the volume `quarry-stones`': checkVolume(tellWrongOffer),
+  'Create the volume `quarry-stones`': checkVolume(checkVolumeSpec),
   'Keep the volume if its claim is deleted': checkVolume(({ spec }) => {
     const policy = spec?.persistentVolumeReclaimPolicy;
     return policy === 'Retain' ? undefined : `The volume has the reclaim policy \`${policy}\`.`;

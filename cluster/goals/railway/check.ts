@@ -17,7 +17,7 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 const url = 'http://signals:8080';
 const image = 'web:2';
 
-/** A real upgrade, so that the history of the rollout shows what has changed. */
+/** Performs a real upgrade, so that the rollout history shows what changed. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   if (!(await cluster.waitFor(async () => (await listReadyPods(cluster, 'signals')).length > 0)))
     throw new Error("the signals didn't start.");
@@ -32,11 +32,11 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 
 export const check: GoalRules['check'] = async (cluster) =>
   (await checkRunning(cluster, 'signals', 'train', 'kiosk')) ??
-  (await tellStoppedTrains(cluster)) ??
-  (await tellStoppedNewPods(cluster)) ??
-  tellUnsafeCall(cluster);
+  (await checkCurrentPodsConnect(cluster)) ??
+  (await checkNextPodsConnect(cluster)) ??
+  checkOtherTrafficBlocked(cluster);
 
-async function tellStoppedTrains(cluster: GoalCluster): Promise<string | undefined> {
+async function checkCurrentPodsConnect(cluster: GoalCluster): Promise<string | undefined> {
   const signals = await listReadyPods(cluster, 'signals');
   if (!signals.every(({ spec }) => spec?.containers.some((each) => each.image === image)))
     return `The signals must stay on \`${image}\`.`;
@@ -45,38 +45,39 @@ async function tellStoppedTrains(cluster: GoalCluster): Promise<string | undefin
   return `The trains get no response from the signals at \`${url}\`.`;
 }
 
-async function tellStoppedNewPods(cluster: GoalCluster): Promise<string | undefined> {
+async function checkNextPodsConnect(cluster: GoalCluster): Promise<string | undefined> {
   const train = await predictNextPod(cluster, 'train');
   const signals = await predictNextPod(cluster, 'signals');
-  const isFound = (await selectsNextPod(cluster, 'signals')) && (await canReachDns(cluster, train));
-  if (isFound && (await allowsAny(cluster, [train], [signals], 8080))) return undefined;
+  const canResolve =
+    (await selectsNextPod(cluster, 'signals')) && (await canReachDns(cluster, train));
+  if (canResolve && (await allowsAny(cluster, [train], [signals], 8080))) return undefined;
   return 'The trains are running, but they would stop once the current Pods are replaced.';
 }
 
-async function tellUnsafeCall(cluster: GoalCluster): Promise<string | undefined> {
+async function checkOtherTrafficBlocked(cluster: GoalCluster): Promise<string | undefined> {
   const listWithNext = async (name: string) => [
     ...(await listReadyPods(cluster, name)),
     await predictNextPod(cluster, name),
   ];
   const kiosk = await listWithNext('kiosk');
   const train = await predictNextPod(cluster, 'train');
-  // Any label of the trains can be the one that marks them.
+  // Any of the train's labels could be the one that the policy selects.
   const isTrain = ({ namespace, labels }: HypotheticalPod) =>
     namespace === train.namespace &&
     Object.entries(labels).some(([key, value]) => train.labels[key] === value);
-  const strangers = (await listSamplePods(cluster)).filter((each) => !isTrain(each));
-  const others = [...kiosk, ...strangers, externalAddress];
-  const entry = await findAllowedConnection(cluster, others, await listWithNext('signals'), 8080);
-  if (entry)
-    return `The trains are running, but ${describeEndpoint(entry.caller)} can also reach the signals.`;
-  const exit = await findAllowedConnection(
+  const samplePods = (await listSamplePods(cluster)).filter((each) => !isTrain(each));
+  const others = [...kiosk, ...samplePods, externalAddress];
+  const ingress = await findAllowedConnection(cluster, others, await listWithNext('signals'), 8080);
+  if (ingress)
+    return `The trains are running, but ${describeEndpoint(ingress.caller)} can also reach the signals.`;
+  const egress = await findAllowedConnection(
     cluster,
     await listWithNext('train'),
     [...kiosk, externalAddress],
     [8080, 80, 443],
   );
   return (
-    exit &&
-    `The trains are running, but they can also reach ${describeEndpoint(exit.server)} on port ${exit.port}.`
+    egress &&
+    `The trains are running, but they can also reach ${describeEndpoint(egress.server)} on port ${egress.port}.`
   );
 }

@@ -8,7 +8,7 @@ export const solution: GoalAttempt = async (cluster) => {
   await cluster.patch('networkpolicies', 'track-2', { spec: { podSelector } });
 };
 
-/** The Pod gets its old label back by hand, which helps only until it is replaced. */
+/** Manually restores the Pods' old label, which only works until they're replaced. */
 export const nearMiss: GoalAttempt = async (cluster) => {
   const labels = { 'railway.example/role': 'master' };
   for (const { metadata } of await listAppPods(cluster, 'signals'))

@@ -2,5 +2,5 @@ import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
 export const solution: GoalAttempt = async (_, harness) => harness.restore('tuesday.db');
 
-/** The objects are back, but the last entry is not. */
+/** This snapshot restores the objects, but lacks the last entry. */
 export const nearMiss: GoalAttempt = async (_, harness) => harness.restore('monday.db');

@@ -13,24 +13,24 @@ import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 const node = 'node-1';
 
 export const check: GoalRules['check'] = async (cluster) => {
-  const machine = await cluster.get('nodes', node);
-  if (machine && machine.metadata.labels?.['kubernetes.io/hostname'] !== node)
+  const nodeObject = await cluster.get('nodes', node);
+  if (nodeObject && nodeObject.metadata.labels?.['kubernetes.io/hostname'] !== node)
     return `The node must keep its label \`kubernetes.io/hostname=${node}\`.`;
   const spec = await readPodSpec(cluster, 'sawmill');
   const other = (await cluster.list('nodes')).find(
     (each) => each.metadata.name !== node && spec && allowsNode(spec, each),
   );
   if (other) return `The Deployment allows its Pods to run on the node \`${other.metadata.name}\`.`;
-  return checkDeploymentPods(cluster, 'sawmill', 3, isAtSaw, servesPage);
+  return checkDeploymentPods(cluster, 'sawmill', 3, checkRunsOnNode, servesPage);
 };
 
-const isAtSaw: PodCheck = ({ metadata, spec }) =>
+const checkRunsOnNode: PodCheck = ({ metadata, spec }) =>
   spec?.nodeName === node
     ? undefined
     : `The Pod \`${metadata.name}\` isn't running on \`${node}\`.`;
 
-function allowsNode({ nodeName, nodeSelector = {}, affinity }: PodSpec, machine: Node): boolean {
-  const { name = '', labels } = machine.metadata ?? {};
+function allowsNode({ nodeName, nodeSelector = {}, affinity }: PodSpec, nodeObject: Node): boolean {
+  const { name = '', labels } = nodeObject.metadata ?? {};
   if (nodeName) return nodeName === name;
   if (!matchesLabelSelector({ matchLabels: nodeSelector }, labels)) return false;
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;

@@ -25,7 +25,7 @@ it.each<[string, Partial<Container>]>([
     await cluster.waitFor(async () => (await listAppPods(cluster, app)).length > 0);
     return (await listAppPods(cluster, app))[0]!;
   };
-  await harness.pass(2);
+  await harness.advanceSeconds(2);
   await cluster.create('configmaps', { metadata: { name: 'hours' }, data: { OPEN: '11:00' } });
   const early = await startPod('early');
   await cluster.patch('configmaps', 'hours', { data: { OPEN: '10:00' } });

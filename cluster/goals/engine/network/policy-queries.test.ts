@@ -15,7 +15,7 @@ const vault = { namespace: 'default', labels: { app: 'vault' } };
 it('finds the client and port that a policy allows', async () => {
   const harness = new GoalHarness(await loadReferences());
   const cluster = new GoalCluster('default', harness);
-  await harness.pass(2);
+  await harness.advanceSeconds(2);
   const from = [
     {
       namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'elsewhere' } },
@@ -29,7 +29,7 @@ it('finds the client and port that a policy allows', async () => {
     metadata: { name: 'vault' },
     spec: { podSelector: { matchLabels: vault.labels }, ingress },
   });
-  await harness.pass(1);
+  await harness.advanceSeconds(1);
   const clients = (await listSamplePods(cluster)).filter(({ labels }) => labels.job !== 'clerk');
   const ports = (await listSamplePorts(cluster)).filter((port) => port !== 9000);
   const { caller, port } = (await findAllowedConnection(cluster, clients, [vault], ports))!;

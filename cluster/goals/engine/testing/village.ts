@@ -13,13 +13,19 @@ import type { GoalConnection, GoalRequest, ThrowawayManager } from '../goal-clus
 import { GoalTestMachine } from './goal-test-machine.ts';
 
 const stepSeconds = 0.25;
-/** A customer tries again for a second. */
-const mostMisses = 4;
+/** A `customer` container retries for one second before it gives up. */
+const maxMisses = 4;
 
-/** A simulated cluster with customers, for tests of goals. Time passes only when somebody pauses. */
+/**
+ * A simulated cluster for testing goals, which also simulates the `customer` containers that some
+ * goals run. Time only advances in `pause`.
+ */
 export class GoalHarness implements GoalConnection {
-  /** Called at each step: the controllers and scripts of a player. */
-  meanwhile: () => Promise<void> = async () => {};
+  /**
+   * Called on every `pause`, to simulate a learner's controller or script running in the
+   * background.
+   */
+  backgroundTask: () => Promise<void> = async () => {};
   readonly #parts: ClusterParts;
   readonly #backups = new Map<string, Buffer>();
   #client!: ClusterClient;
@@ -29,68 +35,73 @@ export class GoalHarness implements GoalConnection {
 
   constructor(parts: ClusterParts) {
     this.#parts = parts;
-    this.#begin();
+    this.#startCluster();
   }
 
-  /** A throwaway cluster takes the place of the one before. */
+  /** Starting a throwaway cluster replaces the simulated cluster. */
   readonly throwaway: ThrowawayManager = {
-    start: async (_, mistake) => this.#begin([], mistake),
+    start: async (_, mistake) => this.#startCluster([], mistake),
     remove: async () => false,
     backUp: async (name) => void this.#backups.set(name, await saveSnapshot(this.ask)),
   };
 
-  /** `course cluster restore`, for a file that the goal has saved. */
+  /** Simulates `course cluster restore` with a snapshot that the goal has saved. */
   restore(name: string): void {
     const contents = readSnapshotFile(this.#backups.get(name)!)!;
-    this.#begin(serializeSnapshot({ ...contents, term: 1, index: 1 }));
+    this.#startCluster(serializeSnapshot({ ...contents, term: 1, index: 1 }));
   }
 
-  #begin(snapshot: readonly string[] = [], mistake?: Mistake): void {
+  #startCluster(snapshot: readonly string[] = [], mistake?: Mistake): void {
     const client = simulateCluster(this.#parts, GoalTestMachine, { snapshot, log: [] }, mistake);
     this.#client = client;
     this.#backend = client.backend;
   }
 
   readonly ask = async (request: GoalRequest): Promise<CoreResponse> => {
-    const sent = 'web' in request ? { web: asYou(request.web) } : request;
-    const { responses } = await this.#backend.exchange([sent], []);
-    this.#expectNoFault();
+    const authenticated = 'web' in request ? { web: asAdmin(request.web) } : request;
+    const { responses } = await this.#backend.exchange([authenticated], []);
+    this.#throwComponentError();
     return responses[0]!;
   };
 
   readonly accessContainer: NonNullable<GoalConnection['accessContainer']> = async (request) =>
     this.#backend.machines[request.at.node]?.accessContainer(request) ?? null;
 
-  /** Half a second, in which everybody has turns. */
+  /** Advances the simulation by half a second. */
   readonly pause = async (): Promise<void> => {
     await this.#step();
     await this.#step();
     if (this.#isBusy) return;
     this.#isBusy = true;
-    await this.meanwhile();
+    await this.backgroundTask();
     this.#isBusy = false;
   };
 
-  async pass(seconds: number): Promise<void> {
-    for (let passed = 0; passed < seconds; passed += 2 * stepSeconds) await this.pause();
+  async advanceSeconds(seconds: number): Promise<void> {
+    for (let elapsed = 0; elapsed < seconds; elapsed += 2 * stepSeconds) await this.pause();
   }
 
   async #step(): Promise<void> {
     this.#backend.skipTime(stepSeconds);
     await this.#backend.exchange([], 'all');
-    await this.#sendCustomers();
-    this.#expectNoFault();
+    await this.#simulateCustomers();
+    this.#throwComponentError();
   }
 
-  /** Containers named `customer` ask the Service of their namespace, as their script does, and end when they get no answer. */
-  async #sendCustomers(): Promise<void> {
+  /**
+   * Simulates the script of containers named `customer`, which call the Service in their namespace
+   * and exit if it stops responding.
+   */
+  async #simulateCustomers(): Promise<void> {
     for (const machine of Object.values(this.#backend.machines))
       for (const { id, pod } of machine.find('customer')) {
-        // Whoever has not been served yet waits until the Service opens.
-        const before = this.#misses.get(id);
-        const misses = (await this.#isServed(pod.namespace)) ? 0 : (before ?? Number.NaN) + 1;
+        // A customer that has never been served waits indefinitely: its count stays NaN.
+        const previousMisses = this.#misses.get(id);
+        const misses = (await this.#isServed(pod.namespace))
+          ? 0
+          : (previousMisses ?? Number.NaN) + 1;
         this.#misses.set(id, misses);
-        if (misses > mostMisses) machine.fail(id);
+        if (misses > maxMisses) machine.fail(id);
       }
   }
 
@@ -99,20 +110,20 @@ export class GoalHarness implements GoalConnection {
     const [service] = (await this.#client.get<{ items: Stored<Service>[] }>(url)).items;
     const { clusterIP: address = '', ports = [] } = service?.spec ?? {};
     const dial = { address, port: ports[0]?.port ?? 0 };
-    const { dial: end } = await this.#backend.callCore({ dial }, 'dial');
-    if (typeof end === 'string') return false;
-    return Object.values(this.#backend.machines).some((one) =>
-      one.isListening(end.address, end.port),
+    const { dial: destination } = await this.#backend.callCore({ dial }, 'dial');
+    if (typeof destination === 'string') return false;
+    return Object.values(this.#backend.machines).some((machine) =>
+      machine.isListening(destination.address, destination.port),
     );
   }
 
-  #expectNoFault(): void {
-    const [fault] = this.#backend.failures.splice(0);
-    if (fault) throw new Error(`${fault.component}: ${fault.error}`);
+  #throwComponentError(): void {
+    const [failure] = this.#backend.failures.splice(0);
+    if (failure) throw new Error(`${failure.component}: ${failure.error}`);
   }
 }
 
-/** An admin of the test's cluster. */
-function asYou(request: WebRequest): WebRequest {
+/** Adds the admin's credentials to a request. */
+function asAdmin(request: WebRequest): WebRequest {
   return { ...request, headers: { ...request.headers, authorization: ['Bearer you'] } };
 }

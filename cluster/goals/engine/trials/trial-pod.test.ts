@@ -12,7 +12,7 @@ let cluster: GoalCluster;
 beforeEach(async () => {
   harness = new GoalHarness(parts);
   cluster = new GoalCluster('default', harness);
-  await harness.pass(2);
+  await harness.advanceSeconds(2);
 });
 
 it("doesn't delete the Pod of a concurrent trial", async () => {
@@ -25,7 +25,7 @@ it("doesn't delete the Pod of a concurrent trial", async () => {
 
 it("deletes an interrupted trial's Pod once its deadline has passed", async () => {
   await new Promise((resolve) => withTrialPod(cluster, spec, () => new Promise(() => resolve(0))));
-  await harness.pass(95);
+  await harness.advanceSeconds(95);
   await requirePodStarts(cluster);
   expect(await cluster.list('pods')).toEqual([]);
 });
