@@ -10,9 +10,9 @@ import { loadRules } from './engine/load-rules.ts';
 import { readGoals } from './engine/read-goals.ts';
 import { setUpGoal } from './engine/set-up-goal.ts';
 import type { GoalAttempt } from './engine/testing/goal-attempt.ts';
+import { GoalHarness } from './engine/testing/goal-harness.ts';
 import { deleteWorkloads, scaleToZero } from './engine/testing/remove-workloads.ts';
 import { summarizeCluster } from './engine/testing/summarize-cluster.ts';
-import { GoalHarness } from './engine/testing/village.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const goals = readGoals(root);

@@ -6,7 +6,7 @@ export const players = {
   cluster: [
     'cluster/client/simulate-cluster.ts',
     'cluster/daemon/open-cluster.ts',
-    'cluster/goals/engine/testing/village.ts',
+    'cluster/goals/engine/testing/goal-harness.ts',
     'cluster/client/load-references.ts',
     'cluster/kubernetes/testing/test-cluster.ts',
     'cluster/kubernetes/etcd/testing/write-with-crashes.ts',

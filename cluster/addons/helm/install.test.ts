@@ -5,7 +5,7 @@ import type { JsonObject, ReleaseObject } from 'course/kit';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import type { GoalRequest } from '../../goals/engine/goal-cluster.ts';
-import { GoalHarness } from '../../goals/engine/testing/village.ts';
+import { GoalHarness } from '../../goals/engine/testing/goal-harness.ts';
 import { ClusterApi, type ClusterConnection } from './cluster/cluster-api.ts';
 import { type InstallRequest, installChart } from './install.ts';
 import type { ObjectOutcome } from './releases/plan-executor.ts';

@@ -5,8 +5,8 @@ import type { GoalRules } from './goal.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { loadRules } from './load-rules.ts';
 import { setUpGoal } from './set-up-goal.ts';
+import { GoalHarness } from './testing/goal-harness.ts';
 import { summarizeCluster } from './testing/summarize-cluster.ts';
-import { GoalHarness } from './testing/village.ts';
 
 /**
  * A goal with everything that makes cleanup hard: finalizers, a CRD, a retained volume and a broken

@@ -2,7 +2,7 @@ import type { Container } from 'course/kit';
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { GoalCluster } from '../goal-cluster.ts';
-import { GoalHarness } from '../testing/village.ts';
+import { GoalHarness } from '../testing/goal-harness.ts';
 import { listAppPods, readEnvVar } from './app-pods.ts';
 
 const parts = await loadReferences();

@@ -1,5 +1,5 @@
 import type { GoalCluster } from '../goal-cluster.ts';
-import type { GoalHarness } from './village.ts';
+import type { GoalHarness } from './goal-harness.ts';
 
 /**
  * A scripted attempt at a goal, acting as a learner would. Each goal's plays.ts exports two: a

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { GoalCluster } from '../goal-cluster.ts';
-import { GoalHarness } from '../testing/village.ts';
+import { GoalHarness } from '../testing/goal-harness.ts';
 import { requirePodStarts, withTrialPod } from './trial-pod.ts';
 
 const parts = await loadReferences();
