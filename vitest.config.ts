@@ -101,7 +101,7 @@ export default defineConfig({
     },
     setupFiles: ['test/support/load-tls-first.ts'],
     experimental: { fsModuleCache: true },
-    tags: [{ name: 'nightly', description: 'One more case of a slow subject: npm run test:all' }],
+    tags: [{ name: 'nightly', description: 'Extra cases of slow tests: npm run test:all' }],
     projects: [
       defineProject('unit', unitGlobs, {
         exclude: [...isolatedUnit, ...integration, ...isolatedIntegration, answerKeyEtcdTests],

@@ -5,7 +5,7 @@ const burnSeconds = 0.6;
 
 /** Burns `burnSeconds` of CPU time, prints its pid, then spins until it's killed. */
 const burner = `while (process.cpuUsage().user < ${burnSeconds * 1e6}); console.log(process.pid); for (;;);`;
-/** Plays the sandbox: starts the burner and is killed before it can reap it. */
+/** A fake sandbox, which starts the burner and is killed before it can reap it. */
 const fakeSandbox = `require('node:child_process').spawn(process.execPath, ['-e', ${JSON.stringify(burner)}], { stdio: 'inherit' })`;
 /**
  * Kills the fake sandbox first, then the burner, which by then has no parent to report its CPU

@@ -53,11 +53,11 @@ async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
     const { api } = workspace;
     const object = { metadata: { generateName: 'c-' }, data: { text: 'x' } };
     await measureThroughput(configMapCount, 32, () => api.request('POST', configMapsPath, object));
-    const [floodToken, quiet] = [
+    const [floodToken, quietToken] = [
       await createAccount(api, 'loud'),
       await createAccount(api, 'quiet'),
     ];
-    const quietGet = await prepareKubectl(workspace, quiet);
+    const quietGet = await prepareKubectl(workspace, quietToken);
     reportWaitingFor('the end of a flood');
     flood = new Flood(workspace, { path: configMapsPath, token: floodToken, connections });
     // Give the connections time to open.

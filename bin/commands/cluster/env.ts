@@ -1,6 +1,6 @@
 import { quoteWord } from '../../../platform/index.ts';
 import { type ClusterOptions, requireCluster } from './current-cluster.ts';
-import { clusterEnvironment, prependPath } from './environment.ts';
+import { getClusterEnvironment, prependPath } from './environment.ts';
 import { getNoProxyVariables } from './no-proxy.ts';
 import { wrapEtcdctl } from './wrap-etcdctl.ts';
 
@@ -8,7 +8,7 @@ import { wrapEtcdctl } from './wrap-etcdctl.ts';
 export async function env(options: ClusterOptions): Promise<void> {
   const cluster = await requireCluster(options);
   const variables = Object.entries({
-    ...clusterEnvironment(cluster),
+    ...getClusterEnvironment(cluster),
     ...getNoProxyVariables(process.env, await cluster.listReachable(), cluster.services),
   });
   const lines = variables.map(([name, value]) => `export ${name}=${quoteWord(value)}\n`);

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import type { RunningCluster } from '../../../cluster/index.ts';
-import { clusterEnvironment } from './environment.ts';
+import { getClusterEnvironment } from './environment.ts';
 
 const client = { certificate: '/w/etcd/client.crt', key: '/w/etcd/client.key' };
 const cluster = { kubeconfig: '/w/kubeconfig', etcdFiles: { authority: '/w/etcd/ca.crt', client } };
 
 it('points etcdctl at the client certificate that etcd requires', () => {
   const etcd = ['https://127.0.0.1:1', 'https://127.0.0.1:2'];
-  expect(clusterEnvironment({ ...cluster, etcd } as unknown as RunningCluster)).toMatchObject({
+  expect(getClusterEnvironment({ ...cluster, etcd } as unknown as RunningCluster)).toMatchObject({
     ETCDCTL_ENDPOINTS: 'https://127.0.0.1:1,https://127.0.0.1:2',
     ETCDCTL_CACERT: '/w/etcd/ca.crt',
     ETCDCTL_CERT: '/w/etcd/client.crt',
@@ -17,12 +17,12 @@ it('points etcdctl at the client certificate that etcd requires', () => {
 
 it('omits the certificates for a cluster started by an older version', () => {
   const older = { ...cluster, etcd: ['127.0.0.1:1'] } as unknown as RunningCluster;
-  const variables = clusterEnvironment(older);
+  const variables = getClusterEnvironment(older);
   expect(variables.ETCDCTL_ENDPOINTS).toBe('127.0.0.1:1');
   expect(variables).not.toHaveProperty('ETCDCTL_CACERT');
 });
 
 it("makes the cluster kubectl's default server if the kubeconfig is missing", () => {
   const running = { ...cluster, apiserver: 7443, etcd: [] } as unknown as RunningCluster;
-  expect(clusterEnvironment(running).KUBERNETES_MASTER).toBe('https://127.0.0.1:7443');
+  expect(getClusterEnvironment(running).KUBERNETES_MASTER).toBe('https://127.0.0.1:7443');
 });

@@ -6,7 +6,7 @@ import { needsEtcdctlApiVariable } from './etcdctl-version.ts';
  * Returns the environment variables that kubectl, etcdctl and curl use to find the cluster and
  * authenticate to it.
  */
-export function clusterEnvironment(cluster: RunningCluster): Record<string, string> {
+export function getClusterEnvironment(cluster: RunningCluster): Record<string, string> {
   const { kubeconfig, etcd, etcdFiles } = cluster;
   // A cluster that is still running from an older version of the course has no etcd certificates.
   const etcdUsesTls = etcd.every((endpoint) => endpoint.startsWith('https:'));

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { clusterEnvironment } from './environment.ts';
+import { getClusterEnvironment } from './environment.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-etcdctl-'));
 afterEach(() => {
@@ -14,11 +14,11 @@ it('sets ETCDCTL_API only for an etcdctl that needs it, because newer ones warn 
   const cluster = { kubeconfig: '/kubeconfig', etcd: ['127.0.0.1:1'] };
   const getApiVariableFor = (script: string) => {
     writeFileSync(join(folder, 'etcdctl'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
-    return clusterEnvironment(cluster as never).ETCDCTL_API;
+    return getClusterEnvironment(cluster as never).ETCDCTL_API;
   };
   vi.stubEnv('PATH', `${folder}:/usr/bin:/bin`);
   expect(getApiVariableFor('[ "$ETCDCTL_API" ] || echo "API version: 2"')).toBe('3');
   expect(getApiVariableFor('echo "Error: unknown flag: --version" >&2; exit 1')).toBeUndefined();
   vi.stubEnv('PATH', '');
-  expect(clusterEnvironment(cluster as never).ETCDCTL_API).toBeUndefined();
+  expect(getClusterEnvironment(cluster as never).ETCDCTL_API).toBeUndefined();
 });

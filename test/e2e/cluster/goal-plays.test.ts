@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { clusterEnvironment } from '../../../bin/commands/cluster/environment.ts';
+import { getClusterEnvironment } from '../../../bin/commands/cluster/environment.ts';
 import { connectGoal } from '../../../bin/commands/cluster/goal/connect-goal.ts';
 import { checkOnce } from '../../../bin/commands/cluster/goal/follow-goal.ts';
 import { findMissingPrerequisites } from '../../../bin/commands/cluster/goal/prerequisites.ts';
@@ -40,7 +40,7 @@ process.env.PATH = [clients && dirname(clients.kubectl), process.env.PATH].join(
 async function runScript(script: string, goal: string, isThrowaway = false): Promise<void> {
   const root = isThrowaway ? (await getThrowawayCluster(workspace)).root : workspace;
   const cwd = mkdtempSync(join(folder, 'play-'));
-  const cluster = clusterEnvironment((await findCluster(root))!);
+  const cluster = getClusterEnvironment((await findCluster(root))!);
   const functions = `kubectl() { command kubectl -n ${goal} "$@"; }
 course() { (cd '${workspace}' && '${process.execPath}' '${builtFile('course.js')}' "$@"); }`;
   writeFileSync(join(cwd, 'play.sh'), `${functions}\n${script}`);

@@ -104,18 +104,18 @@ describe('playDrill', () => {
     const start = Date.now();
     const scheduled = Object.entries(script).map(([second, action]) => ({
       at: start + +second * 1000,
-      act: action,
+      action,
     }));
     const hasHappened = (action: string) =>
-      scheduled.some((each) => each.act === action && each.at <= Date.now());
-    const lines = scheduled.filter(({ act: action }) => !action.startsWith('!'));
+      scheduled.some((each) => each.action === action && each.at <= Date.now());
+    const lines = scheduled.filter(({ action }) => !action.startsWith('!'));
     const recorded = { output: '', clocks: new Set<string>(), steps: [] as string[] };
     const ports: DrillPorts = {
       player: {
         print: (text) => (recorded.output += text),
         showMissing: () => {},
         showClock: (text) => recorded.clocks.add(text),
-        takeLine: () => (lines[0] && lines[0].at <= Date.now() ? lines.shift()?.act : undefined),
+        takeLine: () => (lines[0] && lines[0].at <= Date.now() ? lines.shift()?.action : undefined),
         hasLeft: () => hasHappened('!leave'),
       },
       pace: { now: () => Date.now(), pause: () => sleep(500) },

@@ -25,8 +25,8 @@ export function planDrill(
     .filter((goal) => domains.some((domain) => isInDomain(goal, domain)))
     .map((goal) => ({ goal, lacks: getUnmetNeeds(goal, { lacking }) }));
   const leftOut = candidates.filter(({ lacks }) => lacks.length > 0);
-  const playable = candidates.filter((each) => !leftOut.includes(each)).map(({ goal }) => goal);
-  const goals = drawGoals(playable, domains, request.goals, request.seed);
+  const available = candidates.filter((each) => !leftOut.includes(each)).map(({ goal }) => goal);
+  const goals = drawGoals(available, domains, request.goals, request.seed);
   if (goals.length === 0)
     throw new UsageError(
       ['No goals are available for this drill.', ...formatUnavailableGoals(leftOut)].join(' '),

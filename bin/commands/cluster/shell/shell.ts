@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { printText } from '../../../terminal.ts';
 import { type ClusterOptions, findWorkspaceRoot, requireCluster } from '../current-cluster.ts';
-import { clusterEnvironment } from '../environment.ts';
+import { getClusterEnvironment } from '../environment.ts';
 import { getKubectlInstallHint } from '../installed-programs.ts';
 import { listMissingTools } from '../lesson-tools.ts';
 import { getNoProxyVariables } from '../no-proxy.ts';
@@ -18,7 +18,7 @@ export async function shell(options: ClusterOptions & { readonly drill?: boolean
   const root = options.drill ? findWorkspaceRoot(options) : undefined;
   const cluster = await requireCluster(options, root);
   const variables = {
-    ...clusterEnvironment(cluster),
+    ...getClusterEnvironment(cluster),
     ...getNoProxyVariables(process.env, await cluster.listReachable(), cluster.services),
   };
   printText(formatShellGreeting(getKubectlInstallHint(), listMissingTools()));
