@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hashOf, indexPath } from './lesson-index.ts';
+import { getIndexPath, hashFrontMatter } from './lesson-index.ts';
 import { readFrontMatter } from './markdown/front-matter.ts';
 
-/** Writes the index of all original lessons to dist/. Throws AuthorError when a lesson is wrong. */
+/** Writes the index of all English lessons to dist/. Throws AuthorError if a lesson is invalid. */
 export function buildLessonIndex(root: string): void {
   const dir = join(root, 'lessons');
   const files = readdirSync(dir, { recursive: true, encoding: 'utf8' })
@@ -11,7 +11,7 @@ export function buildLessonIndex(root: string): void {
     .sort();
   const entries = files.map((file) => {
     const lesson = readFileSync(join(dir, file), 'utf8');
-    return [hashOf(lesson), readFrontMatter(lesson, join(dir, file)).facts];
+    return [hashFrontMatter(lesson), readFrontMatter(lesson, join(dir, file)).frontMatter];
   });
-  writeFileSync(indexPath(root), JSON.stringify(Object.fromEntries(entries)));
+  writeFileSync(getIndexPath(root), JSON.stringify(Object.fromEntries(entries)));
 }

@@ -2,7 +2,7 @@ import { closest } from 'fastest-levenshtein';
 import { AuthorError } from '../exercises/index.ts';
 import type { Glossary } from './glossary.ts';
 
-/** Throws AuthorError when a lesson marks a word that the glossary does not explain. */
+/** Throws AuthorError if a lesson marks a term that isn't in the glossary. */
 export function checkTerm(word: string, glossary: Glossary, file: string): void {
   if (glossary.find(word)) return;
   const nearest =

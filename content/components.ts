@@ -1,16 +1,19 @@
-/** One part of the cluster, or `start` and `course` for what belongs to none. */
+/**
+ * A Kubernetes component that lessons are grouped by. `start` and `course` hold the lessons that
+ * belong to none.
+ */
 export interface Component {
-  /** Name of its folder below lessons/ and exercises/. */
+  /** The name of its directory under lessons/ and exercises/. */
   readonly id: string;
   readonly title: string;
 }
 
-/** The component that is no part of the cluster, although it has an exercise. */
-export const warmUp = 'start';
+/** The ID of the warm-up, which has an exercise but isn't part of the cluster. */
+export const warmUpId = 'start';
 
 /** The components in teaching order. */
 export const components: readonly Component[] = [
-  { id: warmUp, title: 'Warm-up' },
+  { id: warmUpId, title: 'Warm-up' },
   { id: 'course', title: 'The whole picture' },
   { id: 'etcd', title: 'etcd' },
   { id: 'apiserver', title: 'kube-apiserver' },
@@ -21,7 +24,7 @@ export const components: readonly Component[] = [
   { id: 'addons', title: 'Add-ons' },
 ];
 
-/** Place of a component in the course; -1 when there is no such component. */
-export function componentPlace(id: string): number {
+/** Returns a component's position in the course, or -1 if it's unknown. */
+export function getComponentIndex(id: string): number {
   return components.findIndex((component) => component.id === id);
 }

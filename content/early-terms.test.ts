@@ -10,18 +10,18 @@ const findIn = (...texts: string[]) =>
     glossary,
   ).map(({ message }) => message.split('.md: ').slice(0, 2).join(' ').slice(0, 12));
 
-it('a term is found where it is used before a text has introduced it', () => {
+it("reports a term that's used before it's introduced", () => {
   expect(findIn('The taints of a node.', 'A [[taint]].')).toEqual(['1 "taint" is']);
   expect(findIn('A [[taint]].', 'The taints of a node.')).toEqual([]);
   expect(findIn('- Some `taint`\n- and | a table |', 'It has [[taints]].')).toEqual([]);
 });
 
-it('what nobody needs for the exercise introduces nothing, and need not be introduced', () => {
+it('ignores the More section, both for introducing and for using terms', () => {
   expect(findIn('Text.\n\n## More\n\nA [[taint]].', 'The taint.')).toEqual(['2 "taint" is']);
   expect(findIn('Text.\n\n## More\n\nA taint.')).toEqual([]);
 });
 
-it('everyday words are no terms: a service, a long term', () => {
+it('doesn\'t treat everyday words such as "service" or "long term" as terms', () => {
   expect(findIn('This service is good in the long term.')).toEqual([]);
   expect(findIn('This Service is good.')).toEqual(['1 "Service" ']);
 });

@@ -2,16 +2,18 @@ import type { Token } from 'marked';
 import { AuthorError } from '../exercises/index.ts';
 import type { Glossary } from './glossary.ts';
 import { isMoreHeading } from './markdown/markdown.ts';
-import { proseOf } from './markdown/prose.ts';
+import { extractProse } from './markdown/prose.ts';
 
-/** A text as people meet it on their way: a lesson, or what an exercise asks for. */
-export interface WayText {
+/** A text that learners read as they go through the course: a lesson or an exercise's brief. */
+export interface CourseText {
   readonly file: string;
   readonly tokens: readonly Token[];
 }
 
-/** Words that a reader understands without the glossary, although it gives them a narrower meaning. */
-const everyday = new Set([
+/**
+ * Words that readers understand without the glossary, even though it defines them more narrowly.
+ */
+const everydayWords = new Set([
   'admission',
   'binding',
   'candidate',
@@ -39,27 +41,27 @@ const everyday = new Set([
 ]);
 
 /**
- * Terms of the glossary that a text uses although no text before it has introduced them, nor itself. To mark a word as `[[term]]` is to
- * introduce it: its meaning stands there. What is below More nobody needs, so it counts for nothing.
+ * Finds glossary terms that are used before any text has introduced them. Marking a word as
+ * `[[term]]` introduces it. The optional "More" section is ignored.
  */
-export function findEarlyTerms(way: readonly WayText[], glossary: Glossary): AuthorError[] {
-  const terms = glossary.entries.filter(({ term }) => !everyday.has(term));
-  const patterns = new Map(terms.map(({ term }) => [term, patternOf(term)]));
-  const known = new Set<string>();
-  return way.flatMap(({ file, tokens }) => {
-    const more = tokens.findIndex(isMoreHeading);
-    const read = more < 0 ? tokens : tokens.slice(0, more);
-    for (const word of listMarked(read)) known.add(glossary.find(word)!.term);
-    const prose = proseOf(dropCode(read)).join('\n');
+export function findEarlyTerms(texts: readonly CourseText[], glossary: Glossary): AuthorError[] {
+  const terms = glossary.entries.filter(({ term }) => !everydayWords.has(term));
+  const patterns = new Map(terms.map(({ term }) => [term, createTermPattern(term)]));
+  const introduced = new Set<string>();
+  return texts.flatMap(({ file, tokens }) => {
+    const moreIndex = tokens.findIndex(isMoreHeading);
+    const mainTokens = moreIndex < 0 ? tokens : tokens.slice(0, moreIndex);
+    for (const word of listMarkedTerms(mainTokens)) introduced.add(glossary.find(word)!.term);
+    const prose = extractProse(dropCode(mainTokens)).join('\n');
     return terms
-      .filter(({ term }) => !known.has(term) && patterns.get(term)!.test(prose))
+      .filter(({ term }) => !introduced.has(term) && patterns.get(term)!.test(prose))
       .map(({ term }) => {
-        // Told once, at the first place.
-        known.add(term);
-        const place = `"${term}"`;
+        // Report each term only once, at its first use.
+        introduced.add(term);
+        const field = `"${term}"`;
         return new AuthorError(
           file,
-          place,
+          field,
           'is used before it is explained',
           `explain it and write [[${term}]] here or in an earlier text, or use different words`,
         );
@@ -67,29 +69,29 @@ export function findEarlyTerms(way: readonly WayText[], glossary: Glossary): Aut
   });
 }
 
-/** Names of kinds are written large: a Service is not any service. */
-function patternOf(term: string): RegExp {
+/** Capitalized terms match case-sensitively, because a Service isn't just any service. */
+function createTermPattern(term: string): RegExp {
   const isName = /^[A-Z]/.test(term);
-  const words = term.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/y$/, '(?:y|ies)');
-  return new RegExp(`\\b${words}(?:s|es)?\\b`, isName ? '' : 'i');
+  const escaped = term.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/y$/, '(?:y|ies)');
+  return new RegExp(`\\b${escaped}(?:s|es)?\\b`, isName ? '' : 'i');
 }
 
-/** A word in code is a name there, and stands for nothing that must be understood. */
-function dropCode<Each>(tokens: Each): Each {
+/** Removes inline code, where a word is just an identifier and needs no explanation. */
+function dropCode<T>(tokens: T): T {
   return JSON.parse(JSON.stringify(tokens), (_, value) =>
     value?.type === 'codespan' ? { type: 'text', raw: '', text: '' } : value,
   );
 }
 
-function listMarked(tokens: readonly Token[]): string[] {
+function listMarkedTerms(tokens: readonly Token[]): string[] {
   return tokens.flatMap((token): string[] => {
     if (token.type === 'term') return [(token as Token & { text: string }).text];
     if (token.type === 'list')
-      return token.items.flatMap((item: { tokens: Token[] }) => listMarked(item.tokens));
+      return token.items.flatMap((item: { tokens: Token[] }) => listMarkedTerms(item.tokens));
     if (token.type === 'table')
       return [token.header, ...token.rows]
         .flat()
-        .flatMap((cell: { tokens: Token[] }) => listMarked(cell.tokens));
-    return 'tokens' in token && token.tokens ? listMarked(token.tokens) : [];
+        .flatMap((cell: { tokens: Token[] }) => listMarkedTerms(cell.tokens));
+    return 'tokens' in token && token.tokens ? listMarkedTerms(token.tokens) : [];
   });
 }

@@ -7,32 +7,32 @@ const lessons = ['etcd/revisions', 'etcd/overview', 'proxy/overview'].map(
   (id) => ({ id }) as LessonHead,
 );
 
-function fixOf(id: string, among = lessons): string {
+function getErrorText(id: string, candidates = lessons): string {
   try {
-    findLesson(among, id);
+    findLesson(candidates, id);
   } catch (error) {
     if (error instanceof UsageError) return `${error.message} ${error.fix}`;
   }
   return 'nothing was thrown';
 }
 
-it('finds a lesson by its id, or by its name alone where that is clear', () => {
+it('finds a lesson by ID or by an unambiguous name', () => {
   expect(findLesson(lessons, 'proxy/overview').id).toBe('proxy/overview');
   expect(findLesson(lessons, 'revisions').id).toBe('etcd/revisions');
 });
 
-it('asks which one is meant where it is not', () => {
-  expect(fixOf('overview')).toBe(
+it('lists the candidates for an ambiguous name', () => {
+  expect(getErrorText('overview')).toBe(
     '"overview" matches 2 lessons. Specify one: etcd/overview or proxy/overview.',
   );
 });
 
-it('names the nearest one', () => {
-  expect(fixOf('ectd/revision')).toMatch(
+it('suggests the closest ID for an unknown lesson', () => {
+  expect(getErrorText('ectd/revision')).toMatch(
     /There is no lesson "ectd\/revision". Did you mean "etcd\/revisions"/,
   );
-  expect(fixOf('revsions')).toMatch(
+  expect(getErrorText('revsions')).toMatch(
     /Did you mean "etcd\/revisions"\? Run `npx course list` to see them all\./,
   );
-  expect(fixOf('a', [])).toMatch(/This course has no lessons\./);
+  expect(getErrorText('a', [])).toMatch(/This course has no lessons\./);
 });

@@ -9,7 +9,7 @@ const glossary = parseGlossary(
   'g.yaml',
 );
 
-it('is in alphabetical order', () => {
+it('sorts its entries alphabetically', () => {
   expect(glossary.entries.map(({ term }) => term)).toEqual([
     'lease',
     'property',
@@ -29,14 +29,14 @@ it.each([
   expect(String(glossary.find(word)?.term)).toBe(term);
 });
 
-it('is read in the language asked for, else in English, else it is empty', () => {
+it('uses the requested language, falls back to English, and is empty without a file', () => {
   const root = createLessonFolder({
     'glossary.en.yaml': 'lease: A time limit.\nkey: A name.',
     'glossary.zh.yaml': 'lease: { term: 租约, also: [租期], definition: 时限。 }',
   });
   const { find } = readGlossary(root, 'zh');
-  const found = ['租约', '租期', 'Leases', 'key'].map((word) => find(word)?.definition);
-  expect(found).toEqual(['时限。', '时限。', '时限。', 'A name.']);
+  const definitions = ['租约', '租期', 'Leases', 'key'].map((word) => find(word)?.definition);
+  expect(definitions).toEqual(['时限。', '时限。', '时限。', 'A name.']);
   expect(readGlossary(root, 'nn').find('lease')?.definition).toBe('A time limit.');
   expect(readGlossary(createLessonFolder({})).entries).toEqual([]);
 });
@@ -46,12 +46,12 @@ it.each([
   ['- lease', /the glossary is a list/],
   ['lease: [1, 2]', /lease/],
   ['lease: a\nlease: b', /is not valid YAML: Map keys must be unique/],
-])('tells an author what is wrong with %j', (yaml, message) => {
+])('reports an authoring error for %j', (yaml, message) => {
   expect(() => parseGlossary(yaml, 'g.yaml')).toThrow(AuthorError);
   expect(() => parseGlossary(yaml, 'g.yaml')).toThrow(message);
 });
 
-it('tells an author which word is missing and which one is near', () => {
+it('names a missing term and suggests the closest one', () => {
   const check = () => checkTerm('revison', glossary, 'en.md');
   expect(check).toThrow(
     'en.md: [[revison]] is not in the glossary. Fix: add it to lessons/glossary.en.yaml or use an existing term, such as [[Revision]].',

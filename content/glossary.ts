@@ -5,20 +5,20 @@ import { AuthorError, validateContent } from '../exercises/index.ts';
 import { originalLanguage } from '../text/index.ts';
 import { readYaml, text } from './yaml.ts';
 
-/** One word of the field and what it means. */
+/** A technical term and its definition. */
 export interface GlossaryEntry {
   readonly term: string;
   readonly definition: string;
-  /** Of a translated entry: the English term, and other words that find it. */
+  /** In a translated entry: the English term, and (in `also`) other words that match it. */
   readonly original?: string;
   readonly also?: readonly string[];
 }
 
-/** The words that lessons mark as `[[term]]`. */
+/** The terms that lessons can mark as `[[term]]`. */
 export interface Glossary {
   /** In alphabetical order. */
   readonly entries: readonly GlossaryEntry[];
-  /** Finds a word however it is capitalized, and in its plural: `Leases` finds `lease`. */
+  /** Looks up a word, ignoring case and plural endings: `Leases` finds `lease`. */
   find(word: string): GlossaryEntry | undefined;
 }
 
@@ -29,37 +29,40 @@ const TranslationSchema = v.record(
   v.strictObject({ term: text, also: v.optional(v.array(text), []), definition: text }),
 );
 
-/** Reads lessons/glossary.<language>.yaml. A term that it lacks is explained in English. Throws AuthorError. */
+/**
+ * Reads lessons/glossary.<language>.yaml, falling back to English for missing terms. Throws
+ * AuthorError.
+ */
 export function readGlossary(root: string, language: string = originalLanguage): Glossary {
   const [original, file] = [originalLanguage, language].map((name) =>
     join(root, 'lessons', `glossary.${name}.yaml`),
   ) as [string, string];
-  if (!existsSync(original)) return glossaryOf([]);
+  if (!existsSync(original)) return createGlossary([]);
   const english = parseGlossary(readFileSync(original, 'utf8'), original);
   if (file === original || !existsSync(file)) return english;
   const value = readYaml(readFileSync(file, 'utf8'), file, 'the glossary') ?? {};
   const translated = new Map(Object.entries(validateContent(TranslationSchema, value, file)));
   const entries = english.entries.map((entry) => {
-    const own = translated.get(entry.term);
-    return own ? { ...own, original: entry.term } : entry;
+    const translation = translated.get(entry.term);
+    return translation ? { ...translation, original: entry.term } : entry;
   });
-  return glossaryOf(entries, language);
+  return createGlossary(entries, language);
 }
 
-/** Reads the text of a glossary: `term: definition`, YAML. Throws AuthorError. */
+/** Parses a glossary, which is YAML of the form `term: definition`. Throws AuthorError. */
 export function parseGlossary(yaml: string, file: string): Glossary {
   const value = readYaml(yaml, file, 'the glossary') ?? {};
   if (Array.isArray(value))
     throw new AuthorError(file, 'the glossary', 'is a list', 'write `term: definition`');
   const terms = validateContent(GlossarySchema, value, file);
-  return glossaryOf(Object.entries(terms).map(([term, definition]) => ({ term, definition })));
+  return createGlossary(Object.entries(terms).map(([term, definition]) => ({ term, definition })));
 }
 
-function glossaryOf(
+function createGlossary(
   entries: readonly GlossaryEntry[],
   language: string = originalLanguage,
 ): Glossary {
-  // Where two entries have one word, the later line wins.
+  // If two entries share a word, the one later in this list wins.
   const byWord = new Map([
     ...entries.flatMap((entry) =>
       (entry.also ?? []).map((word) => [word.toLowerCase(), entry] as const),
@@ -70,12 +73,12 @@ function glossaryOf(
   return {
     entries: [...entries].sort((a, b) => a.term.localeCompare(b.term, language)),
     find: (word) =>
-      singulars(word.toLowerCase().trim())
+      listSingularForms(word.toLowerCase().trim())
         .map((form) => byWord.get(form))
         .find(Boolean),
   };
 }
 
-function singulars(word: string): string[] {
+function listSingularForms(word: string): string[] {
   return [word, word.replace(/s$/, ''), word.replace(/es$/, ''), word.replace(/ies$/, 'y')];
 }

@@ -1,7 +1,7 @@
 // The public API for reading and typesetting lessons.
 
-export { componentPlace, components, warmUp } from './components.ts';
-export { findEarlyTerms, type WayText } from './early-terms.ts';
+export { components, getComponentIndex, warmUpId } from './components.ts';
+export { type CourseText, findEarlyTerms } from './early-terms.ts';
 export { findLesson } from './find-lesson.ts';
 export { type Glossary, type GlossaryEntry, readGlossary } from './glossary.ts';
 export {
@@ -16,24 +16,24 @@ export {
   type Lesson,
   type LessonBlock,
   type LessonHead,
+  listQuestions,
   moreTitle,
   type Question,
-  questionsOf,
   type TryStep,
 } from './lesson.ts';
 export { readLessonHeads } from './lesson-heads.ts';
-export { findWrongSize } from './lesson-size.ts';
+export { checkLessonSize } from './lesson-size.ts';
 export { readLesson, readLessons } from './lessons.ts';
 export { lex } from './markdown/markdown.ts';
-export { lessonText } from './print/lesson-text.ts';
+export { formatLesson } from './print/lesson-text.ts';
 export {
-  answerText,
-  letterOf,
-  questionText,
-  quizAnswersText,
-  quizText,
+  formatChoiceFeedback,
+  formatQuestion,
+  formatQuiz,
+  formatQuizAnswers,
+  getChoiceLetter,
 } from './print/quiz-text.ts';
-export { findGuessable } from './quiz-length.ts';
+export { checkGuessableQuizzes } from './quiz-length.ts';
 export { readIndexedHeads } from './read-indexed-heads.ts';
 export { readWording } from './read-wording.ts';
 export { checkTranslations } from './translations/check-translations.ts';

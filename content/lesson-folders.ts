@@ -2,34 +2,50 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { AuthorError } from '../exercises/index.ts';
 import { originalLanguage } from '../text/index.ts';
-import { componentPlace, components } from './components.ts';
+import { components, getComponentIndex } from './components.ts';
 import type { LessonHead } from './lesson.ts';
 import type { FrontMatter } from './markdown/front-matter.ts';
 
-/** What the front matter of a lesson says, by its text and its path. */
-export type FactsOf = (text: string, file: string) => FrontMatter;
+/** Returns a lesson's front matter, given its text and path. */
+export type GetFrontMatter = (text: string, file: string) => FrontMatter;
 
-/** The heads of all originals in course order, their facts from `factsOf`. Throws AuthorError for a folder out of order. */
-export function headsIn(root: string, factsOf: FactsOf): LessonHead[] {
+/**
+ * Reads the metadata of all English lessons in course order. Throws AuthorError for a misnamed or
+ * duplicate directory.
+ */
+export function scanLessons(root: string, getFrontMatter: GetFrontMatter): LessonHead[] {
   const dir = join(root, 'lessons');
-  const heads = folders(dir).flatMap((component) => componentHeads(dir, component, factsOf));
-  checkIds(heads);
-  return heads.sort(byPlace);
+  const heads = listSubdirectories(dir).flatMap((component) =>
+    scanComponent(dir, component, getFrontMatter),
+  );
+  checkUniqueIds(heads);
+  return heads.sort(compareCourseOrder);
 }
 
-function componentHeads(dir: string, component: string, factsOf: FactsOf): LessonHead[] {
+function scanComponent(
+  dir: string,
+  component: string,
+  getFrontMatter: GetFrontMatter,
+): LessonHead[] {
   const path = join(dir, component);
-  if (componentPlace(component) < 0)
+  if (getComponentIndex(component) < 0)
     throw new AuthorError(
       path,
       '',
       'is not a known component',
       `use one of ${components.map(({ id }) => id).join(', ')}`,
     );
-  return folders(path).map((folder) => readHead(path, component, folder, factsOf));
+  return listSubdirectories(path).map((folder) =>
+    readHead(path, component, folder, getFrontMatter),
+  );
 }
 
-function readHead(dir: string, component: string, folder: string, factsOf: FactsOf): LessonHead {
+function readHead(
+  dir: string,
+  component: string,
+  folder: string,
+  getFrontMatter: GetFrontMatter,
+): LessonHead {
   const [, number, name] = /^(\d\d)-([a-z0-9]+(?:-[a-z0-9]+)*)$/.exec(folder) ?? [];
   if (!number)
     throw new AuthorError(
@@ -48,7 +64,7 @@ function readHead(dir: string, component: string, folder: string, factsOf: Facts
     );
   const text = readFileSync(file, 'utf8');
   return {
-    ...factsOf(text, file),
+    ...getFrontMatter(text, file),
     id: `${component}/${name}`,
     component,
     number: Number(number),
@@ -57,7 +73,7 @@ function readHead(dir: string, component: string, folder: string, factsOf: Facts
   };
 }
 
-function checkIds(heads: readonly LessonHead[]): void {
+function checkUniqueIds(heads: readonly LessonHead[]): void {
   const seen = new Map<string, LessonHead>();
   for (const head of heads)
     for (const key of [head.id, `${head.component} ${head.number}`]) {
@@ -73,11 +89,11 @@ function checkIds(heads: readonly LessonHead[]): void {
     }
 }
 
-function byPlace(a: LessonHead, b: LessonHead): number {
-  return componentPlace(a.component) - componentPlace(b.component) || a.number - b.number;
+function compareCourseOrder(a: LessonHead, b: LessonHead): number {
+  return getComponentIndex(a.component) - getComponentIndex(b.component) || a.number - b.number;
 }
 
-function folders(dir: string): string[] {
+function listSubdirectories(dir: string): string[] {
   if (!existsSync(dir)) return [];
   return readdirSync(dir, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))

@@ -4,20 +4,23 @@ import { courseRoot } from '../grader/index.ts';
 import { readGlossary } from './glossary.ts';
 import { readLessonHeads } from './lesson-heads.ts';
 import { readLesson } from './lessons.ts';
-import { lessonText } from './print/lesson-text.ts';
+import { formatLesson } from './print/lesson-text.ts';
 
 const goals = readGoals(courseRoot);
 const heads = readLessonHeads(courseRoot);
 const glossary = readGlossary(courseRoot);
 
-it.each(goals)('the goal $name is named by its lesson $lesson, before More', ({ name, lesson }) => {
-  const head = heads.find(({ id }) => id === lesson);
-  expect(head, 'a lesson with this id').toBeDefined();
-  const text = lessonText(readLesson(head!, glossary, goals), { width: 200 });
-  const [shown = ''] = text.split(/^\W*More$/m);
-  const named = [...shown.matchAll(/\):\s+npx course cluster goal ([\w-]+)/g)].map(
-    ([, each]) => each,
-  );
-  expect(named).toContain(name);
-  expect(named).toHaveLength(goals.filter((goal) => goal.lesson === lesson).length);
-});
+it.each(goals)(
+  'lists the goal $name in its lesson $lesson, before the More section',
+  ({ name, lesson }) => {
+    const head = heads.find(({ id }) => id === lesson);
+    expect(head, 'a lesson with this id').toBeDefined();
+    const text = formatLesson(readLesson(head!, glossary, goals), { width: 200 });
+    const [mainText = ''] = text.split(/^\W*More$/m);
+    const listed = [...mainText.matchAll(/\):\s+npx course cluster goal ([\w-]+)/g)].map(
+      ([, each]) => each,
+    );
+    expect(listed).toContain(name);
+    expect(listed).toHaveLength(goals.filter((goal) => goal.lesson === lesson).length);
+  },
+);

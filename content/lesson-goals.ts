@@ -2,10 +2,13 @@ import type { Goal } from '../cluster/index.ts';
 import { moreTitle } from './lesson.ts';
 import { phrase, type Wording } from './wording.ts';
 
-/** What a lesson says about a goal. */
+/** The fields of a goal that a lesson shows. */
 export type LessonGoal = Pick<Goal, 'name' | 'title' | 'level' | 'lesson'>;
 
-/** The Markdown of a lesson with a section for the goals that name it. It comes before More, which is folded. */
+/**
+ * Adds a section to a lesson's Markdown that lists its goals. It goes before "More", which is
+ * collapsed.
+ */
 export function addGoals(
   body: string,
   id: string,
@@ -27,7 +30,7 @@ export function addGoals(
     ),
     ...items,
   ].join('\n\n');
-  const more = body.indexOf(`\n## ${moreTitle}\n`);
-  const at = more < 0 ? body.length : more;
-  return `${body.slice(0, at)}\n${section}\n${body.slice(at)}`;
+  const moreIndex = body.indexOf(`\n## ${moreTitle}\n`);
+  const offset = moreIndex < 0 ? body.length : moreIndex;
+  return `${body.slice(0, offset)}\n${section}\n${body.slice(offset)}`;
 }

@@ -18,19 +18,19 @@ function buildIndex(): { root: string; lesson: string } {
   return { root, lesson: join(root, 'lessons/etcd/01-revisions/en.md') };
 }
 
-it('says of every original lesson what its front matter says', () => {
+it('contains the front matter of every English lesson', () => {
   const { root } = buildIndex();
   expect(Object.values(readLessonIndex(root)).map(({ title }) => title)).toEqual(['Revisions']);
 });
 
-it('gives the same as the lessons themselves', () => {
+it('gives the same result as parsing the lessons', () => {
   const { root } = buildIndex();
   const heads = readLessonHeads(root);
   writeFileSync(join(root, 'dist/lesson-index.json'), 'not JSON');
   expect(readLessonHeads(root)).toEqual(heads);
 });
 
-it('is asked instead of the front matter', () => {
+it('is used instead of parsing the front matter', () => {
   const { root } = buildIndex();
   const path = join(root, 'dist/lesson-index.json');
   const text = JSON.stringify(readLessonIndex(root));
@@ -38,7 +38,7 @@ it('is asked instead of the front matter', () => {
   expect(readLessonHeads(root)[0]?.title).toBe('From the index');
 });
 
-it('says nothing of a lesson that was changed since', () => {
+it('is ignored for a lesson whose front matter has changed', () => {
   const { root, lesson } = buildIndex();
   const path = join(root, 'dist/lesson-index.json');
   writeFileSync(
@@ -49,14 +49,14 @@ it('says nothing of a lesson that was changed since', () => {
   expect(readLessonHeads(root)[0]?.title).toBe('Revisions, edited');
 });
 
-it('gives all heads by itself, or none when a lesson has changed since', () => {
+it('provides all lesson heads on its own, or null if a lesson has changed', () => {
   const { root, lesson } = buildIndex();
   expect(readIndexedHeads(root)).toEqual(readLessonHeads(root));
   edit(lesson, 'title: Revisions', 'title: Revisions, edited');
   expect(readIndexedHeads(root)).toBeNull();
 });
 
-it('does not mind a change below the front matter', () => {
+it('stays valid after a change below the front matter', () => {
   const { root, lesson } = buildIndex();
   appendFileSync(lesson, 'More.\n---\n');
   expect(readIndexedHeads(root)).toEqual(readLessonHeads(root));

@@ -2,21 +2,24 @@ import type { Token } from 'marked';
 import { AuthorError } from '../exercises/index.ts';
 import type { Lesson } from './lesson.ts';
 import { isMoreHeading } from './markdown/markdown.ts';
-import { countWords, proseOf } from './markdown/prose.ts';
+import { countWords, extractProse } from './markdown/prose.ts';
 import type { Pace } from './wording.ts';
 
-const most = { words: 1200, wordsBeforeDoing: 250 } as const;
+const limits = { words: 1200, wordsBeforeDoing: 250 } as const;
 
-/** What a lesson asks of its readers; what stands under More does not count. */
+/** How much work a lesson is for its readers, not counting the "More" section. */
 export interface LessonSize {
   readonly words: number;
-  /** Words before the first simulation or the first command to try; null where there is none. */
-  readonly wordsBeforeDoing: number | null;
-  readonly doings: number;
+  /**
+   * The words before the first activity (a simulation or commands to try), or null if there is
+   * none.
+   */
+  readonly wordsBeforeActivity: number | null;
+  readonly activities: number;
   readonly questions: number;
 }
 
-/** Measures the text above More. */
+/** Measures the part of a lesson above "More". */
 export function measureLesson({ blocks }: Pick<Lesson, 'blocks'>): LessonSize {
   return measureBlocks(blocks, countWords);
 }
@@ -33,61 +36,78 @@ function measureBlocks(
       size.wordsBeforeDoing ??= size.words;
     }
     if (block.type !== 'markdown') continue;
-    const more = block.tokens.findIndex(isMoreHeading);
-    size.words += count(more < 0 ? block.tokens : block.tokens.slice(0, more));
-    if (more >= 0) break;
+    const moreIndex = block.tokens.findIndex(isMoreHeading);
+    size.words += count(moreIndex < 0 ? block.tokens : block.tokens.slice(0, moreIndex));
+    if (moreIndex >= 0) break;
   }
   return size;
 }
 
-/** Minutes for a careful reader in a foreign language: 130 words, half a simulation or two questions a minute. */
+/**
+ * Estimates the minutes for a careful non-native reader: 130 words per minute, two minutes per
+ * activity and half a minute per question.
+ */
 export function minutesToRead(
-  { words, doings, questions }: LessonSize,
-  wordsAMinute = 130,
+  { words, activities, questions }: LessonSize,
+  wordsPerMinute = 130,
 ): number {
-  return Math.max(1, Math.round(words / wordsAMinute + 2 * doings + questions / 2));
+  return Math.max(1, Math.round(words / wordsPerMinute + 2 * activities + questions / 2));
 }
 
-/** Letters of the scripts that put no blanks between words. */
-const unspaced = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/gu;
+/** Matches characters of scripts that don't put spaces between words. */
+const unspacedChars = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/gu;
 
-/** The minutes of a translation. Where the pace names characters, each counts as its share of a word. */
-export function minutesAtPace(blocks: Lesson['blocks'], { words, characters }: Pace): number {
+/**
+ * Estimates the minutes for a translation. If the pace has `characters`, each one counts as a
+ * fraction of a word.
+ */
+export function estimateTranslatedMinutes(
+  blocks: Lesson['blocks'],
+  { words, characters }: Pace,
+): number {
   const count = (tokens: readonly Token[]): number => {
     if (!characters) return countWords(tokens);
-    const prose = proseOf(tokens).join(' ');
-    const spaced = prose.replace(unspaced, ' ').match(/[\p{L}\p{N}]\S*/gu) ?? [];
-    return spaced.length + ((prose.match(unspaced)?.length ?? 0) * words) / characters;
+    const prose = extractProse(tokens).join(' ');
+    const spaced = prose.replace(unspacedChars, ' ').match(/[\p{L}\p{N}]\S*/gu) ?? [];
+    return spaced.length + ((prose.match(unspacedChars)?.length ?? 0) * words) / characters;
   };
   return minutesToRead(measureBlocks(blocks, count), words);
 }
 
-/** What is wrong with the size of a lesson, or with the minutes that it promises. */
-export function findWrongSize(lesson: Lesson): AuthorError[] {
+/**
+ * Reports a lesson that's too long, has no early activity, or declares the wrong number of minutes.
+ */
+export function checkLessonSize(lesson: Lesson): AuthorError[] {
   const size = measureLesson(lesson);
   const minutes = minutesToRead(size);
-  const wrong = (field: string, problem: string, fix: string) =>
+  const createError = (field: string, problem: string, fix: string) =>
     new AuthorError(lesson.file, field, problem, fix);
-  const { words, wordsBeforeDoing: before } = size;
+  const { words, wordsBeforeActivity: before } = size;
   return [
-    ...(words > most.words
-      ? [wrong('', `has ${words} words`, `keep ${most.words} and move the rest below ## More`)]
+    ...(words > limits.words
+      ? [
+          createError(
+            '',
+            `has ${words} words`,
+            `keep ${limits.words} and move the rest below ## More`,
+          ),
+        ]
       : []),
     ...(before === null
-      ? [wrong('', 'gives the reader nothing to do', 'add a simulation or a try fence')]
+      ? [createError('', 'gives the reader nothing to do', 'add a simulation or a try fence')]
       : []),
-    ...(before !== null && before > most.wordsBeforeDoing
+    ...(before !== null && before > limits.wordsBeforeDoing
       ? [
-          wrong(
+          createError(
             '',
             `gives the reader nothing to do for the first ${before} words`,
-            `add an activity within the first ${most.wordsBeforeDoing}`,
+            `add an activity within the first ${limits.wordsBeforeDoing}`,
           ),
         ]
       : []),
     ...(minutes !== lesson.minutes
       ? [
-          wrong(
+          createError(
             'minutes',
             `is ${lesson.minutes}, but the lesson takes ${minutes}`,
             `set it to ${minutes}`,

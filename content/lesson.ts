@@ -1,51 +1,53 @@
 import type { Token } from 'marked';
 import type { Wording } from './wording.ts';
 
-/** Where a lesson's facts come from. */
+/** A source that a lesson cites. */
 export interface Source {
   readonly title: string;
   readonly url?: string;
 }
 
-/** What older introductions say, and what holds today. */
+/** A claim from older material (`was`), and what's true today (`now`). */
 export interface Outdated {
   readonly was: string;
   readonly now: string;
 }
 
-/** What the front matter and the folder say about a lesson; enough for every list. */
+/**
+ * A lesson's metadata, from its front matter and directory name. It's enough for listing lessons.
+ */
 export interface LessonHead {
   /** `<component>/<name>`, without the number: `etcd/revisions`. */
   readonly id: string;
   readonly component: string;
-  /** Place within the component; it can change without losing anyone's progress. */
+  /** The position within the component. It can change without affecting anyone's progress. */
   readonly number: number;
   readonly title: string;
   readonly summary: string;
   readonly minutes: number;
   readonly sources: readonly Source[];
   readonly outdated: readonly Outdated[];
-  /** The language it is written in: the one asked for, or English where that is missing. */
+  /** The requested language, or English if there's no translation. */
   readonly language: string;
-  /** Only a translation has it. */
+  /** Set only for a translation. */
   readonly wording?: Wording;
-  /** The Markdown file, absolute. */
+  /** The absolute path of the Markdown file. */
   readonly file: string;
 }
 
-/** A lesson, read and checked. */
+/** A parsed and validated lesson. */
 export interface Lesson extends LessonHead {
-  /** The Markdown below the front matter, as written. */
+  /** The raw Markdown below the front matter. */
   readonly body: string;
-  /** The same, cut at each special fence; in order. */
+  /** The body, split into blocks at each special fence. */
   readonly blocks: readonly LessonBlock[];
-  /** Words of prose, code and quizzes left out. */
+  /** The number of words, excluding code and quizzes. */
   readonly words: number;
 }
 
 export type LessonBlock = MarkdownBlock | QuizBlock | DiagramBlock | SimulationBlock | TryBlock;
 
-/** Prose: tokens of marked's lexer, in which a `term` token stands for each `[[term]]`. */
+/** Prose, as tokens from marked's lexer. Each `[[term]]` is a `term` token. */
 export interface MarkdownBlock {
   readonly type: 'markdown';
   readonly tokens: readonly Token[];
@@ -57,7 +59,7 @@ export interface QuizBlock {
   readonly questions: readonly Question[];
 }
 
-/** Text art of at most 76 columns, and a sentence for those who cannot see it. */
+/** A text diagram of at most 76 columns, with a description for screen readers. */
 export interface DiagramBlock {
   readonly type: 'diagram';
   readonly alt: string;
@@ -66,31 +68,34 @@ export interface DiagramBlock {
 
 export interface SimulationBlock {
   readonly type: 'simulation';
-  /** Id of the exercise whose simulation it is. */
+  /** The ID of the exercise that the simulation belongs to. */
   readonly name: string;
-  /** What the simulation calls itself, where that is known. */
+  /** The simulation's own title, if known. */
   readonly title?: string;
 }
 
-/** Title of a lesson's last section, which nobody needs for the exercise; the terminal shows it folded. */
+/**
+ * The title of a lesson's last section, which isn't needed for the exercise. The terminal shows it
+ * collapsed.
+ */
 export const moreTitle = 'More';
 
-/** Commands for the reader's own cluster. A test runs them all. */
+/** Commands for readers to try on their own cluster. A test runs all of them. */
 export interface TryBlock {
   readonly type: 'try';
   readonly steps: readonly TryStep[];
 }
 
-/** A command, and lines that it shows; `…` stands for anything. */
+/** A command and the output lines it `shows`, in which `…` matches anything. */
 export interface TryStep {
   readonly command: string;
   readonly shows: readonly string[];
 }
 
-/** One question of a quiz; its id is unique in the lesson. Exactly one choice is correct. */
+/** A quiz question with exactly one correct choice. Its ID is unique within the lesson. */
 export interface Question {
   readonly id: string;
-  /** Markdown of one paragraph, as are a choice's `text` and `why`. */
+  /** One paragraph of Markdown, like a choice's `text` and `why`. */
   readonly question: string;
   readonly choices: readonly Choice[];
 }
@@ -98,11 +103,11 @@ export interface Question {
 export interface Choice {
   readonly text: string;
   readonly correct: boolean;
-  /** Why it is right or wrong. */
+  /** Explains why the choice is right or wrong. */
   readonly why: string;
 }
 
-/** All questions of a lesson, in order, whichever fence they stand in. */
-export function questionsOf(lesson: Lesson): Question[] {
+/** Lists the questions from all of a lesson's quizzes, in order. */
+export function listQuestions(lesson: Lesson): Question[] {
   return lesson.blocks.flatMap((block) => (block.type === 'quiz' ? block.questions : []));
 }

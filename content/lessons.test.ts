@@ -11,7 +11,7 @@ const ids = (files: Readonly<Record<string, string>>) =>
   readLessons(createLessonFolder(files)).map(({ id }) => id);
 
 describe('lessons', () => {
-  it('come in the order of the course: by component, then by number', () => {
+  it('are sorted in course order: by component, then by number', () => {
     const files = {
       'proxy/01-overview/en.md': text,
       'etcd/10-raft/en.md': text,
@@ -22,12 +22,12 @@ describe('lessons', () => {
     expect(ids(files)).toEqual(['course/the-whole', 'etcd/watch', 'etcd/raft', 'proxy/overview']);
   });
 
-  it('are none in a course without any', () => {
+  it('are an empty array if the course has none', () => {
     expect(readLessons(createLessonFolder({}))).toEqual([]);
   });
 
-  it('say what their front matter says', () => {
-    const facts = [
+  it('have the fields from their front matter', () => {
+    const source = [
       '---',
       'title: "Revisions: 1, 2, 3"',
       'summary: Every change has a number.',
@@ -40,7 +40,7 @@ describe('lessons', () => {
       '---',
       'Two words.',
     ].join('\n');
-    const root = createLessonFolder({ 'etcd/01-revisions/en.md': facts });
+    const root = createLessonFolder({ 'etcd/01-revisions/en.md': source });
     expect(readLessons(root)[0]).toMatchObject({
       id: 'etcd/revisions',
       component: 'etcd',
@@ -60,15 +60,15 @@ describe('lessons', () => {
     });
   });
 
-  it('come in the language asked for, in English where they are not translated', () => {
+  it('are read in the requested language, falling back to English', () => {
     const root = createLessonFolder({
       'etcd/01-revisions/en.md': text,
       'etcd/01-revisions/zh.md': `---\ntitle: 版本号\nsummary: 概要\n---\n${'字，'.repeat(600)}${' word'.repeat(100)}`,
       'wording.zh.yaml': '{ name: 中文, notice: 译文, pace: { words: 100, characters: 200 } }',
       'etcd/02-watch/en.md': text,
     });
-    const found = readLessonHeads(root, 'zh').map(({ title, language }) => [title, language]);
-    expect(found).toEqual([
+    const titles = readLessonHeads(root, 'zh').map(({ title, language }) => [title, language]);
+    expect(titles).toEqual([
       ['版本号', 'zh'],
       ['Revisions', 'en'],
     ]);
@@ -79,7 +79,7 @@ describe('lessons', () => {
     });
   });
 
-  it('count the words of their prose, without code, diagrams and quizzes', () => {
+  it('count only the words of their prose, not code, diagrams or quizzes', () => {
     const body = [
       '## Two words',
       '',
@@ -100,64 +100,64 @@ describe('lessons', () => {
   });
 });
 
-describe('an author is told', () => {
-  const wrong: [string, Record<string, string>, RegExp][] = [
+describe('an authoring error is reported for', () => {
+  const cases: [string, Record<string, string>, RegExp][] = [
     [
-      'which component is unknown',
+      'an unknown component',
       { 'etdc/01-a/en.md': text },
       /etdc: is not a known component. Fix: use one of start, course, etcd,/,
     ],
     [
-      'how a folder must be named',
+      'a misnamed directory',
       { 'etcd/1-a/en.md': text },
       /1-a: is not a valid name for a lesson folder. Fix: name it NN-name/,
     ],
-    ['that English is missing', { 'etcd/01-a/zh.md': text }, /en\.md: is missing/],
+    ['a missing English version', { 'etcd/01-a/zh.md': text }, /en\.md: is missing/],
     [
-      'that two have one number',
+      'a duplicate number',
       { 'etcd/01-a/en.md': text, 'etcd/01-b/en.md': text },
       /01-b.*has the same number as .*01-a/,
     ],
     [
-      'that two have one name',
+      'a duplicate name',
       { 'etcd/01-a/en.md': text, 'etcd/02-a/en.md': text },
       /02-a.*has the same name as .*01-a/,
     ],
     [
-      'that the front matter is missing',
+      'missing front matter',
       { 'etcd/01-a/en.md': '# Hello\n' },
       /front matter is missing. Fix: start the file with ---/,
     ],
-    ['that it is empty', { 'etcd/01-a/en.md': '---\n---\nHello\n' }, /front matter is missing/],
-    ['what is missing in it', { 'etcd/01-a/en.md': text.replace(/minutes.*\n/, '') }, /minutes/],
+    ['empty front matter', { 'etcd/01-a/en.md': '---\n---\nHello\n' }, /front matter is missing/],
+    ['a missing field', { 'etcd/01-a/en.md': text.replace(/minutes.*\n/, '') }, /minutes/],
     [
-      'what is unknown in it',
+      'an unknown field',
       { 'etcd/01-a/en.md': text.replace('minutes', 'author: me\nminutes') },
       /author/,
     ],
     [
-      'that it names no source',
+      'an empty list of sources',
       { 'etcd/01-a/en.md': text.replace('[the manual]', '[]') },
       /sources.*list at least one source/,
     ],
     [
-      'what a source looks like',
+      'a malformed source',
       { 'etcd/01-a/en.md': text.replace('the manual', '{titel: x}') },
       /sources\.0.*write a string, or a title and url/,
     ],
     [
-      'that it is not YAML',
+      'invalid YAML',
       { 'etcd/01-a/en.md': text.replace('title: ', 'title: a: ') },
       /front matter is not valid YAML: .* line 1/,
     ],
   ];
-  it.each(wrong)('%s', (_, files, message) => {
+  it.each(cases)('%s', (_, files, message) => {
     const read = () => readLessons(createLessonFolder(files));
     expect(read).toThrow(AuthorError);
     expect(read).toThrow(message);
   });
 
-  it('of an empty lesson folder', () => {
+  it('an empty lesson directory', () => {
     const root = createLessonFolder({ 'etcd/01-a/en.md': text });
     mkdirSync(join(root, 'lessons/etcd/02-b'));
     expect(() => readLessonHeads(root)).toThrow(/02-b\/en\.md: is missing/);

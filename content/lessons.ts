@@ -6,15 +6,21 @@ import { readLessonHeads } from './lesson-heads.ts';
 import { readFrontMatter, readTranslatedFrontMatter } from './markdown/front-matter.ts';
 import { countWords } from './markdown/prose.ts';
 import { readBlocks } from './markdown/read-blocks.ts';
-import { mixChoices } from './mix-choices.ts';
+import { shuffleChoices } from './mix-choices.ts';
 
-/** Reads every lesson below `root` (the course's own folder) in course order, and checks all of them. Throws AuthorError. */
+/**
+ * Reads and validates every lesson in course order. `root` is the course's own directory. Throws
+ * AuthorError.
+ */
 export function readLessons(root: string, language = 'en'): Lesson[] {
   const glossary = readGlossary(root, language);
   return readLessonHeads(root, language).map((head) => readLesson(head, glossary));
 }
 
-/** Reads the whole of one lesson. It names those of `goals` that belong to it. Throws AuthorError. */
+/**
+ * Reads one complete lesson, adding a section for any of `goals` that belong to it. Throws
+ * AuthorError.
+ */
 export function readLesson(
   head: LessonHead,
   glossary: Glossary,
@@ -23,17 +29,17 @@ export function readLesson(
   const split = head.wording ? readTranslatedFrontMatter : readFrontMatter;
   const { body } = split(readFileSync(head.file, 'utf8'), head.file);
   const blocks = readBlocks(addGoals(body, head.id, goals, head.wording), glossary, head.file).map(
-    mixQuizChoices,
+    shuffleQuizChoices,
   );
   const prose = blocks.flatMap((block) => (block.type === 'markdown' ? block.tokens : []));
   return { ...head, body, blocks, words: countWords(prose) };
 }
 
-function mixQuizChoices(block: LessonBlock): LessonBlock {
+function shuffleQuizChoices(block: LessonBlock): LessonBlock {
   if (block.type !== 'quiz') return block;
   const questions = block.questions.map((question) => ({
     ...question,
-    choices: mixChoices(question.id, question.choices),
+    choices: shuffleChoices(question.id, question.choices),
   }));
   return { ...block, questions };
 }

@@ -1,24 +1,27 @@
 import { expect, it } from 'vitest';
 import type { Lesson } from './lesson.ts';
-import { findGuessable } from './quiz-length.ts';
+import { checkGuessableQuizzes } from './quiz-length.ts';
 
-/** A lesson with questions whose right answer has so many letters; the wrong ones have 5. */
+/**
+ * Builds a lesson with one question per length. The correct choice has that many characters, and
+ * the wrong ones have 5.
+ */
 function lessonWith(...lengths: number[]): Lesson {
   const questions = lengths.map((length, index) => ({
     id: `q${index}`,
     question: '?',
-    choices: [5, length, 5].map((letters, place) => ({
-      text: 'x'.repeat(letters),
-      correct: place === 1,
+    choices: [5, length, 5].map((chars, position) => ({
+      text: 'x'.repeat(chars),
+      correct: position === 1,
       why: '',
     })),
   }));
   return { file: 'a.md', blocks: [{ type: 'quiz', questions }] } as unknown as Lesson;
 }
 
-it('a quiz is found whose right answers are mostly the longest', () => {
-  expect(findGuessable(lessonWith(9, 4, 5))).toEqual([]);
-  const [found] = findGuessable(lessonWith(9, 9, 5));
-  expect(found?.message).toContain('q0, q1 is easy to guess');
-  expect(found?.message).toContain('2 of 3');
+it('reports a quiz whose correct choices are usually the longest', () => {
+  expect(checkGuessableQuizzes(lessonWith(9, 4, 5))).toEqual([]);
+  const [error] = checkGuessableQuizzes(lessonWith(9, 9, 5));
+  expect(error?.message).toContain('q0, q1 is easy to guess');
+  expect(error?.message).toContain('2 of 3');
 });

@@ -1,23 +1,24 @@
 import type { LessonHead } from './lesson.ts';
-import { headsIn } from './lesson-folders.ts';
-import { lookUp, readLessonIndex } from './lesson-index.ts';
+import { scanLessons } from './lesson-folders.ts';
+import { lookUpFrontMatter, readLessonIndex } from './lesson-index.ts';
 
-class NotInIndex extends Error {}
+class NotInIndexError extends Error {}
 
 /**
- * The heads of all lessons, from the index that the build made; null when a lesson has changed since.
- * Loads no YAML parser, which would cost a plain command more than all else that it does.
+ * Reads all lesson heads from the prebuilt index, or returns null if a lesson has changed since the
+ * build. This avoids loading the YAML parser, which would take longer than the rest of a simple
+ * command.
  */
 export function readIndexedHeads(root: string): LessonHead[] | null {
   const index = readLessonIndex(root);
   try {
-    return headsIn(root, (text) => {
-      const facts = lookUp(index, text);
-      if (!facts) throw new NotInIndex();
-      return facts;
+    return scanLessons(root, (text) => {
+      const frontMatter = lookUpFrontMatter(index, text);
+      if (!frontMatter) throw new NotInIndexError();
+      return frontMatter;
     });
   } catch (error) {
-    if (error instanceof NotInIndex) return null;
+    if (error instanceof NotInIndexError) return null;
     throw error;
   }
 }

@@ -15,14 +15,17 @@ const WordingSchema = v.object({
   phrases: v.optional(v.record(v.string(), v.string('a string')), {}),
 });
 
-/** Reads the wording of one of `listLanguages`. Throws AuthorError. */
+/** Reads the wording for a language from `listLanguages`. Throws AuthorError. */
 export function readWording(root: string, language: string): Wording {
   const file = join(root, 'lessons', `wording.${language}.yaml`);
   const value = readYaml(readFileSync(file, 'utf8'), file, 'the wording');
   return { ...validateContent(WordingSchema, value, file), language };
 }
 
-/** The wording to show a text of this language with; none for an original. Throws AuthorError. */
+/**
+ * Reads the wording for a translation's language, or returns undefined for English. Throws
+ * AuthorError.
+ */
 export function wordingFor(root: string, language: string): Wording | undefined {
   return language === originalLanguage ? undefined : readWording(root, language);
 }

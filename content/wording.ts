@@ -1,22 +1,31 @@
-/** What the program needs to show texts in one language. It is `lessons/wording.<language>.yaml`. */
+/**
+ * The settings and phrases for showing texts in one language, from
+ * `lessons/wording.<language>.yaml`.
+ */
 export interface Wording {
   readonly language: string;
-  /** What the language calls itself. */
+  /** The language's name in that language. */
   readonly name: string;
-  /** One line at each translated text: a model translated it. */
+  /** A line shown with every translated text, saying that a model translated it. */
   readonly notice: string;
   readonly pace: Pace;
-  /** Keyword headings and other words around a text, by their English form. */
+  /** Translations of standard headings and labels, keyed by their English form. */
   readonly phrases: Readonly<Record<string, string>>;
 }
 
-/** What a careful reader reads in a minute. `characters` is for a script without blanks between its words. */
+/**
+ * How much a careful reader reads per minute. `characters` is for scripts without spaces between
+ * words.
+ */
 export interface Pace {
   readonly words: number;
   readonly characters?: number;
 }
 
-/** English words around a text, as that text's language has them. An original has no wording. */
+/**
+ * Translates a standard heading or label. Without a wording, or if it has no translation, returns
+ * the English.
+ */
 export function phrase(english: string, wording: Wording | undefined): string {
   return wording && Object.hasOwn(wording.phrases, english) ? wording.phrases[english]! : english;
 }

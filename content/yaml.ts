@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import { parse } from 'yaml';
 import { AuthorError } from '../exercises/index.ts';
 
-/** The schema of a field in which an author has to write something. */
+/** The schema of a required, non-empty string. */
 export const text = v.pipe(v.string('a string'), v.trim(), v.minLength(1, 'fill it in'));
 
-/** Parses YAML. Throws AuthorError naming the part of the file and the line within it. */
+/** Parses YAML. Throws an AuthorError that names the `part` of the file and the line within it. */
 export function readYaml(yaml: string, file: string, part: string): unknown {
   try {
     return parse(yaml, { prettyErrors: true });

@@ -1,4 +1,4 @@
-import { warmUp } from '../../content/index.ts';
+import { warmUpId } from '../../content/index.ts';
 import type { Progress } from '../../learner/index.ts';
 import {
   clusterItems,
@@ -41,7 +41,7 @@ export type StatsByExercise = Readonly<Record<string, FileStats>>;
 /** Summarizes what the learner has built so far. */
 export function summarizeBuilt(outline: Outline, progress: Progress): BuiltSummary {
   const parts = filterExercises(wayThrough(outline)).filter(
-    ({ exercise }) => exercise.component !== warmUp,
+    ({ exercise }) => exercise.component !== warmUpId,
   );
   const passed = parts.filter((item) => isDone(item, progress)).map(({ exercise }) => exercise);
   return {

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { checkExerciseScene, checkFinale } from '../../cluster/index.ts';
 import type { Lesson } from '../../content/index.ts';
 import {
+  checkGuessableQuizzes,
+  checkLessonSize,
   checkTranslations,
   findEarlyTerms,
-  findGuessable,
-  findWrongSize,
   readGlossary,
   readLessons,
 } from '../../content/index.ts';
@@ -114,8 +114,8 @@ function checkLessons(catalog: readonly Exercise[]): Finding[] {
     return [
       ...withoutLesson,
       ...withoutSimulation,
-      ...lessons.flatMap(findWrongSize),
-      ...lessons.flatMap(findGuessable),
+      ...lessons.flatMap(checkLessonSize),
+      ...lessons.flatMap(checkGuessableQuizzes),
       ...lessons.flatMap(({ file }) => checkSourceLinks(file)),
       ...checkTermOrder(lessons, catalog),
     ];

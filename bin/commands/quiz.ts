@@ -1,14 +1,14 @@
 import { createInterface } from 'node:readline/promises';
 import {
-  answerText,
   findLesson,
+  formatChoiceFeedback,
+  formatQuestion,
+  formatQuiz,
+  formatQuizAnswers,
+  getChoiceLetter,
   type Lesson,
-  letterOf,
+  listQuestions,
   type Question,
-  questionsOf,
-  questionText,
-  quizAnswersText,
-  quizText,
   readGlossary,
   readLesson,
   readLessonHeads,
@@ -38,14 +38,14 @@ export async function quiz(id: string, { answers, workspace }: QuizOptions): Pro
   const language = getCurrentLanguage(workspace);
   const head = findLesson(readLessonHeads(courseRoot, language), id);
   const lesson = readLesson(head, readGlossary(courseRoot, language));
-  if (questionsOf(lesson).length === 0)
+  if (listQuestions(lesson).length === 0)
     throw new UsageError(
       `The lesson ${lesson.id} has no questions.`,
       'Run "npx course list" to see the lessons.',
     );
   const style = getPageStyle();
   if (answers || !process.stdin.isTTY || !process.stdout.isTTY) {
-    printColored((answers ? quizAnswersText : quizText)(lesson, style));
+    printColored((answers ? formatQuizAnswers : formatQuiz)(lesson, style));
     return;
   }
   const { progress } = await openSession(workspace);
@@ -64,15 +64,15 @@ async function askAll(
   style: PageStyle,
   ask: Ask,
 ): Promise<void> {
-  const questions = questionsOf(lesson);
+  const questions = listQuestions(lesson);
   let correctCount = 0;
   if (lesson.wording) printText(`${lesson.wording.notice}\n\n`);
   for (const [index, question] of questions.entries()) {
-    printColored(`${questionText(question, index + 1, style)}\n`);
+    printColored(`${formatQuestion(question, index + 1, style)}\n`);
     const choice = await promptForChoice(question, ask);
     progress.update((before) => answerQuestion(before, lesson.id, question.id, choice));
     if (question.choices[choice]!.correct) correctCount += 1;
-    printColored(`\n${answerText(question, choice, style)}\n`);
+    printColored(`\n${formatChoiceFeedback(question, choice, style)}\n`);
   }
   printText(
     `${correctCount} of ${questions.length} correct. To try again: npx course quiz ${lesson.id}\n`,
@@ -81,7 +81,7 @@ async function askAll(
 
 /** Prompts until the answer is the letter of one of the choices, and returns its index. */
 async function promptForChoice({ choices }: Question, ask: Ask): Promise<number> {
-  const letters = choices.map((_, index) => letterOf(index));
+  const letters = choices.map((_, index) => getChoiceLetter(index));
   for (;;) {
     const answer = (await ask(`Your answer (${letters.join(', ')}): `)).trim().toLowerCase();
     const choice = letters.indexOf(answer);

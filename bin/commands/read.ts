@@ -1,7 +1,7 @@
 import { readGoals } from '../../cluster/index.ts';
 import {
   findLesson,
-  lessonText,
+  formatLesson,
   readGlossary,
   readLesson,
   readLessonHeads,
@@ -16,5 +16,5 @@ export function read(id: string): void {
   const language = getCurrentLanguage();
   const head = findLesson(readLessonHeads(courseRoot, language), id);
   const lesson = readLesson(head, readGlossary(courseRoot, language), readGoals(courseRoot));
-  printColored(lessonText(lesson, getPageStyle(), () => formatCd(process.cwd())));
+  printColored(formatLesson(lesson, getPageStyle(), () => formatCd(process.cwd())));
 }

@@ -85,7 +85,7 @@ it('switches to a saved file that passes, and reports its errors with line numbe
   );
   const line = broken.split('\n').findIndex((each) => each.includes('how odd')) + 1;
   writeFileSync(learnerFile(), broken);
-  await expect.poll(() => cluster.core.own, pollOptions).toEqual([part]);
+  await expect.poll(() => cluster.core.learnerIds, pollOptions).toEqual([part]);
   const readSavedParts = () => JSON.parse(readFileSync(new ClusterFolder(root).ownParts, 'utf8'));
   await expect.poll(readSavedParts, pollOptions).toEqual([part]);
   await deploy('odd', 1);
@@ -128,7 +128,7 @@ it(
     await expect
       .poll(() => [...cluster.core.excluded], { ...pollOptions, timeout: 60_000 })
       .toEqual([hub]);
-    expect(cluster.core.own).toEqual([part]);
+    expect(cluster.core.learnerIds).toEqual([part]);
     expect(cluster.faults.lastOf('etcd')?.message).toContain('it never finished');
   },
 );
@@ -139,7 +139,7 @@ it("excludes a file with a syntax error at startup, and runs the learner's other
   mkdirSync(join(root, 'scheduler'));
   writeFileSync(join(root, `${broken}.ts`), 'export const = ;');
   await open([part, broken]);
-  expect(cluster.core.own).toEqual([part]);
+  expect(cluster.core.learnerIds).toEqual([part]);
   const partsWithNotes = (await getClusterView(cluster)).parts.filter(({ note }) => note);
   expect(partsWithNotes).toMatchObject([
     { exercise: broken, note: expect.stringContaining(`start with it: ${broken}.ts:1:14`) },

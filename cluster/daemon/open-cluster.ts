@@ -85,14 +85,14 @@ export interface OpenCluster {
 
 /** Starts the core, the machines and the servers. Resolves once the cluster is serving requests. */
 export async function openCluster(options: OpenClusterOptions): Promise<OpenCluster> {
-  const { folder, settings, root, own, runFolder, debugServer } = options;
+  const { folder, settings, root, own: learnerIds, runFolder, debugServer } = options;
   const { certificates, nodes, network = 0, ports, user } = settings;
   const addresses = planAddresses(network);
   const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as never));
   const mistake = readThrowawayInfo(root)?.mistake;
   const code = await readCoreCode();
   const files = new LearnerFileCache(root, debugServer !== undefined);
-  const activity = new ActivityLog((part) => core?.own.includes(part) ?? false);
+  const activity = new ActivityLog((part) => core?.learnerIds.includes(part) ?? false);
   const faults = new Faults();
   resumeClockFrom(findLastWrite(folder.state));
   const state = new StateFiles(folder.state);
@@ -115,7 +115,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
       files: state,
       runtimeStateFile: new RuntimeStateFile(folder.books),
       buildBundle: (ids) => buildCoreBundle(code, { exercises, learnerIds: ids, files, mistake }),
-      own,
+      learnerIds,
       debugPort: debugServer,
       callExternal: (call) => callOutside(call, (...target) => machines.dialService(...target)),
       clusterOptions: {
@@ -163,11 +163,11 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     root,
     files,
     core: startedCore,
-    tell({ id }, problem) {
+    report({ id }, problem) {
       if (problem) partProblems.set(id, problem);
       else {
         partProblems.delete(id);
-        replaceFile(folder.ownParts, JSON.stringify(startedCore.own));
+        replaceFile(folder.ownParts, JSON.stringify(startedCore.learnerIds));
         for (const { name, parts } of startedCore.components)
           if (parts.includes(id as never)) faults.forget(name);
       }

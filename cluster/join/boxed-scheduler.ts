@@ -12,7 +12,7 @@ import { says } from './wording.ts';
 /** What a scheduler in a box is made of, and who answers it. */
 export interface BoxSettings {
   readonly exercises: readonly Exercise[];
-  readonly own: readonly string[];
+  readonly learnerIds: readonly string[];
   readonly files: LearnerFileCache;
   readonly schedulerName: string;
   /** Answers a call from the box, which can be anything. */
@@ -30,7 +30,7 @@ const changesPerPatience = 1000;
 /** The scheduler's process: it is started again when it fails, and when a file is saved. */
 export class BoxedScheduler {
   /** The exercises whose files are the learner's at present. */
-  own: readonly string[];
+  learnerIds: readonly string[];
   readonly #settings: BoxSettings;
   #process: CoreProcess | undefined;
   /** Has started with a saved file, and takes over at the next turn. */
@@ -41,7 +41,7 @@ export class BoxedScheduler {
 
   constructor(settings: BoxSettings) {
     this.#settings = settings;
-    this.own = settings.own;
+    this.learnerIds = settings.learnerIds;
   }
 
   /** Makes sure that a process runs. Gives true for a new one, which knows nothing yet. */
@@ -50,7 +50,7 @@ export class BoxedScheduler {
     this.#process?.kill();
     const successor = this.#successor;
     this.#successor = undefined;
-    this.#process = successor ?? (await this.#start(this.own));
+    this.#process = successor ?? (await this.#start(this.learnerIds));
     return true;
   }
 
@@ -62,10 +62,10 @@ export class BoxedScheduler {
   }
 
   /** Goes on with these files of the learner's. Throws, and keeps those before, if they do not start. */
-  async exchangeParts(own: readonly string[]): Promise<void> {
+  async swapParts(own: readonly string[]): Promise<void> {
     const successor = await this.#start(own);
     this.#successor?.kill();
-    [this.#successor, this.own, this.#failures] = [successor, own, 0];
+    [this.#successor, this.learnerIds, this.#failures] = [successor, own, 0];
   }
 
   noteSuccess(): void {
@@ -80,9 +80,9 @@ export class BoxedScheduler {
     if (this.#isClosed) return 0;
     const waitMs = backOffMs(++this.#failures);
     this.#settings.print(says.stopped(why, waitMs));
-    if (this.#failures >= mostFailures && this.own.length > 0) {
-      this.#settings.print(says.replaced(this.own));
-      this.own = [];
+    if (this.#failures >= mostFailures && this.learnerIds.length > 0) {
+      this.#settings.print(says.replaced(this.learnerIds));
+      this.learnerIds = [];
     }
     return waitMs;
   }

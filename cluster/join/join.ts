@@ -113,14 +113,21 @@ async function work(client: FencedClient, request: JoinRequest): Promise<void> {
 
 function openScheduler({ catalog, root, print, ...request }: JoinRequest, dispatcher: Dispatcher) {
   const exercises = catalog.filter(({ id }) => joinedParts.includes(id));
-  const own = joinedParts.filter((id) => request.own.includes(id));
+  const learnerIds = joinedParts.filter((id) => request.own.includes(id));
   const files = new LearnerFileCache(root ?? '.');
   const serve = (call: unknown) => dispatcher.serve(call);
-  const scheduler = new BoxedScheduler({ exercises, own, files, schedulerName, serve, print });
-  const tell = ({ file }: Exercise, problem?: string) =>
+  const scheduler = new BoxedScheduler({
+    exercises,
+    learnerIds,
+    files,
+    schedulerName,
+    serve,
+    print,
+  });
+  const report = ({ file }: Exercise, problem?: string) =>
     print(problem ? says.notTaken(file, problem) : says.taken(file));
-  const saves = root ? watchParts({ exercises, root, files, core: scheduler, tell }) : undefined;
-  print(says.parts(joinedParts, own));
+  const saves = root ? watchParts({ exercises, root, files, core: scheduler, report }) : undefined;
+  print(says.parts(joinedParts, learnerIds));
   if (root && getSandboxReport().strength !== 'bubblewrap') print(says.weakBox);
   print(says.waiting(schedulerName));
   return { scheduler, close: async () => saves?.stop() };

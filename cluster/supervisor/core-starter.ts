@@ -18,7 +18,7 @@ export interface CoreStarterOptions {
   /** The port for debuggers, if debugging is enabled. */
   readonly debugPort?: DebugPort | undefined;
   /** The exercises that use the learner's file. */
-  readonly own: readonly string[];
+  readonly learnerIds: readonly string[];
 }
 
 /** Reports a part that fails to start. */
@@ -48,11 +48,11 @@ export class CoreStarter {
     this.state = new PersistedState(options.files);
     this.#runtimeStates = runtimeStates;
     this.#reportFailure = reportFailure;
-    this.#learnerIds = options.own;
+    this.#learnerIds = options.learnerIds;
   }
 
   /** The exercises that currently use the learner's file. */
-  get own(): readonly string[] {
+  get learnerIds(): readonly string[] {
     return this.#learnerIds;
   }
 
@@ -105,7 +105,7 @@ export class CoreStarter {
     } catch (error) {
       const [, corruption] = /^DamagedState: (.*)/.exec((error as Error).message) ?? [];
       if (corruption === undefined) throw error;
-      this.#options.files.mend(corruption);
+      this.#options.files.repair(corruption);
       return this.#spawn(bundle);
     }
   }

@@ -41,7 +41,7 @@ async function start(
       },
       buildBundle: (learnerIds) =>
         buildCoreBundle(code, { exercises, learnerIds, files: learnerFiles }),
-      own: learnerIds,
+      learnerIds,
       debugPort,
     },
     { onCommands: () => {}, onWrites: () => {}, onFailures: () => {} },
@@ -89,7 +89,7 @@ it('keeps acknowledged writes across a crash and a restart', async () => {
 it('keeps a stopped component stopped in the next core', async () => {
   core = await start();
   await core.interfere({ do: 'stop-component', component: 'scheduler' });
-  await core.exchangeParts([]);
+  await core.swapParts([]);
   const { body } = await send('GET', '/api/v1/componentstatuses/scheduler');
   expect(body).toContain('is not running');
 });
@@ -196,7 +196,7 @@ it('keeps running a part that prints to the console', async () => {
   const send = () => core.ask({ question: { to: 'cluster DNS', about } });
   // It returns SERVFAIL until its caches have synced.
   await expect.poll(send).toMatchObject({ told: { status: 'NOERROR' } });
-  expect({ pid: core.pid, own: core.own }).toEqual({ pid, own: [id] });
+  expect({ pid: core.pid, own: core.learnerIds }).toEqual({ pid, own: [id] });
 });
 
 it('stays paused at a breakpoint in a part while a client waits', async () => {
@@ -256,7 +256,7 @@ it.each([false, true])(
     core = await start();
     if (afterCrash) {
       save(flowPart, loopingPart);
-      await core.exchangeParts([flowPart]);
+      await core.swapParts([flowPart]);
       await Promise.all(sendAs(loud));
       expect([...core.excluded]).toEqual([flowPart]);
     }
@@ -307,7 +307,7 @@ it("doesn't blame flow control when parsing a request's path loops forever", asy
 
 it.each([
   ['a crash', async () => void process.kill(core.pid!, 'SIGKILL')],
-  ['a saved file', () => core.exchangeParts([])],
+  ['a saved file', () => core.swapParts([])],
 ])('keeps requests that are waiting for a seat across %s', async (_, change) => {
   core = await start();
   const order: string[] = [];

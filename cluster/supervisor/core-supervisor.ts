@@ -74,7 +74,7 @@ export class CoreSupervisor {
   #turnsLeft: string[] = [];
   #wake: (() => void) | undefined;
   #pendingSwap:
-    | { readonly own: readonly string[]; readonly settle: (error?: Error) => void }
+    | { readonly learnerIds: readonly string[]; readonly settle: (error?: Error) => void }
     | undefined;
   #isClosing = false;
   #loop: Promise<void> = Promise.resolve();
@@ -100,8 +100,8 @@ export class CoreSupervisor {
   }
 
   /** The exercises that currently use the learner's file. */
-  get own(): readonly string[] {
-    return this.#starter.own;
+  get learnerIds(): readonly string[] {
+    return this.#starter.learnerIds;
   }
 
   /** Exercises whose files stopped the whole cluster. Their reference solutions run instead. */
@@ -172,10 +172,10 @@ export class CoreSupervisor {
    * Restarts the core with a new set of learner's files. If they fail to start, rejects and keeps
    * the old core.
    */
-  exchangeParts(learnerIds: readonly string[]): Promise<void> {
+  swapParts(learnerIds: readonly string[]): Promise<void> {
     return new Promise((resolve, reject) => {
       const settle = (error?: Error) => (error ? reject(error) : resolve());
-      this.#pendingSwap = { own: learnerIds, settle };
+      this.#pendingSwap = { learnerIds, settle };
       this.#wake?.();
     });
   }
@@ -317,7 +317,7 @@ export class CoreSupervisor {
     // A query such as a DNS lookup will be repeated, and would crash the core every time.
     const isQuery = request !== undefined && 'question' in waiting[0]!.request;
     if (isQuery || turns[0] === culprit)
-      this.#starter.exclude(findBlamedParts(target ?? culprit, this.components, this.own));
+      this.#starter.exclude(findBlamedParts(target ?? culprit, this.components, this.learnerIds));
     await this.#restart();
   }
 
@@ -345,7 +345,7 @@ export class CoreSupervisor {
   }
 
   async #performSwap(): Promise<void> {
-    const { own: learnerIds, settle } = this.#pendingSwap!;
+    const { learnerIds, settle } = this.#pendingSwap!;
     this.#pendingSwap = undefined;
     const previous = this.#process;
     try {

@@ -2,10 +2,10 @@ import { AuthorError } from '../../exercises/index.ts';
 import { widthOf } from '../../text/index.ts';
 import type { DiagramBlock } from '../lesson.ts';
 
-/** The most columns a diagram may take: it must fit a terminal of 80 with its margins. */
-export const diagramWidth = 76;
+/** A diagram must fit an 80-column terminal, including margins. */
+export const maxDiagramColumns = 76;
 
-/** Reads a diagram fence: `alt: ...`, a blank line, text art. Throws AuthorError. */
+/** Parses a `diagram` fence: `alt: ...`, a blank line, then the drawing. Throws AuthorError. */
 export function readDiagram(text: string, file: string, part: string): DiagramBlock {
   const [, alt, drawing] = /^alt:[ \t]*(\S.*)\n[ \t]*\n([\s\S]*\S[\s\S]*)$/.exec(text) ?? [];
   if (alt === undefined || drawing === undefined)
@@ -29,11 +29,11 @@ function checkLine(line: string, file: string, part: string): void {
   if (line.includes('\t'))
     throw new AuthorError(file, part, 'contains a tab', 'use spaces instead');
   const width = widthOf(line);
-  if (width > diagramWidth)
+  if (width > maxDiagramColumns)
     throw new AuthorError(
       file,
       part,
       `is ${width} columns wide`,
-      `keep it within ${diagramWidth} columns`,
+      `keep it within ${maxDiagramColumns} columns`,
     );
 }

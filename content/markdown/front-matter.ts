@@ -17,32 +17,34 @@ const FrontMatterSchema = v.strictObject({
   title: text,
   summary: text,
   minutes: v.pipe(v.number(), v.integer(), v.minValue(1)),
-  /** Upstream files with their tag, papers with their section, pages of the documentation. */
+  /** Upstream files with their tag, papers with their section, or documentation pages. */
   sources: v.pipe(v.array(source), v.minLength(1, 'list at least one source')),
   outdated: v.optional(v.array(v.strictObject({ was: text, now: text })), []),
 });
 
-/** What a lesson's front matter says. */
 export type FrontMatter = v.InferOutput<typeof FrontMatterSchema>;
 
-/** Reads the front matter of a lesson, and what stands below it. Throws AuthorError. */
+/** Splits a lesson into its validated front matter and its body. Throws AuthorError. */
 export function readFrontMatter(
   lesson: string,
   file: string,
-): { facts: FrontMatter; body: string } {
+): { frontMatter: FrontMatter; body: string } {
   const { value, body } = splitFrontMatter(lesson, file);
-  return { facts: validateContent(FrontMatterSchema, value, file), body };
+  return { frontMatter: validateContent(FrontMatterSchema, value, file), body };
 }
 
 const TranslatedSchema = v.omit(FrontMatterSchema, ['minutes', 'sources']);
 
-/** The same for a translation: its minutes are computed, and its sources are the original's. Throws AuthorError. */
+/**
+ * Like `readFrontMatter`, for a translation. It has no `minutes`, which are computed, or `sources`,
+ * which come from the original. Throws AuthorError.
+ */
 export function readTranslatedFrontMatter(
   lesson: string,
   file: string,
-): { facts: v.InferOutput<typeof TranslatedSchema>; body: string } {
+): { frontMatter: v.InferOutput<typeof TranslatedSchema>; body: string } {
   const { value, body } = splitFrontMatter(lesson, file);
-  return { facts: validateContent(TranslatedSchema, value, file), body };
+  return { frontMatter: validateContent(TranslatedSchema, value, file), body };
 }
 
 function splitFrontMatter(lesson: string, file: string): { value: unknown; body: string } {

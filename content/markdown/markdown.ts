@@ -4,7 +4,7 @@ import { checkTerm } from '../check-term.ts';
 import type { Glossary } from '../glossary.ts';
 import { moreTitle } from '../lesson.ts';
 
-/** `[[lease]]`: a word that the glossary explains. */
+/** Parses a glossary term such as `[[lease]]`. */
 const term: TokenizerAndRendererExtension = {
   name: 'term',
   level: 'inline',
@@ -17,28 +17,30 @@ const term: TokenizerAndRendererExtension = {
 
 const markdown = new Marked({ gfm: true, extensions: [term] });
 
-/** The kinds of fences that are no code; they stand for themselves, never inside a list or a quote. */
+/**
+ * The fence languages that aren't code. They must be at the top level, not inside a list or quote.
+ */
 export const specialFences = ['diagram', 'quiz', 'simulation', 'try'];
 
-/** Marks of a callout, `> [!NOTE]`. */
+/** The supported callout types, as in `> [!NOTE]`. */
 export const callouts = ['NOTE', 'WARNING', 'HISTORY'];
 
-/** Cuts Markdown into marked's tokens. */
+/** Splits Markdown into marked's tokens. */
 export function lex(text: string): Token[] {
   return markdown.lexer(text);
 }
 
-/** Is it the heading of the section More? */
+/** Returns true for the heading of the "More" section. */
 export function isMoreHeading(token: Token): boolean {
   return token.type === 'heading' && token.depth === 2 && token.text === moreTitle;
 }
 
-/** First word behind the ``` of a fence; empty for other tokens. */
-export function fenceOf(token: Token): string {
+/** Returns a fenced code block's language, or '' for any other token. */
+export function getFenceLanguage(token: Token): string {
   return token.type === 'code' ? String(token.lang ?? '').split(/\s/)[0]! : '';
 }
 
-/** Throws AuthorError for what a terminal cannot show, or what was surely meant otherwise. */
+/** Throws AuthorError for Markdown that a terminal can't render or that's clearly a mistake. */
 export function checkMarkdown(tokens: readonly Token[], glossary: Glossary, file: string): void {
   markdown.walkTokens([...tokens], (token) => {
     if (token.type === 'term') checkTerm(token.text, glossary, file);
@@ -68,7 +70,7 @@ function checkHtml(raw: string, file: string): void {
 function checkFence(token: Token, file: string): void {
   if (token.type !== 'code' || token.codeBlockStyle === 'indented') return;
   const start = `the code block "${token.text.split('\n')[0]}"`;
-  const fence = fenceOf(token);
+  const fence = getFenceLanguage(token);
   if (!fence)
     throw new AuthorError(
       file,

@@ -6,7 +6,7 @@ import { readYaml, text } from '../yaml.ts';
 const ChoiceSchema = v.strictObject({
   text,
   correct: v.optional(v.boolean(), false),
-  /** Said after the choice was taken: why it is right or wrong. */
+  /** Shown after the reader picks this choice, to explain why it's right or wrong. */
   why: text,
 });
 
@@ -19,7 +19,10 @@ const QuestionSchema = v.strictObject({
   choices: v.pipe(v.array(ChoiceSchema), v.minLength(2, 'provide at least two choices')),
 });
 
-/** Reads the YAML of one quiz fence. `part` names the quiz in messages: `quiz 1`. Throws AuthorError. */
+/**
+ * Parses the YAML of one `quiz` fence. `part` identifies it in errors, such as `quiz 1`. Throws
+ * AuthorError.
+ */
 export function readQuiz(yaml: string, file: string, part: string): Question[] {
   const list = readYaml(yaml, file, part);
   if (!Array.isArray(list) || list.length === 0)
@@ -33,7 +36,7 @@ export function readQuiz(yaml: string, file: string, part: string): Question[] {
 }
 
 function readQuestion(value: unknown, file: string, part: string): Question {
-  const question = inPart(part, () => validateContent(QuestionSchema, value, file));
+  const question = withErrorLocation(part, () => validateContent(QuestionSchema, value, file));
   const correct = question.choices.filter((choice) => choice.correct).length;
   if (correct !== 1)
     throw new AuthorError(
@@ -45,7 +48,7 @@ function readQuestion(value: unknown, file: string, part: string): Question {
   return question;
 }
 
-/** Throws AuthorError when two questions of a lesson have one id: answers are kept by it. */
+/** Throws AuthorError if two questions in a lesson share an ID, because answers are saved by ID. */
 export function checkQuestionIds(questions: readonly Question[], file: string): void {
   const seen = new Set<string>();
   for (const { id } of questions) {
@@ -60,7 +63,7 @@ export function checkQuestionIds(questions: readonly Question[], file: string): 
   }
 }
 
-function inPart<T>(part: string, read: () => T): T {
+function withErrorLocation<T>(part: string, read: () => T): T {
   try {
     return read();
   } catch (error) {

@@ -9,8 +9,8 @@ const writeFence = (language: string, text: string) => `\`\`\`${language}\n${tex
 const question = (id: string) =>
   `- id: ${id}\n  question: Why?\n  choices:\n    - {text: So, why: No.}\n    - {text: "Not so", why: Yes., correct: true}`;
 
-describe('a lesson is cut', () => {
-  it('where a diagram, a quiz or a simulation stands', () => {
+describe('readBlocks', () => {
+  it('splits a lesson at each diagram, quiz and simulation', () => {
     const body = [
       'Before.\n\n- a [[lease]]\n\n',
       writeFence('diagram', 'alt: A box.\n\n+--+\n|  |  \n+--+\n'),
@@ -41,7 +41,7 @@ describe('a lesson is cut', () => {
     ]);
   });
 
-  it('and where there is something to try, each command with what it shows', () => {
+  it('parses a try fence into commands and their output', () => {
     const text = '$ kubectl get pods\nweb-…   1/1\n$ kubectl delete pod web';
     expect(read(writeFence('try', text))).toEqual([
       {
@@ -54,142 +54,138 @@ describe('a lesson is cut', () => {
     ]);
   });
 
-  it('and marks glossary words as tokens, but not in code', () => {
+  it('tokenizes glossary terms, except in code', () => {
     const [block] = read('A [[lease]] is not `[[code]]`.');
     expect(JSON.stringify(block)).toContain('{"type":"term","raw":"[[lease]]","text":"lease"}');
   });
 
-  it('and takes a diagram of 76 columns, wide letters counted as two', () => {
+  it('accepts a diagram of 76 columns, counting wide characters as two', () => {
     expect(read(writeFence('diagram', `alt: A.\n\n${'─'.repeat(76)}`))).toHaveLength(1);
     expect(read(writeFence('diagram', `alt: A.\n\n${'集'.repeat(38)}`))).toHaveLength(1);
   });
 });
 
-describe('an author is told', () => {
+describe('authoring errors', () => {
   const choices = (text: string) =>
     writeFence('quiz', question('why').replace(/ {4}- [\s\S]*/, text));
-  const wrong: [string, string, RegExp][] = [
+  const cases: [string, string, RegExp][] = [
     [
-      'that a diagram is too wide',
+      'a diagram that is too wide',
       writeFence('diagram', `alt: A.\n\n\n${'集'.repeat(38)}-`),
       /diagram 1, line 2 is 77 columns wide. Fix: keep it within 76 columns/,
     ],
     [
-      'that a diagram has no sentence',
+      'a diagram without a description',
       writeFence('diagram', '+--+'),
       /diagram 1 does not start with a description for screen readers/,
     ],
     [
-      'that a diagram has no drawing',
+      'a diagram without a drawing',
       writeFence('diagram', 'alt: A.\n\n'),
       /write `alt: \.\.\.` on its first line, then a blank line, then the drawing/,
     ],
     [
-      'that a quiz would be folded away',
+      'a quiz in the More section',
       `## More\n\nText.\n\n${writeFence('quiz', question('a'))}`,
       /"## More" has a quiz below it/,
     ],
     [
-      'that a command is not for the cluster',
+      'a command that is not allowed',
       writeFence('try', '$ rm -r my-cluster'),
       /try 1 has the command "rm -r my-cluster".*begin each command with kubectl/,
     ],
     [
-      'that an output has no command',
+      'output without a command',
       writeFence('try', 'NAME READY'),
       /try 1 begins with "NAME READY".*write a command after `\$ `/,
     ],
-    ['that a diagram has tabs', writeFence('diagram', 'alt: A.\n\n\t|'), /line 1 contains a tab/],
+    ['a diagram with tabs', writeFence('diagram', 'alt: A.\n\n\t|'), /line 1 contains a tab/],
     [
-      'that a choice has no why',
+      'a choice without an explanation',
       choices('    - {text: So, correct: true}\n    - {text: a, why: b}'),
       /quiz 1, question 1, choices\.0\.why/,
     ],
     [
-      'that no choice is correct',
+      'a question without a correct choice',
       choices('    - {text: a, why: b}\n    - {text: c, why: d}'),
       /quiz 1, question 1 \("why"\) has no correct choice/,
     ],
     [
-      'that two choices are correct',
+      'a question with two correct choices',
       choices('    - {text: a, why: b, correct: true}\n    - {text: c, why: d, correct: true}'),
       /has 2 correct choices. Fix: mark exactly one/,
     ],
     [
-      'that one choice is no choice',
+      'a question with only one choice',
       choices('    - {text: a, why: b, correct: true}'),
       /question 1, choices.*provide at least two choices/,
     ],
     [
-      'that a question has no id',
+      'a question without an ID',
       writeFence('quiz', question('why').replace('id: why\n  ', '')),
       /quiz 1, question 1, id/,
     ],
     [
-      'that an id is no id',
+      'a malformed question ID',
       writeFence('quiz', question('Why not')),
       /lowercase words joined by hyphens/,
     ],
-    ['that a quiz is empty', writeFence('quiz', ''), /quiz 1 is not a list of questions/],
+    ['an empty quiz', writeFence('quiz', ''), /quiz 1 is not a list of questions/],
     [
-      'that a quiz is not YAML',
+      'a quiz with invalid YAML',
       writeFence('quiz', '- id: a: b'),
       /quiz 1 is not valid YAML: .* line 1/,
     ],
     [
-      'which quiz is wrong',
+      'an invalid second quiz, naming it by number',
       writeFence('quiz', question('a')) + writeFence('quiz', question('B')),
       /quiz 2, question 1/,
     ],
     [
-      'that two questions have one id',
+      'a duplicate question ID',
       writeFence('quiz', question('a')) + writeFence('quiz', question('a')),
       /question "a" appears twice/,
     ],
     [
-      'that a word in a quiz is unknown',
+      'an unknown term in a quiz',
       writeFence('quiz', question('a').replace('Why?', 'Why [[watch]]?')),
       /\[\[watch\]\] is not in the glossary/,
     ],
     [
-      'that a word is unknown',
+      'an unknown term',
       'A [[leese]].',
       /\[\[leese\]\] is not in the glossary\. Fix: .*\[\[lease\]\]/,
     ],
+    ['an unknown term in a table', '| a |\n|---|\n| [[b]] |', /\[\[b\]\] is not in the glossary/],
     [
-      'that a word in a table is unknown',
-      '| a |\n|---|\n| [[b]] |',
-      /\[\[b\]\] is not in the glossary/,
-    ],
-    [
-      'that a simulation has no name',
+      'a malformed simulation ID',
       writeFence('simulation', 'Raft Election'),
       /simulation 1 is "Raft Election"/,
     ],
     [
-      'that a diagram stands in a list',
+      'a diagram inside a list',
       `- a\n\n  ${writeFence('diagram', 'alt: A.').replaceAll('\n', '\n  ')}`,
       /is a diagram inside a list or a quote/,
     ],
-    ['that a heading is too high', '# Title\n', /"# Title" is a top-level heading/],
-    ['that code has no language', '```\nx\n```', /the code block "x" has no language/],
+    ['a top-level heading', '# Title\n', /"# Title" is a top-level heading/],
+    ['a code block without a language', '```\nx\n```', /the code block "x" has no language/],
     [
-      'that HTML does not show',
+      'HTML',
       'Path /registry/<namespace>/pods.',
       /"<namespace>" is HTML, which a terminal can't render/,
     ],
     [
-      'that a mark is unknown',
+      'an unknown callout type',
       '> [!DANGER]\n> Hot.',
       /\[!DANGER\] is not a known callout. Fix: use one of \[!NOTE\]/,
     ],
   ];
-  it.each(wrong)('%s', (_, body, message) => {
+  it.each(cases)('rejects %s', (_, body, message) => {
     expect(() => read(body)).toThrow(AuthorError);
     expect(() => read(body)).toThrow(message);
   });
 
-  it('nothing about comments, indented code, or < and > in code', () => {
+  it('accepts comments, indented code, and < and > in code', () => {
     expect(
       read('<!-- later -->\n\nIf `a<b>` then\n\n    <code>\n\n> [!HISTORY]\n> Once.\n'),
     ).toHaveLength(1);

@@ -3,18 +3,18 @@ import { AuthorError } from '../../exercises/index.ts';
 import type { Glossary } from '../glossary.ts';
 import type { LessonBlock } from '../lesson.ts';
 import { readDiagram } from './diagram.ts';
-import { checkMarkdown, fenceOf, isMoreHeading, lex, specialFences } from './markdown.ts';
+import { checkMarkdown, getFenceLanguage, isMoreHeading, lex, specialFences } from './markdown.ts';
 import { checkQuestionIds, readQuiz } from './quiz.ts';
 import { readTry } from './try.ts';
 
-/** Cuts a lesson's body into blocks and checks them all. Throws AuthorError. */
+/** Splits a lesson's body into validated blocks. Throws AuthorError. */
 export function readBlocks(body: string, glossary: Glossary, file: string): LessonBlock[] {
   const seen: Record<string, number> = {};
-  const blocks = piecesOf(lex(body)).map((piece): LessonBlock => {
-    const fence = fenceOf(piece[0]!);
-    if (!specialFences.includes(fence)) return markdownBlock(piece, glossary, file);
+  const blocks = groupTokens(lex(body)).map((group): LessonBlock => {
+    const fence = getFenceLanguage(group[0]!);
+    if (!specialFences.includes(fence)) return readMarkdownBlock(group, glossary, file);
     seen[fence] = (seen[fence] ?? 0) + 1;
-    return specialBlock(fence, piece[0]!, file, `${fence} ${seen[fence]}`, glossary);
+    return readSpecialBlock(fence, group[0]!, file, `${fence} ${seen[fence]}`, glossary);
   });
   checkQuestionIds(
     blocks.flatMap((block) => (block.type === 'quiz' ? block.questions : [])),
@@ -24,30 +24,34 @@ export function readBlocks(body: string, glossary: Glossary, file: string): Less
   return blocks;
 }
 
-/** What stands under More is folded, so nothing that the reader has to do may be there. */
+/** The "More" section is collapsed, so it must not contain anything that the reader has to do. */
 function checkMoreIsLast(blocks: readonly LessonBlock[], file: string): void {
-  const at = blocks.findIndex(
+  const moreIndex = blocks.findIndex(
     (block) => block.type === 'markdown' && block.tokens.some(isMoreHeading),
   );
-  if (at < 0 || !blocks.slice(at).some(({ type }) => type === 'quiz')) return;
+  if (moreIndex < 0 || !blocks.slice(moreIndex).some(({ type }) => type === 'quiz')) return;
   throw new AuthorError(file, '"## More"', 'has a quiz below it', 'move the quiz above it');
 }
 
-/** Special fences alone, all other tokens in runs. */
-function piecesOf(tokens: readonly Token[]): Token[][] {
-  const pieces: Token[][] = [];
+/** Groups tokens: each special fence on its own, and the tokens between them together. */
+function groupTokens(tokens: readonly Token[]): Token[][] {
+  const groups: Token[][] = [];
   let run: Token[] | null = null;
   for (const token of tokens) {
     if (token.type === 'space' && !run) continue;
-    const special = specialFences.includes(fenceOf(token));
-    if (special || !run) pieces.push([token]);
+    const special = specialFences.includes(getFenceLanguage(token));
+    if (special || !run) groups.push([token]);
     else run.push(token);
-    run = special ? null : pieces.at(-1)!;
+    run = special ? null : groups.at(-1)!;
   }
-  return pieces;
+  return groups;
 }
 
-function markdownBlock(tokens: readonly Token[], glossary: Glossary, file: string): LessonBlock {
+function readMarkdownBlock(
+  tokens: readonly Token[],
+  glossary: Glossary,
+  file: string,
+): LessonBlock {
   checkMarkdown(tokens, glossary, file);
   return {
     type: 'markdown',
@@ -59,7 +63,7 @@ function markdownBlock(tokens: readonly Token[], glossary: Glossary, file: strin
   };
 }
 
-function specialBlock(
+function readSpecialBlock(
   fence: string,
   token: Token,
   file: string,
@@ -69,7 +73,7 @@ function specialBlock(
   const text = String('text' in token ? token.text : '');
   if (fence === 'diagram') return readDiagram(text, file, part);
   if (fence === 'try') return readTry(text, file, part);
-  if (fence === 'quiz') return quizBlock(text, glossary, file, part);
+  if (fence === 'quiz') return readQuizBlock(text, glossary, file, part);
   const name = text.trim();
   if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(name))
     throw new AuthorError(
@@ -81,7 +85,7 @@ function specialBlock(
   return { type: 'simulation', name };
 }
 
-function quizBlock(yaml: string, glossary: Glossary, file: string, part: string): LessonBlock {
+function readQuizBlock(yaml: string, glossary: Glossary, file: string, part: string): LessonBlock {
   const questions = readQuiz(yaml, file, part);
   for (const { question, choices } of questions)
     for (const text of [question, ...choices.flatMap((choice) => [choice.text, choice.why])])

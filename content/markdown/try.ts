@@ -1,12 +1,15 @@
 import { AuthorError } from '../../exercises/index.ts';
 import type { TryBlock } from '../lesson.ts';
 
-/** What a reader is asked to type. Everything else is a shell's, and not the same on every machine. */
-const programs = ['kubectl', 'etcdctl', 'curl', 'dig', 'npx course', 'export'];
+/**
+ * The commands that a lesson may ask readers to run. Anything else depends on the shell and differs
+ * between machines.
+ */
+const allowedCommands = ['kubectl', 'etcdctl', 'curl', 'dig', 'npx course', 'export'];
 
 /**
- * Reads a `try` fence: commands behind `$ `, each with the lines that it shows. `…` in such a line stands for anything, as a
- * line of its own for lines left out. Throws AuthorError.
+ * Parses a `try` fence: commands after `$ `, each followed by its output. In the output, `…`
+ * matches anything, and on its own line it stands for omitted lines. Throws AuthorError.
  */
 export function readTry(text: string, file: string, part: string): TryBlock {
   const steps: { command: string; shows: string[] }[] = [];
@@ -27,11 +30,11 @@ export function readTry(text: string, file: string, part: string): TryBlock {
 }
 
 function checkCommand(command: string, file: string, part: string): void {
-  if (programs.some((program) => command.startsWith(`${program} `))) return;
+  if (allowedCommands.some((program) => command.startsWith(`${program} `))) return;
   throw new AuthorError(
     file,
     part,
     `has the command "${command}"`,
-    `begin each command with ${programs.join(', ')}`,
+    `begin each command with ${allowedCommands.join(', ')}`,
   );
 }

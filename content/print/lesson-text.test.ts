@@ -6,10 +6,15 @@ import { readLessonHeads } from '../lesson-heads.ts';
 import { readLesson } from '../lessons.ts';
 import { kitchenSinkGlossary, kitchenSinkLesson } from '../testing/kitchen-sink-lesson.ts';
 import { createLesson, createLessonFolder } from '../testing/lesson-folder.ts';
-import { lessonText } from './lesson-text.ts';
-import { answerText, questionText, quizAnswersText, quizText } from './quiz-text.ts';
+import { formatLesson } from './lesson-text.ts';
+import {
+  formatChoiceFeedback,
+  formatQuestion,
+  formatQuiz,
+  formatQuizAnswers,
+} from './quiz-text.ts';
 
-// Golden texts: read them before you accept a change with `vitest run -u`.
+// Read the golden files before you accept a change with `vitest run -u`.
 const golden = (name: string) => `./golden/${name}.txt`;
 
 function lesson() {
@@ -21,39 +26,41 @@ function lesson() {
 }
 
 describe('a lesson as text', () => {
-  it('reads well in 80 columns', async () => {
-    await expect(lessonText(lesson(), { width: 80 })).toMatchFileSnapshot(golden('lesson-80'));
+  it('matches the golden file at 80 columns', async () => {
+    await expect(formatLesson(lesson(), { width: 80 })).toMatchFileSnapshot(golden('lesson-80'));
   });
 
-  it('reads well in 50 columns', async () => {
-    await expect(lessonText(lesson(), { width: 50 })).toMatchFileSnapshot(golden('lesson-50'));
+  it('matches the golden file at 50 columns', async () => {
+    await expect(formatLesson(lesson(), { width: 50 })).toMatchFileSnapshot(golden('lesson-50'));
   });
 
-  it('has the same words with color', () => {
-    const colored = lessonText(lesson(), { width: 80, color: true });
-    const bare = (text: string) => text.replaceAll('`', '').replace(/\s+/g, '');
+  it('has the same text with and without color', () => {
+    const colored = formatLesson(lesson(), { width: 80, color: true });
+    const normalize = (text: string) => text.replaceAll('`', '').replace(/\s+/g, '');
     expect(colored).toContain('\u001B[1mkeeps history\u001B[22m');
-    expect(bare(stripVTControlCharacters(colored))).toBe(bare(lessonText(lesson(), { width: 80 })));
+    expect(normalize(stripVTControlCharacters(colored))).toBe(
+      normalize(formatLesson(lesson(), { width: 80 })),
+    );
   });
 
   it.each([40, 66, 80, 120])(
-    'stays within %i columns but for drawings, code and addresses',
+    'stays within %i columns, except for diagrams, code and URLs',
     (width) => {
-      const wide = lessonText(lesson(), { width })
+      const wide = formatLesson(lesson(), { width })
         .split('\n')
         .filter((line) => stringWidth(line) > width);
       for (const line of wide) expect(line).toMatch(/revision$|^ {4}func|https:/);
     },
   );
 
-  it('gives nothing away of its quiz', () => {
-    const text = lessonText(lesson(), { width: 80 });
+  it("doesn't reveal the quiz answers", () => {
+    const text = formatLesson(lesson(), { width: 80 });
     expect(text).not.toContain('does not compare values');
     expect(text).toContain('`npx course quiz etcd/revisions`');
   });
 
-  it('leaves out what it does not have', () => {
-    expect(lessonText(createLesson('Only this.\n'), { width: 80 })).toBe(
+  it('omits empty sections', () => {
+    expect(formatLesson(createLesson('Only this.\n'), { width: 80 })).toBe(
       [
         'Revisions',
         '=========',
@@ -75,26 +82,30 @@ describe('a lesson as text', () => {
 
 describe('a quiz as text', () => {
   it('has numbered questions and lettered choices', async () => {
-    await expect(quizText(lesson(), { width: 80 })).toMatchFileSnapshot(golden('quiz'));
+    await expect(formatQuiz(lesson(), { width: 80 })).toMatchFileSnapshot(golden('quiz'));
   });
 
-  it('says of each choice why it is right or wrong', async () => {
-    await expect(quizAnswersText(lesson(), { width: 80 })).toMatchFileSnapshot(
+  it('explains why each choice is right or wrong', async () => {
+    await expect(formatQuizAnswers(lesson(), { width: 80 })).toMatchFileSnapshot(
       golden('quiz-answers'),
     );
   });
 
-  it('can be asked one question at a time', () => {
+  it('can be formatted one question at a time', () => {
     const block = lesson().blocks.find(({ type }) => type === 'quiz')!;
     const question = block.type === 'quiz' ? block.questions[1]! : undefined!;
-    expect(questionText(question, 2, { width: 80 })).toBe(
+    expect(formatQuestion(question, 2, { width: 80 })).toBe(
       '2. And `delete` of a key that is not there?\n\n   a) A revision.\n   b) No revision.\n',
     );
-    expect(answerText(question, 0, { width: 80 })).toBe('a) Incorrect: Only writes make one.\n');
-    expect(answerText(question, 1, { width: 80 })).toBe('b) Correct: Nothing was written.\n');
+    expect(formatChoiceFeedback(question, 0, { width: 80 })).toBe(
+      'a) Incorrect: Only writes make one.\n',
+    );
+    expect(formatChoiceFeedback(question, 1, { width: 80 })).toBe(
+      'b) Correct: Nothing was written.\n',
+    );
   });
 
-  it('is empty for a lesson without one', () => {
-    expect(quizText(createLesson('Hello.\n'), { width: 80 })).toBe('');
+  it('is empty for a lesson without a quiz', () => {
+    expect(formatQuiz(createLesson('Hello.\n'), { width: 80 })).toBe('');
   });
 });

@@ -1,5 +1,5 @@
 import { type Line, line, type PageStyle, printLines, separatePieces } from '../../text/index.ts';
-import { type Lesson, type LessonBlock, type Question, questionsOf } from '../lesson.ts';
+import { type Lesson, type LessonBlock, listQuestions, type Question } from '../lesson.ts';
 import { lessonBlocks } from '../typeset/lesson-blocks.ts';
 import { inlineMarkdown, parseMarkdown } from '../typeset/parse.ts';
 import { withTranslationNotice } from '../typeset/translation-notice.ts';
@@ -9,71 +9,74 @@ import { typesetText } from '../typeset/typeset-text.ts';
 import { phrase } from '../wording.ts';
 import { questionLines } from './quiz-text.ts';
 
-/** A lesson as text, for pagers and pipes. Quizzes come as questions; `course quiz` has the answers. */
-export function lessonText(lesson: Lesson, style: PageStyle, cd?: () => string): string {
-  const setting = { ...createPrintOptions(style, lesson.wording), cd };
-  const questions = questionsOf(lesson);
-  const pieces = [
-    titleLines(lesson, setting),
-    ...lesson.blocks.map((block) => blockLines(block, lesson, questions, setting)),
-    outdatedLines(lesson, setting),
-    sourceLines(lesson, setting),
+/**
+ * Formats a lesson as text for pagers and pipes. Quizzes appear without their answers, which
+ * `course quiz` provides.
+ */
+export function formatLesson(lesson: Lesson, style: PageStyle, cd?: () => string): string {
+  const options = { ...createPrintOptions(style, lesson.wording), cd };
+  const questions = listQuestions(lesson);
+  const sections = [
+    titleLines(lesson, options),
+    ...lesson.blocks.map((block) => blockLines(block, lesson, questions, options)),
+    outdatedLines(lesson, options),
+    sourceLines(lesson, options),
   ];
-  return printLines(separatePieces(pieces), style);
+  return printLines(separatePieces(sections), style);
 }
 
-function titleLines({ title, id, minutes, summary }: Lesson, setting: TypesetOptions): Line[] {
+function titleLines({ title, id, minutes, summary }: Lesson, options: TypesetOptions): Line[] {
   return [
-    ...headingLines(title, 1, setting),
+    ...headingLines(title, 1, options),
     line(`${id}, ${minutes} minutes`, 'muted'),
     [],
-    ...withTranslationNotice(typesetText(line(summary), setting), setting),
+    ...withTranslationNotice(typesetText(line(summary), options), options),
   ];
 }
 
-function headingLines(title: string, level: number, setting: TypesetOptions): Line[] {
-  return typeset({ kind: 'heading', level, text: line(title) }, setting);
+function headingLines(title: string, level: number, options: TypesetOptions): Line[] {
+  return typeset({ kind: 'heading', level, text: line(title) }, options);
 }
 
 function blockLines(
   block: LessonBlock,
   lesson: Lesson,
   questions: readonly Question[],
-  setting: TypesetOptions,
+  options: TypesetOptions,
 ): Line[] {
-  if (block.type !== 'quiz') return typesetAll(lessonBlocks(block), setting);
+  if (block.type !== 'quiz') return typesetAll(lessonBlocks(block), options);
   return separatePieces([
     ...block.questions.map((question) =>
-      questionLines(question, questions.indexOf(question) + 1, setting),
+      questionLines(question, questions.indexOf(question) + 1, options),
     ),
-    block.questions.at(-1) === questions.at(-1) ? answersHint(lesson, setting) : [],
+    block.questions.at(-1) === questions.at(-1) ? answersHint(lesson, options) : [],
   ]);
 }
 
-function answersHint({ id }: Lesson, setting: TypesetOptions): Line[] {
+function answersHint({ id }: Lesson, options: TypesetOptions): Line[] {
   const text = `Run \`npx course quiz ${id}\` to check your answers and see the explanations.`;
-  return typesetAll(parseMarkdown(text), setting);
+  return typesetAll(parseMarkdown(text), options);
 }
 
-function outdatedLines({ outdated }: Lesson, setting: TypesetOptions): Line[] {
+function outdatedLines({ outdated }: Lesson, options: TypesetOptions): Line[] {
   if (outdated.length === 0) return [];
   return [
-    ...headingLines('What older sources say', 2, setting),
+    ...headingLines('What older sources say', 2, options),
     ...outdated.flatMap(({ was, now }) => [
       [],
-      ...typesetWithMarker(phrase('Was: ', setting.wording), parseMarkdown(was), setting),
-      ...typesetWithMarker(phrase('Now: ', setting.wording), parseMarkdown(now), setting),
+      ...typesetWithMarker(phrase('Was: ', options.wording), parseMarkdown(was), options),
+      ...typesetWithMarker(phrase('Now: ', options.wording), parseMarkdown(now), options),
     ]),
   ];
 }
 
-function sourceLines({ sources }: Lesson, setting: TypesetOptions): Line[] {
+function sourceLines({ sources }: Lesson, options: TypesetOptions): Line[] {
   return [
-    ...headingLines('Sources', 2, setting),
+    ...headingLines('Sources', 2, options),
     [],
     ...sources.flatMap(({ title, url }) => {
       const text = url ? line(`${title}\n${url}`) : inlineMarkdown(title);
-      return typesetWithMarker('- ', [{ kind: 'paragraph', text }], setting);
+      return typesetWithMarker('- ', [{ kind: 'paragraph', text }], options);
     }),
   ];
 }

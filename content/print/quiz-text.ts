@@ -5,7 +5,7 @@ import {
   printLines,
   separatePieces,
 } from '../../text/index.ts';
-import { type Lesson, type Question, questionsOf } from '../lesson.ts';
+import { type Lesson, listQuestions, type Question } from '../lesson.ts';
 import { parseMarkdown } from '../typeset/parse.ts';
 import { withTranslationNotice } from '../typeset/translation-notice.ts';
 import { typesetWithMarker } from '../typeset/typeset.ts';
@@ -15,58 +15,58 @@ import {
   type TypesetOptions,
 } from '../typeset/typeset-options.ts';
 
-/** All questions of a lesson as text, without their answers; empty when it has none. */
-export function quizText(lesson: Lesson, style: PageStyle): string {
-  const setting = createPrintOptions(style, lesson.wording);
-  const questions = questionsOf(lesson).map((question, index) =>
-    questionLines(question, index + 1, setting),
+/** Formats all of a lesson's questions without their answers, or returns '' if it has none. */
+export function formatQuiz(lesson: Lesson, style: PageStyle): string {
+  const options = createPrintOptions(style, lesson.wording);
+  const questions = listQuestions(lesson).map((question, index) =>
+    questionLines(question, index + 1, options),
   );
-  return printLines(withTranslationNotice(separatePieces(questions), setting), style);
+  return printLines(withTranslationNotice(separatePieces(questions), options), style);
 }
 
-/** All questions of a lesson with the right answer and what is wrong about the others. */
-export function quizAnswersText(lesson: Lesson, style: PageStyle): string {
-  const setting = createPrintOptions(style, lesson.wording);
-  const pieces = questionsOf(lesson).flatMap((question, index) => [
-    questionLines(question, index + 1, setting),
+/** Formats all of a lesson's questions with an explanation for every choice. */
+export function formatQuizAnswers(lesson: Lesson, style: PageStyle): string {
+  const options = createPrintOptions(style, lesson.wording);
+  const sections = listQuestions(lesson).flatMap((question, index) => [
+    questionLines(question, index + 1, options),
     question.choices.flatMap((_, choice) =>
-      indentLines(answerLines(question, choice, reduceWidth(setting, 3)), '   '),
+      indentLines(answerLines(question, choice, reduceWidth(options, 3)), '   '),
     ),
   ]);
-  return printLines(withTranslationNotice(separatePieces(pieces), setting), style);
+  return printLines(withTranslationNotice(separatePieces(sections), options), style);
 }
 
-/** One question with its choices, lettered; `number` counts from 1 in the lesson. */
-export function questionText(question: Question, number: number, style: PageStyle): string {
+/** Formats one question with lettered choices. `number` is its 1-based position in the lesson. */
+export function formatQuestion(question: Question, number: number, style: PageStyle): string {
   return printLines(questionLines(question, number, createPrintOptions(style)), style);
 }
 
-/** What is said after the choice of this number, from 0, was taken. */
-export function answerText(question: Question, choice: number, style: PageStyle): string {
+/** Formats the feedback for a choice, by its 0-based index. */
+export function formatChoiceFeedback(question: Question, choice: number, style: PageStyle): string {
   return printLines(answerLines(question, choice, createPrintOptions(style)), style);
 }
 
-/** A question as lines, for a text that it is part of. */
-export function questionLines(question: Question, number: number, setting: TypesetOptions): Line[] {
-  const mark = `${number}. `;
-  const inside = reduceWidth(setting, mark.length);
+/** Lays out a question as lines, for use in a larger text. */
+export function questionLines(question: Question, number: number, options: TypesetOptions): Line[] {
+  const prefix = `${number}. `;
+  const indented = reduceWidth(options, prefix.length);
   const choices = question.choices.flatMap(({ text }, index) =>
-    typesetWithMarker(`${letterOf(index)}) `, parseMarkdown(text), inside),
+    typesetWithMarker(`${getChoiceLetter(index)}) `, parseMarkdown(text), indented),
   );
   return [
-    ...typesetWithMarker(mark, parseMarkdown(question.question), setting),
+    ...typesetWithMarker(prefix, parseMarkdown(question.question), options),
     [],
-    ...indentLines(choices, ' '.repeat(mark.length)),
+    ...indentLines(choices, ' '.repeat(prefix.length)),
   ];
 }
 
-/** Letter of a choice: a for 0. */
-export function letterOf(choice: number): string {
+/** Returns a choice's letter: `a` for 0. */
+export function getChoiceLetter(choice: number): string {
   return String.fromCharCode(97 + choice);
 }
 
-function answerLines(question: Question, choice: number, setting: TypesetOptions): Line[] {
+function answerLines(question: Question, choice: number, options: TypesetOptions): Line[] {
   const { correct, why } = question.choices[choice]!;
   const text = `**${correct ? 'Correct' : 'Incorrect'}:** ${why}`;
-  return typesetWithMarker(`${letterOf(choice)}) `, parseMarkdown(text), setting);
+  return typesetWithMarker(`${getChoiceLetter(choice)}) `, parseMarkdown(text), options);
 }

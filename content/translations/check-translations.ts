@@ -9,11 +9,16 @@ import { findTranslations, type Translation } from './find-translations.ts';
 import { SegmentReader } from './read-segments.ts';
 import { checkStamp } from './stamp.ts';
 
-/** All that is wrong with the translations in a folder of the course in `root`, in every language. */
+/**
+ * Returns the authoring errors in all translations under `folder`, in every language. `root` is the
+ * course's directory.
+ */
 export function checkTranslations(root: string, folder = root): AuthorError[] {
-  const languages = listLanguages(root).filter((tag) => tag !== originalLanguage && isTag(tag));
+  const languages = listLanguages(root).filter(
+    (tag) => tag !== originalLanguage && isCanonicalTag(tag),
+  );
   const glossaries = new Map<string, Glossary>();
-  const glossaryOf = (language: string): Glossary =>
+  const getGlossary = (language: string): Glossary =>
     glossaries.get(language) ??
     glossaries.set(language, readGlossary(root, language)).get(language)!;
   const findings = findTranslations(root)
@@ -24,13 +29,13 @@ export function checkTranslations(root: string, folder = root): AuthorError[] {
       const stale = checkStamp(translation);
       try {
         if (translation.kind === 'wording') readWording(root, translation.language);
-        return [...stale, ...checkContent(translation, glossaryOf)];
+        return [...stale, ...checkContent(translation, getGlossary)];
       } catch (error) {
         if (error instanceof AuthorError) return [...stale, error];
         throw error;
       }
     });
-  // A glossary that cannot be read is met by each text of its language.
+  // Remove duplicates: an unreadable glossary is reported once for every text in its language.
   return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
 }
 
@@ -38,22 +43,25 @@ function checkName(
   { file, original, language }: Translation,
   languages: readonly string[],
 ): AuthorError | undefined {
-  const wrong = (problem: string, fix: string) => new AuthorError(file, '', problem, fix);
+  const createError = (problem: string, fix: string) => new AuthorError(file, '', problem, fix);
   const rename = `use one of the course's language tags (${languages.join(', ') || 'none yet'})`;
   if (!existsSync(original))
-    return wrong(`has no original ${basename(original)}`, 'rename, move or remove it');
-  if (!isTag(language))
-    return wrong(`has the misspelled tag "${language}"`, `${rename}, or a new one such as pt-BR`);
+    return createError(`has no original ${basename(original)}`, 'rename, move or remove it');
+  if (!isCanonicalTag(language))
+    return createError(
+      `has the misspelled tag "${language}"`,
+      `${rename}, or a new one such as pt-BR`,
+    );
   if (!languages.includes(language))
-    return wrong(
+    return createError(
       `is in "${language}", which is not one of the course's languages`,
       `${rename}, or create lessons/wording.${language}.yaml`,
     );
   const name = basename(original).replace(/(?:\ben\.)?(\w+)$/, `${language}.$1`);
-  return basename(file) === name ? undefined : wrong('is never read', `rename it to ${name}`);
+  return basename(file) === name ? undefined : createError('is never read', `rename it to ${name}`);
 }
 
-function isTag(tag: string): boolean {
+function isCanonicalTag(tag: string): boolean {
   try {
     return Intl.getCanonicalLocales(tag)[0] === tag;
   } catch {
@@ -61,15 +69,18 @@ function isTag(tag: string): boolean {
   }
 }
 
-/** A manual can be told more briefly in another language, so it has only its stamp. */
+/**
+ * A translated manual may be shorter than the original, so only its stamp (the original's version)
+ * is checked.
+ */
 function checkContent(
   translation: Translation,
-  glossaryOf: (language: string) => Glossary,
+  getGlossary: (language: string) => Glossary,
 ): AuthorError[] {
   const { kind, file, original, language } = translation;
   if (kind === 'manual') return [];
-  const english = new SegmentReader(original, kind, glossaryOf(originalLanguage));
-  const own = new SegmentReader(file, kind, glossaryOf(language));
-  const differences = compareSegments(translation, english.read(true), own.read(false));
-  return [...own.errors, ...differences];
+  const english = new SegmentReader(original, kind, getGlossary(originalLanguage));
+  const translated = new SegmentReader(file, kind, getGlossary(language));
+  const differences = compareSegments(translation, english.read(true), translated.read(false));
+  return [...translated.errors, ...differences];
 }

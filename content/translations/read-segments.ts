@@ -3,8 +3,8 @@ import { AuthorError } from '../../exercises/index.ts';
 import type { Glossary } from '../glossary.ts';
 import { readDiagram } from '../markdown/diagram.ts';
 import { readFrontMatter, readTranslatedFrontMatter } from '../markdown/front-matter.ts';
-import { fenceOf, isMoreHeading, lex } from '../markdown/markdown.ts';
-import { plainOf } from '../markdown/prose.ts';
+import { getFenceLanguage, isMoreHeading, lex } from '../markdown/markdown.ts';
+import { toPlainText } from '../markdown/prose.ts';
 import { readQuiz } from '../markdown/quiz.ts';
 import { readYaml } from '../yaml.ts';
 import type { Translation } from './find-translations.ts';
@@ -60,7 +60,7 @@ export class SegmentReader {
     if (this.kind !== 'lesson') return this.readBlocks(lex(text));
     const readHead = isSourceText ? readFrontMatter : readTranslatedFrontMatter;
     const parts = this.attempt(() =>
-      readHead(text, this.file).facts.outdated.map(({ was, now }) => {
+      readHead(text, this.file).frontMatter.outdated.map(({ was, now }) => {
         this.line += 1;
         return this.readProse('outdated entry', lex(`${was}\n\n${now}`), 'was:');
       }),
@@ -126,7 +126,7 @@ export class SegmentReader {
   }
 
   private readFence(token: Tokens.Code): Segment {
-    const fence = fenceOf(token);
+    const fence = getFenceLanguage(token);
     const block = this.locate(`${fence || 'code'} block`, token.raw);
     if (fence === 'quiz') return { ...block, parts: this.attempt(() => this.readQuestions(token)) };
     if (fence === 'diagram') {
@@ -160,7 +160,7 @@ export class SegmentReader {
     const invariants = [
       ...new Set([...(extraInvariants ?? []), ...this.readInvariants(tokens)]),
     ].sort();
-    return { ...segment, invariants, prose: plainOf(tokens) };
+    return { ...segment, invariants, prose: toPlainText(tokens) };
   }
 
   private readInvariants(tokens: readonly Token[]): string[] {

@@ -1,6 +1,6 @@
 import type { Token, Tokens } from 'marked';
 import type { Line } from '../../text/index.ts';
-import { fenceOf, lex } from '../markdown/markdown.ts';
+import { getFenceLanguage, lex } from '../markdown/markdown.ts';
 import type { Align, Block, ListItem, Tone } from './block.ts';
 import { readSpans } from './read-spans.ts';
 
@@ -65,7 +65,7 @@ function readTable(token: Tokens.Table): Block {
  * tag.
  */
 function readFence(token: Tokens.Code): Block {
-  const language = fenceOf(token);
+  const language = getFenceLanguage(token);
   if (language === 'quiz') return { kind: 'quiz', text: token.text };
   if (language === 'simulation')
     return { kind: 'simulation', id: token.text.trim(), title: token.text.trim() };

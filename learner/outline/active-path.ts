@@ -1,4 +1,4 @@
-import { warmUp } from '../../content/index.ts';
+import { warmUpId } from '../../content/index.ts';
 import { sum } from '../../platform/index.ts';
 import { exerciseProgress, type Progress } from '../progress/progress-state.ts';
 import { nextMilestone } from './milestones.ts';
@@ -37,7 +37,7 @@ export function hasOwnWay(outline: Outline, progress: Progress): boolean {
 export function countWay(outline: Outline, progress: Progress, isShort: boolean) {
   const items = isShort ? shortWay(outline) : itemsOf(outline);
   const parts = items.filter(
-    (item) => item.kind === 'exercise' && item.exercise.component !== warmUp,
+    (item) => item.kind === 'exercise' && item.exercise.component !== warmUpId,
   );
   const built = parts.filter((item) => isDone(item, progress)).length;
   return { built, parts: parts.length, minutes: minutesLeft(items, progress) };

@@ -1,4 +1,4 @@
-import { warmUp } from '../../content/index.ts';
+import { warmUpId } from '../../content/index.ts';
 import { itemsOf, type Outline, type OutlineItem } from './outline.ts';
 
 /** Ids, as an assignment or a week of the plan names them. */
@@ -17,7 +17,7 @@ export function listAssignedItems(outline: Outline, ids: AssignedIds): OutlineIt
     .filter((item) => item.kind === 'exercise')
     .filter(({ id }) => ids.exercises.includes(id))
     .sort((a, b) => ids.exercises.indexOf(a.id) - ids.exercises.indexOf(b.id));
-  const first = exercises.filter(({ exercise }) => exercise.component === warmUp);
+  const first = exercises.filter(({ exercise }) => exercise.component === warmUpId);
   const lessons = [...ids.lessons, ...exercises.map(({ exercise }) => exercise.lesson)];
   const taught = lessons.flatMap((lesson) => [
     ...items.filter(({ kind, id }) => kind === 'lesson' && id === lesson),

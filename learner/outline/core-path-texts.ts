@@ -1,12 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Lesson, WayText } from '../../content/index.ts';
+import type { CourseText, Lesson } from '../../content/index.ts';
 import { lex } from '../../content/index.ts';
 import { publicFiles } from '../../exercises/index.ts';
 import type { OutlineItem } from './outline.ts';
 
 /** What people read on a way through the course: its lessons, and what its exercises ask for. */
-export function listWayTexts(items: readonly OutlineItem[], lessons: readonly Lesson[]): WayText[] {
+export function listWayTexts(
+  items: readonly OutlineItem[],
+  lessons: readonly Lesson[],
+): CourseText[] {
   return items.map((item) => {
     if (item.kind === 'exercise') {
       const file = join(item.exercise.dir, publicFiles.brief);

@@ -1,7 +1,7 @@
 import type { Assignment } from '../../classroom/index.ts';
 import { storyId } from '../../cluster/index.ts';
 import type { Lesson, LessonHead } from '../../content/index.ts';
-import { componentPlace, components, warmUp } from '../../content/index.ts';
+import { components, getComponentIndex, warmUpId } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import { sum } from '../../platform/index.ts';
 import { exerciseProgress, hasPassed, isRead, type Progress } from '../progress/progress-state.ts';
@@ -122,7 +122,7 @@ export function listLeft({ items }: Assigned, progress: Progress): OutlineItem[]
 
 /** The items that the cluster is built with: all but the warm-up. */
 export function clusterItems(outline: Outline): OutlineItem[] {
-  return outline.components.flatMap(({ id, items }) => (id === warmUp ? [] : items));
+  return outline.components.flatMap(({ id, items }) => (id === warmUpId ? [] : items));
 }
 
 /** All points that an exercise can give. */
@@ -137,7 +137,7 @@ export function strayExercises(
 ): Exercise[] {
   return exercises.filter(
     ({ component, lesson }) =>
-      componentPlace(component) < 0 || !lessons.some(({ id }) => id === lesson),
+      getComponentIndex(component) < 0 || !lessons.some(({ id }) => id === lesson),
   );
 }
 

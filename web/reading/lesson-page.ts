@@ -1,5 +1,5 @@
 import type { GlossaryEntry } from '../../content/index.ts';
-import { type Lesson, questionsOf } from '../../content/index.ts';
+import { type Lesson, listQuestions } from '../../content/index.ts';
 import { itemsOf } from '../../learner/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import { glossaryAddress, lessonAddress } from '../frame/addresses.ts';
@@ -72,7 +72,7 @@ function typesetHeading(
 
 function typesetPart(part: Part, lesson: Lesson, setting: Setting): Markup {
   if (part.kind !== 'questions') return typeset(part, setting);
-  const all = questionsOf(lesson);
+  const all = listQuestions(lesson);
   const score =
     part.questions.at(-1) === all.at(-1) &&
     markup`<p class="score"${setting.words.mark(setting.course.words.language)} hidden></p>`;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { searchDocuments } from '../../bin/tui/screens/find/search-documents.ts';
-import { questionsOf } from '../../content/lesson.ts';
+import { listQuestions } from '../../content/lesson.ts';
 import { unescapeEntities } from '../../content/markdown/prose.ts';
 import { parseMarkdown } from '../../content/typeset/parse.ts';
 import { markup } from '../../text/markup.ts';
@@ -46,7 +46,7 @@ describe.each(course.lessons)('the page of $id', (lesson) => {
   });
 
   it('has the choices in the order of the terminal', () => {
-    const choices = questionsOf(lesson).flatMap((question) => question.choices);
+    const choices = listQuestions(lesson).flatMap((question) => question.choices);
     expect(capture(html, /class="choice (\w+)"/g)).toEqual(
       choices.map(({ correct }) => (correct ? 'right' : 'wrong')),
     );

@@ -1,5 +1,5 @@
 import { storyId } from '../../../cluster/index.ts';
-import { warmUp } from '../../../content/index.ts';
+import { warmUpId } from '../../../content/index.ts';
 import type { ItemRef } from '../ports.ts';
 import { initialClusterState } from '../screens/cluster/cluster-state.ts';
 import { initialFindState } from '../screens/find/find-state.ts';
@@ -104,7 +104,7 @@ function showMapAfterWarmUp<State extends ItemRef>(
   state: State,
   context: ScreenContext,
 ): Outcome<State> | null {
-  const isWarmUp = lookUpExercise(context.outline, state.id)?.component === warmUp;
+  const isWarmUp = lookUpExercise(context.outline, state.id)?.component === warmUpId;
   if (!isWarmUp || !hasPassed(context.progress, state.id)) return null;
   const message = 'This is the map of your cluster. Press ] to continue, or Esc to return here.';
   return { state, navigation: { to: 'map', item: getAdjacentItem(context, state, 1)! }, message };

@@ -1,4 +1,4 @@
-import { warmUp } from '../../../content/index.ts';
+import { warmUpId } from '../../../content/index.ts';
 import { areAllExercisesPassed, findEnding } from '../../built/built.ts';
 import type { Outline, OutlineItem, Progress } from '../ports.ts';
 
@@ -23,7 +23,7 @@ export function findCompleted(
     areAllExercisesPassed(items, after) && !areAllExercisesPassed(items, before);
   if (findEnding(outline, after) !== findEnding(outline, before)) return { component: null };
   const component = outline.components.find(
-    ({ id, items }) => id !== warmUp && wasJustCompleted(items),
+    ({ id, items }) => id !== warmUpId && wasJustCompleted(items),
   );
   return component ? { component: component.id } : null;
 }

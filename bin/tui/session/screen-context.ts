@@ -1,6 +1,6 @@
 import { storyId } from '../../../cluster/index.ts';
 import type { TypesetOptions } from '../../../content/index.ts';
-import { warmUp } from '../../../content/index.ts';
+import { warmUpId } from '../../../content/index.ts';
 import { getExerciseSteps } from '../../../grader/index.ts';
 import type { VerdictOf } from '../../../learner/index.ts';
 import {
@@ -133,7 +133,7 @@ export function exercisesOf(outline: Outline, lesson: string): ExerciseItem['exe
   return itemsOf(outline).flatMap((item) =>
     item.kind === 'exercise' &&
     item.exercise.lesson === lesson &&
-    item.exercise.component !== warmUp
+    item.exercise.component !== warmUpId
       ? [item.exercise]
       : [],
   );

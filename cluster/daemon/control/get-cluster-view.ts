@@ -77,7 +77,7 @@ export function describeExcludedPart(id: string, { faults }: Pick<OpenCluster, '
 function listParts(cluster: OpenCluster): PartView[] {
   const { exercises, core, partProblems } = cluster;
   return exercises.map(({ id, title }) => {
-    const own = core.own.includes(id);
+    const own = core.learnerIds.includes(id);
     const note = core.excluded.has(id) ? describeExcludedPart(id, cluster) : partProblems.get(id);
     return { exercise: id, title, own, ...(note && { note }) };
   });

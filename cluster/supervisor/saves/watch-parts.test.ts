@@ -23,12 +23,12 @@ it("doesn't load a broken file that was saved while a passing one was being grad
   writeFileSync(path, '');
   const loaded: string[] = [];
   const core = {
-    own: [exercise.id],
-    exchangeParts: async () => void loaded.push(readFileSync(path, 'utf8')),
+    learnerIds: [exercise.id],
+    swapParts: async () => void loaded.push(readFileSync(path, 'utf8')),
   } as Partial<CoreSupervisor> as CoreSupervisor;
   const report = vi.fn();
   const files = new LearnerFileCache(root);
-  const { stop } = watchParts({ exercises: [exercise], root, core, files, tell: report });
+  const { stop } = watchParts({ exercises: [exercise], root, core, files, report });
   try {
     cpSync(reference, path);
     await vi.waitFor(() => expect(report).toHaveBeenCalledWith(exercise), 30_000);

@@ -9,11 +9,11 @@ export interface WatchPartsOptions {
   readonly exercises: readonly Exercise[];
   /** The workspace directory. */
   readonly root: string;
-  readonly core: Pick<CoreSupervisor, 'own' | 'exchangeParts'>;
+  readonly core: Pick<CoreSupervisor, 'learnerIds' | 'swapParts'>;
   /** The files that the core runs with. */
   readonly files: LearnerFileCache;
   /** Reports the outcome of a save. `problem` is absent if the cluster switched to the new file. */
-  readonly tell: (exercise: Exercise, problem?: string) => void;
+  readonly report: (exercise: Exercise, problem?: string) => void;
 }
 
 /** A handle to the running file watcher. */
@@ -31,7 +31,7 @@ export interface PartsWatcher {
  * passes. Until then, the cluster keeps running what it has.
  */
 export function watchParts(options: WatchPartsOptions): PartsWatcher {
-  const { exercises, root, core, tell: report } = options;
+  const { exercises, root, core, report } = options;
   const grader = Grader.open();
   const swap = createSwapper(options);
   const handleSave = async (exercise: Exercise) => {
@@ -41,7 +41,7 @@ export function watchParts(options: WatchPartsOptions): PartsWatcher {
     // The file was saved again, so this verdict is stale. The new version is graded separately.
     if (getFileVersion(path) !== gradedVersion) return;
     if (status === 'passed') await swap([exercise]);
-    else if (core.own.includes(exercise.id)) {
+    else if (core.learnerIds.includes(exercise.id)) {
       const reached = `it scored ${points} of ${maxPoints} points`;
       report(exercise, `${reached}, so the cluster is still using your previous version`);
     }
@@ -64,15 +64,15 @@ export function watchParts(options: WatchPartsOptions): PartsWatcher {
  * Returns a function that switches the cluster to new files, one call at a time. A file that's
  * already running doesn't cause a restart.
  */
-function createSwapper({ exercises, root, core, files, tell: report }: WatchPartsOptions) {
+function createSwapper({ exercises, root, core, files, report }: WatchPartsOptions) {
   const currentVersion = ({ file }: Exercise) => getFileVersion(join(root, file));
   const running = new Map(exercises.map((exercise) => [exercise.id, currentVersion(exercise)]));
   const swap = async (wanted: readonly Exercise[]) => {
     for (const exercise of wanted) {
       const { id } = exercise;
       const version = currentVersion(exercise);
-      if (core.own.includes(id) && running.get(id) === version) continue;
-      await files.reload(exercise, () => core.exchangeParts([...new Set([...core.own, id])]));
+      if (core.learnerIds.includes(id) && running.get(id) === version) continue;
+      await files.reload(exercise, () => core.swapParts([...new Set([...core.learnerIds, id])]));
       running.set(id, version);
       report(exercise);
     }

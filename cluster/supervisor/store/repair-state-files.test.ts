@@ -101,7 +101,7 @@ it('prefers the later process when two wrote the same log', () => {
     earlier(7),
     later(7),
   ]);
-  files.mend("line 5 of etcd's log is damaged");
+  files.repair("line 5 of etcd's log is damaged");
   expect(files.read().log).toEqual([
     earlier(2),
     earlier(3),
@@ -116,10 +116,10 @@ it('prefers the later process when two wrote the same log', () => {
 it("keeps only writes that didn't build on an unreadable line", () => {
   const files = new StateFiles(folder);
   files.append([write(2), '{"index":3,"te', write(4)]);
-  files.mend('a flaw');
+  files.repair('a flaw');
   expect(files.read().log).toEqual([write(2)]);
   appendFileSync(path(`log.${1}`), `\0\0\0\n`);
   files.append([write(4, 2), write(5, 2)]);
-  files.mend('a flaw');
+  files.repair('a flaw');
   expect(files.read().log).toEqual([write(2), write(4, 2), write(5, 2)]);
 });

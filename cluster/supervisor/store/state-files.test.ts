@@ -17,13 +17,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-it('what was appended is there when the files are opened again, even if nobody closed them', () => {
+it('keeps appended lines after reopening, even without a close', () => {
   new StateFiles(folder).append(['a', 'b']);
   new StateFiles(folder).append(['c']);
   expect(new StateFiles(folder).read()).toEqual({ snapshot: [], log: ['a', 'b', 'c'] });
 });
 
-it('a snapshot takes the place of the log before it', () => {
+it('replaces the earlier log with a snapshot', () => {
   const files = new StateFiles(folder);
   files.append(['a']);
   files.replace(['all']);
@@ -32,23 +32,23 @@ it('a snapshot takes the place of the log before it', () => {
   expect(new StateFiles(folder).read()).toEqual({ snapshot: ['all'], log: ['b'] });
 });
 
-it('a snapshot that was not finished does not count', () => {
+it('ignores an unfinished snapshot', () => {
   const files = new StateFiles(folder);
   files.append(['a']);
   writeFileSync(join(folder, 'snapshot.1.part'), 'al');
   expect(new StateFiles(folder).read()).toEqual({ snapshot: [], log: ['a'] });
 });
 
-it('a line that was not written to its end is gone, and those after it are whole', () => {
+it('drops a partially written line and keeps later lines intact', () => {
   new StateFiles(folder).append(['a']);
   appendFileSync(join(folder, 'log.0'), '{"b');
   new StateFiles(folder).append(['c']);
   expect(new StateFiles(folder).read().log).toEqual(['a', 'c']);
 });
 
-it('only the files of the snapshot before this one stay, and nothing that a crash has left', () => {
+it('keeps only the current and previous generation, and removes crash leftovers', () => {
   const files = new StateFiles(folder);
-  for (const all of ['1', '2', '3']) files.replace([all]);
+  for (const content of ['1', '2', '3']) files.replace([content]);
   files.close();
   for (const name of ['snapshot.1', 'log.1', 'log.4', 'snapshot.4.part'])
     writeFileSync(join(folder, name), '');
@@ -63,7 +63,7 @@ it('only the files of the snapshot before this one stay, and nothing that a cras
   ]);
 });
 
-it('a snapshot that cannot be written changes nothing', () => {
+it("changes nothing if a snapshot can't be written", () => {
   const files = new StateFiles(folder);
   files.append(['a']);
   mkdirSync(join(folder, 'snapshot.1.part'));
@@ -72,7 +72,7 @@ it('a snapshot that cannot be written changes nothing', () => {
   expect(files.read()).toEqual({ snapshot: [], log: ['a', 'b'] });
 });
 
-it('a program whose state another one has opened writes nothing into it, and does not say that it has', () => {
+it('rejects writes once another process has opened the state', () => {
   const before = new StateFiles(folder);
   before.append(['a']);
   const after = new StateFiles(folder);
@@ -83,7 +83,7 @@ it('a program whose state another one has opened writes nothing into it, and doe
   expect(new StateFiles(folder).read()).toEqual({ snapshot: [], log: ['a', 'b', 'd'] });
 });
 
-it('nothing is written into a folder that was deleted', () => {
+it('rejects writes after its directory was deleted', () => {
   const files = new StateFiles(folder);
   rmSync(folder, { recursive: true });
   expect(() => files.append(['a'])).toThrow('its directory was deleted');

@@ -10,35 +10,42 @@ import {
   readLines,
 } from './generations.ts';
 import { repairStateFiles } from './repair-state-files.ts';
-import { isLost, LogLost, takeLog } from './take-log.ts';
-
-/** How long what was written may wait for the disk. A crash of the program loses nothing, one of the machine so much. */
-const syncEveryMs = 1000;
+import { claimLog, isLogLost, LogLost } from './take-log.ts';
 
 /**
- * The state of a cluster on disk: `snapshot.7`, and in `log.7` every write since then. A new snapshot begins the next number.
- * The files of the number before stay, in case that the new ones are damaged one day.
+ * How long a write may wait for fsync. A process crash loses nothing, and a host crash loses at
+ * most this much.
+ */
+const syncDelayMs = 1000;
+
+/**
+ * A cluster's state on disk: a snapshot such as `snapshot.7`, plus every later write in `log.7`.
+ * Each new snapshot starts the next generation. The previous generation is kept in case the new one
+ * gets corrupted.
  */
 export class StateFiles {
   readonly #folder: string;
-  #number = 0;
+  #generation = 0;
   #log = 0;
-  #syncing: NodeJS.Timeout | undefined;
-  /** What people should know of damage that was found. */
+  #syncTimer: NodeJS.Timeout | undefined;
+  /** Notices for the user about any corruption that was repaired. */
   readonly remarks: string[] = [];
 
-  /** Throws MachineFault if the files are damaged beyond repair. */
+  /** Throws MachineFault if the files are corrupt beyond repair. */
   constructor(folder: string) {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     this.#folder = folder;
-    const flaw = findCorruption(folder);
-    if (flaw) this.remarks.push(repairStateFiles(folder, flaw));
+    const problem = findCorruption(folder);
+    if (problem) this.remarks.push(repairStateFiles(folder, problem));
     this.#open();
   }
 
-  /** Whether nobody would ever read again what is written here: the files were deleted, or another program has taken them. */
+  /**
+   * True if writes would never be read again, because the files were deleted or another process
+   * took them over.
+   */
   get isLost(): boolean {
-    return isLost(this.#log, this.#path('log'));
+    return isLogLost(this.#log, this.#path('log'));
   }
 
   read(): SavedLines {
@@ -49,52 +56,55 @@ export class StateFiles {
     };
   }
 
-  /** Goes back to the newest whole state, because what was read has this flaw. Throws MachineFault. */
-  mend(flaw: string): void {
+  /**
+   * Falls back to the newest complete state after `problem` was found in the current one. Throws
+   * MachineFault if there is none.
+   */
+  repair(problem: string): void {
     this.close();
-    this.remarks.push(repairStateFiles(this.#folder, flaw));
+    this.remarks.push(repairStateFiles(this.#folder, problem));
     this.#open();
   }
 
-  /** When it returns, a crash of this program loses none of the lines. */
+  /** Appends lines to the log. Once this returns, they survive a crash of this process. */
   append(lines: readonly string[]): void {
     if (lines.length === 0) return;
     appendAtomically(this.#log, `${lines.join('\n')}\n`);
     if (this.isLost) throw new LogLost();
-    this.#syncing ??= setTimeout(() => this.#sync(), syncEveryMs).unref();
+    this.#syncTimer ??= setTimeout(() => this.#sync(), syncDelayMs).unref();
   }
 
-  /** Everything that was written before is in the snapshot. */
+  /** Starts a new generation. The snapshot must include all earlier writes. */
   replace(snapshot: readonly string[]): void {
     if (this.isLost) throw new LogLost();
-    const next = this.#number + 1;
+    const next = this.#generation + 1;
     const log = createGeneration(this.#folder, next, snapshot);
     this.close();
     this.#log = log;
-    this.#number = next;
+    this.#generation = next;
     pruneGenerations(this.#folder, next);
   }
 
   close(): void {
-    clearTimeout(this.#syncing);
-    this.#syncing = undefined;
+    clearTimeout(this.#syncTimer);
+    this.#syncTimer = undefined;
     fsyncSync(this.#log);
     closeSync(this.#log);
   }
 
   #open(): void {
-    [this.#number = 0] = listGenerations(this.#folder, 'snapshot');
-    pruneGenerations(this.#folder, this.#number);
-    this.#log = takeLog(this.#path('log'));
+    [this.#generation = 0] = listGenerations(this.#folder, 'snapshot');
+    pruneGenerations(this.#folder, this.#generation);
+    this.#log = claimLog(this.#path('log'));
   }
 
   #sync(): void {
-    this.#syncing = undefined;
-    // It can have been closed meanwhile, and closing syncs, too.
+    this.#syncTimer = undefined;
+    // Ignore errors: the file may have been closed in the meantime, which also syncs it.
     fdatasync(this.#log, () => {});
   }
 
   #path(kind: 'snapshot' | 'log'): string {
-    return join(this.#folder, `${kind}.${this.#number}`);
+    return join(this.#folder, `${kind}.${this.#generation}`);
   }
 }

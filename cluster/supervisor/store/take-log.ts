@@ -11,7 +11,10 @@ import {
 import { appendAtomically } from './append-atomically.ts';
 import { renameSynced } from './rename-synced.ts';
 
-/** Another program has taken the log of a cluster, or its folder was deleted: what is written here, nobody reads again. */
+/**
+ * Another process took over the cluster's log, or its directory was deleted, so further writes
+ * would never be read.
+ */
 export class LogLost extends Error {
   override readonly name = 'LogLost';
   constructor() {
@@ -20,10 +23,11 @@ export class LogLost extends Error {
 }
 
 /**
- * Opens a log to write on, so that nobody else can: it becomes a new file, and a program that still has the old one writes
- * where nobody reads. `isLost` tells that program so before it says that something is written.
+ * Opens a log for exclusive writing by replacing it with a copy. Any process that still has the old
+ * file open then writes to an unlinked file, and finds out through `isLogLost` before it
+ * acknowledges a write.
  */
-export function takeLog(path: string): number {
+export function claimLog(path: string): number {
   const old = openSync(path, 'a+', 0o600);
   try {
     const log = copyLog(old, path);
@@ -32,38 +36,41 @@ export function takeLog(path: string): number {
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     if (!['ENOSPC', 'EDQUOT'].includes(code)) throw error;
-    // It can still be written on when there is room again.
+    // The disk is full, so keep the old file. It's writable again once there's space.
     ftruncateSync(old, readLines(old, 0).length);
     return old;
   }
 }
 
 function copyLog(old: number, path: string): number {
-  const fresh = `${path}.part`;
-  rmSync(fresh, { force: true });
-  const log = openSync(fresh, 'ax', 0o600);
+  const tempPath = `${path}.part`;
+  rmSync(tempPath, { force: true });
+  const log = openSync(tempPath, 'ax', 0o600);
   try {
     const copied = appendAtomically(log, readLines(old, 0));
     fsyncSync(log);
-    renameSynced(fresh, path);
-    // What was written meanwhile.
+    renameSynced(tempPath, path);
+    // Copy anything that was written in the meantime.
     appendAtomically(log, readLines(old, copied));
     return log;
   } catch (error) {
     closeSync(log);
-    rmSync(fresh, { force: true });
+    rmSync(tempPath, { force: true });
     throw error;
   }
 }
 
-/** Whether this file is not the cluster's log any more. */
-export function isLost(log: number, path: string): boolean {
+/** Returns true if this open file is no longer the cluster's log. */
+export function isLogLost(log: number, path: string): boolean {
   const { nlink, ino } = fstatSync(log);
-  // Some disks count no names, so the path must lead elsewhere, too.
+  // Some file systems don't count links, so also check that the path points to another file.
   return nlink === 0 && statSync(path, { throwIfNoEntry: false })?.ino !== ino;
 }
 
-/** What stands behind `from`. A crash can leave a part of a line at the end: nobody was told that it is written. */
+/**
+ * Reads the complete lines after offset `from`. A crash may leave a partial last line, but that
+ * write was never acknowledged.
+ */
 function readLines(file: number, from: number): Buffer {
   const bytes = Buffer.alloc(fstatSync(file).size - from);
   readSync(file, bytes, 0, bytes.length, from);

@@ -1,9 +1,9 @@
 import type { Block, TypesetOptions } from '../../../../content/index.ts';
 import {
   lessonBlocks,
+  listQuestions,
   moreTitle,
   phrase,
-  questionsOf,
   typeset,
 } from '../../../../content/index.ts';
 import { type Line, plainText } from '../../../../text/index.ts';
@@ -85,7 +85,7 @@ const layOutLesson = memoizeLast(
       };
     const { body, collapsed, expanded } = partsOf(lesson, { outline });
     const parts = [...body, ...(isMoreExpanded ? expanded : collapsed)];
-    const questions = questionsOf(lesson);
+    const questions = listQuestions(lesson);
     const setting = {
       width: textWidth,
       commandWidth,

@@ -1,4 +1,4 @@
-import { questionsOf } from '../../../../content/index.ts';
+import { listQuestions } from '../../../../content/index.ts';
 import type { Lesson, LessonProgress, Question } from '../../ports.ts';
 import type { Effect } from '../../session/effect.ts';
 import {
@@ -83,7 +83,7 @@ export function lessonReducer(state: LessonState, action: LessonAction, page: Pa
 
 /** Returns the lesson's questions in order. */
 export function getQuestions(state: LessonState): Question[] {
-  return state.lesson ? questionsOf(state.lesson) : [];
+  return state.lesson ? listQuestions(state.lesson) : [];
 }
 
 /** Returns the ids of the lesson's simulations, including those in a collapsed "More" section. */

@@ -1,4 +1,4 @@
-import { warmUp } from '../../../../content/index.ts';
+import { warmUpId } from '../../../../content/index.ts';
 import { indentLines, type Line, line, span, wrapLine } from '../../../../text/index.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
@@ -32,7 +32,7 @@ export function getWatchMode(
   context: Pick<ScreenContext, 'outline' | 'partsOf'>,
 ): WatchMode {
   const exercise = lookUpExercise(context.outline, id);
-  if (exercise?.hasScene) return exercise.component === warmUp ? 'warmUp' : 'scene';
+  if (exercise?.hasScene) return exercise.component === warmUpId ? 'warmUp' : 'scene';
   return isClusterPart(id, context) ? 'live' : 'none';
 }
 

@@ -1,4 +1,4 @@
-import { warmUp } from '../../../../content/index.ts';
+import { warmUpId } from '../../../../content/index.ts';
 import { titleOf } from '../../../../learner/index.ts';
 import { sum } from '../../../../platform/index.ts';
 import { cutLine, fillLine, type Line, type Span, span, wrapLine } from '../../../../text/index.ts';
@@ -191,7 +191,7 @@ function componentLines(context: ScreenContext, width: number): Line[] {
       points,
       maxPoints: totalPoints,
     } = getTotals(items, context.progress);
-    if (exercises === 0 || id === warmUp) return [];
+    if (exercises === 0 || id === warmUpId) return [];
     return [
       tableLine(
         statusSymbol(areAllExercisesPassed(items, context.progress) ? 'done' : 'open'),
