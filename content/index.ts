@@ -4,6 +4,7 @@ export { components, getComponentIndex, warmUpId } from './components.ts';
 export { type CourseText, findEarlyTerms } from './early-terms.ts';
 export { findLesson } from './find-lesson.ts';
 export { type Glossary, type GlossaryEntry, readGlossary } from './glossary.ts';
+export { checkGuessableQuizzes } from './guessable-quizzes.ts';
 export {
   importGlossary,
   importHighlighter,
@@ -25,15 +26,14 @@ export { readLessonHeads } from './lesson-heads.ts';
 export { checkLessonSize } from './lesson-size.ts';
 export { readLesson, readLessons } from './lessons.ts';
 export { lex } from './markdown/markdown.ts';
-export { formatLesson } from './print/lesson-text.ts';
+export { formatLesson } from './print/format-lesson.ts';
 export {
   formatChoiceFeedback,
   formatQuestion,
   formatQuiz,
   formatQuizAnswers,
   getChoiceLetter,
-} from './print/quiz-text.ts';
-export { checkGuessableQuizzes } from './quiz-length.ts';
+} from './print/format-quiz.ts';
 export { readIndexedHeads } from './read-indexed-heads.ts';
 export { readWording } from './read-wording.ts';
 export { checkTranslations } from './translations/check-translations.ts';

@@ -4,7 +4,7 @@ import { courseRoot } from '../grader/index.ts';
 import { readGlossary } from './glossary.ts';
 import { readLessonHeads } from './lesson-heads.ts';
 import { readLesson } from './lessons.ts';
-import { formatLesson } from './print/lesson-text.ts';
+import { formatLesson } from './print/format-lesson.ts';
 
 const goals = readGoals(courseRoot);
 const heads = readLessonHeads(courseRoot);

@@ -1,8 +1,8 @@
 import type { LessonHead } from './lesson.ts';
-import { scanLessons } from './lesson-folders.ts';
 import { lookUpFrontMatter, readLessonIndex } from './lesson-index.ts';
 import { readFrontMatter } from './markdown/front-matter.ts';
 import { wordingFor } from './read-wording.ts';
+import { scanLessons } from './scan-lessons.ts';
 import { translateHead } from './translated-head.ts';
 
 /**

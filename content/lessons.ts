@@ -6,7 +6,7 @@ import { readLessonHeads } from './lesson-heads.ts';
 import { readFrontMatter, readTranslatedFrontMatter } from './markdown/front-matter.ts';
 import { countWords } from './markdown/prose.ts';
 import { readBlocks } from './markdown/read-blocks.ts';
-import { shuffleChoices } from './mix-choices.ts';
+import { shuffleChoices } from './shuffle-choices.ts';
 
 /**
  * Reads and validates every lesson in course order. `root` is the course's own directory. Throws

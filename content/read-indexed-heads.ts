@@ -1,6 +1,6 @@
 import type { LessonHead } from './lesson.ts';
-import { scanLessons } from './lesson-folders.ts';
 import { lookUpFrontMatter, readLessonIndex } from './lesson-index.ts';
+import { scanLessons } from './scan-lessons.ts';
 
 class NotInIndexError extends Error {}
 

@@ -2,6 +2,7 @@ import { closeSync, existsSync, fdatasync, fsyncSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path';
 import type { SavedLines } from '../../kubernetes/etcd/saved/saved-state.ts';
 import { appendAtomically } from './append-atomically.ts';
+import { claimLog, isLogLost, LogLost } from './claim-log.ts';
 import {
   createGeneration,
   findCorruption,
@@ -10,7 +11,6 @@ import {
   readLines,
 } from './generations.ts';
 import { repairStateFiles } from './repair-state-files.ts';
-import { claimLog, isLogLost, LogLost } from './take-log.ts';
 
 /**
  * How long a write may wait for fsync. A process crash loses nothing, and a host crash loses at

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shuffleChoices } from './mix-choices.ts';
+import { shuffleChoices } from './shuffle-choices.ts';
 
 const ids = Array.from({ length: 300 }, (_, index) => `question-${index}`);
 

@@ -7,7 +7,7 @@ import { typeset, typesetAll, typesetWithMarker } from '../typeset/typeset.ts';
 import { createPrintOptions, type TypesetOptions } from '../typeset/typeset-options.ts';
 import { typesetText } from '../typeset/typeset-text.ts';
 import { phrase } from '../wording.ts';
-import { questionLines } from './quiz-text.ts';
+import { questionLines } from './format-quiz.ts';
 
 /**
  * Formats a lesson as text for pagers and pipes. Quizzes appear without their answers, which

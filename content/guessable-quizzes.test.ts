@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { checkGuessableQuizzes } from './guessable-quizzes.ts';
 import type { Lesson } from './lesson.ts';
-import { checkGuessableQuizzes } from './quiz-length.ts';
 
 /**
  * Builds a lesson with one question per length. The correct choice has that many characters, and

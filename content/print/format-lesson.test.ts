@@ -6,13 +6,13 @@ import { readLessonHeads } from '../lesson-heads.ts';
 import { readLesson } from '../lessons.ts';
 import { kitchenSinkGlossary, kitchenSinkLesson } from '../testing/kitchen-sink-lesson.ts';
 import { createLesson, createLessonFolder } from '../testing/lesson-folder.ts';
-import { formatLesson } from './lesson-text.ts';
+import { formatLesson } from './format-lesson.ts';
 import {
   formatChoiceFeedback,
   formatQuestion,
   formatQuiz,
   formatQuizAnswers,
-} from './quiz-text.ts';
+} from './format-quiz.ts';
 
 // Read the golden files before you accept a change with `vitest run -u`.
 const golden = (name: string) => `./golden/${name}.txt`;
