@@ -65,7 +65,7 @@ function currentPage(): Page {
   const [screen, { context }] = [frontScreen(session.current()), session.current()];
   if (screen.kind === 'exercise') return exercisePages(screen as never, context).brief;
   if (screen.kind === 'lesson') return lessonPage(screen as never, context);
-  throw new Error(`${screen.kind} is in front`);
+  throw new Error(`Expected a lesson or an exercise, got ${screen.kind}`);
 }
 
 async function switchLanguage(name: string): Promise<void> {

@@ -119,15 +119,15 @@ export interface ProgressPort {
   read(): Progress;
   /** Subscribes to changes made outside the UI. Returns a function that unsubscribes. */
   watch?(onChange: () => void): () => void;
-  keepPlace(place: Place): void;
-  keepShowsAll(all: boolean): void;
-  keepSeenEnd(end: string): void;
+  keepPlace(position: Place): void;
+  keepShowsAll(showsAll: boolean): void;
+  keepSeenEnd(ending: string): void;
   keepPosition(lesson: string, position: Position): void;
   keepRead(lesson: string): void;
   keepAnswer(lesson: string, question: string, choice: number): void;
   /** Saves the reading position in an exercise's brief. */
   keepBrief(exercise: string, position: Position): void;
-  keepHint(exercise: string, group: string, rungs: number): void;
+  keepHint(exercise: string, group: string, revealed: number): void;
   keepSolutionSeen(exercise: string): void;
   /** Saves how many of a goal's hints have been revealed. */
   keepGoalHint(goal: string, hints: number): void;
@@ -331,7 +331,7 @@ export interface EditorPort {
    * Opens the file. Resolves when a terminal editor exits, or as soon as a GUI editor has been
    * asked to open it.
    */
-  open(path: string, place: EditorPosition | null): Promise<void>;
+  open(path: string, position: EditorPosition | null): Promise<void>;
 }
 
 /** The cluster that the current screen shows. `coming` means that it's still being computed. */

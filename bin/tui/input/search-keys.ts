@@ -66,7 +66,7 @@ export function searchKeymap<State>(
       textInputQuitKey,
       suspendKey,
     ],
-    onTextInput: (state, context, change) =>
-      search(state, context, { type: 'type-query', query: change(getQuery(state) ?? '') }),
+    onTextInput: (state, context, edit) =>
+      search(state, context, { type: 'type-query', query: edit(getQuery(state) ?? '') }),
   };
 }

@@ -26,7 +26,7 @@ export interface Screen<
   readonly view: ScreenView<State>;
   /** By default, only the footer is clickable and the wheel acts like ↑ and ↓. */
   readonly mouse?: MouseHandlers<State>;
-  /** Update the state in response to dispatched actions. */
+  /** The reducers that update the state in response to dispatched actions. */
   readonly reducers?: Reducers<State>;
   /** Returns whether an action is meant for this screen. By default, all actions are. */
   readonly acceptsAction?: (state: State, action: Action) => boolean;

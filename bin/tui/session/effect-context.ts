@@ -18,7 +18,7 @@ export interface SessionTerminal {
 }
 
 /** The services that effect handlers use. */
-export interface EffectContext {
+export interface SessionServices {
   readonly ports: Ports;
   readonly terminal: SessionTerminal;
   readonly gradings: GradingRunner;

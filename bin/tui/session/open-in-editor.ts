@@ -1,6 +1,6 @@
 import type { EditorPosition, WorkspacePort } from '../ports.ts';
 import type { Effect } from './effect.ts';
-import type { EffectContext } from './effect-context.ts';
+import type { SessionServices } from './effect-context.ts';
 import { logAndDescribeError } from './error-reporting.ts';
 
 /**
@@ -9,7 +9,7 @@ import { logAndDescribeError } from './error-reporting.ts';
  */
 export async function openInEditor(
   { exercise, place }: Extract<Effect, { effect: 'edit' }>,
-  { ports, terminal, dispatch }: EffectContext,
+  { ports, terminal, dispatch }: SessionServices,
 ): Promise<void> {
   const { editor, workspace, log } = ports;
   try {

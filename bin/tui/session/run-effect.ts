@@ -4,12 +4,12 @@ import type { Lesson } from '../ports.ts';
 import { messages } from '../screens/exercise/wording.ts';
 import { messages as goalMessages } from '../screens/goal/wording.ts';
 import type { Effect } from './effect.ts';
-import type { EffectContext } from './effect-context.ts';
+import type { SessionServices } from './effect-context.ts';
 import { logAndDescribeError } from './error-reporting.ts';
 import { openInEditor } from './open-in-editor.ts';
 
 /** Runs an effect. Errors are shown to the learner and written to the log. */
-export function runEffect(effect: Effect, services: EffectContext): void {
+export function runEffect(effect: Effect, services: SessionServices): void {
   const handleError = (error: unknown) => reportEffectError(effect, error as Error, services);
   try {
     const pending = effectHandlers[effect.effect](effect as never, services);
@@ -19,7 +19,7 @@ export function runEffect(effect: Effect, services: EffectContext): void {
   }
 }
 
-function reportEffectError({ effect }: Effect, error: Error, services: EffectContext): void {
+function reportEffectError({ effect }: Effect, error: Error, services: SessionServices): void {
   const message = logAndDescribeError(error, services.ports.log);
   if (effect === 'read-lesson' || effect === 'read-exercise') services.closeFailedScreen();
   if (effect === 'create-workspace') services.dispatch({ type: 'not-created', error: message });
@@ -29,7 +29,7 @@ function reportEffectError({ effect }: Effect, error: Error, services: EffectCon
 type EffectHandlers = {
   readonly [Kind in Effect['effect']]: (
     effect: Extract<Effect, { effect: Kind }>,
-    services: EffectContext,
+    services: SessionServices,
   ) => Promise<void> | void;
 };
 
@@ -131,7 +131,7 @@ const effectHandlers: EffectHandlers = {
 };
 
 /** Switches the language and reloads the open screens, which stay at the same paragraph. */
-async function switchLanguage(services: EffectContext): Promise<void> {
+async function switchLanguage(services: SessionServices): Promise<void> {
   const { ports, dispatch, screens } = services;
   if (!ports.language)
     return dispatch({ type: 'said', message: "Use the page's language setting instead." });
@@ -148,7 +148,7 @@ async function switchLanguage(services: EffectContext): Promise<void> {
 /** Replays a failing test. The verdict stays on screen in the meantime. */
 async function replayTest(
   { exercise, test }: Extract<Effect, { effect: 'trace' }>,
-  { ports, dispatch }: EffectContext,
+  { ports, dispatch }: SessionServices,
 ): Promise<void> {
   try {
     const trace = await ports.grader.trace(exercise, test);
@@ -163,7 +163,7 @@ async function replayTest(
  * Loads the highlighter lazily, when the first text opens, because it's large. Until then, code is
  * uncolored.
  */
-function loadHighlighter({ ports, dispatch }: Pick<EffectContext, 'ports' | 'dispatch'>): void {
+function loadHighlighter({ ports, dispatch }: Pick<SessionServices, 'ports' | 'dispatch'>): void {
   importHighlighter().then(
     ({ highlight }) => dispatch({ type: 'highlighter-loaded', highlight }),
     (error: Error) => void logAndDescribeError(error, ports.log),

@@ -18,7 +18,7 @@ import { applyAction } from './apply-action.ts';
 import { ClusterWatcher } from './cluster-watcher.ts';
 import { createScreenContext, type SessionSettings } from './create-screen-context.ts';
 import type { Effect } from './effect.ts';
-import type { EffectContext, SessionTerminal } from './effect-context.ts';
+import type { SessionServices, SessionTerminal } from './effect-context.ts';
 import { catchDiskErrors } from './error-reporting.ts';
 import { GoalRunner } from './goal-runner.ts';
 import { GradingRunner } from './grading-runner.ts';
@@ -37,7 +37,7 @@ import { getWorkspaceNotices } from './workspace-notices.ts';
  */
 export class Session {
   private readonly store: Store<AppState>;
-  private readonly services: EffectContext;
+  private readonly services: SessionServices;
   private readonly deferredEffects: Effect[];
   private stopped = false;
 

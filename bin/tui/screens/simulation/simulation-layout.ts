@@ -3,8 +3,8 @@ import { panelBorder } from '../../components/panel.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 
 /** The maximum size that simulation pictures are drawn for. */
-export const pictureColumns = 76;
-const pictureRows = 15;
+export const maxPictureColumns = 76;
+const maxPictureRows = 15;
 /** The minimum height of the log below the picture. */
 const minLogRows = 4;
 /** The log can shrink further while the learner is picking a choice. */
@@ -33,7 +33,7 @@ export function simulationLayout(
 ): SimulationLayout {
   const rows = bodyRows(size);
   if (isWide(size) && !spoken) return sideBySideLayout(size.columns, rows, isNarrationOnly);
-  const preferredPictureRows = spoken ? 0 : Math.min(tallestPicture, pictureRows);
+  const preferredPictureRows = spoken ? 0 : Math.min(tallestPicture, maxPictureRows);
   const minLog = choosing ? minLogRowsWhileChoosing : minLogRows;
   const panel = choosing ? panelRows(rows - preferredPictureRows - minLog - 1, choices) : 0;
   const picture = Math.max(0, Math.min(preferredPictureRows, rows - minLog - 1 - panel));
@@ -41,7 +41,7 @@ export function simulationLayout(
     sideBySide: false,
     picture,
     log: { columns: size.columns - 2, rows: rows - panel - picture - (picture > 0 ? 1 : 0) },
-    choices: { columns: Math.min(size.columns, pictureColumns + 4), rows: panel },
+    choices: { columns: Math.min(size.columns, maxPictureColumns + 4), rows: panel },
   };
 }
 
@@ -65,13 +65,17 @@ function panelRows(available: number, choices: number): number {
   return Math.min(fullHeight, Math.max(minChoicesPanelRows, available));
 }
 
-function sideBySideLayout(columns: number, rows: number, told: boolean): SimulationLayout {
-  const leftWidth = told ? columns : pictureColumns + panelBorder.columns;
-  const picture = Math.min(pictureRows, rows - minLogRows - 2 * panelBorder.rows);
+function sideBySideLayout(
+  columns: number,
+  rows: number,
+  isNarrationOnly: boolean,
+): SimulationLayout {
+  const leftWidth = isNarrationOnly ? columns : maxPictureColumns + panelBorder.columns;
+  const picture = Math.min(maxPictureRows, rows - minLogRows - 2 * panelBorder.rows);
   return {
     sideBySide: true,
     picture,
     log: { columns: leftWidth - panelBorder.columns, rows: rows - picture - 2 * panelBorder.rows },
-    choices: { columns: told ? 0 : Math.min(columns - leftWidth - 1, 56), rows },
+    choices: { columns: isNarrationOnly ? 0 : Math.min(columns - leftWidth - 1, 56), rows },
   };
 }

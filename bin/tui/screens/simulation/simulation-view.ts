@@ -14,7 +14,7 @@ import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts'
 import type { SimulationMoment } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
-import { pictureColumns, type SimulationLayout, simulationLayout } from './simulation-layout.ts';
+import { maxPictureColumns, type SimulationLayout, simulationLayout } from './simulation-layout.ts';
 import { choiceLines, getTallestPictureRows, logLines } from './simulation-lines.ts';
 import {
   countPending,
@@ -72,7 +72,7 @@ function drawBody(state: SimulationState, context: ScreenContext): Line[] {
   const picture = drawMoment(
     moment,
     state,
-    Math.min(pictureColumns, context.size.columns - 2),
+    Math.min(maxPictureColumns, context.size.columns - 2),
     layout,
   );
   if (layout.sideBySide) return drawSideBySide(state, picture, layout, context);
@@ -81,9 +81,9 @@ function drawBody(state: SimulationState, context: ScreenContext): Line[] {
 }
 
 /** Returns a moment's cluster, with its call highlighted if the learner's file handled it. */
-export function markedCluster(moment: SimulationMoment | null, own: readonly string[]) {
+export function markedCluster(moment: SimulationMoment | null, learnerParts: readonly string[]) {
   const { cluster, part = '' } = moment ?? {};
-  return cluster && own.includes(part) ? markCall(cluster) : cluster;
+  return cluster && learnerParts.includes(part) ? markCall(cluster) : cluster;
 }
 
 /** Draws a moment's picture. A cluster is drawn to fit the available space. */

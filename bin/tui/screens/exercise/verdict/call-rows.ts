@@ -46,9 +46,9 @@ export function callRows(
   const rest = typeof after.at(-1) === 'number' ? after.slice(0, -1) : after;
   for (let first = 0; first <= before.length; first++) {
     if (first > 0 && first < before.length && !isTestCall(before[first]!)) continue;
-    const kept = render([...before.slice(first), ...failed]);
+    const visible = render([...before.slice(first), ...failed]);
     const earlier = omittedCallsRows(before.slice(0, first));
-    const rows = [...earlier, ...kept];
+    const rows = [...earlier, ...visible];
     if (rows.length <= maxRows) return [...rows, ...render(earlier.length > 0 ? rest : after)];
   }
   const earlier = omittedCallsRows(before);

@@ -143,11 +143,11 @@ function sliceWithEllipsis(
   count: number,
   width: number,
 ): Line[] {
-  const kept = truncateRows(rows.slice(from), count, width);
-  if (from === 0) return kept;
+  const visible = truncateRows(rows.slice(from), count, width);
+  if (from === 0) return visible;
   // Continuation rows are indented, so the ellipsis can replace two spaces.
-  const indent = /^ {0,2}/.exec(plainText(kept[0]!))![0].length;
-  return kept.with(0, [span('… ', 'muted'), ...sliceLine(kept[0]!, indent, Infinity)]);
+  const indent = /^ {0,2}/.exec(plainText(visible[0]!))![0].length;
+  return visible.with(0, [span('… ', 'muted'), ...sliceLine(visible[0]!, indent, Infinity)]);
 }
 
 /** Renders a line diff, labeling each changed line as expected or received. */
