@@ -1,7 +1,7 @@
 import type { EditorPosition, WorkspacePort } from '../ports.ts';
 import type { Effect } from './effect.ts';
-import type { SessionServices } from './effect-context.ts';
 import { logAndDescribeError } from './error-reporting.ts';
+import type { SessionServices } from './session-services.ts';
 
 /**
  * Opens the learner's file in their editor. A terminal editor takes over the terminal while it

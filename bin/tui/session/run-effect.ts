@@ -4,9 +4,9 @@ import type { Lesson } from '../ports.ts';
 import { messages } from '../screens/exercise/wording.ts';
 import { messages as goalMessages } from '../screens/goal/wording.ts';
 import type { Effect } from './effect.ts';
-import type { SessionServices } from './effect-context.ts';
 import { logAndDescribeError } from './error-reporting.ts';
 import { openInEditor } from './open-in-editor.ts';
+import type { SessionServices } from './session-services.ts';
 
 /** Runs an effect. Errors are shown to the learner and written to the log. */
 export function runEffect(effect: Effect, services: SessionServices): void {
