@@ -21,8 +21,8 @@ it('counts the words before the first activity, and nothing below More', () => {
   const lesson = createLesson(`${words(30)}${simulation}${words(70)}\n\n## More\n\n${words(900)}`);
   expect(measureLesson(lesson)).toEqual({
     words: 100,
-    wordsBeforeDoing: 30,
-    doings: 1,
+    wordsBeforeActivity: 30,
+    activities: 1,
     questions: 0,
   });
 });

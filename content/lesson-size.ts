@@ -5,7 +5,7 @@ import { isMoreHeading } from './markdown/markdown.ts';
 import { countWords, extractProse } from './markdown/prose.ts';
 import type { Pace } from './wording.ts';
 
-const limits = { words: 1200, wordsBeforeDoing: 250 } as const;
+const limits = { words: 1200, wordsBeforeActivity: 250 } as const;
 
 /** How much work a lesson is for its readers, not counting the "More" section. */
 export interface LessonSize {
@@ -28,12 +28,12 @@ function measureBlocks(
   blocks: Lesson['blocks'],
   count: (tokens: readonly Token[]) => number,
 ): LessonSize {
-  const size = { words: 0, wordsBeforeDoing: null as number | null, doings: 0, questions: 0 };
+  const size = { words: 0, wordsBeforeActivity: null as number | null, activities: 0, questions: 0 };
   for (const block of blocks) {
     if (block.type === 'quiz') size.questions += block.questions.length;
     if (block.type === 'simulation' || block.type === 'try') {
-      size.doings += 1;
-      size.wordsBeforeDoing ??= size.words;
+      size.activities += 1;
+      size.wordsBeforeActivity ??= size.words;
     }
     if (block.type !== 'markdown') continue;
     const moreIndex = block.tokens.findIndex(isMoreHeading);
@@ -96,12 +96,12 @@ export function checkLessonSize(lesson: Lesson): AuthorError[] {
     ...(before === null
       ? [createError('', 'gives the reader nothing to do', 'add a simulation or a try fence')]
       : []),
-    ...(before !== null && before > limits.wordsBeforeDoing
+    ...(before !== null && before > limits.wordsBeforeActivity
       ? [
           createError(
             '',
             `gives the reader nothing to do for the first ${before} words`,
-            `add an activity within the first ${limits.wordsBeforeDoing}`,
+            `add an activity within the first ${limits.wordsBeforeActivity}`,
           ),
         ]
       : []),
