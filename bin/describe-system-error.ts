@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { MachineFault, toMissingPackageFault } from '../grader/index.ts';
-import { commandForRights, isInOwnFolder } from '../learner/index.ts';
+import { getPermissionFixCommand, isInUserOwnedDir } from '../learner/index.ts';
 import { isWindows, windowsAdvice } from '../platform/index.ts';
 
 /** Explanations and fixes for problems such as a full disk, by system or SQLite error code. */
@@ -50,7 +50,7 @@ export function describeSystemError(error: unknown): string | undefined {
 
 function suggestPermissionFix(path: string): string {
   if (isWindows) return windowsAdvice.heldFile;
-  return isInOwnFolder(resolve(path))
-    ? `Fix the permissions with ${commandForRights(resolve(path))}`
+  return isInUserOwnedDir(resolve(path))
+    ? `Fix the permissions with ${getPermissionFixCommand(resolve(path))}`
     : 'Choose a directory that you own';
 }

@@ -5,10 +5,10 @@ import { publicFiles } from '../exercises/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { findClonedWorkspace } from './cloned-workspace.ts';
 import { createFile } from './disk/create-file.ts';
-import { onDisk } from './disk/disk-trouble.ts';
+import { withDiskErrors } from './disk/disk-trouble.ts';
 import { withLock } from './disk/lock.ts';
-import { giveToOwner, makeFolder, ownerAt } from './disk/owner.ts';
-import { replaceOwnFile } from './disk/replace-file.ts';
+import { chownRecursive, ensureOwnedDir, getOwnerForNewFile } from './disk/owner.ts';
+import { replaceManagedFile } from './disk/replace-file.ts';
 import { restoreFromMirror } from './state-mirror.ts';
 import { areScaffoldFilesCurrent, upgradeScaffoldFiles } from './upgrade-scaffold-files.ts';
 import {
@@ -63,12 +63,12 @@ export function createWorkspace(dir: string, contents: CourseContents): CreatedW
   const path = resolve(dir);
   assertCourseFilesExist(contents);
   validateLocation(path);
-  return onDisk(path, () => {
+  return withDiskErrors(path, () => {
     const isClone = findClonedWorkspace({ from: path, flag: path }) !== null;
-    makeFolder(statePath(path));
+    ensureOwnedDir(statePath(path));
     return withLock(statePath(path, 'workspace.lock'), () => {
-      const progressRestoredFrom = isClone ? restoreFromMirror(path) : null;
-      return { ...populateWorkspace(path, contents), progressFrom: progressRestoredFrom };
+      const progressFrom = isClone ? restoreFromMirror(path) : null;
+      return { ...populateWorkspace(path, contents), progressFrom };
     });
   });
 }
@@ -94,7 +94,7 @@ export function refreshWorkspace(
     existsSync(kitTypesPath(workspace.dir));
   if (isUpToDate && missing.length + missingFiles.length === 0) return { created: [] };
   assertCourseFilesExist(contents);
-  return onDisk(workspace.dir, () =>
+  return withDiskErrors(workspace.dir, () =>
     withLock(statePath(workspace.dir, 'workspace.lock'), () => {
       upgradeScaffoldFiles(workspace.dir);
       writeLauncher(workspace.dir, contents.program);
@@ -211,7 +211,7 @@ export function installKitTypes(dir: string, from: string): void {
   const [types, staging] = [statePath(dir, 'types'), statePath(dir, 'tmp', 'types')];
   rmSync(staging, { recursive: true, force: true });
   cpSync(from, staging, { recursive: true });
-  giveToOwner(staging, ownerAt(types));
+  chownRecursive(staging, getOwnerForNewFile(types));
   rmSync(types, { recursive: true, force: true });
   renameSync(staging, types);
 }
@@ -219,5 +219,5 @@ export function installKitTypes(dir: string, from: string): void {
 function writeWorkspaceInfo(dir: string, courseVersion: string, id: string = randomUUID()): void {
   const existing = readWorkspaceInfo(infoPath(dir));
   if (existing?.courseVersion === courseVersion) return;
-  replaceOwnFile(infoPath(dir), serializeWorkspaceInfo({ id, ...existing, courseVersion }));
+  replaceManagedFile(infoPath(dir), serializeWorkspaceInfo({ id, ...existing, courseVersion }));
 }

@@ -4,36 +4,36 @@ export { canUndo, redo, resetExercise, undo } from './backups/backups.ts';
 export { createWorkspace } from './create-workspace.ts';
 export { type DiffLine, diffWithStub, diffWithText, formatUnifiedDiff } from './diff.ts';
 export { createFile } from './disk/create-file.ts';
-export { onDisk, unlessMissing } from './disk/disk-trouble.ts';
-export { commandForRights, findUnwritable, isInOwnFolder } from './disk/rights.ts';
+export { unlessMissing, withDiskErrors } from './disk/disk-trouble.ts';
+export { findUnwritable, getPermissionFixCommand, isInUserOwnedDir } from './disk/rights.ts';
 export { chooseEditor, type Editor, openInEditor } from './editor.ts';
 export { findLineToEdit } from './find-line-to-edit.ts';
-export { chooseFailing, chooseTest } from './grading/choose-test.ts';
-export { keepGrading } from './grading/keep-grading.ts';
-export { stampOf } from './grading/stamp.ts';
+export { chooseFailingTest, chooseTest } from './grading/choose-test.ts';
+export { saveGrading } from './grading/keep-grading.ts';
+export { fingerprintFile } from './grading/stamp.ts';
 export { type Trace, traceTest } from './grading/trace-test.ts';
 export { watchFile } from './grading/watch-file.ts';
 export { watchGrading } from './grading/watch-grading.ts';
 export { findImports } from './hand-in/find-imports.ts';
 export { describeHandIn, type HandInPart } from './hand-in/hand-in-text.ts';
-export { makeZip } from './hand-in/make-zip.ts';
-export { findSignature } from './hand-in/signature.ts';
+export { writeZip } from './hand-in/make-zip.ts';
+export { resolveSubmitterName } from './hand-in/signature.ts';
 export { importWatcher } from './lazy.ts';
 export { restoreEditor } from './npm-editor.ts';
 export { formatCd, npxResolvesCourse } from './npx-directory.ts';
 export {
-  countWay,
-  durationText,
-  hasOwnWay,
+  formatMinutes,
+  formatPathProgress,
   isJustFinished,
-  isOnShortWay,
+  isOnCorePath,
+  isOnFocusedPath,
   itemAfter,
+  measurePathProgress,
   minutesLeft,
-  nextFromPlace,
+  nextFromLastScreen,
   showsAll,
-  wayText,
 } from './outline/active-path.ts';
-export { listWayTexts } from './outline/core-path-texts.ts';
+export { listPathTexts } from './outline/core-path-texts.ts';
 export { type CourseOutline, courseOutline } from './outline/course-outline.ts';
 export {
   announceMilestone,
@@ -43,24 +43,24 @@ export {
   nextMilestone,
 } from './outline/milestones.ts';
 export {
-  assignedWay,
   buildOutline,
   clusterItems,
   type ExerciseItem,
+  findOrphanedExercises,
+  findUnknownSimulations,
+  getAssignedPath,
+  getCorePath,
+  getRecommendedOrder,
   isDone,
   itemsOf,
-  listLeft,
+  listUnfinished,
   maxPoints,
   minutesOf,
   nextItem,
   type Outline,
   type OutlineComponent,
   type OutlineItem,
-  shortWay,
-  strayExercises,
-  straySimulations,
   titleOf,
-  wayThrough,
 } from './outline/outline.ts';
 export {
   assignmentLines,

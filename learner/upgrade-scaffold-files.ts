@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { unlessMissing } from './disk/disk-trouble.ts';
-import { replaceOwnFile } from './disk/replace-file.ts';
+import { replaceManagedFile } from './disk/replace-file.ts';
 import { workspaceFiles } from './workspace-files.ts';
 
 /**
@@ -25,7 +25,8 @@ export function areScaffoldFilesCurrent(dir: string): boolean {
 
 /** Replaces unmodified files from earlier course versions with the current ones. */
 export function upgradeScaffoldFiles(dir: string): void {
-  for (const file of findOutdatedFiles(dir)) replaceOwnFile(join(dir, file), workspaceFiles[file]!);
+  for (const file of findOutdatedFiles(dir))
+    replaceManagedFile(join(dir, file), workspaceFiles[file]!);
 }
 
 function findOutdatedFiles(dir: string): string[] {

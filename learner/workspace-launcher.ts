@@ -1,5 +1,5 @@
 import { chmodSync, existsSync, readFileSync } from 'node:fs';
-import { replaceOwnFile } from './disk/replace-file.ts';
+import { replaceManagedFile } from './disk/replace-file.ts';
 import { statePath } from './workspace.ts';
 
 /**
@@ -20,7 +20,7 @@ export function hasLauncher(dir: string, program: string): boolean {
  */
 export function writeLauncher(dir: string, program: string): void {
   const path = statePath(dir, 'run.mjs');
-  replaceOwnFile(path, formatLauncherScript(program));
+  replaceManagedFile(path, formatLauncherScript(program));
   chmodSync(path, 0o755);
 }
 

@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { quoteWord, UsageError } from '../platform/index.ts';
-import { onDisk } from './disk/disk-trouble.ts';
+import { withDiskErrors } from './disk/disk-trouble.ts';
 import { checkVersion, readWorkspaceInfo } from './workspace-info.ts';
 
 /**
@@ -130,7 +130,7 @@ function openWorkspace(dir: string, { from, courseVersion }: WorkspaceSearch): W
       `Run \`npx course init ${quotePath(dir, from)}\` to repair it. It won't overwrite your files.`,
     );
   if (courseVersion !== undefined) checkVersion(dir, info, courseVersion);
-  onDisk(dir, () => accessSync(statePath(dir), constants.W_OK));
+  withDiskErrors(dir, () => accessSync(statePath(dir), constants.W_OK));
   return { dir, id: info.id, courseVersion: info.courseVersion };
 }
 

@@ -6,10 +6,10 @@ import {
   createFile,
   lastVerdict,
   learnerFile,
-  onDisk,
   statePath,
   unlessMissing,
   type Workspace,
+  withDiskErrors,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { type FileStats, type StatsByExercise, summarizeBuilt } from './built.ts';
@@ -41,7 +41,7 @@ export function renderBuiltPage(session: LearnerSession): string {
  * content, but uses the next numbered name instead.
  */
 export function saveBuiltPage({ dir }: Pick<Workspace, 'dir'>, page: string): string {
-  return onDisk(dir, () => {
+  return withDiskErrors(dir, () => {
     for (let number = 1; ; number++) {
       const name = number === 1 ? 'what-i-built.md' : `what-i-built-${number}.md`;
       const path = join(dir, name);

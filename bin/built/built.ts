@@ -3,12 +3,12 @@ import type { Progress } from '../../learner/index.ts';
 import {
   clusterItems,
   type ExerciseItem,
+  getRecommendedOrder,
   isDone,
   itemsOf,
   nextItem,
   type Outline,
   type OutlineItem,
-  wayThrough,
 } from '../../learner/index.ts';
 
 /**
@@ -40,7 +40,7 @@ export type StatsByExercise = Readonly<Record<string, FileStats>>;
 
 /** Summarizes what the learner has built so far. */
 export function summarizeBuilt(outline: Outline, progress: Progress): BuiltSummary {
-  const parts = filterExercises(wayThrough(outline)).filter(
+  const parts = filterExercises(getRecommendedOrder(outline)).filter(
     ({ exercise }) => exercise.component !== warmUpId,
   );
   const passed = parts.filter((item) => isDone(item, progress)).map(({ exercise }) => exercise);

@@ -56,9 +56,9 @@ export function formatAssignmentStatus(
     const score = scores?.get(exercise);
     return score ? [words.counted(exercise, scoreText(score))] : [];
   });
-  if (assignment && !assignment.leads && scoreLines.length === 0) return '';
+  if (assignment && !assignment.isActive && scoreLines.length === 0) return '';
   const shouldSuggestNext =
-    assignment?.leads &&
+    assignment?.isActive &&
     !isReadyToHandIn(outline, progress) &&
     records.every(({ status }) => status === 'passed');
   const next = shouldSuggestNext ? nextItem(outline, progress) : undefined;

@@ -22,11 +22,11 @@ import {
 } from '../../grader/index.ts';
 import {
   buildOutline,
+  findOrphanedExercises,
+  findUnknownSimulations,
+  getCorePath,
   itemsOf,
-  listWayTexts,
-  shortWay,
-  strayExercises,
-  straySimulations,
+  listPathTexts,
 } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
@@ -93,7 +93,7 @@ export async function authorCheck(
 function checkLessons(catalog: readonly Exercise[]): Finding[] {
   try {
     const lessons = readLessons(courseRoot);
-    const withoutLesson = strayExercises(lessons, catalog).map(({ dir, lesson }) => {
+    const withoutLesson = findOrphanedExercises(lessons, catalog).map(({ dir, lesson }) => {
       const path = join(dir, publicFiles.metadata);
       return new AuthorError(
         path,
@@ -102,7 +102,7 @@ function checkLessons(catalog: readonly Exercise[]): Finding[] {
         `create lessons/${lesson} or use another lesson`,
       );
     });
-    const withoutSimulation = straySimulations(lessons, catalog).map(
+    const withoutSimulation = findUnknownSimulations(lessons, catalog).map(
       ({ lesson, name }) =>
         new AuthorError(
           lesson.file,
@@ -132,8 +132,8 @@ function checkLessons(catalog: readonly Exercise[]): Finding[] {
 function checkTermOrder(lessons: readonly Lesson[], catalog: readonly Exercise[]): Finding[] {
   const glossary = readGlossary(courseRoot);
   const outline = buildOutline(lessons, catalog);
-  const findings = [itemsOf(outline), shortWay(outline)].flatMap((path) =>
-    findEarlyTerms(listWayTexts(path, lessons), glossary),
+  const findings = [itemsOf(outline), getCorePath(outline)].flatMap((path) =>
+    findEarlyTerms(listPathTexts(path, lessons), glossary),
   );
   return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
 }

@@ -9,7 +9,7 @@ import {
   type TestResult,
 } from '../../grader/index.ts';
 import {
-  chooseFailing,
+  chooseFailingTest,
   chooseTest,
   findCurrentExercise,
   type LearnerSession,
@@ -69,7 +69,7 @@ async function grade(
 function pickTest(record: ResultRecord, query: string | undefined): TestResult | undefined {
   if (record.problem?.kind === 'syntax' || record.tests.length === 0) return undefined;
   if (query === undefined) {
-    const failing = chooseFailing(record);
+    const failing = chooseFailingTest(record);
     if (!failing)
       printText(
         `All tests pass, so there's no failing test to debug. To step through one anyway, add --test "${record.tests[0]!.name}"\n\n`,

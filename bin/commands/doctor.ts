@@ -13,9 +13,9 @@ import {
 } from '../../grader/index.ts';
 import {
   chooseEditor,
-  commandForRights,
   findUnwritable,
   findWorkspace,
+  getPermissionFixCommand,
   restoreEditor,
   statePath,
 } from '../../learner/index.ts';
@@ -193,7 +193,7 @@ function checkWorkspace(flag?: string): DoctorFinding {
     const unwritable = findUnwritable(statePath(dir));
     if (!unwritable) return { name, state: 'good', found: dir, advice: null };
     const found = `${unwritable} isn't writable, so your progress won't be saved`;
-    return { name, state: 'bad', found, advice: commandForRights(unwritable, dir) };
+    return { name, state: 'bad', found, advice: getPermissionFixCommand(unwritable, dir) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return { name, state: 'note', found: error.message, advice: error.fix };

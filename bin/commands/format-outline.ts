@@ -2,6 +2,8 @@ import type { Paint } from '../../grader/index.ts';
 import {
   assignmentLines,
   exerciseProgress,
+  formatPathProgress,
+  getCorePath,
   isDone,
   listMilestones,
   maxPoints,
@@ -11,9 +13,7 @@ import {
   type Progress,
   scoreAssignment,
   scoreText,
-  shortWay,
   type VerdictOf,
-  wayText,
   words,
 } from '../../learner/index.ts';
 import { cutLine, makeVisible, plainText, span } from '../../text/index.ts';
@@ -37,7 +37,7 @@ export function formatOutline(
   const line = (item: OutlineItem) =>
     `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${formatDetails(item, progress)}${item === next ? paint('warning', '  <- next') : ''}`;
   const assigned = formatAssignment(outline, progress, mark, getVerdict);
-  const leads = outline.assignment?.leads;
+  const leads = outline.assignment?.isActive;
   const sections = showAll
     ? outline.components.map(({ title, items }) => [paint('strong', title), ...items.map(line)])
     : leads
@@ -45,7 +45,7 @@ export function formatOutline(
       : formatCorePath(outline, mark, paint);
   const footer = [
     `✓ done  > next${showAll ? `  ${star} the core path, which builds a cluster's main components` : ''}`,
-    ...(leads ? [] : [wayText(outline, progress)]),
+    ...(leads ? [] : [formatPathProgress(outline, progress)]),
     ...(dueEnding
       ? [`Next: ${builtWords.endingTitles[dueEnding]}. Run npx course launch to see it.`]
       : []),
@@ -63,7 +63,7 @@ function formatCorePath(
   mark: (item: OutlineItem) => string,
   paint: Paint,
 ): string[][] {
-  const path = shortWay(outline);
+  const path = getCorePath(outline);
   const lines = formatCompactRows(path, mark);
   const blocks = listMilestones(outline).map(({ number, title, items }) => [
     paint('strong', `Milestone ${number}: ${title}`),
@@ -85,7 +85,7 @@ function formatAssignment(
   const [head, ...statusLines] = assignmentLines(outline, progress, getVerdict).map((text) =>
     makeVisible(text),
   );
-  if (!assignment?.leads) return head ? [head, ...statusLines] : [];
+  if (!assignment?.isActive) return head ? [head, ...statusLines] : [];
   const { exercises } = scoreAssignment(assignment, getVerdict);
   const note = ({ kind, id }: OutlineItem) =>
     kind === 'exercise' ? scoreText(exercises.get(id)!) : undefined;

@@ -6,7 +6,7 @@ import {
   type ResultRecord,
 } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
-import { keepGrading } from '../../learner/index.ts';
+import { saveGrading } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { printText } from '../terminal.ts';
 
@@ -32,7 +32,7 @@ export async function gradeExercise(
   const { dir, id } = session.workspace;
   const record = await grader.grade({ exercise, root: dir, owner: id, ...options });
   try {
-    keepGrading(session, record, getExerciseSteps(exercise), { asked: true, now: Date.now() });
+    saveGrading(session, record, getExerciseSteps(exercise), { asked: true, now: Date.now() });
   } catch (error) {
     // The learner still wants the verdict, so a failure to save it is only a warning.
     if (!(error instanceof UsageError)) throw error;

@@ -11,14 +11,14 @@ import { courseVersion, openGrader, type ResultRecord } from '../../grader/index
 import {
   describeHandIn,
   findImports,
-  findSignature,
   type HandInPart,
   isUntouched,
   type LearnerSession,
   learnerFile,
-  makeZip,
+  resolveSubmitterName,
   usualAssignment,
   type Workspace,
+  writeZip,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
@@ -51,7 +51,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
         : 'To get started, run: npx course launch',
     );
   const path = resolveArchivePath(options.out, `${getArchiveName(assignment)}.zip`);
-  const from = await findSignature(workspace, options.from);
+  const from = await resolveSubmitterName(workspace, options.from);
   const records = await gradeAll(session, started);
   const parts: HandInPart[] = exercises
     .filter((exercise) => assignment || started.includes(exercise))
@@ -59,7 +59,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   const files = started.map(({ file }) => file);
   const now = new Date();
   const text = describeHandIn({ assignment, from, parts, now, courseVersion });
-  await makeZip(path, {
+  await writeZip(path, {
     root: workspace.dir,
     files: [...files, ...findImports(workspace.dir, files)],
     notes: { [handInFileName]: text },

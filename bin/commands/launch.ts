@@ -2,13 +2,13 @@ import { courseRoot } from '../../grader/index.ts';
 import {
   courseOutline,
   followAssignment,
+  getCorePath,
   isDone,
   noProgress,
   type Outline,
   type OutlineItem,
   openProgress,
   type Progress,
-  shortWay,
   tryFindWorkspace,
 } from '../../learner/index.ts';
 import { getCurrentLanguage } from '../choose-language.ts';
@@ -59,13 +59,16 @@ function formatPlainOutline(
     .map(({ title, items }) => ({ title, items: items.filter(({ heart }) => !heart) }))
     .filter(({ items }) => items.length > 0);
   const { assignment } = outline;
-  const assigned = assignment?.leads ? [assignment] : [];
-  const sections = [...assigned, { title: 'The core path', items: shortWay(outline) }, ...rest].map(
-    ({ title, items }) =>
-      [
-        title,
-        ...items.map((item) => `  ${isDone(item, progress) ? '✓' : ' '} ${formatStep(item)}`),
-      ].join('\n'),
+  const assigned = assignment?.isActive ? [assignment] : [];
+  const sections = [
+    ...assigned,
+    { title: 'The core path', items: getCorePath(outline) },
+    ...rest,
+  ].map(({ title, items }) =>
+    [
+      title,
+      ...items.map((item) => `  ${isDone(item, progress) ? '✓' : ' '} ${formatStep(item)}`),
+    ].join('\n'),
   );
   const initHint = hasWorkspace ? [] : ['Create your workspace first:\n    npx course init'];
   return `${[`${reason}, so here is the course as a list of commands.`, ...initHint, ...sections].join('\n\n')}\n`;

@@ -5,7 +5,7 @@ import {
   followAssignment,
   isDone,
   lastVerdict,
-  listLeft,
+  listUnfinished,
   maxPoints,
   nextItem,
   noProgress,
@@ -83,7 +83,7 @@ function assignmentToJson(
   const { title, dueMs, goals = [] } = assignment;
   const { earned: points, worth: maxPoints } = scoreAssignment(assignment, getVerdict);
   const due = dueMs === null ? null : new Date(dueMs).toISOString();
-  const left = listLeft(assignment, progress).map(({ kind, id }) => ({ kind, id }));
+  const left = listUnfinished(assignment, progress).map(({ kind, id }) => ({ kind, id }));
   return { assignment: { title, due, points, maxPoints, left, goals } };
 }
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { parseGlossary } from '../../content/glossary.ts';
 import { readBlocks } from '../../content/markdown/read-blocks.ts';
-import { nextFromPlace } from '../../learner/outline/active-path.ts';
+import { nextFromLastScreen } from '../../learner/outline/active-path.ts';
 import { titleOf } from '../../learner/outline/outline.ts';
 import { markLessonRead, noProgress, setPlace } from '../../learner/progress/progress-state.ts';
 import { frontScreen } from './app-state.ts';
@@ -78,7 +78,7 @@ it.each([
   async (_, before) => {
     app = renderApp(inLesson(before));
     app.press('G');
-    const next = nextFromPlace(fixtureOutline, app.ports.progress.read())!;
+    const next = nextFromLastScreen(fixtureOutline, app.ports.progress.read())!;
     expect(await app.lastFrame()).toContain(`Next: ${titleOf(next)} (press ])`);
   },
 );

@@ -15,15 +15,15 @@ function prepareWorkspace() {
     other,
     path,
     backups: join(workspace.dir, '.course/backups'),
-    text: (one = exercise) => readFileSync(join(workspace.dir, one.file), 'utf8'),
-    edit: (text: string | Uint8Array, one = exercise) =>
-      writeFileSync(join(workspace.dir, one.file), text),
-    reset: (one = exercise) => resetExercise(workspace, one),
+    text: (target = exercise) => readFileSync(join(workspace.dir, target.file), 'utf8'),
+    edit: (text: string | Uint8Array, target = exercise) =>
+      writeFileSync(join(workspace.dir, target.file), text),
+    reset: (target = exercise) => resetExercise(workspace, target),
   };
 }
 
 describe('reset', () => {
-  it('puts the stub back and keeps the text', () => {
+  it('restores the stub and backs up the file', () => {
     const { text, edit, reset } = prepareWorkspace();
     edit('my work');
     const { kept } = reset()!;
@@ -31,14 +31,14 @@ describe('reset', () => {
     expect(readFileSync(kept!, 'utf8')).toBe('my work');
   });
 
-  it('does nothing when the file is the stub', () => {
+  it('does nothing if the file equals the stub', () => {
     const { reset, backups, workspace } = prepareWorkspace();
     expect(reset()).toBeNull();
     expect(existsSync(backups)).toBe(false);
     expect(canUndo(workspace)).toBe(false);
   });
 
-  it('brings a deleted file back', () => {
+  it('recreates a deleted file', () => {
     const { path, text, reset, workspace } = prepareWorkspace();
     rmSync(path);
     expect(reset()).toMatchObject({ kept: null });
@@ -46,7 +46,7 @@ describe('reset', () => {
     expect(undo(workspace)).toBeNull();
   });
 
-  it('keeps what is no text as it is', () => {
+  it('preserves binary content exactly', () => {
     const { edit, reset, path, workspace } = prepareWorkspace();
     const bytes = Uint8Array.of(0xef, 0xbb, 0xbf, 0xff, 0x00, 0x0d, 0x0a);
     edit(bytes);
@@ -55,7 +55,7 @@ describe('reset', () => {
     expect(new Uint8Array(readFileSync(path))).toEqual(bytes);
   });
 
-  it('numbers the kept texts and keeps an equal one once', () => {
+  it('numbers backups and stores identical content only once', () => {
     const { edit, reset, backups } = prepareWorkspace();
     for (const text of ['one', 'two', 'one']) {
       edit(text);
@@ -65,7 +65,7 @@ describe('reset', () => {
     expect(names.map((name) => name.slice(0, 5))).toEqual(['0001-', '0002-']);
   });
 
-  it('says so when there is no stub to put back', () => {
+  it('throws if there is no saved stub', () => {
     const { workspace, edit, text } = prepareWorkspace();
     edit('my work');
     const unknown = { id: 'etcd/watch', file: 'etcd/watch.ts' };
@@ -75,7 +75,7 @@ describe('reset', () => {
     expect(text()).toBe('my work');
   });
 
-  it('does not bring back a workspace that was moved away', () => {
+  it('does not recreate a workspace that was moved', () => {
     const { workspace, exercise } = prepareWorkspace();
     renameSync(workspace.dir, `${workspace.dir} moved`);
     expect(() => replaceLearnerFile(workspace, exercise, 'x', 'update')).toThrow(UsageError);
@@ -84,7 +84,7 @@ describe('reset', () => {
 });
 
 describe('undo and redo', () => {
-  it('bring the text back, and the stub again', () => {
+  it("switch between the learner's text and the stub", () => {
     const { workspace, text, edit, reset } = prepareWorkspace();
     edit('my work');
     reset();
@@ -100,7 +100,7 @@ describe('undo and redo', () => {
     expect(text()).toBe('my work');
   });
 
-  it('go back several resets, newest first, and forward again', () => {
+  it('step back through several resets, newest first, and forward again', () => {
     const { workspace, text, edit, reset } = prepareWorkspace();
     for (const work of ['one', 'two', 'three']) {
       edit(work);
@@ -121,7 +121,7 @@ describe('undo and redo', () => {
     ]).toEqual(['two', 'three', stub, null]);
   });
 
-  it('lose nothing that was written after a reset', () => {
+  it('preserve edits made after a reset', () => {
     const { workspace, text, edit, reset } = prepareWorkspace();
     edit('before');
     reset();
@@ -132,7 +132,7 @@ describe('undo and redo', () => {
     expect(text()).toBe('after');
   });
 
-  it('lose nothing that was written after an undo', () => {
+  it('preserve edits made after an undo', () => {
     const { workspace, text, edit, reset } = prepareWorkspace();
     edit('before');
     reset();
@@ -144,7 +144,7 @@ describe('undo and redo', () => {
     expect(text()).toBe('better');
   });
 
-  it('do not go forward once something else was replaced', () => {
+  it('cannot redo after a newer replacement', () => {
     const { workspace, text, edit, reset } = prepareWorkspace();
     edit('one');
     reset();
@@ -156,7 +156,7 @@ describe('undo and redo', () => {
     expect(text()).toBe('two');
   });
 
-  it('can be held to one exercise', () => {
+  it('can be limited to one exercise', () => {
     const { workspace, exercise, other, text, edit, reset } = prepareWorkspace();
     edit('store');
     edit('rules', other);
@@ -172,7 +172,7 @@ describe('undo and redo', () => {
     expect(text(other)).toBe('rules');
   });
 
-  it('pass over a text that somebody deleted', () => {
+  it('skip a backup that was deleted', () => {
     const { workspace, edit, reset, backups, text } = prepareWorkspace();
     edit('one');
     reset();
@@ -184,7 +184,7 @@ describe('undo and redo', () => {
     expect(undo(workspace)).toBeNull();
   });
 
-  it('bring back what an update replaced', () => {
+  it('restore what an update replaced', () => {
     const { workspace, exercise, text, edit } = prepareWorkspace();
     edit('mine');
     replaceLearnerFile(workspace, exercise, 'merged', 'update');
@@ -193,7 +193,7 @@ describe('undo and redo', () => {
     expect(text()).toBe('mine');
   });
 
-  it('begin anew with a journal that cannot be read, which is set aside', () => {
+  it('set aside a corrupt journal and start a new one', () => {
     const { workspace, edit, reset, backups, text } = prepareWorkspace();
     edit('one');
     reset();

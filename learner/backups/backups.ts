@@ -1,122 +1,125 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
-import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
+import { unlessMissing, withDiskErrors } from '../disk/disk-trouble.ts';
 import { withLock } from '../disk/lock.ts';
-import { makeFolder, ownerAt } from '../disk/owner.ts';
+import { ensureOwnedDir, getOwnerForNewFile } from '../disk/owner.ts';
 import { readSavedStub } from '../saved-stub.ts';
 import { learnerFile, statePath, type Workspace } from '../workspace.ts';
 import { readJournal, writeJournal } from './journal.ts';
 import {
-  type Files,
+  type JournalFiles,
   type JournalStep,
+  planRedo,
+  planUndo,
   type Replacement,
-  stepBack,
-  stepForward,
 } from './journal-state.ts';
-import { readSavedText, savedPath, saveText } from './saved-texts.ts';
+import { getBackupPath, readBackup, saveBackup } from './saved-texts.ts';
 
-// A process can be killed between its two writes. So the journal is written first when a file is replaced, and last when
-// that is undone: whatever happens, a replacement that is not undone has been made, or its file still holds the kept text.
-// Undoing the latter would change nothing, and is passed over.
+// A process can be killed between writing the journal and writing the file. So a replacement writes
+// the journal first, and an undo writes it last. Every journal entry that isn't undone has then
+// either been applied, or its file still matches the backup. Undoing the latter would change
+// nothing, so it's skipped.
 
-/** A learner's file that was replaced, and where its text is kept. */
+/** A learner's file that was replaced, and the backup of its previous contents. */
 export interface Backup {
-  /** Id of the exercise. */
+  /** The exercise id. */
   readonly exercise: string;
   /** The learner's file, relative to the workspace. */
   readonly file: string;
-  /** The text that stood there before, absolute; null when there was no file. */
+  /** The absolute path of the backup, or null if the file didn't exist. */
   readonly kept: string | null;
 }
 
-interface Replaced {
+interface ExerciseRef {
   readonly id: string;
   readonly file: string;
 }
 
 /**
- * Puts the stub back, as it was given, after keeping the learner's file.
- * Gives null when the file is the stub already. Throws UsageError when no stub was ever given.
+ * Backs up the learner's file and restores the saved stub. Returns null if the file already equals
+ * the stub. Throws UsageError if there is no saved stub.
  */
-export function resetExercise(workspace: Workspace, exercise: Replaced): Backup | null {
+export function resetExercise(workspace: Workspace, exercise: ExerciseRef): Backup | null {
   const stub = readSavedStub(workspace, exercise);
   return replaceLearnerFile(workspace, exercise, stub, 'reset');
 }
 
 /**
- * Replaces a learner's file after keeping its text, so that `undo` can bring it back. At no instant is the text nowhere.
- * Gives null when the file has that text already.
+ * Backs up a learner's file and then replaces it, so `undo` can restore it and a crash can't lose
+ * it. Returns null if the file already has that content.
  */
 export function replaceLearnerFile(
   workspace: Workspace,
-  exercise: Replaced,
+  exercise: ExerciseRef,
   text: string | Uint8Array,
   reason: Replacement['reason'],
 ): Backup | null {
   const { id, file } = exercise;
   const after = Buffer.from(text as string);
-  return runAlone(workspace, () => {
-    const before = learnerText(workspace, file);
+  return withBackupLock(workspace, () => {
+    const before = readLearnerFile(workspace, file);
     if (before?.equals(after)) return null;
-    const saved = before && saveText(workspace, id, before);
+    const saved = before && saveBackup(workspace, id, before);
     if (saved) addToJournal(workspace, { exercise: id, file, reason, saved });
     writeLearnerFile(learnerFile(workspace, exercise), after);
-    return { exercise: id, file, kept: saved && savedPath(workspace, saved) };
+    return { exercise: id, file, kept: saved && getBackupPath(workspace, saved) };
   });
 }
 
 /**
- * Brings back what the newest reset or update took away, of one exercise or of all; called again, the one before it.
- * What stands in the file now is kept, for `redo`. Gives null when there is nothing to bring back.
+ * Undoes the latest reset or update, optionally for one exercise only. Repeated calls go further
+ * back. The current contents are backed up for `redo`. Returns null if there is nothing to undo.
  */
 export function undo(workspace: Workspace, exercise?: string): Backup | null {
-  return runAlone(workspace, () => {
-    const step = stepBack(readJournal(workspace), filesOf(workspace), exercise);
+  return withBackupLock(workspace, () => {
+    const step = planUndo(readJournal(workspace), createJournalFiles(workspace), exercise);
     if (!step) return null;
-    const backup = bringBack(workspace, step);
+    const backup = restoreStep(workspace, step);
     writeJournal(workspace, step.journal);
     return backup;
   });
 }
 
-/** Takes the last undo back. Gives null when there is none, or something was replaced since. */
+/** Reverts the last undo. Returns null if there is none, or if a file has been replaced since. */
 export function redo(workspace: Workspace): Backup | null {
-  return runAlone(workspace, () => {
-    const step = stepForward(readJournal(workspace), filesOf(workspace));
+  return withBackupLock(workspace, () => {
+    const step = planRedo(readJournal(workspace), createJournalFiles(workspace));
     if (!step) return null;
     writeJournal(workspace, step.journal);
-    return bringBack(workspace, step);
+    return restoreStep(workspace, step);
   });
 }
 
-/** Would `undo` bring something back? */
 export function canUndo(workspace: Workspace, exercise?: string): boolean {
-  const files = { ...filesOf(workspace), keep: () => null };
-  return onDisk(workspace.dir, () => stepBack(readJournal(workspace), files, exercise) !== null);
+  const files = { ...createJournalFiles(workspace), backUp: () => null };
+  return withDiskErrors(
+    workspace.dir,
+    () => planUndo(readJournal(workspace), files, exercise) !== null,
+  );
 }
 
-function bringBack(workspace: Workspace, { replacement, text }: JournalStep): Backup {
+function restoreStep(workspace: Workspace, { replacement, text }: JournalStep): Backup {
   const { exercise, file } = replacement;
-  const kept = filesOf(workspace).keep(replacement);
-  writeLearnerFile(learnerFile(workspace, replacement), readSavedText(workspace, text)!);
-  return { exercise, file, kept: kept && savedPath(workspace, kept) };
+  const backupName = createJournalFiles(workspace).backUp(replacement);
+  writeLearnerFile(learnerFile(workspace, replacement), readBackup(workspace, text)!);
+  return { exercise, file, kept: backupName && getBackupPath(workspace, backupName) };
 }
 
-function filesOf(workspace: Workspace): Files {
+function createJournalFiles(workspace: Workspace): JournalFiles {
   return {
-    keep: ({ exercise, file }) => {
-      const text = learnerText(workspace, file);
-      return text && saveText(workspace, exercise, text);
+    backUp: ({ exercise, file }) => {
+      const text = readLearnerFile(workspace, file);
+      return text && saveBackup(workspace, exercise, text);
     },
     wouldChange: ({ file }, name) => {
-      const text = readSavedText(workspace, name);
-      return text !== null && !learnerText(workspace, file)?.equals(text);
+      const text = readBackup(workspace, name);
+      return text !== null && !readLearnerFile(workspace, file)?.equals(text);
     },
   };
 }
 
-function learnerText(workspace: Workspace, file: string): Buffer | null {
+function readLearnerFile(workspace: Workspace, file: string): Buffer | null {
   return unlessMissing(() => readFileSync(learnerFile(workspace, { file })), null);
 }
 
@@ -125,10 +128,12 @@ function addToJournal(workspace: Workspace, replacement: Replacement): void {
 }
 
 function writeLearnerFile(path: string, text: Uint8Array): void {
-  makeFolder(dirname(path));
-  writeFileAtomic.sync(path, text, { chown: ownerAt(path) });
+  ensureOwnedDir(dirname(path));
+  writeFileAtomic.sync(path, text, { chown: getOwnerForNewFile(path) });
 }
 
-function runAlone<T>(workspace: Workspace, act: () => T): T {
-  return onDisk(workspace.dir, () => withLock(statePath(workspace.dir, 'backups.lock'), act));
+function withBackupLock<T>(workspace: Workspace, action: () => T): T {
+  return withDiskErrors(workspace.dir, () =>
+    withLock(statePath(workspace.dir, 'backups.lock'), action),
+  );
 }

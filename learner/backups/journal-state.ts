@@ -1,63 +1,76 @@
-/** One time that the course replaced a learner's file. */
+/** A journal entry, recording that the course replaced a learner's file. */
 export interface Replacement {
-  /** Id of the exercise. */
+  /** The exercise id. */
   readonly exercise: string;
-  /** The learner's file, relative to the workspace, with `/`. */
+  /** The learner's file, relative to the workspace, with forward slashes. */
   readonly file: string;
   readonly reason: 'reset' | 'update';
-  /** Name of the kept text that was replaced. */
+  /** The name of the backup that holds the replaced content. */
   readonly saved: string;
-  /** Set while it is undone: name of the kept text that the undo replaced in turn; null when there was no file. */
+  /**
+   * Set while the entry is undone. Names the backup of the content that the undo overwrote, or is
+   * null if there was no file.
+   */
   readonly undone?: string | null;
 }
 
-/** What the journal needs to know of the learner's files. */
-export interface Files {
-  /** Keeps what the file holds now and gives the kept text's name; null when there is no file. */
-  keep(replacement: Replacement): string | null;
-  /** Would bringing back this kept text change the file? Not if it holds it already, or if the text is lost. */
-  wouldChange(replacement: Replacement, text: string): boolean;
+/** The file operations that undo and redo need. */
+export interface JournalFiles {
+  /**
+   * Backs up the file's current content and returns the backup's name, or null if there is no file.
+   */
+  backUp(replacement: Replacement): string | null;
+  /**
+   * Returns whether restoring the backup would change the file. False if it already matches or the
+   * backup is gone.
+   */
+  wouldChange(replacement: Replacement, backupName: string): boolean;
 }
 
-/** What to do to undo or to redo: bring back `text`, then remember `journal`. */
+/** The plan for one undo or redo: the backup to restore and the updated journal. */
 export interface JournalStep {
   readonly replacement: Replacement;
-  /** Name of the kept text to bring back. */
   readonly text: string;
   readonly journal: readonly Replacement[];
 }
 
 /**
- * Undoes the newest replacement, of one exercise or of all, whose undoing changes something. Newer ones that would
- * change nothing are passed over and count as undone: a reset or an undo was interrupted between its two writes.
+ * Plans an undo of the newest replacement that would change its file, optionally for one exercise
+ * only. Newer entries that would change nothing are marked as undone. They come from a reset or
+ * undo that was interrupted between its two writes.
  */
-export function stepBack(
+export function planUndo(
   journal: readonly Replacement[],
-  files: Files,
-  only?: string,
+  files: JournalFiles,
+  onlyExercise?: string,
 ): JournalStep | null {
-  const after = [...journal];
+  const updated = [...journal];
   for (let index = journal.length - 1; index >= 0; index--) {
     const replacement = journal[index]!;
-    if ((only !== undefined && replacement.exercise !== only) || isUndone(replacement)) continue;
-    const text = replacement.saved;
-    after[index] = { ...replacement, undone: files.keep(replacement) };
-    if (files.wouldChange(replacement, text)) return { replacement, text, journal: after };
+    if (
+      (onlyExercise !== undefined && replacement.exercise !== onlyExercise) ||
+      isUndone(replacement)
+    )
+      continue;
+    const backupName = replacement.saved;
+    updated[index] = { ...replacement, undone: files.backUp(replacement) };
+    if (files.wouldChange(replacement, backupName))
+      return { replacement, text: backupName, journal: updated };
   }
   return null;
 }
 
-/** Takes back the undoing that came last, unless something was replaced since. */
-export function stepForward(journal: readonly Replacement[], files: Files): JournalStep | null {
-  const after = [...journal];
-  const lastDone = journal.findLastIndex((one) => !isUndone(one));
+/** Plans a redo of the most recent undo. Returns null if a file has been replaced since. */
+export function planRedo(journal: readonly Replacement[], files: JournalFiles): JournalStep | null {
+  const updated = [...journal];
+  const lastDone = journal.findLastIndex((entry) => !isUndone(entry));
   for (let index = lastDone + 1; index < journal.length; index++) {
     const { undone, ...replacement } = journal[index]!;
     if (undone === undefined) continue;
-    // What was written since the undo is what the next undo must bring back.
-    after[index] = { ...replacement, saved: files.keep(replacement) ?? replacement.saved };
+    // The next undo must restore any edits made since this one.
+    updated[index] = { ...replacement, saved: files.backUp(replacement) ?? replacement.saved };
     if (undone !== null && files.wouldChange(replacement, undone))
-      return { replacement, text: undone, journal: after };
+      return { replacement, text: undone, journal: updated };
   }
   return null;
 }

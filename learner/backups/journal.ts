@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import * as v from 'valibot';
 import { unlessMissing } from '../disk/disk-trouble.ts';
-import { makeFolder } from '../disk/owner.ts';
-import { replaceOwnFile } from '../disk/replace-file.ts';
+import { ensureOwnedDir } from '../disk/owner.ts';
+import { replaceManagedFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
 import { mirrorState } from '../state-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
@@ -22,19 +22,22 @@ const JournalSchema = v.looseObject({
   ),
 });
 
-/** Reads all replacements, oldest first; none when the journal cannot be read. */
+/** Reads all replacements, oldest first. Returns an empty array if the journal is corrupt. */
 export function readJournal(workspace: Workspace): readonly Replacement[] {
-  const found = parseJournal(workspace);
-  return found === 'broken' ? [] : found;
+  const parsed = parseJournal(workspace);
+  return parsed === 'broken' ? [] : parsed;
 }
 
-/** Writes all replacements, all or nothing. A journal that could not be read is set aside; the kept texts do not need it. */
+/**
+ * Writes the journal atomically. A corrupt journal is set aside first. The backups remain usable
+ * without it.
+ */
 export function writeJournal(workspace: Workspace, replacements: readonly Replacement[]): void {
   const path = journalPath(workspace);
   if (parseJournal(workspace) === 'broken') setAside(path);
-  makeFolder(dirname(path));
+  ensureOwnedDir(dirname(path));
   const journal = { format: 'course/backups/v1', replacements };
-  replaceOwnFile(path, `${JSON.stringify(journal, null, 2)}\n`);
+  replaceManagedFile(path, `${JSON.stringify(journal, null, 2)}\n`);
   mirrorState(workspace.dir, 'backups');
 }
 

@@ -5,36 +5,37 @@ import { unlessMissing } from '../disk/disk-trouble.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 
 /**
- * Keeps a text of an exercise below `.course/backups/` and gives its name there: `etcd/mvcc-store/0003-1f0c9a2b.ts`,
- * a counter and the start of its sha256. A text that is kept already is not kept twice; nothing is ever overwritten.
+ * Saves a backup under `.course/backups/` and returns its name, such as
+ * `etcd/mvcc-store/0003-1f0c9a2b.ts` (a counter and a SHA-256 prefix). Identical content is stored
+ * only once, and nothing is ever overwritten.
  */
-export function saveText(workspace: Workspace, exercise: string, text: Uint8Array): string {
-  const ending = `-${createHash('sha256').update(text).digest('hex').slice(0, 8)}.ts`;
-  const names = listSavedTexts(workspace, exercise);
-  const same = names.find(
-    (name) => name.endsWith(ending) && readSavedText(workspace, name)?.equals(text),
+export function saveBackup(workspace: Workspace, exercise: string, text: Uint8Array): string {
+  const suffix = `-${createHash('sha256').update(text).digest('hex').slice(0, 8)}.ts`;
+  const names = listBackups(workspace, exercise);
+  const duplicate = names.find(
+    (name) => name.endsWith(suffix) && readBackup(workspace, name)?.equals(text),
   );
-  if (same) return same;
+  if (duplicate) return duplicate;
   for (let number = lastNumber(names) + 1; ; number++) {
-    const name = `${exercise}/${String(number).padStart(4, '0')}${ending}`;
-    const temporary = statePath(workspace.dir, 'tmp');
-    if (createFile(savedPath(workspace, name), text, temporary)) return name;
+    const name = `${exercise}/${String(number).padStart(4, '0')}${suffix}`;
+    const tempDir = statePath(workspace.dir, 'tmp');
+    if (createFile(getBackupPath(workspace, name), text, tempDir)) return name;
   }
 }
 
-/** Names of all texts that were kept of an exercise, oldest first. */
-export function listSavedTexts(workspace: Workspace, exercise: string): string[] {
-  const files = unlessMissing(() => readdirSync(savedPath(workspace, exercise)), []);
+/** Lists the names of an exercise's backups, oldest first. */
+export function listBackups(workspace: Workspace, exercise: string): string[] {
+  const files = unlessMissing(() => readdirSync(getBackupPath(workspace, exercise)), []);
   return files.sort().map((file) => `${exercise}/${file}`);
 }
 
-/** A text that was kept; null when someone deleted it. */
-export function readSavedText(workspace: Workspace, name: string): Buffer | null {
-  return unlessMissing(() => readFileSync(savedPath(workspace, name)), null);
+/** Reads a backup. Returns null if it was deleted. */
+export function readBackup(workspace: Workspace, name: string): Buffer | null {
+  return unlessMissing(() => readFileSync(getBackupPath(workspace, name)), null);
 }
 
-/** Where a kept text lies, absolute. */
-export function savedPath(workspace: Workspace, name: string): string {
+/** Returns the absolute path of a backup. */
+export function getBackupPath(workspace: Workspace, name: string): string {
   return statePath(workspace.dir, 'backups', ...name.split('/'));
 }
 

@@ -12,7 +12,7 @@ afterEach(() => {
   syncBuiltinESMExports();
 });
 
-/** As exFAT and some network shares answer. */
+/** Makes `linkSync` fail as it does on exFAT and some network shares. */
 function withoutHardLinks(): void {
   fs.linkSync = () => {
     throw Object.assign(new Error('no links here'), { code: 'EPERM' });
@@ -23,7 +23,7 @@ function withoutHardLinks(): void {
 it.each([
   ['with hard links', () => {}],
   ['without hard links', withoutHardLinks],
-])('creates a file once and never overwrites it, on a disk %s', (_, prepare) => {
+])('creates a file and never overwrites it, on a file system %s', (_, prepare) => {
   prepare();
   const dir = temporaryFolder();
   const path = join(dir, 'etcd', 'mvcc-store.ts');
@@ -33,7 +33,7 @@ it.each([
   expect(readdirSync(join(dir, 'tmp'))).toEqual([]);
 });
 
-it('says why when it cannot', () => {
+it('throws if the parent path is a file', () => {
   const dir = temporaryFolder();
   writeFileSync(join(dir, 'etcd'), '');
   expect(() => createFile(join(dir, 'etcd', 'a.ts'), '', join(dir, 'tmp'))).toThrow(

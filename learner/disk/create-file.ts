@@ -9,38 +9,41 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { makeFolder, ownerAt } from './owner.ts';
+import { ensureOwnedDir, getOwnerForNewFile } from './owner.ts';
 
 /**
- * Creates a file with its whole content at once: whoever sees it sees all of it, also after a crash.
- * Gives false, and changes nothing, when something of that name exists. `tempDir` is on the same disk.
+ * Creates a file atomically, so it's never seen partly written, even after a crash. Returns false
+ * and changes nothing if the path exists. `tempDir` must be on the same file system.
  */
 export function createFile(path: string, data: string | Uint8Array, tempDir: string): boolean {
-  makeFolder(dirname(path));
-  makeFolder(tempDir);
-  const temporary = join(tempDir, randomUUID());
+  ensureOwnedDir(dirname(path));
+  ensureOwnedDir(tempDir);
+  const tempPath = join(tempDir, randomUUID());
   try {
-    writeFlushed(temporary, data);
-    return linkOrCopy(temporary, path, data);
+    writeFlushed(tempPath, data);
+    return linkOrCopy(tempPath, path, data);
   } finally {
-    rmSync(temporary, { force: true });
+    rmSync(tempPath, { force: true });
   }
 }
 
-function linkOrCopy(temporary: string, path: string, data: string | Uint8Array): boolean {
+function linkOrCopy(tempPath: string, path: string, data: string | Uint8Array): boolean {
   try {
-    linkSync(temporary, path);
+    linkSync(tempPath, path);
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    return createUnlinked(path, data, error);
+    return createWithoutLink(path, data, error);
   }
 }
 
-/** Some disks (exFAT, some network shares) have no hard links; there a crash can leave half a file. */
-function createUnlinked(path: string, data: string | Uint8Array, reason: unknown): boolean {
-  const { code = '' } = reason as NodeJS.ErrnoException;
-  if (!['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'].includes(code)) throw reason;
+/**
+ * Writes the file directly on file systems without hard links (exFAT, some network shares). There,
+ * a crash can leave a partial file.
+ */
+function createWithoutLink(path: string, data: string | Uint8Array, linkError: unknown): boolean {
+  const { code = '' } = linkError as NodeJS.ErrnoException;
+  if (!['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'].includes(code)) throw linkError;
   try {
     writeFlushed(path, data);
     return true;
@@ -53,7 +56,7 @@ function createUnlinked(path: string, data: string | Uint8Array, reason: unknown
 function writeFlushed(path: string, data: string | Uint8Array): void {
   const file = openSync(path, 'wx', 0o644);
   try {
-    const owner = ownerAt(path);
+    const owner = getOwnerForNewFile(path);
     if (owner) fchownSync(file, owner.uid, owner.gid);
     writeFileSync(file, data);
     fsyncSync(file);

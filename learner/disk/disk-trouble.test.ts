@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { onDisk } from './disk-trouble.ts';
+import { withDiskErrors } from './disk-trouble.ts';
 import { withLock } from './lock.ts';
 
 it("names the lock file, not the lock's holder, when it can't be created", () => {
   const dir = join(import.meta.dirname, 'missing');
   const lock = join(dir, 'progress.lock');
-  expect(() => onDisk(dir, () => withLock(lock, () => {}))).toThrow(`${lock}: not found (ENOENT).`);
+  expect(() => withDiskErrors(dir, () => withLock(lock, () => {}))).toThrow(
+    `${lock}: not found (ENOENT).`,
+  );
 });

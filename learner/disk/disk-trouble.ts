@@ -1,9 +1,9 @@
 import { UsageError } from '../../platform/index.ts';
-import { commandForRights } from './rights.ts';
+import { getPermissionFixCommand } from './rights.ts';
 
 type Advice = (dir: string, path: string) => { problem: string; fix: string };
 
-const known: Readonly<Record<string, Advice>> = {
+const adviceByCode: Readonly<Record<string, Advice>> = {
   EACCES: adviseOnReadOnly,
   EPERM: adviseOnReadOnly,
   EROFS: () => ({
@@ -22,10 +22,13 @@ const known: Readonly<Record<string, Advice>> = {
   ENOTDIR: adviseOnMissing,
 };
 
-/** Does something in a workspace; what the disk refuses becomes a UsageError with advice. */
-export function onDisk<T>(dir: string, act: () => T): T {
+/**
+ * Runs a file operation in a workspace, converting known file system errors to a UsageError with
+ * advice.
+ */
+export function withDiskErrors<T>(dir: string, action: () => T): T {
   try {
-    return act();
+    return action();
   } catch (error) {
     const {
       code,
@@ -33,24 +36,24 @@ export function onDisk<T>(dir: string, act: () => T): T {
       path: source,
       dest,
     } = error as NodeJS.ErrnoException & { dest?: string };
-    // For a symbolic link, Node's `path` is what the link points to, which for a lock isn't a file at all.
+    // For `symlink`, Node's `path` is the link's target, which for a lock isn't a file at all.
     const path = syscall === 'symlink' ? dest : source;
-    const advice = code ? known[code] : undefined;
+    const advice = code ? adviceByCode[code] : undefined;
     if (!advice) throw error;
     const { problem, fix } = advice(dir, path ?? dir);
-    // What is written lies beside its place for a moment, under a name with a number.
+    // An atomic write goes through a temporary file with a numeric suffix. Report the real name.
     const file = (path ?? dir).replace(/\.\d+$/, '');
     throw new UsageError(`${file}: ${problem} (${code}).`, fix);
   }
 }
 
-/** Runs `act`; gives `otherwise` when the file it needs, or a folder above it, is not there. */
-export function unlessMissing<T, U>(act: () => T, otherwise: U): T | U {
+/** Runs `action`, and returns `fallback` if it fails because a file or directory doesn't exist. */
+export function unlessMissing<T, U>(action: () => T, fallback: U): T | U {
   try {
-    return act();
+    return action();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' || code === 'ENOTDIR') return otherwise;
+    if (code === 'ENOENT' || code === 'ENOTDIR') return fallback;
     throw error;
   }
 }
@@ -58,7 +61,7 @@ export function unlessMissing<T, U>(act: () => T, otherwise: U): T | U {
 function adviseOnReadOnly(dir: string, path: string): { problem: string; fix: string } {
   return {
     problem: 'not writable',
-    fix: `Fix the permissions (${commandForRights(path, dir)}), or copy the workspace to a directory that you own.`,
+    fix: `Fix the permissions (${getPermissionFixCommand(path, dir)}), or copy the workspace to a directory that you own.`,
   };
 }
 

@@ -6,18 +6,18 @@ import { diesBeforeCall } from '../testing/power-cut.ts';
 import { temporaryFolder } from '../testing/temporary-course.ts';
 import { breakLock, withLock } from './lock.ts';
 
-const nobody = 0x7ffffffe;
-const nameHolder = (pid: number, host = hostname()) => `${pid} some-name ${host}`;
+const deadPid = 0x7ffffffe;
+const formatHolder = (pid: number, host = hostname()) => `${pid} some-name ${host}`;
 
 describe('a lock', () => {
-  it('is held while the work is done, and free afterwards', () => {
+  it('is held during the action and released afterward', () => {
     const dir = temporaryFolder();
     const lock = join(dir, 'lock');
     expect(withLock(lock, () => readdirSync(dir))).toEqual(['lock']);
     expect(readdirSync(dir)).toEqual([]);
   });
 
-  it('is free again after an error', () => {
+  it('is released after an error', () => {
     const lock = join(temporaryFolder(), 'lock');
     const fails = () =>
       withLock(lock, () => {
@@ -27,41 +27,41 @@ describe('a lock', () => {
     expect(withLock(lock, () => 1)).toBe(1);
   });
 
-  it('is taken over from a process that is dead', () => {
+  it('is taken over from a dead process', () => {
     const dir = temporaryFolder();
     const lock = join(dir, 'lock');
-    symlinkSync(nameHolder(nobody), lock);
+    symlinkSync(formatHolder(deadPid), lock);
     expect(withLock(lock, () => 1)).toBe(1);
     expect(readdirSync(dir)).toEqual([]);
   });
 
-  it('is taken over from one that died while it took over from another', () => {
+  it('is taken over from a process that died during its own takeover', () => {
     const dir = temporaryFolder();
     const lock = join(dir, 'lock');
-    symlinkSync(nameHolder(nobody), lock);
+    symlinkSync(formatHolder(deadPid), lock);
     const seen: string[] = [];
-    // The first change of the disk is the lock for taking over, the second takes the dead one's away.
+    // The first write creates the takeover lock, and the second removes the dead holder's lock.
     expect(diesBeforeCall(3, () => withLock(lock, () => seen.push('work')))).toBe(true);
     expect(readdirSync(dir)).toHaveLength(2);
     expect(withLock(lock, () => seen.push('work'))).toBe(1);
     expect(readdirSync(dir)).toEqual([]);
   });
 
-  it('is left alone when somebody else has taken it over first', () => {
+  it('is not broken if another process has already taken it over', () => {
     const dir = temporaryFolder();
     const lock = join(dir, 'lock');
-    symlinkSync(nameHolder(process.pid), lock);
-    breakLock(lock, nameHolder(nobody));
+    symlinkSync(formatHolder(process.pid), lock);
+    breakLock(lock, formatHolder(deadPid));
     expect(readdirSync(dir)).toEqual(['lock']);
   });
 
-  it('is taken over where disks know no symbolic links', () => {
+  it('is taken over on file systems without symbolic links', () => {
     const lock = join(temporaryFolder(), 'lock');
-    writeFileSync(lock, nameHolder(nobody));
+    writeFileSync(lock, formatHolder(deadPid));
     expect(withLock(lock, () => 1)).toBe(1);
   });
 
-  it('is no lock at all in a folder that is not there', () => {
+  it('throws if its directory does not exist', () => {
     const lock = join(temporaryFolder(), 'gone', 'lock');
     expect(() => withLock(lock, () => 1)).toThrow(/ENOENT/);
   });

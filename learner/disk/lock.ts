@@ -4,55 +4,61 @@ import { hostname } from 'node:os';
 import { sleep } from '../../platform/index.ts';
 import { unlessMissing } from './disk-trouble.ts';
 
-/** Between two looks at a lock that is held, in milliseconds. */
-const pauseMs = 5;
-/** Looks at one and the same holder before it counts as dead: 5 s, where work under a lock takes milliseconds. */
-const patience = 1000;
+/** How often to poll a lock that is held. */
+const pollIntervalMs = 5;
+/**
+ * How many polls may see the same holder before it's presumed dead. That's 5 s, while work under a
+ * lock takes milliseconds.
+ */
+const maxPollsPerHolder = 1000;
 
 /**
- * Runs `act` while no other process runs anything under the lock of this name. It waits for its turn.
- * A holder that was killed does not stop the others.
+ * Runs `action` while holding the cross-process lock at `path`, waiting for it if necessary. A lock
+ * left by a killed process is broken automatically.
  */
-export function withLock<T>(path: string, act: () => T): T {
-  const own = acquire(path);
+export function withLock<T>(path: string, action: () => T): T {
+  const holderId = acquire(path);
   try {
-    return act();
+    return action();
   } finally {
-    if (holderOf(path) === own) rmSync(path, { force: true });
+    if (readHolder(path) === holderId) rmSync(path, { force: true });
   }
 }
 
 function acquire(path: string): string {
-  const own = `${process.pid} ${randomUUID()} ${hostname()}`;
-  let seen = '';
-  for (let looks = 0; !claim(path, own); looks++) {
-    const holder = holderOf(path);
+  const holderId = `${process.pid} ${randomUUID()} ${hostname()}`;
+  let lastHolder = '';
+  for (let polls = 0; !tryAcquire(path, holderId); polls++) {
+    const holder = readHolder(path);
     if (holder === undefined) continue;
-    if (holder !== seen) looks = 0;
-    seen = holder;
-    if (isDead(holder) || looks > patience) breakLock(path, holder);
-    else sleep(pauseMs);
+    if (holder !== lastHolder) polls = 0;
+    lastHolder = holder;
+    if (isDead(holder) || polls > maxPollsPerHolder) breakLock(path, holder);
+    else sleep(pollIntervalMs);
   }
-  return own;
+  return holderId;
 }
 
-/** A link to nowhere: it is made together with the holder's name, in one step that only one process can make. */
-function claim(path: string, own: string): boolean {
+/**
+ * Tries to create the lock as a dangling symlink whose target is the holder's id. That sets the
+ * lock and its holder in one atomic step.
+ */
+function tryAcquire(path: string, holderId: string): boolean {
   try {
-    symlinkSync(own, path);
+    symlinkSync(holderId, path);
     return true;
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') return false;
     if (code === 'ENOENT' || code === 'EACCES' || code === 'EROFS') throw error;
-    return claimWithFile(path, own);
+    return tryAcquireWithFile(path, holderId);
   }
 }
 
-/** For disks without symbolic links (exFAT, some network shares). */
-function claimWithFile(path: string, own: string): boolean {
+/** The fallback for file systems without symbolic links (exFAT, some network shares). */
+function tryAcquireWithFile(path: string, holderId: string): boolean {
   try {
-    writeFileSync(path, own, { flag: 'wx' });
+    writeFileSync(path, holderId, { flag: 'wx' });
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
@@ -61,18 +67,19 @@ function claimWithFile(path: string, own: string): boolean {
 }
 
 /**
- * Takes a dead holder's lock away. Two who find the same dead holder must not both do so, the second would take the
- * first one's new lock: so there is a lock for it, named after that holder. A holder's name never comes back.
+ * Removes a dead holder's lock. If two processes both did this, the second could remove the first
+ * one's new lock, so the removal takes a lock of its own, named after the dead holder. Holder ids
+ * are never reused.
  */
 export function breakLock(path: string, holder: string): void {
-  const mark = createHash('sha256').update(holder).digest('hex').slice(0, 12);
-  withLock(`${path}.${mark}`, () => {
-    if (holderOf(path) === holder) rmSync(path, { force: true });
+  const holderHash = createHash('sha256').update(holder).digest('hex').slice(0, 12);
+  withLock(`${path}.${holderHash}`, () => {
+    if (readHolder(path) === holder) rmSync(path, { force: true });
   });
 }
 
-/** Undefined when nobody holds it. */
-function holderOf(path: string): string | undefined {
+/** Returns the holder's id, or undefined if the lock is free. */
+function readHolder(path: string): string | undefined {
   return unlessMissing(() => {
     const isLink = lstatSync(path).isSymbolicLink();
     return isLink ? readlinkSync(path) : readFileSync(path, 'utf8');

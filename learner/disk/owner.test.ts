@@ -9,14 +9,13 @@ import { revealHint } from '../progress/progress-state.ts';
 import { asOrdinaryUser, nobody } from '../testing/ordinary-user.ts';
 import { smallCourse, temporaryFolder } from '../testing/temporary-course.ts';
 import { learnerFile } from '../workspace.ts';
-import { onDisk } from './disk-trouble.ts';
-import { commandForRights } from './rights.ts';
+import { withDiskErrors } from './disk-trouble.ts';
+import { getPermissionFixCommand } from './rights.ts';
 
 const onlyAsRoot = { skip: nobody === undefined };
-if (nobody === undefined)
-  console.warn('SKIPPED: what root leaves behind can only be tried as root');
+if (nobody === undefined) console.warn('SKIPPED: the file ownership tests must run as root');
 
-it('what root does in the workspace of somebody stays theirs', onlyAsRoot, () => {
+it('keeps a workspace owned by its user when root writes to it', onlyAsRoot, () => {
   const home = temporaryFolder();
   const contents = smallCourse(temporaryFolder());
   chownSync(home, nobody!, nobody!);
@@ -30,39 +29,37 @@ it('what root does in the workspace of somebody stays theirs', onlyAsRoot, () =>
   expect(everything.filter((path) => lstatSync(join(home, path)).uid !== nobody)).toEqual([]);
 });
 
-it('the advice names the owner where a folder belongs to another', onlyAsRoot, () => {
+it('suggests chown if a directory belongs to another user', onlyAsRoot, () => {
   const dir = temporaryFolder();
   chmodSync(dir, 0o755);
   mkdirSync(join(dir, "root's"));
   const path = join(dir, "root's", 'progress.json');
-  const write = () => onDisk(dir, () => writeFileSync(path, ''));
-  expect(asOrdinaryUser(() => messageOf(write))).toContain(`(sudo chown -R "$(id -un)" '${dir}')`);
-  expect(asOrdinaryUser(() => commandForRights(path))).toContain('sudo chown -R');
-  expect(commandForRights(path)).toBe(`chmod -R u+rwX '${path.replace("root's", "root'\\''s")}'`);
+  const write = () => withDiskErrors(dir, () => writeFileSync(path, ''));
+  expect(asOrdinaryUser(() => catchFix(write))).toContain(`(sudo chown -R "$(id -un)" '${dir}')`);
+  expect(asOrdinaryUser(() => getPermissionFixCommand(path))).toContain('sudo chown -R');
+  expect(getPermissionFixCommand(path)).toBe(
+    `chmod -R u+rwX '${path.replace("root's", "root'\\''s")}'`,
+  );
 });
 
-it(
-  'without one folder for all, the command is for the highest that is not ours',
-  onlyAsRoot,
-  () => {
-    const dir = temporaryFolder();
-    chmodSync(dir, 0o755);
-    chownSync(dir, nobody!, nobody!);
-    mkdirSync(join(dir, 'cluster', 'state'), { recursive: true });
-    expect(asOrdinaryUser(() => commandForRights(join(dir, 'cluster', 'state', 'db')))).toBe(
-      `sudo chown -R "$(id -un)" '${join(dir, 'cluster')}'`,
-    );
-  },
-);
+it('suggests chown on the topmost foreign directory if no directory is given', onlyAsRoot, () => {
+  const dir = temporaryFolder();
+  chmodSync(dir, 0o755);
+  chownSync(dir, nobody!, nobody!);
+  mkdirSync(join(dir, 'cluster', 'state'), { recursive: true });
+  expect(asOrdinaryUser(() => getPermissionFixCommand(join(dir, 'cluster', 'state', 'db')))).toBe(
+    `sudo chown -R "$(id -un)" '${join(dir, 'cluster')}'`,
+  );
+});
 
-it('nobody is told to take over a folder of the system', onlyAsRoot, () => {
+it('never suggests taking ownership of a system directory', onlyAsRoot, () => {
   const error = Object.assign(new Error('denied'), { code: 'EACCES', path: '/usr/results' });
-  const told = asOrdinaryUser(() => describeSystemError(error));
-  expect(told).toContain('Choose a directory that you own');
-  expect(told).not.toContain('chown');
+  const description = asOrdinaryUser(() => describeSystemError(error));
+  expect(description).toContain('Choose a directory that you own');
+  expect(description).not.toContain('chown');
 });
 
-function messageOf(act: () => void): string {
+function catchFix(act: () => void): string {
   try {
     act();
     return '';

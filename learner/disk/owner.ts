@@ -1,32 +1,35 @@
 import { lchownSync, lstatSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** Whose something is. */
 export interface Owner {
   readonly uid: number;
   readonly gid: number;
 }
 
 /**
- * Whose a new file or folder at `path` must be: of whoever owns the folder around it. Undefined where that comes by itself.
- * Only root has to say it, after `sudo course grade`: what root makes, the learner could not change later.
+ * Returns the owner that a new file at `path` should be given, which is its parent directory's, or
+ * undefined if no chown is needed. This only matters as root, as in `sudo course grade`: the
+ * learner couldn't later change files owned by root.
  */
-export function ownerAt(path: string): Owner | undefined {
+export function getOwnerForNewFile(path: string): Owner | undefined {
   if (process.geteuid?.() !== 0) return undefined;
   const { uid, gid } = statSync(dirname(path));
   return uid === 0 ? undefined : { uid, gid };
 }
 
-/** Makes a folder, and those above it that are missing, for the owner of the place. */
-export function makeFolder(path: string): void {
-  const first = mkdirSync(path, { recursive: true });
-  if (first) giveToOwner(first, ownerAt(first));
+/**
+ * Creates a directory and any missing parents, owned by the owner of the directory they're created
+ * in.
+ */
+export function ensureOwnedDir(path: string): void {
+  const firstCreated = mkdirSync(path, { recursive: true });
+  if (firstCreated) chownRecursive(firstCreated, getOwnerForNewFile(firstCreated));
 }
 
-/** Gives a folder or a file, with all that is in it, to its owner. Links are not followed. */
-export function giveToOwner(path: string, owner: Owner | undefined): void {
+/** Changes ownership recursively, without following links. Does nothing if `owner` is undefined. */
+export function chownRecursive(path: string, owner: Owner | undefined): void {
   if (!owner) return;
   lchownSync(path, owner.uid, owner.gid);
   if (!lstatSync(path).isDirectory()) return;
-  for (const name of readdirSync(path)) giveToOwner(join(path, name), owner);
+  for (const name of readdirSync(path)) chownRecursive(join(path, name), owner);
 }

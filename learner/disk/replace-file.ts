@@ -1,21 +1,21 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
-import { ownerAt } from './owner.ts';
+import { getOwnerForNewFile } from './owner.ts';
 
 /**
- * Replaces one of the course's own files, all or nothing, and removes what writers that were killed left beside it.
- * Call it under the lock of that file: nobody else is writing it then.
+ * Atomically replaces a file that the course manages, and removes temporary files left by killed
+ * writers. The caller must hold the file's lock, so that no one else is writing it.
  */
-export function replaceOwnFile(path: string, text: string): void {
-  for (const left of leftovers(path)) rmSync(left, { force: true });
-  writeFileAtomic.sync(path, text, { chown: ownerAt(path) });
+export function replaceManagedFile(path: string, text: string): void {
+  for (const tempFile of findStaleTempFiles(path)) rmSync(tempFile, { force: true });
+  writeFileAtomic.sync(path, text, { chown: getOwnerForNewFile(path) });
 }
 
-/** write-file-atomic calls its temporary files after the file and a number. */
-function leftovers(path: string): string[] {
-  const start = `${basename(path)}.`;
+/** write-file-atomic names its temporary files `<file>.<number>`. */
+function findStaleTempFiles(path: string): string[] {
+  const prefix = `${basename(path)}.`;
   return readdirSync(dirname(path))
-    .filter((name) => name.startsWith(start) && /^\d+$/.test(name.slice(start.length)))
+    .filter((name) => name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length)))
     .map((name) => join(dirname(path), name));
 }

@@ -3,23 +3,27 @@ import { dirname, join } from 'node:path';
 import { isWindows, quoteWord, windowsAdvice } from '../../platform/index.ts';
 
 /**
- * The command that lets somebody write to a path again, given for all of `dir`. It may belong to another, as after one
- * `sudo course grade`; without `dir` the command is for the highest folder that does.
+ * Returns the shell command that makes `path` writable again, applied to all of `dir`. The path may
+ * belong to another user, for example after `sudo course grade`. In that case, without `dir`, the
+ * command targets the topmost directory with that owner.
  */
-export function commandForRights(path: string, dir?: string): string {
+export function getPermissionFixCommand(path: string, dir?: string): string {
   if (isWindows) return windowsAdvice.rights(path);
   const owner = ownerOf(path);
   if (owner === process.geteuid?.()) return `chmod -R u+rwX ${quoteWord(dir ?? path)}`;
-  return `sudo chown -R "$(id -un)" ${quoteWord(dir ?? highestOf(path, owner))}`;
+  return `sudo chown -R "$(id -un)" ${quoteWord(dir ?? findTopmostOwnedBy(path, owner))}`;
 }
 
-/** Whether a path lies in a folder of one's own. Nobody must be told to take over another place, such as `/usr`. */
-export function isInOwnFolder(path: string): boolean {
-  const above = dirname(path);
-  return ownerOf(path) === process.geteuid?.() || (above !== path && isInOwnFolder(above));
+/**
+ * Returns whether the current user owns the path or one of its ancestors. We must never advise
+ * taking over other directories, such as `/usr`.
+ */
+export function isInUserOwnedDir(path: string): boolean {
+  const parent = dirname(path);
+  return ownerOf(path) === process.geteuid?.() || (parent !== path && isInUserOwnedDir(parent));
 }
 
-/** Looks below a folder for something that cannot be written to; undefined where all of it can. */
+/** Returns the first path under `dir` that isn't writable, or undefined if all are. */
 export function findUnwritable(dir: string): string | undefined {
   const names = readdirSync(dir, { recursive: true, encoding: 'utf8' });
   return [dir, ...names.map((name) => join(dir, name))].find((path) => !isWritable(path));
@@ -34,17 +38,17 @@ function isWritable(path: string): boolean {
   }
 }
 
-/** The owner of a path or, where nothing is yet, of the folder in which it would be. */
+/** Returns the uid that owns the path or, if it doesn't exist, its nearest existing ancestor. */
 function ownerOf(path: string): number | undefined {
-  const above = dirname(path);
+  const parent = dirname(path);
   try {
     return statSync(path).uid;
   } catch {
-    return above === path ? undefined : ownerOf(above);
+    return parent === path ? undefined : ownerOf(parent);
   }
 }
 
-function highestOf(path: string, owner: number | undefined): string {
-  const above = dirname(path);
-  return above === path || ownerOf(above) !== owner ? path : highestOf(above, owner);
+function findTopmostOwnedBy(path: string, owner: number | undefined): string {
+  const parent = dirname(path);
+  return parent === path || ownerOf(parent) !== owner ? path : findTopmostOwnedBy(parent, owner);
 }

@@ -1,7 +1,10 @@
 import { existsSync, renameSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 
-/** Renames a file that cannot be read to `<name>.broken-<n>`, never over another. Gives its new path. Call it under the lock. */
+/**
+ * Renames a corrupt file to the first unused `<name>.broken-<n>` and returns the new path. The
+ * caller must hold the file's lock.
+ */
 export function setAside(path: string): string {
   const extension = extname(path);
   const name = basename(path, extension);

@@ -1,7 +1,7 @@
 declare module 'write-file-atomic' {
   interface Options {
     readonly mode?: number;
-    /** Left out, a file that exists keeps its owner. */
+    /** If omitted, an existing file keeps its owner. */
     readonly chown?: { readonly uid: number; readonly gid: number } | undefined;
   }
   function writeFileAtomic(
@@ -10,7 +10,7 @@ declare module 'write-file-atomic' {
     options?: Options,
   ): Promise<void>;
   namespace writeFileAtomic {
-    /** Writes a temporary file beside `path`, flushes it to the disk, renames it. */
+    /** Writes a temporary file next to `path`, flushes it to disk and renames it. */
     function sync(path: string, data: string | Uint8Array, options?: Options): void;
   }
   export = writeFileAtomic;

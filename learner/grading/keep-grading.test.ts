@@ -4,21 +4,24 @@ import type { ResultRecord } from '../../grader/index.ts';
 import { openProgress } from '../progress/progress.ts';
 import { exerciseProgress } from '../progress/progress-state.ts';
 import { smallWorkspace, write } from '../testing/temporary-course.ts';
-import { keepGrading } from './keep-grading.ts';
+import { saveGrading } from './keep-grading.ts';
 
-/** A workspace, and what its progress says after gradings of given outcomes. */
+/** Creates a workspace, with helpers to save gradings and read the resulting progress. */
 function prepareGrading() {
   const { workspace, exercise } = smallWorkspace();
   const progress = openProgress(workspace);
-  const grade = (hash: string, points = 0, asked = false) =>
-    keepGrading({ workspace, progress }, recordOf(exercise, hash, points), [], { asked, now: 1 });
+  const grade = (hash: string, points = 0, requested = false) =>
+    saveGrading({ workspace, progress }, createRecord(exercise, hash, points), [], {
+      asked: requested,
+      now: 1,
+    });
   const current = () => progress.read().current?.id;
   const edit = (text: string) => write(join(workspace.dir, exercise.file), text);
   const read = () => exerciseProgress(progress.read(), exercise.id);
   return { exercise, grade, current, edit, read };
 }
 
-function recordOf({ id, file }: { id: string; file: string }, hash: string, points: number) {
+function createRecord({ id, file }: { id: string; file: string }, hash: string, points: number) {
   return {
     format: 'course/result/v1',
     exercise: id,
@@ -32,7 +35,7 @@ function recordOf({ id, file }: { id: string; file: string }, hash: string, poin
   } as unknown as ResultRecord;
 }
 
-it('the untouched stub is no attempt, and becomes the current exercise only if the learner asks', () => {
+it('does not count the untouched stub as an attempt, and makes it current only on request', () => {
   const { grade, read, current, exercise } = prepareGrading();
   grade('stub');
   expect(current()).toBeUndefined();
@@ -41,14 +44,14 @@ it('the untouched stub is no attempt, and becomes the current exercise only if t
   expect(read().attempts).toBe(0);
 });
 
-it('an edited file makes its exercise the current one', () => {
+it('makes an exercise current when its file is edited', () => {
   const { grade, edit, current, exercise } = prepareGrading();
   edit('// mine');
   grade('a', 10);
   expect(current()).toBe(exercise.id);
 });
 
-it('the first save is the first attempt, and the same file again is no second one', () => {
+it('counts the first save as an attempt, but not a regrade of the same file', () => {
   const { grade, edit, read } = prepareGrading();
   grade('stub');
   edit('// mine');

@@ -2,44 +2,63 @@ import { readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { listModulePaths, maxFileBytes } from '../../grader/index.ts';
 
-/** Tells one content of a file from the next without reading it; '' while there is no file. */
-export function stampOf(path: string): string {
-  const facts = statSync(path, { bigint: true, throwIfNoEntry: false });
-  return facts ? `${facts.ino} ${facts.mtimeNs} ${facts.size}` : '';
+/**
+ * Returns a string that changes whenever the file does, without reading it. It's empty if the file
+ * doesn't exist.
+ */
+export function fingerprintFile(path: string): string {
+  const stats = statSync(path, { bigint: true, throwIfNoEntry: false });
+  return stats ? `${stats.ino} ${stats.mtimeNs} ${stats.size}` : '';
 }
 
-/** The same for a file with all files of its own that it imports: they are graded together. '' while it is not there itself. */
-export function stampWithImports(path: string): string {
-  const stamps = new Map<string, string>();
-  const waiting = [path];
-  for (let file = waiting.pop(); file !== undefined && stamps.size < most; file = waiting.pop()) {
-    if (stamps.has(file)) continue;
-    const stamp = stampOf(file);
-    stamps.set(file, stamp);
-    if (stamp !== '') waiting.push(...importsOf(file, stamp));
+/**
+ * Returns a combined fingerprint of a file and its transitive relative imports, which are graded
+ * with it. It's empty if the file itself doesn't exist.
+ */
+export function fingerprintWithImports(path: string): string {
+  const fingerprints = new Map<string, string>();
+  const pending = [path];
+  for (
+    let file = pending.pop();
+    file !== undefined && fingerprints.size < maxFiles;
+    file = pending.pop()
+  ) {
+    if (fingerprints.has(file)) continue;
+    const fingerprint = fingerprintFile(file);
+    fingerprints.set(file, fingerprint);
+    if (fingerprint !== '') pending.push(...getImportCandidates(file, fingerprint));
   }
-  return stamps.get(path) === '' ? '' : [...stamps].flat().join('\n');
+  return fingerprints.get(path) === '' ? '' : [...fingerprints].flat().join('\n');
 }
 
-/** As many as a grading reads. */
-const most = 64;
+/** The most files that a grading reads. */
+const maxFiles = 64;
 
-const known = new Map<string, { readonly stamp: string; readonly imports: readonly string[] }>();
+const importCache = new Map<
+  string,
+  { readonly fingerprint: string; readonly imports: readonly string[] }
+>();
 
-/** Where the imports of a file may lie; it is read again only when it has changed. */
-function importsOf(file: string, stamp: string): readonly string[] {
-  const before = known.get(file);
-  if (before?.stamp === stamp) return before.imports;
+/**
+ * Returns the paths that a file's imports may resolve to. The result is cached until the file
+ * changes.
+ */
+function getImportCandidates(file: string, fingerprint: string): readonly string[] {
+  const cached = importCache.get(file);
+  if (cached?.fingerprint === fingerprint) return cached.imports;
   const imports = [...readText(file).matchAll(relativeImport)].flatMap(([, specifier]) =>
     listModulePaths(join(dirname(file), specifier!)),
   );
-  known.set(file, { stamp, imports });
+  importCache.set(file, { fingerprint, imports });
   return imports;
 }
 
 const relativeImport = /\b(?:from|import|require\()\s*['"](\.{1,2}\/[^'"\n]+)['"]/g;
 
-/** Nothing for a file that is gone, cannot be read or is far too long: its grading will say so. */
+/**
+ * Returns an empty string if the file is missing, unreadable or too large. Grading reports those
+ * errors.
+ */
 function readText(file: string): string {
   try {
     return statSync(file).size > maxFileBytes ? '' : readFileSync(file, 'utf8');

@@ -1,7 +1,7 @@
 import type { Exercise } from '../../exercises/index.ts';
 import type { Grader, ResultRecord, TestResult } from '../../grader/index.ts';
 
-/** A failing test replayed: what came of it, and the steps of it. */
+/** The result of replaying a failing test, with the steps that it took. */
 export interface Trace {
   readonly exercise: string;
   readonly seed: number;
@@ -13,28 +13,31 @@ export interface Trace {
 export interface TraceRequest {
   readonly exercise: Exercise;
   readonly root: string;
-  /** Id or a part of it; by default the first test that fails. */
+  /** The test's id or a substring of it. Defaults to the first failing test. */
   readonly test?: string;
   readonly seed?: number;
   readonly signal?: AbortSignal;
 }
 
-/** Grades once more and keeps what happened in a failing test; the record where no such test failed. */
+/**
+ * Regrades with tracing and returns the trace of a failing test. Returns the record instead if no
+ * matching test failed.
+ */
 export async function traceTest(
   grader: Grader,
-  { test: wanted, ...request }: TraceRequest,
+  { test: query, ...request }: TraceRequest,
 ): Promise<Trace | ResultRecord> {
   const record = await grader.grade({ ...request, trace: true });
   const failed = record.tests.filter(({ trace }) => trace !== undefined);
-  const test = wanted === undefined ? failed[0] : findTest(failed, wanted);
+  const test = query === undefined ? failed[0] : findTest(failed, query);
   if (!test) return record;
   return { exercise: record.exercise, seed: record.seed, test, steps: test.trace ?? [] };
 }
 
-function findTest(failed: readonly TestResult[], wanted: string): TestResult | undefined {
-  const text = wanted.toLowerCase();
+function findTest(failed: readonly TestResult[], query: string): TestResult | undefined {
+  const text = query.toLowerCase();
   return (
-    failed.find(({ id }) => id === wanted) ??
+    failed.find(({ id }) => id === query) ??
     failed.find(({ id }) => id.toLowerCase().includes(text))
   );
 }

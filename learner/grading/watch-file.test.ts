@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { type Watch, watchFile } from './watch-file.ts';
 
-const reporter = new EventEmitter();
-vi.mock('chokidar', () => ({ watch: () => Object.assign(reporter, { close: async () => {} }) }));
+const fakeWatcher = new EventEmitter();
+vi.mock('chokidar', () => ({ watch: () => Object.assign(fakeWatcher, { close: async () => {} }) }));
 
 const folder = mkdtempSync(join(tmpdir(), 'course-watch-'));
 const path = join(folder, 'my.ts');
@@ -14,36 +14,36 @@ let watch: Watch;
 afterEach(() => watch.stop());
 afterAll(() => rmSync(folder, { recursive: true }));
 
-it('a save of what the file imports is seen, too', async () => {
-  const other = join(folder, 'parts', 'index.ts');
+it('detects a save of an imported file', async () => {
+  const imported = join(folder, 'parts', 'index.ts');
   mkdirSync(join(folder, 'parts'));
-  writeFileSync(other, 'export const a = 1;');
+  writeFileSync(imported, 'export const a = 1;');
   writeFileSync(path, "import { a } from './parts';");
-  const saved = vi.fn();
-  watch = watchFile(path, saved);
-  writeFileSync(other, 'export const a = 22;');
-  await expect.poll(() => saved).toHaveBeenCalledTimes(1);
+  const onSave = vi.fn();
+  watch = watchFile(path, onSave);
+  writeFileSync(imported, 'export const a = 22;');
+  await expect.poll(() => onSave).toHaveBeenCalledTimes(1);
 });
 
-it('a file that was deleted is told once, and not while an editor only replaces it', async () => {
+it('reports a deleted file once, but not while an editor is replacing it', async () => {
   writeFileSync(path, '1');
-  const saved = vi.fn();
-  watch = watchFile(path, saved);
+  const onSave = vi.fn();
+  watch = watchFile(path, onSave);
   rmSync(path);
-  reporter.emit('all', 'unlink', path);
+  fakeWatcher.emit('all', 'unlink', path);
   await new Promise((resolve) => setTimeout(resolve, 100));
   writeFileSync(path, '22');
-  await expect.poll(() => saved).toHaveBeenCalledTimes(1);
+  await expect.poll(() => onSave).toHaveBeenCalledTimes(1);
   rmSync(path);
-  await expect.poll(() => saved).toHaveBeenCalledTimes(2);
+  await expect.poll(() => onSave).toHaveBeenCalledTimes(2);
 });
 
-it('a save is seen where the folder reports nothing, and where there are no watches left', async () => {
+it('detects a save by polling when the system has run out of watchers', async () => {
   writeFileSync(path, '1');
-  const saved = vi.fn();
-  watch = watchFile(path, saved);
-  reporter.emit('error', new Error('ENOSPC: System limit for number of file watchers reached'));
+  const onSave = vi.fn();
+  watch = watchFile(path, onSave);
+  fakeWatcher.emit('error', new Error('ENOSPC: System limit for number of file watchers reached'));
   await watch.ready;
   writeFileSync(path, '22');
-  await expect.poll(() => saved).toHaveBeenCalledTimes(1);
+  await expect.poll(() => onSave).toHaveBeenCalledTimes(1);
 });

@@ -1,52 +1,62 @@
 import { basename, dirname } from 'node:path';
 import { watch } from 'chokidar';
-import { stampWithImports } from './stamp.ts';
+import { fingerprintWithImports } from './stamp.ts';
 
-/** A watch that goes on until it is stopped. */
+/** A file watch that runs until it's stopped. */
 export interface Watch {
-  /** Resolves when saves are seen from now on. */
+  /** Resolves once the watcher is ready to detect saves. */
   readonly ready: Promise<void>;
   stop(): Promise<void>;
 }
 
-/** So often the files themselves are looked at: for folders that report nothing, and for imports from elsewhere. */
-const lookEveryMs = 500;
-
-/** Some editors take a file away before they write it again. One that stays away for so long was deleted, which is told, too. */
-const goneMs = 400;
-const quietMs = 20;
+/**
+ * How often to poll the files, for directories that emit no events and for imports in other
+ * directories.
+ */
+const pollIntervalMs = 500;
 
 /**
- * Calls `saved` after each save of one file, or of one that it imports, once it has been quiet for `quietMs`.
- * The folder is watched, not the file: many editors save by renaming a new file over the old one. Network folders, those of
- * Windows in WSL, and computers that are out of watches report no changes, so the file is looked at as well, now and then.
+ * Some editors delete a file before rewriting it. A file that stays missing this long counts as
+ * deleted, which is also reported.
  */
-export function watchFile(path: string, saved: () => void): Watch {
-  let known = stampWithImports(path);
+const deletedAfterMs = 400;
+const debounceMs = 20;
+
+/**
+ * Calls `onSave` whenever a file or one of its imports is saved, debounced by `debounceMs`. It
+ * watches the directory, because many editors save by renaming a new file over the old one. It also
+ * polls, because no events arrive for network drives, Windows directories in WSL, or when the
+ * system has run out of file watchers.
+ */
+export function watchFile(path: string, onSave: () => void): Watch {
+  let lastFingerprint = fingerprintWithImports(path);
   let timer: NodeJS.Timeout | undefined;
-  const tell = () => {
-    const stamp = stampWithImports(path);
-    if (stamp === known) return;
-    known = stamp;
-    if (stamp !== '') saved();
-    else timer = setTimeout(() => stampWithImports(path) === '' && saved(), goneMs);
+  const notifyIfChanged = () => {
+    const fingerprint = fingerprintWithImports(path);
+    if (fingerprint === lastFingerprint) return;
+    lastFingerprint = fingerprint;
+    if (fingerprint !== '') onSave();
+    else timer = setTimeout(() => fingerprintWithImports(path) === '' && onSave(), deletedAfterMs);
   };
-  const wait = () => {
+  const debounce = () => {
     clearTimeout(timer);
-    timer = setTimeout(tell, quietMs);
+    timer = setTimeout(notifyIfChanged, debounceMs);
   };
-  const look = setInterval(() => stampWithImports(path) !== known && wait(), lookEveryMs);
+  const pollTimer = setInterval(
+    () => fingerprintWithImports(path) !== lastFingerprint && debounce(),
+    pollIntervalMs,
+  );
   const watcher = watch(dirname(path), { depth: 0, ignoreInitial: true });
-  watcher.on('all', (_, changed) => basename(changed) === basename(path) && wait());
+  watcher.on('all', (_, changed) => basename(changed) === basename(path) && debounce());
   return {
     ready: new Promise((resolve) => {
       watcher.once('ready', resolve);
-      // It looks at the file all the same.
+      // Polling still detects changes.
       watcher.on('error', () => resolve());
     }),
     stop: async () => {
       clearTimeout(timer);
-      clearInterval(look);
+      clearInterval(pollTimer);
       await watcher.close();
     },
   };

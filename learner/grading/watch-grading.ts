@@ -1,47 +1,53 @@
 import { type ResultRecord, wasCancelled } from '../../grader/index.ts';
-import { stampWithImports } from './stamp.ts';
+import { fingerprintWithImports } from './stamp.ts';
 import { type Watch, watchFile } from './watch-file.ts';
 
-/** What happens while a file is watched. */
+/** Callbacks for `watchGrading`. */
 export interface WatchListener {
-  /** A grading begins. */
+  /** Called when a grading starts. */
   started(): void;
-  /** A test has failed or run out of time, and the grading goes on. The record is for showing only. */
+  /**
+   * Called when a test fails or times out while grading is still running. The partial record is for
+   * display only.
+   */
   early?(early: ResultRecord): void;
-  /** A grading of the file as it is now on disk ended. */
+  /** Called with the verdict for the file's current contents. */
   graded(record: ResultRecord): void;
-  /** The type checker has remarks on the verdict told last; they come a moment later. */
+  /** Called shortly after `graded` if the type checker found errors. */
   typed(record: ResultRecord): void;
-  /** Grading itself failed; the watch goes on. */
+  /** Called if the grader itself failed. The watch continues. */
   failed(error: Error): void;
 }
 
-/** How a watched file is judged. */
-export interface WatchedWork {
+/** Grades and type-checks the watched file. */
+export interface WatchGrader {
   grade(signal: AbortSignal, onEarly: (early: ResultRecord) => void): Promise<ResultRecord>;
-  /** The same record with what the type checker says. */
+  /** Returns the record with type errors added. */
   withTypeErrors(record: ResultRecord): Promise<ResultRecord>;
 }
 
-/** Grades a file at once and after each save. A save during a grading cancels it; a stale verdict is never told. */
-export function watchGrading(path: string, work: WatchedWork, listener: WatchListener): Watch {
+/**
+ * Grades a file immediately and after each save. A save cancels any grading in progress, so stale
+ * verdicts are never reported.
+ */
+export function watchGrading(path: string, grader: WatchGrader, listener: WatchListener): Watch {
   let running = new AbortController();
-  let seen = '';
+  let gradedFingerprint = '';
 
   async function gradeNow(): Promise<void> {
     running.abort();
-    const own = new AbortController();
-    running = own;
-    const before = stampWithImports(path);
-    seen = before;
+    const controller = new AbortController();
+    running = controller;
+    const before = fingerprintWithImports(path);
+    gradedFingerprint = before;
     listener.started();
     try {
-      const record = await work.grade(own.signal, (early) => listener.early?.(early));
-      if (own.signal.aborted) return;
-      if (stampWithImports(path) !== before) return void gradeNow();
+      const record = await grader.grade(controller.signal, (early) => listener.early?.(early));
+      if (controller.signal.aborted) return;
+      if (fingerprintWithImports(path) !== before) return void gradeNow();
       listener.graded(record);
-      const typed = await work.withTypeErrors(record);
-      if (!own.signal.aborted && typed.typeErrors?.length) listener.typed(typed);
+      const withErrors = await grader.withTypeErrors(record);
+      if (!controller.signal.aborted && withErrors.typeErrors?.length) listener.typed(withErrors);
     } catch (error) {
       if (!wasCancelled(error)) listener.failed(error as Error);
     }
@@ -49,9 +55,9 @@ export function watchGrading(path: string, work: WatchedWork, listener: WatchLis
 
   const watch = watchFile(path, () => void gradeNow());
   void gradeNow();
-  // A save before the watch was ready was seen by nobody.
+  // The watcher misses saves that happen before it's ready.
   const ready = watch.ready.then(() => {
-    if (stampWithImports(path) !== seen) void gradeNow();
+    if (fingerprintWithImports(path) !== gradedFingerprint) void gradeNow();
   });
   return {
     ready,

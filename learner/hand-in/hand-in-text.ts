@@ -4,30 +4,30 @@ import type { ResultRecord } from '../../grader/index.ts';
 import { type Score, scoreAssignment, scoreText } from '../plan/assignment-standing.ts';
 import { words } from '../plan/wording.ts';
 
-/** An exercise that should be handed in; `record` is null where nobody has worked on it. */
+/** An exercise to submit. `record` is null if the learner hasn't started it. */
 export interface HandInPart {
   readonly exercise: Exercise;
   readonly record: ResultRecord | null;
 }
 
-/** What a hand-in is made of. */
-export interface HandInFacts {
+/** The information that goes into a submission's summary. */
+export interface HandInDetails {
   readonly assignment: Pick<Assignment, 'title' | 'dueMs' | 'count' | 'exercises'> | null;
-  /** Whose it is; empty where the learner has not said it. */
+  /** The submitter's name, or empty if they didn't give one. */
   readonly from: string;
   readonly parts: readonly HandInPart[];
   readonly now: Date;
   readonly courseVersion: string;
 }
 
-/** Says what is in a hand-in and what is missing, for its learner and for who opens it. */
+/** Summarizes what a submission contains and lacks, for both the learner and whoever opens it. */
 export function describeHandIn({
   assignment,
   from,
   parts,
   now,
   courseVersion,
-}: HandInFacts): string {
+}: HandInDetails): string {
   const width = Math.max(...parts.map(({ exercise }) => exercise.file.length));
   const due = assignment?.dueMs ?? null;
   const verdictOf = (id: string) =>
@@ -39,29 +39,31 @@ export function describeHandIn({
     '',
     ...parts.map(
       ({ exercise, record }) =>
-        `  ${exercise.file.padEnd(width)}  ${tell(record, scores?.exercises.get(exercise.id))}`,
+        `  ${exercise.file.padEnd(width)}  ${formatPartStatus(record, scores?.exercises.get(exercise.id))}`,
     ),
     '',
     ...(scores ? [`You have ${scoreText(scores)}. ${words.counts[assignment.count]}`] : []),
-    ...(due === null ? [] : [`Due ${tellTime(new Date(due))}.${tellLate(due, now)}`]),
-    `Created ${tellTime(now)} with course version ${courseVersion}. These points were calculated on your computer.`,
+    ...(due === null
+      ? []
+      : [`Due ${formatLocalTime(new Date(due))}.${formatLateWarning(due, now)}`]),
+    `Created ${formatLocalTime(now)} with course version ${courseVersion}. These points were calculated on your computer.`,
     '',
   ].join('\n');
 }
 
-function tell(record: ResultRecord | null, score: Score | undefined): string {
+function formatPartStatus(record: ResultRecord | null, score: Score | undefined): string {
   if (!record) return 'missing: not started';
   if (record.problem) return `included, but doesn't run: ${record.problem.message.split('\n')[0]}`;
   return scoreText(score ?? { earned: record.points, worth: record.maxPoints });
 }
 
-function tellLate(dueMs: number, now: Date): string {
+function formatLateWarning(dueMs: number, now: Date): string {
   return now.getTime() > dueMs ? ' The deadline has passed, so this may count as late.' : '';
 }
 
-/** In the time of this computer, with its name: `22 Dec 2026, 18:03 CET`. */
-function tellTime(time: Date): string {
-  const parts = { day: 'numeric', month: 'short', year: 'numeric' } as const;
-  const clock = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short' } as const;
-  return time.toLocaleString('en-GB', { ...parts, ...clock });
+/** Formats a time in the local time zone, such as `22 Dec 2026, 18:03 CET`. */
+function formatLocalTime(time: Date): string {
+  const dateOptions = { day: 'numeric', month: 'short', year: 'numeric' } as const;
+  const timeOptions = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short' } as const;
+  return time.toLocaleString('en-GB', { ...dateOptions, ...timeOptions });
 }

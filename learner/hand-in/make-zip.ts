@@ -5,17 +5,19 @@ import { ZipFile } from 'yazl';
 
 /** What goes into the archive. */
 export interface ZipContents {
-  /** The workspace. */
+  /** The workspace directory. */
   readonly root: string;
-  /** Relative to it, with `/`. */
+  /** Paths relative to `root`, with forward slashes. */
   readonly files: readonly string[];
-  /** A text of ours, by its name. */
+  /** Generated text files, as a map from name to content. */
   readonly notes: Readonly<Record<string, string>>;
   readonly now: Date;
 }
 
-/** Writes a zip archive; what was at `path` stays until it is whole. */
-export async function makeZip(
+/**
+ * Writes a zip archive. An existing file at `path` is only replaced once the archive is complete.
+ */
+export async function writeZip(
   path: string,
   { root, files, notes, now }: ZipContents,
 ): Promise<void> {
@@ -27,7 +29,7 @@ export async function makeZip(
     zip.addBuffer(readFileSync(join(root, file)), file, { mtime, mode: 0o644 });
   }
   zip.end();
-  const unfinished = `${path}.part`;
-  await pipeline(zip.outputStream, createWriteStream(unfinished));
-  renameSync(unfinished, path);
+  const partialPath = `${path}.part`;
+  await pipeline(zip.outputStream, createWriteStream(partialPath));
+  renameSync(partialPath, path);
 }

@@ -3,39 +3,48 @@ import { sum } from '../../platform/index.ts';
 import { exerciseProgress, type Progress } from '../progress/progress-state.ts';
 import { nextMilestone } from './milestones.ts';
 import {
-  assignedWay,
+  getAssignedPath,
+  getCorePath,
+  getRecommendedOrder,
   isDone,
   itemsOf,
   maxPoints,
   nextItem,
   type Outline,
   type OutlineItem,
-  shortWay,
-  wayThrough,
 } from './outline.ts';
 
-type ItemName = Pick<OutlineItem, 'kind' | 'id'>;
+type ItemRef = Pick<OutlineItem, 'kind' | 'id'>;
 
 /** A learner is on the core path until its last exercise passes, unless the current item is off it. */
-export function isOnShortWay(outline: Outline, progress: Progress): boolean {
+export function isOnCorePath(outline: Outline, progress: Progress): boolean {
   const items = itemsOf(outline);
-  if (items.some((item) => !item.heart && isSame(item, progress.current))) return false;
+  if (items.some((item) => !item.heart && isSameItem(item, progress.current))) return false;
   return items.some((item) => item.heart && item.kind === 'exercise' && !isDone(item, progress));
 }
 
-/** Do the map and the list show the whole course, and not only an assignment or the core path? */
+/**
+ * Returns whether the course map and list show everything, rather than only an assignment or the
+ * core path.
+ */
 export function showsAll(outline: Outline, progress: Progress): boolean {
-  return progress.showsAll === true || !hasOwnWay(outline, progress);
+  return progress.showsAll === true || !isOnFocusedPath(outline, progress);
 }
 
-/** Is the learner on a way that is less than the whole course? */
-export function hasOwnWay(outline: Outline, progress: Progress): boolean {
-  return assignedWay(outline).length > 0 || isOnShortWay(outline, progress);
+/**
+ * Returns whether the learner is following an assignment or the core path, rather than the whole
+ * course.
+ */
+export function isOnFocusedPath(outline: Outline, progress: Progress): boolean {
+  return getAssignedPath(outline).length > 0 || isOnCorePath(outline, progress);
 }
 
-/** How far the learner is on the core path, or in the whole course. The warm-up takes time, but builds nothing. */
-export function countWay(outline: Outline, progress: Progress, isShort: boolean) {
-  const items = isShort ? shortWay(outline) : itemsOf(outline);
+/**
+ * Measures progress on the core path or the whole course. The warm-up counts toward the time left,
+ * but not toward the parts built.
+ */
+export function measurePathProgress(outline: Outline, progress: Progress, corePathOnly: boolean) {
+  const items = corePathOnly ? getCorePath(outline) : itemsOf(outline);
   const parts = items.filter(
     (item) => item.kind === 'exercise' && item.exercise.component !== warmUpId,
   );
@@ -44,66 +53,76 @@ export function countWay(outline: Outline, progress: Progress, isShort: boolean)
 }
 
 /** Summarizes the learner's progress: `Core path: 2 of 8 built, about 5 h left.`, then a line on the next milestone. */
-export function wayText(outline: Outline, progress: Progress): string {
-  const isShort = isOnShortWay(outline, progress);
-  const { built, parts, minutes } = countWay(outline, progress, isShort);
-  const left = minutes > 0 ? `, about ${durationText(minutes)} left` : '';
-  const total = `${isShort ? 'Core path' : 'Full course'}: ${built} of ${parts} built${left}.`;
-  const milestone = isShort && nextMilestone(outline, progress);
+export function formatPathProgress(outline: Outline, progress: Progress): string {
+  const corePathOnly = isOnCorePath(outline, progress);
+  const { built, parts, minutes } = measurePathProgress(outline, progress, corePathOnly);
+  const left = minutes > 0 ? `, about ${formatMinutes(minutes)} left` : '';
+  const total = `${corePathOnly ? 'Core path' : 'Full course'}: ${built} of ${parts} built${left}.`;
+  const milestone = corePathOnly && nextMilestone(outline, progress);
   if (!milestone) return total;
-  const time = durationText(minutesLeft(milestone.items, progress));
+  const time = formatMinutes(minutesLeft(milestone.items, progress));
   return `${total}\nNext milestone: ${milestone.title}, about ${time} to go.`;
 }
 
-/** Is this what the learner worked on last, and is it done? */
+/** Returns whether the item is the one that the learner last worked on, and is done. */
 export function isJustFinished(item: OutlineItem, progress: Progress): boolean {
-  return isSame(item, progress.current) && isDone(item, progress);
+  return isSameItem(item, progress.current) && isDone(item, progress);
 }
 
 /**
- * What is called "Next" behind an item. Behind the one that was just finished, it is what the course goes on with. A
- * learner who only looks around gets the neighbor, unless that leads away from an assignment.
+ * Returns the item to offer as "Next" after `from`. If the learner just finished it, that's the
+ * recommended next item. If they're only browsing, it's the adjacent one, unless that would lead
+ * out of an assignment.
  */
 export function itemAfter(
   outline: Outline,
   progress: Progress,
-  here: ItemName,
+  from: ItemRef,
 ): OutlineItem | undefined {
-  const way = wayThrough(outline);
-  const at = way.findIndex((item) => isSame(item, here));
-  if (at < 0) return undefined;
-  const assigned = assignedWay(outline);
-  const leavesAssignment = assigned.length > 0 && at + 1 >= assigned.length;
-  const goesOn =
-    isJustFinished(way[at]!, progress) || (leavesAssignment && isDone(way[at]!, progress));
-  return (goesOn && nextItem(outline, progress)) || way[at + 1];
+  const order = getRecommendedOrder(outline);
+  const index = order.findIndex((item) => isSameItem(item, from));
+  if (index < 0) return undefined;
+  const assigned = getAssignedPath(outline);
+  const leavesAssignment = assigned.length > 0 && index + 1 >= assigned.length;
+  const useRecommended =
+    isJustFinished(order[index]!, progress) ||
+    (leavesAssignment && isDone(order[index]!, progress));
+  return (useRecommended && nextItem(outline, progress)) || order[index + 1];
 }
 
-/** What is next at the place that was open last; nothing while its lesson or exercise is not done. */
-export function nextFromPlace(outline: Outline, progress: Progress): OutlineItem | undefined {
+/**
+ * Returns what follows the screen that was last open, or undefined if its lesson or exercise isn't
+ * done.
+ */
+export function nextFromLastScreen(outline: Outline, progress: Progress): OutlineItem | undefined {
   const { screen, id } = progress.place;
   const open = itemsOf(outline).find((item) => item.kind === screen && item.id === id);
   if (!open) return nextItem(outline, progress);
   return isDone(open, progress) ? itemAfter(outline, progress, open) : undefined;
 }
 
-function isSame(item: ItemName, other: ItemName | null): boolean {
+function isSameItem(item: ItemRef, other: ItemRef | null): boolean {
   return item.kind === other?.kind && item.id === other.id;
 }
 
-/** Minutes that the rest of some items is expected to take; of an exercise that has points already, a part. */
+/**
+ * Estimates the minutes needed to finish the items. An exercise with partial points counts
+ * proportionally.
+ */
 export function minutesLeft(items: readonly OutlineItem[], progress: Progress): number {
-  return sum(items.filter((item) => !isDone(item, progress)).map((item) => restOf(item, progress)));
+  return sum(
+    items.filter((item) => !isDone(item, progress)).map((item) => remainingMinutes(item, progress)),
+  );
 }
 
-function restOf(item: OutlineItem, progress: Progress): number {
+function remainingMinutes(item: OutlineItem, progress: Progress): number {
   if (item.kind === 'lesson') return item.lesson.minutes;
   const { bestPoints } = exerciseProgress(progress, item.id);
   return Math.ceil(item.exercise.minutes * (1 - bestPoints / maxPoints(item.exercise)));
 }
 
-/** `40 min`, `3 h 20`, `21 h`: the longer, the rounder. */
-export function durationText(minutes: number): string {
+/** Formats a duration as `40 min`, `3 h 20` or `21 h`, rounding longer ones more coarsely. */
+export function formatMinutes(minutes: number): string {
   if (minutes < 60) return `${minutes} min`;
   const hours = Math.floor(minutes / 60);
   const rest = 10 * Math.floor((minutes % 60) / 10);

@@ -5,8 +5,8 @@ import { lex } from '../../content/index.ts';
 import { publicFiles } from '../../exercises/index.ts';
 import type { OutlineItem } from './outline.ts';
 
-/** What people read on a way through the course: its lessons, and what its exercises ask for. */
-export function listWayTexts(
+/** Returns the Markdown that a learner reads along a path: its lessons and exercise briefs. */
+export function listPathTexts(
   items: readonly OutlineItem[],
   lessons: readonly Lesson[],
 ): CourseText[] {

@@ -9,11 +9,11 @@ import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import { originalLanguage } from '../../text/index.ts';
 import { buildOutline, type Outline } from './outline.ts';
 
-/** What the course has: its exercises, and everything in teaching order. */
+/** The course's exercise catalog, and its lessons and exercises in teaching order. */
 export interface CourseOutline {
   readonly catalog: readonly Exercise[];
   readonly outline: Outline;
-  /** Of the language that was asked for; English has none. */
+  /** The wording of the requested language. Undefined for English. */
   readonly wording?: Wording | undefined;
 }
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { markLessonRead, noProgress, recordGrading } from '../progress/progress-state.ts';
-import { minutesLeft, wayText } from './active-path.ts';
+import { formatPathProgress, minutesLeft } from './active-path.ts';
 import { courseOutline } from './course-outline.ts';
 import { announceMilestone, listMilestones, nextMilestone } from './milestones.ts';
-import { shortWay } from './outline.ts';
+import { getCorePath } from './outline.ts';
 
 const { outline } = await courseOutline(courseRoot);
 const milestones = listMilestones(outline);
@@ -18,7 +18,7 @@ const pass = (...ids: string[]) =>
   );
 
 it('puts every item of the core path in exactly one milestone', () => {
-  expect(milestones.flatMap(({ items }) => items)).toEqual(shortWay(outline));
+  expect(milestones.flatMap(({ items }) => items)).toEqual(getCorePath(outline));
 });
 
 it('keeps the first milestone short enough for one evening', () => {
@@ -36,7 +36,7 @@ it('follows a learner who jumps ahead', () => {
 });
 
 it('has no next milestone at the end of the core path', () => {
-  const exercises = shortWay(outline).filter(({ kind }) => kind === 'exercise');
+  const exercises = getCorePath(outline).filter(({ kind }) => kind === 'exercise');
   expect(nextMilestone(outline, pass(...exercises.map(({ id }) => id)))).toBeUndefined();
 });
 
@@ -50,5 +50,7 @@ it('announces a milestone at its last exercise, and only when it is reached', ()
 });
 
 it('names the next milestone in the progress summary', () => {
-  expect(wayText(outline, noProgress)).toMatch(/^Next milestone: Schedule a Pod, about 1 h/m);
+  expect(formatPathProgress(outline, noProgress)).toMatch(
+    /^Next milestone: Schedule a Pod, about 1 h/m,
+  );
 });

@@ -1,9 +1,9 @@
 import type { Progress } from '../progress/progress-state.ts';
-import { isDone, nextItem, type Outline, type OutlineItem, shortWay } from './outline.ts';
+import { getCorePath, isDone, nextItem, type Outline, type OutlineItem } from './outline.ts';
 
-/** A stretch of the core path that ends with something working. */
+/** A section of the core path that ends with something working. */
 export interface Milestone {
-  /** Counted from 1. */
+  /** 1-based. */
   readonly number: number;
   readonly title: string;
   readonly items: readonly OutlineItem[];
@@ -11,7 +11,7 @@ export interface Milestone {
 
 /** Splits the core path after each exercise that names a milestone. The last milestone takes whatever is left. */
 export function listMilestones(outline: Outline): Milestone[] {
-  const path = shortWay(outline);
+  const path = getCorePath(outline);
   const ends = path.flatMap((item, index) =>
     item.kind === 'exercise' && item.exercise.milestone
       ? [{ title: item.exercise.milestone, end: index + 1 }]
@@ -32,21 +32,24 @@ export function isMilestoneReached(
   return items.every((item) => item.kind === 'lesson' || isDone(item, progress));
 }
 
-/** The milestone that the learner is working toward; undefined once all are reached. */
+/** Returns the milestone that the learner is working toward, or undefined once all are reached. */
 export function nextMilestone(outline: Outline, progress: Progress): Milestone | undefined {
-  const open = listMilestones(outline).filter((each) => !isMilestoneReached(each, progress));
+  const unreached = listMilestones(outline).filter((each) => !isMilestoneReached(each, progress));
   const next = nextItem(outline, progress);
-  return open.find(({ items }) => next && items.includes(next)) ?? open[0];
+  return unreached.find(({ items }) => next && items.includes(next)) ?? unreached[0];
 }
 
-/** Announces the milestone that ends with this exercise; undefined if there is none, or it isn't reached yet. */
+/**
+ * Returns the announcement for the milestone that ends with this exercise, or undefined if there is
+ * none or it isn't reached yet.
+ */
 export function announceMilestone(
   outline: Outline,
   progress: Progress,
   exercise: string,
 ): string | undefined {
   const all = listMilestones(outline);
-  const own = all.find(({ items }) => items.at(-1)?.id === exercise);
-  if (!own || !isMilestoneReached(own, progress)) return undefined;
-  return `Milestone ${own.number} of ${all.length} reached: ${own.title}.`;
+  const milestone = all.find(({ items }) => items.at(-1)?.id === exercise);
+  if (!milestone || !isMilestoneReached(milestone, progress)) return undefined;
+  return `Milestone ${milestone.number} of ${all.length} reached: ${milestone.title}.`;
 }

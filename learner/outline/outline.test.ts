@@ -13,13 +13,13 @@ import { courseOutline } from './course-outline.ts';
 import {
   buildOutline,
   currentExercise,
+  findOrphanedExercises,
+  findUnknownSimulations,
+  getCorePath,
+  getRecommendedOrder,
   itemsOf,
   nextItem,
   type OutlineItem,
-  shortWay,
-  strayExercises,
-  straySimulations,
-  wayThrough,
 } from './outline.ts';
 
 const lesson = (id: string) => ({ id, component: id.split('/')[0] }) as LessonHead;
@@ -60,7 +60,7 @@ describe('the outline', () => {
     const stray = exercise('etcd/lease', 'etcd/lease', 5);
     const all = [...exercises, stray];
     expect(itemsOf(buildOutline(lessons, all)).map(describeItem)[4]).toBe('exercise etcd/lease');
-    expect(strayExercises(lessons, all)).toEqual([stray]);
+    expect(findOrphanedExercises(lessons, all)).toEqual([stray]);
   });
 
   it('tells authors of a simulation that no exercise has', () => {
@@ -71,7 +71,7 @@ describe('the outline', () => {
       { ...exercises[1]!, simulation: 'etcd/watch' },
     ];
     const wrong = makeLesson('etcd/watch', 'proxy/rules');
-    expect(straySimulations([makeLesson('etcd/watch'), wrong], halves)).toEqual([
+    expect(findUnknownSimulations([makeLesson('etcd/watch'), wrong], halves)).toEqual([
       { lesson: wrong, name: 'proxy/rules' },
     ]);
   });
@@ -128,7 +128,7 @@ describe('the core path', () => {
   const next = (progress: Progress) => describeItem(nextItem(course, progress));
 
   it('has the lessons of its exercises, and comes before the rest', () => {
-    expect(wayThrough(course).map(describeItem)).toEqual([
+    expect(getRecommendedOrder(course).map(describeItem)).toEqual([
       ...inOrder.slice(4),
       ...inOrder.slice(0, 4),
     ]);
@@ -145,7 +145,7 @@ describe('the core path', () => {
       { ...cache, heart: true, heartOrder: 20 },
       { ...watch, heart: true },
     ]);
-    expect(shortWay(own).map(describeItem)).toEqual([
+    expect(getCorePath(own).map(describeItem)).toEqual([
       'lesson proxy/rules',
       'exercise proxy/rules',
       'lesson etcd/watch',
@@ -157,7 +157,7 @@ describe('the core path', () => {
 
   it('has the order of the whole course if no exercise names a place', () => {
     const starred = exercises.map((each) => ({ ...each, heart: true }));
-    expect(shortWay(buildOutline(lessons, starred)).map(describeItem)).toEqual(inOrder.slice(1));
+    expect(getCorePath(buildOutline(lessons, starred)).map(describeItem)).toEqual(inOrder.slice(1));
   });
 
   it('waits for something else that was begun, and then goes on', () => {

@@ -9,18 +9,18 @@ import { exerciseProgress, hasPassed, isRead, type Progress } from '../progress/
 /** The whole course in teaching order. */
 export interface Outline {
   readonly components: readonly OutlineComponent[];
-  /** What the learner's teacher asks for; absent without an assignment.json in the workspace. */
-  readonly assignment?: Assigned;
-  /** Why that file cannot be used. */
-  readonly assignmentTrouble?: string;
+  /** The teacher's assignment. Absent if the workspace has no assignment.json. */
+  readonly assignment?: ResolvedAssignment;
+  /** Explains why assignment.json is invalid. */
+  readonly assignmentError?: string;
 }
 
-/** An assignment as a learner follows it. */
-export interface Assigned extends Assignment {
-  /** Its lessons and exercises in the order of work. */
+/** An assignment, resolved against the outline and the current date. */
+export interface ResolvedAssignment extends Assignment {
+  /** Its lessons and exercises in working order. */
   readonly items: readonly OutlineItem[];
-  /** Does "Next" follow it? Not once it is too late to hand it in. */
-  readonly leads: boolean;
+  /** Whether "Next" follows this assignment. False once it's too late to submit. */
+  readonly isActive: boolean;
   readonly isPastDue: boolean;
 }
 
@@ -35,7 +35,7 @@ export type OutlineItem = LessonItem | ExerciseItem;
 export interface LessonItem {
   readonly kind: 'lesson';
   readonly id: string;
-  /** Is it on the core path? It is if one of its exercises is. */
+  /** Whether the lesson is on the core path, which it is if any of its exercises is. */
   readonly heart: boolean;
   readonly lesson: LessonHead;
 }
@@ -43,38 +43,41 @@ export interface LessonItem {
 export interface ExerciseItem {
   readonly kind: 'exercise';
   readonly id: string;
-  /** Is it on the core path? */
+  /** Whether the exercise is on the core path. */
   readonly heart: boolean;
   readonly exercise: Exercise;
 }
 
 /**
- * Puts lessons and exercises in one order: each lesson, then the exercises of its component that name it. An exercise whose
- * lesson is elsewhere, as the warm-up's, stands at the end of its own component. Empty components are left out.
+ * Orders the course: each lesson, then the exercises of the same component that refer to it. An
+ * exercise whose lesson is in another component, like the warm-up, goes at the end of its own
+ * component. Empty components are omitted.
  */
 export function buildOutline(
   lessons: readonly LessonHead[],
   exercises: readonly Exercise[],
 ): Outline {
-  const home = new Map(lessons.map(({ id, component }) => [id, component]));
+  const componentByLesson = new Map(lessons.map(({ id, component }) => [id, component]));
   const inOrder = [...exercises].sort((a, b) => a.order - b.order);
-  const inHeart = new Set(exercises.filter(({ heart }) => heart).map(({ lesson }) => lesson));
-  const parts = components.map(({ id, title }) => ({
+  const corePathLessons = new Set(
+    exercises.filter(({ heart }) => heart).map(({ lesson }) => lesson),
+  );
+  const outlineComponents = components.map(({ id, title }) => ({
     id,
     title,
     items: [
       ...lessons
         .filter(({ component }) => component === id)
         .flatMap((lesson) => [
-          lessonItem(lesson, inHeart.has(lesson.id)),
+          lessonItem(lesson, corePathLessons.has(lesson.id)),
           ...itemsFor(lesson, inOrder),
         ]),
       ...inOrder
-        .filter(({ component, lesson }) => component === id && home.get(lesson) !== id)
+        .filter(({ component, lesson }) => component === id && componentByLesson.get(lesson) !== id)
         .map(exerciseItem),
     ],
   }));
-  return { components: parts.filter(({ items }) => items.length > 0) };
+  return { components: outlineComponents.filter(({ items }) => items.length > 0) };
 }
 
 export function titleOf(item: OutlineItem): string {
@@ -85,53 +88,58 @@ export function minutesOf(item: OutlineItem): number {
   return item.kind === 'lesson' ? item.lesson.minutes : item.exercise.minutes;
 }
 
-/** Every item of the course, in order. */
+/** Returns every item of the course, in order. */
 export function itemsOf(outline: Outline): OutlineItem[] {
   return outline.components.flatMap(({ items }) => items);
 }
 
-/** The items with a ★, in their own order: by `heartOrder`, and a lesson at the place of its first exercise. */
-export function shortWay(outline: Outline): OutlineItem[] {
+/**
+ * Returns the core path (the items marked ★), sorted by `heartOrder`. A lesson takes the position
+ * of its first exercise.
+ */
+export function getCorePath(outline: Outline): OutlineItem[] {
   const items = itemsOf(outline).filter(({ heart }) => heart);
   const exercises = items.filter(isExercise).map(({ exercise }) => exercise);
-  const placeOf = ({ kind, id }: OutlineItem): number =>
+  const rankOf = ({ kind, id }: OutlineItem): number =>
     Math.min(
       ...exercises
         .filter((exercise) => (kind === 'lesson' ? exercise.lesson : exercise.id) === id)
         .map(({ heartOrder }) => heartOrder ?? Number.MAX_SAFE_INTEGER),
     );
-  return items.sort((a, b) => placeOf(a) - placeOf(b));
+  return items.sort((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** Every item in the order in which the course offers them: an assignment, then the core path, then the rest. */
-export function wayThrough(outline: Outline): OutlineItem[] {
-  return [...new Set([...assignedWay(outline), ...shortWay(outline), ...itemsOf(outline)])];
+/** Returns every item in recommended order: the assignment, then the core path, then the rest. */
+export function getRecommendedOrder(outline: Outline): OutlineItem[] {
+  return [...new Set([...getAssignedPath(outline), ...getCorePath(outline), ...itemsOf(outline)])];
 }
 
-/** The items of the assignment that leads the way; none without one. */
-export function assignedWay({ assignment }: Outline): readonly OutlineItem[] {
-  return assignment?.leads ? assignment.items : [];
+/** Returns the items of the active assignment, or an empty array if there is none. */
+export function getAssignedPath({ assignment }: Outline): readonly OutlineItem[] {
+  return assignment?.isActive ? assignment.items : [];
 }
 
-/** What is still to do of an assignment. A class grades the file as it is now, so an earlier pass is not enough. */
-export function listLeft({ items }: Assigned, progress: Progress): OutlineItem[] {
+/**
+ * Returns an assignment's unfinished items. A class grades the file as it is now, so an earlier
+ * pass doesn't count.
+ */
+export function listUnfinished({ items }: ResolvedAssignment, progress: Progress): OutlineItem[] {
   return items.filter(({ kind, id }) =>
     kind === 'lesson' ? !isRead(progress, id) : exerciseProgress(progress, id).status !== 'passed',
   );
 }
 
-/** The items that the cluster is built with: all but the warm-up. */
+/** Returns the items that build the cluster, which is everything except the warm-up. */
 export function clusterItems(outline: Outline): OutlineItem[] {
   return outline.components.flatMap(({ id, items }) => (id === warmUpId ? [] : items));
 }
 
-/** All points that an exercise can give. */
 export function maxPoints({ points }: Pick<Exercise, 'points'>): number {
   return sum(Object.values(points));
 }
 
-/** Exercises that name a lesson, or stand in a component, that is not there: an author's mistake. */
-export function strayExercises(
+/** Finds exercises that refer to an unknown lesson or component, which is an authoring error. */
+export function findOrphanedExercises(
   lessons: readonly LessonHead[],
   exercises: readonly Exercise[],
 ): Exercise[] {
@@ -141,8 +149,8 @@ export function strayExercises(
   );
 }
 
-/** Simulations that a lesson names and neither an exercise nor the course itself has: an author's mistake. */
-export function straySimulations(
+/** Finds simulations that a lesson refers to but that don't exist, which is an authoring error. */
+export function findUnknownSimulations(
   lessons: readonly Lesson[],
   exercises: readonly Exercise[],
 ): { readonly lesson: Lesson; readonly name: string }[] {
@@ -154,64 +162,80 @@ export function straySimulations(
   );
 }
 
-/** Is there nothing more to do about it? A lesson read, an exercise passed at least once. */
+/** Returns whether a lesson has been read, or an exercise has passed at least once. */
 export function isDone(item: OutlineItem, progress: Progress): boolean {
   return item.kind === 'lesson' ? isRead(progress, item.id) : hasPassed(progress, item.id);
 }
 
 /**
- * What to do next. What is left of an assignment comes before all else, from the current item on.
+ * Returns the recommended next item, or undefined if everything is done. Unfinished assignment
+ * items come first, starting from the current item.
  *
- * Otherwise, something that was begun comes first: the current item or, after a lesson, its exercise. Then comes the
- * core path, then the rest, each from the current item on and from its start again behind its end. Undefined when all is done.
+ * Next is work in progress: the current item or, after a lesson, its exercise. Then comes the core
+ * path, and then the rest, each starting from the current item and wrapping around.
  *
- * The current item is what the learner last worked on: a lesson that was read to its end, or an exercise whose file was edited
- * or graded. Something that was only opened, for example from the search, does not become current.
+ * The current item is what the learner last worked on: a lesson that was read to the end, or an
+ * exercise whose file was edited or graded. Merely opening an item, from the search for example,
+ * doesn't make it current.
  */
 export function nextItem(outline: Outline, progress: Progress): OutlineItem | undefined {
-  return listAssignedNext(outline, progress)[0] ?? chooseNext(wayThrough(outline), progress);
+  return (
+    listAssignedNext(outline, progress)[0] ?? chooseNext(getRecommendedOrder(outline), progress)
+  );
 }
 
-/** The exercise that a command without a name means: chosen as `nextItem` is, lessons left out. One that is in work stays meant. */
+/**
+ * Returns the default exercise for a command that names none. It's chosen like `nextItem`, ignoring
+ * lessons, except that an exercise in progress takes priority.
+ */
 export function currentExercise(outline: Outline, progress: Progress): Exercise | undefined {
-  const own = chooseNext(wayThrough(outline), progress, isExercise);
-  if (own && progress.current?.kind === 'exercise' && isBegun(own, progress.current))
-    return own.exercise;
-  return (listAssignedNext(outline, progress).find(isExercise) ?? own)?.exercise;
+  const candidate = chooseNext(getRecommendedOrder(outline), progress, isExercise);
+  if (
+    candidate &&
+    progress.current?.kind === 'exercise' &&
+    isInProgress(candidate, progress.current)
+  )
+    return candidate.exercise;
+  return (listAssignedNext(outline, progress).find(isExercise) ?? candidate)?.exercise;
 }
 
 function listAssignedNext({ assignment }: Outline, progress: Progress): OutlineItem[] {
-  if (!assignment?.leads) return [];
-  const left = listLeft(assignment, progress);
-  return fromCurrent(assignment.items, progress.current).filter((item) => left.includes(item));
+  if (!assignment?.isActive) return [];
+  const unfinished = listUnfinished(assignment, progress);
+  return rotateToCurrent(assignment.items, progress.current).filter((item) =>
+    unfinished.includes(item),
+  );
 }
 
 function chooseNext<Item extends OutlineItem = OutlineItem>(
-  way: readonly OutlineItem[],
+  order: readonly OutlineItem[],
   progress: Progress,
   isWanted: (item: OutlineItem) => item is Item = (item): item is Item => true,
 ): Item | undefined {
   const { current } = progress;
-  const open = fromCurrent(way, current)
+  const pending = rotateToCurrent(order, current)
     .filter(isWanted)
     .filter((item) => !isDone(item, progress));
-  const [first] = open;
-  if (first && isBegun(first, current)) return first;
-  return open.find(({ heart }) => heart) ?? first;
+  const [first] = pending;
+  if (first && isInProgress(first, current)) return first;
+  return pending.find(({ heart }) => heart) ?? first;
 }
 
 function isExercise(item: OutlineItem): item is ExerciseItem {
   return item.kind === 'exercise';
 }
 
-function isBegun(item: OutlineItem, current: Progress['current']): boolean {
+function isInProgress(item: OutlineItem, current: Progress['current']): boolean {
   if (item.kind === current?.kind) return item.id === current.id;
   return item.kind === 'exercise' && item.exercise.lesson === current?.id;
 }
 
-function fromCurrent(items: readonly OutlineItem[], current: Progress['current']): OutlineItem[] {
-  const found = items.findIndex(({ kind, id }) => kind === current?.kind && id === current.id);
-  const start = Math.max(0, found);
+function rotateToCurrent(
+  items: readonly OutlineItem[],
+  current: Progress['current'],
+): OutlineItem[] {
+  const index = items.findIndex(({ kind, id }) => kind === current?.kind && id === current.id);
+  const start = Math.max(0, index);
   return [...items.slice(start), ...items.slice(0, start)];
 }
 

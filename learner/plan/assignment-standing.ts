@@ -1,8 +1,8 @@
 import { type Assignment, roundPoints } from '../../classroom/index.ts';
 import { type ResultRecord, scoreFraction } from '../../grader/index.ts';
 import { sum } from '../../platform/index.ts';
-import { durationText, minutesLeft } from '../outline/active-path.ts';
-import { type Assigned, listLeft, type Outline } from '../outline/outline.ts';
+import { formatMinutes, minutesLeft } from '../outline/active-path.ts';
+import { listUnfinished, type Outline, type ResolvedAssignment } from '../outline/outline.ts';
 import type { Progress } from '../progress/progress-state.ts';
 import { words } from './wording.ts';
 
@@ -42,9 +42,12 @@ export function scoreRecord(outline: Outline, record: ResultRecord): Score {
 }
 
 /** The assignment that leads the way, if it has this exercise. Its points then replace those of the tests. */
-export function findAssignmentOf({ assignment }: Outline, id: string): Assigned | undefined {
+export function findAssignmentOf(
+  { assignment }: Outline,
+  id: string,
+): ResolvedAssignment | undefined {
   const isAssigned =
-    assignment?.leads && assignment.exercises.some(({ exercise }) => exercise.id === id);
+    assignment?.isActive && assignment.exercises.some(({ exercise }) => exercise.id === id);
   return isAssigned ? assignment : undefined;
 }
 
@@ -53,7 +56,7 @@ export function scoreText({ earned, worth }: Score): string {
 }
 
 /** `due Sun 17 Jan, 23:59 CET`, in the time of this computer; empty without a deadline. A past one has its year. */
-export function dueText({ dueMs, isPastDue }: Assigned): string {
+export function dueText({ dueMs, isPastDue }: ResolvedAssignment): string {
   if (dueMs === null) return '';
   const day = { weekday: 'short', day: 'numeric', month: 'short' } as const;
   const clock = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short' } as const;
@@ -63,26 +66,26 @@ export function dueText({ dueMs, isPastDue }: Assigned): string {
 
 /** Do all exercises of an assignment pass that can still be handed in? Lessons that are not read do not hold it up. */
 export function isReadyToHandIn({ assignment }: Outline, progress: Progress): boolean {
-  if (!assignment?.leads) return false;
-  return listLeft(assignment, progress).every(({ kind }) => kind !== 'exercise');
+  if (!assignment?.isActive) return false;
+  return listUnfinished(assignment, progress).every(({ kind }) => kind !== 'exercise');
 }
 
 /** What is left of the assignment, or what to do with it, as a sentence. */
-export function leftText(assignment: Assigned, progress: Progress): string {
-  if (!assignment.leads) return words.over;
-  const left = listLeft(assignment, progress);
+export function leftText(assignment: ResolvedAssignment, progress: Progress): string {
+  if (!assignment.isActive) return words.over;
+  const left = listUnfinished(assignment, progress);
   const exercises = left.filter(({ kind }) => kind === 'exercise').length;
   if (exercises === 0) return words.handIn;
-  return words.left(exercises, durationText(Math.max(1, minutesLeft(left, progress))));
+  return words.left(exercises, formatMinutes(Math.max(1, minutesLeft(left, progress))));
 }
 
 /** The assignment with its deadline, its points and what is left; or why it is not used. Empty without one. */
 export function assignmentLines(
-  { assignment, assignmentTrouble }: Outline,
+  { assignment, assignmentError }: Outline,
   progress: Progress,
   verdictOf: VerdictOf,
 ): string[] {
-  if (!assignment) return assignmentTrouble ? [assignmentTrouble] : [];
+  if (!assignment) return assignmentError ? [assignmentError] : [];
   const score = scoreText(scoreAssignment(assignment, verdictOf));
   return [
     [words.title(assignment.title), dueText(assignment)].filter(Boolean).join(', '),

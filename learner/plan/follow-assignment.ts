@@ -27,8 +27,8 @@ export async function followAssignment(course: CourseOutline, dir: string): Prom
     return { ...course, outline: assign(course.outline, assignment, Date.now()) };
   } catch (error) {
     if (!(error instanceof ClassInputError)) throw error;
-    const assignmentTrouble = words.broken(error.message.replace(`${path}: `, ''));
-    return { ...course, outline: { ...course.outline, assignmentTrouble } };
+    const assignmentError = words.broken(error.message.replace(`${path}: `, ''));
+    return { ...course, outline: { ...course.outline, assignmentError } };
   }
 }
 
@@ -38,6 +38,6 @@ export function assign(outline: Outline, assignment: Assignment, nowMs: number):
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const items = listAssignedItems(outline, { lessons, exercises });
   const lateDays = dueMs === null ? 0 : (nowMs - dueMs) / dayMs;
-  const leads = items.length > 0 && lateDays <= (late?.closesAfterDays ?? daysForLateWork);
-  return { ...outline, assignment: { ...assignment, items, leads, isPastDue: lateDays > 0 } };
+  const isActive = items.length > 0 && lateDays <= (late?.closesAfterDays ?? daysForLateWork);
+  return { ...outline, assignment: { ...assignment, items, isActive, isPastDue: lateDays > 0 } };
 }

@@ -7,7 +7,7 @@ import { readGlossary } from '../../content/glossary.ts';
 import { readLessons } from '../../content/lessons.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { listWayTexts } from '../outline/core-path-texts.ts';
+import { listPathTexts } from '../outline/core-path-texts.ts';
 import { buildOutline } from '../outline/outline.ts';
 import { listDueDays } from './due-days.ts';
 import { estimateHours, readPlan } from './plan.ts';
@@ -32,7 +32,7 @@ it('no exercise and no term is needed before it was taught', () => {
     expect(exercises.slice(0, at).map(({ id }) => id)).toEqual(
       expect.arrayContaining([...exercise.needs]),
     );
-  expect(findEarlyTerms(listWayTexts(way, lessons), readGlossary(courseRoot))).toEqual([]);
+  expect(findEarlyTerms(listPathTexts(way, lessons), readGlossary(courseRoot))).toEqual([]);
 });
 
 it('each goal has one week: that of the last lesson that it needs', () => {

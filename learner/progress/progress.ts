@@ -1,7 +1,7 @@
 import { copyFileSync, readFileSync, renameSync } from 'node:fs';
-import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
+import { unlessMissing, withDiskErrors } from '../disk/disk-trouble.ts';
 import { withLock } from '../disk/lock.ts';
-import { replaceOwnFile } from '../disk/replace-file.ts';
+import { replaceManagedFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
 import { mirrorState } from '../state-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
@@ -34,9 +34,9 @@ export function openProgress(workspace: Workspace): ProgressFile {
     notice = notice ? `${notice}\n${text}` : text;
   };
   return {
-    read: () => onDisk(files.dir, () => readProgress(files, tell)),
+    read: () => withDiskErrors(files.dir, () => readProgress(files, tell)),
     update: (change) =>
-      onDisk(files.dir, () => withLock(files.lock, () => update(files, change, tell))),
+      withDiskErrors(files.dir, () => withLock(files.lock, () => update(files, change, tell))),
     takeNotice: () => {
       const taken = notice;
       notice = null;
@@ -47,7 +47,7 @@ export function openProgress(workspace: Workspace): ProgressFile {
 
 /** The progress if its file is good. Nothing is repaired, because nobody would be told. Throws UsageError as `read` does. */
 export function peekProgress({ dir }: Workspace): Progress | undefined {
-  const found = onDisk(dir, () => readState(statePath(dir, 'progress.json')));
+  const found = withDiskErrors(dir, () => readState(statePath(dir, 'progress.json')));
   return found === 'missing' || 'broken' in found ? undefined : found;
 }
 
@@ -73,7 +73,7 @@ function update(files: Files, change: (progress: Progress) => Progress, tell: Te
   const after = change(before);
   if (after === before) return before;
   keepBackup(files);
-  replaceOwnFile(files.path, progressText(after));
+  replaceManagedFile(files.path, progressText(after));
   mirrorState(files.dir, 'progress.json');
   return after;
 }
@@ -99,7 +99,7 @@ function fromBackup({ path, backup }: Files, tell: Tell): Progress {
     return noProgress;
   }
   tell('Restored your progress from a backup. Your most recent step may be missing.');
-  replaceOwnFile(path, progressText(found));
+  replaceManagedFile(path, progressText(found));
   return found;
 }
 

@@ -2,17 +2,19 @@ import { accessSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
 import { type ResultRecord, withCurrentGroups } from '../../grader/index.ts';
-import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
-import { makeFolder, ownerAt } from '../disk/owner.ts';
+import { unlessMissing, withDiskErrors } from '../disk/disk-trouble.ts';
+import { ensureOwnedDir, getOwnerForNewFile } from '../disk/owner.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 
 /** Keeps an exercise's last result record, so that its screen can show it when the learner comes back. */
 export function keepVerdict(workspace: Workspace, record: ResultRecord): void {
   const path = verdictPath(workspace, record.exercise);
-  onDisk(workspace.dir, () => {
+  withDiskErrors(workspace.dir, () => {
     accessSync(statePath(workspace.dir));
-    makeFolder(dirname(path));
-    writeFileAtomic.sync(path, `${JSON.stringify(record, null, 2)}\n`, { chown: ownerAt(path) });
+    ensureOwnedDir(dirname(path));
+    writeFileAtomic.sync(path, `${JSON.stringify(record, null, 2)}\n`, {
+      chown: getOwnerForNewFile(path),
+    });
   });
 }
 

@@ -8,9 +8,9 @@ import {
   refreshWorkspace,
   type WorkspaceExercise,
 } from '../create-workspace.ts';
-import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
+import { unlessMissing, withDiskErrors } from '../disk/disk-trouble.ts';
 import { withLock } from '../disk/lock.ts';
-import { replaceOwnFile } from '../disk/replace-file.ts';
+import { replaceManagedFile } from '../disk/replace-file.ts';
 import { learnerFile, savedStubPath, statePath, type Workspace } from '../workspace.ts';
 import { type UpdateStep, updateStep } from './update-plan.ts';
 
@@ -35,7 +35,7 @@ export function updateWorkspace(workspace: Workspace, contents: CourseContents):
   const updates = planUpdate(workspace, contents);
   refreshWorkspace(workspace, contents);
   for (const update of updates) if (update.step.kind !== 'new') bring(workspace, update);
-  onDisk(workspace.dir, () =>
+  withDiskErrors(workspace.dir, () =>
     withLock(statePath(workspace.dir, 'workspace.lock'), () =>
       installKitTypes(workspace.dir, contents.kitTypesDir),
     ),
@@ -55,9 +55,9 @@ function bring(workspace: Workspace, { exercise, step }: ExerciseUpdate): void {
   const fresh = freshStub(exercise);
   const text = step.kind === 'merged' ? step.text : step.kind === 'updated' ? fresh : null;
   if (text !== null) replaceLearnerFile(workspace, exercise, text, 'update');
-  onDisk(workspace.dir, () =>
+  withDiskErrors(workspace.dir, () =>
     withLock(statePath(workspace.dir, 'workspace.lock'), () =>
-      replaceOwnFile(savedStubPath(workspace, exercise), fresh),
+      replaceManagedFile(savedStubPath(workspace, exercise), fresh),
     ),
   );
 }

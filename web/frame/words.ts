@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { phrase, readWording, readYaml, type Wording } from '../../content/index.ts';
 import { validateContent } from '../../exercises/index.ts';
-import { durationText } from '../../learner/index.ts';
+import { formatMinutes } from '../../learner/index.ts';
 import { Markup, markup, originalLanguage } from '../../text/index.ts';
 import { fill } from './fill.ts';
 
@@ -46,7 +46,7 @@ export class Words {
   }
 
   duration(minutes: number): string {
-    const [amount = '', unit, rest = ''] = durationText(minutes).split(' ');
+    const [amount = '', unit, rest = ''] = formatMinutes(minutes).split(' ');
     return this.say(`time.${rest ? 'both' : unit}`, { amount, rest });
   }
 

@@ -1,4 +1,5 @@
 import {
+  getCorePath,
   itemsOf,
   listMilestones,
   type Milestone,
@@ -7,7 +8,6 @@ import {
   noProgress,
   type OutlineComponent,
   type OutlineItem,
-  shortWay,
   titleOf,
 } from '../../learner/index.ts';
 import { type Markup, markup, originalLanguage } from '../../text/index.ts';
@@ -18,7 +18,7 @@ import { itemAddress } from './item-address.ts';
 
 /** The core path as numbered milestones, then all parts. Its headings begin at the third level. */
 export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
-  const way = shortWay(outline);
+  const way = getCorePath(outline);
   const count = (kind: string) => itemsOf(outline).filter((item) => item.kind === kind).length;
   const milestones = listMilestones(outline).map((each) => milestoneMarkup(each, words, link));
   return markup`<div class="contents">

@@ -1,9 +1,9 @@
 import {
+  getCorePath,
   itemsOf,
   minutesOf,
   type OutlineComponent,
   type OutlineItem,
-  shortWay,
 } from '../../learner/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import { glossaryAddress } from '../frame/addresses.ts';
@@ -58,7 +58,7 @@ function sectionList({ sections, language }: Here, words: Words): Markup {
  * reader on a phone also gets the next lesson.
  */
 export function neighborsMarkup(item: OutlineItem, { outline, words }: Course, link: Link): Markup {
-  const way = item.heart ? shortWay(outline) : itemsOf(outline);
+  const way = item.heart ? getCorePath(outline) : itemsOf(outline);
   const at = way.indexOf(item);
   const next = way[at + 1];
   const nextLesson = way.slice(at + 1).find(({ kind }) => kind === 'lesson');

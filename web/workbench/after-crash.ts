@@ -1,5 +1,5 @@
 import type { GraderPort, Ports } from '../../bin/index.ts';
-import { stampOf } from '../../learner/index.ts';
+import { fingerprintFile } from '../../learner/index.ts';
 import type { CrashNote } from '../storage/crash-note.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import type { Editor } from './editor.ts';
@@ -14,7 +14,7 @@ export function holdAfterCrash(
   const { screen, id: held } = progress.read().place;
   if (!note.hasCrashed || screen !== 'exercise' || held === null) return grader;
   const file = workspace.fileOf(held);
-  const crashed = stampOf(file);
+  const crashed = fingerprintFile(file);
   let isHeld = true;
   let resume: (() => void) | undefined;
   const release = () => {
@@ -23,7 +23,7 @@ export function holdAfterCrash(
     note.isKept = false;
     resume?.();
   };
-  watchDisk(() => stampOf(file) !== crashed && !editor.hasSavedItself && release());
+  watchDisk(() => fingerprintFile(file) !== crashed && !editor.hasSavedItself && release());
   return {
     ...grader,
     gradeNow(id, ...rest) {

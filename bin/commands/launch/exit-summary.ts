@@ -4,13 +4,13 @@ import type { ResultRecord } from '../../../grader/index.ts';
 import type { Outline, Progress } from '../../../learner/index.ts';
 import {
   assignmentLines,
+  formatPathProgress,
   isReadyToHandIn,
   lastVerdict as keptVerdict,
-  nextFromPlace,
+  nextFromLastScreen,
   scoreRecord,
   scoreText,
   titleOf,
-  wayText,
 } from '../../../learner/index.ts';
 import { line, printLines, wrapLine } from '../../../text/index.ts';
 import { findDueEnding } from '../../built/built.ts';
@@ -34,9 +34,9 @@ export function printExitSummary(
     const progress = context.session.progress.read();
     const { workspace } = context.session;
     const next = isReadyToHandIn(outline, progress) ? null : getNextTitle(outline, progress);
-    const progressLines = outline.assignment?.leads
+    const progressLines = outline.assignment?.isActive
       ? assignmentLines(outline, progress, (id) => keptVerdict(workspace, id))
-      : [wayText(outline, progress)];
+      : [formatPathProgress(outline, progress)];
     const text = [...progressLines, formatExitMessage(lastVerdict, next, outline)].join('\n');
     printText(wrapExitMessage(text, getTerminalInfo().columns));
   }
@@ -97,6 +97,6 @@ export function formatExitMessage(
 export function getNextTitle(outline: Outline, progress: Progress): string | null {
   const ending = findDueEnding(outline, progress);
   if (ending) return builtWords.endingTitles[ending];
-  const next = nextFromPlace(outline, progress);
+  const next = nextFromLastScreen(outline, progress);
   return next ? titleOf(next) : null;
 }

@@ -1,7 +1,6 @@
 import { getExerciseSteps } from '../../../grader/index.ts';
 import {
   answerQuestion,
-  keepGrading,
   lastVerdict,
   markEndSeen,
   markGoalReached,
@@ -11,6 +10,7 @@ import {
   type Progress,
   revealGoalHint,
   revealHint,
+  saveGrading,
   setBriefPosition,
   setPlace,
   setPosition,
@@ -47,7 +47,7 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
       const { session } = context;
       const exercise = session?.catalog.find(({ id }) => id === record.exercise);
       if (session && exercise)
-        keepGrading(session, record, getExerciseSteps(exercise), { asked, now: Date.now() });
+        saveGrading(session, record, getExerciseSteps(exercise), { asked, now: Date.now() });
     },
     lastVerdict: (exercise) =>
       context.session ? lastVerdict(context.session.workspace, exercise) : null,

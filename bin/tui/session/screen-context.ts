@@ -5,8 +5,9 @@ import { getExerciseSteps } from '../../../grader/index.ts';
 import type { VerdictOf } from '../../../learner/index.ts';
 import {
   clusterItems,
-  durationText,
   exerciseProgress,
+  formatMinutes,
+  getRecommendedOrder,
   hasPassed,
   isDone,
   isRead,
@@ -16,7 +17,6 @@ import {
   maxPoints,
   minutesLeft,
   nextItem,
-  wayThrough,
   workedSteps,
 } from '../../../learner/index.ts';
 import { sum } from '../../../platform/index.ts';
@@ -121,7 +121,7 @@ export function getAdjacentItem(
   direction: 1 | -1,
 ) {
   if (direction === 1) return itemAfter(outline, progress, current);
-  const items = wayThrough(outline);
+  const items = getRecommendedOrder(outline);
   return items[items.findIndex(({ kind, id }) => kind === current.kind && id === current.id) - 1];
 }
 
@@ -197,8 +197,8 @@ export function formatExerciseProgress(
 /** Progress and ordering queries, re-exported for the screens. */
 export {
   clusterItems,
-  durationText,
   exerciseProgress,
+  formatMinutes,
   hasPassed,
   isDone,
   isRead,

@@ -1,7 +1,7 @@
 import {
-  assignedWay,
   words as assignmentWords,
   findAssignmentOf,
+  getAssignedPath,
   isReadyToHandIn,
   scoreRecord,
   scoreText,
@@ -87,7 +87,7 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
     );
   const next = getAdjacentItem(context, { kind: 'exercise', id: state.id }, 1);
   if (state.record?.status === 'passed') {
-    const isAssigned = assignedWay(context.outline).some(({ id }) => id === state.id);
+    const isAssigned = getAssignedPath(context.outline).some(({ id }) => id === state.id);
     if (isAssigned && isReadyToHandIn(context.outline, context.progress))
       return [span(assignmentWords.handIn, 'pass')];
     return next ? clickable([span(messages.next(titleOf(next)), 'muted')], { key: ']' }) : [];

@@ -1,4 +1,4 @@
-import { countWay, durationText } from '../../../../learner/index.ts';
+import { formatMinutes, measurePathProgress } from '../../../../learner/index.ts';
 import {
   centerLine,
   fillBlock,
@@ -52,14 +52,14 @@ function drawBody(state: FirstRunState, context: ScreenContext): Line[] {
 }
 
 function textLines(state: FirstRunState, context: ScreenContext, width: number): Line[] {
-  const { parts, minutes } = countWay(context.outline, context.progress, true);
+  const { parts, minutes } = measurePathProgress(context.outline, context.progress, true);
   return [
     centerLine([span('Build a small Kubernetes, and understand the real one.', 'title')], width),
     [],
     ...wrapLine(
       [
         span(
-          `You write the components in TypeScript, and every save runs the tests. No cluster or Docker required. The core path builds ${countNoun(parts, 'component')} in about ${durationText(minutes)}, and the first milestone fits in an evening.`,
+          `You write the components in TypeScript, and every save runs the tests. No cluster or Docker required. The core path builds ${countNoun(parts, 'component')} in about ${formatMinutes(minutes)}, and the first milestone fits in an evening.`,
         ),
       ],
       width,

@@ -2,7 +2,7 @@ import {
   dueText,
   isReadyToHandIn,
   leftText,
-  listLeft,
+  listUnfinished,
   type Scores,
   scoreAssignment,
   words,
@@ -17,7 +17,7 @@ const memoizedScores = memoizeLast(
     { assignment }: ScreenContext['outline'],
     _: ScreenContext['progress'],
     verdictOf: ScreenContext['verdictOf'],
-  ) => (assignment?.leads ? scoreAssignment(assignment, verdictOf) : null),
+  ) => (assignment?.isActive ? scoreAssignment(assignment, verdictOf) : null),
 );
 
 /** Returns the scores of the assignment that sets the learner's path, or null if there is none. */
@@ -31,7 +31,7 @@ export function getAssignmentScores({
 
 /** Estimates how many minutes the rest of the assignment takes. */
 export function assignedMinutes({ outline: { assignment }, progress }: ScreenContext): number {
-  return assignment ? minutesLeft(listLeft(assignment, progress), progress) : 0;
+  return assignment ? minutesLeft(listUnfinished(assignment, progress), progress) : 0;
 }
 
 /**
@@ -39,10 +39,10 @@ export function assignedMinutes({ outline: { assignment }, progress }: ScreenCon
  * used.
  */
 export function assignmentLine({ outline, progress }: ScreenContext): Line {
-  const { assignment, assignmentTrouble } = outline;
-  if (!assignment) return assignmentTrouble ? [span(words.brokenInShort, 'note')] : [];
+  const { assignment, assignmentError } = outline;
+  if (!assignment) return assignmentError ? [span(words.brokenInShort, 'note')] : [];
   if (isReadyToHandIn(outline, progress)) return [span(words.handIn, 'pass')];
   const due = dueText(assignment);
-  const remaining = assignment.leads ? leftText(assignment, progress) : '';
-  return [span(`${due && words.yours(due)}${remaining}`, assignment.leads ? 'note' : 'muted')];
+  const remaining = assignment.isActive ? leftText(assignment, progress) : '';
+  return [span(`${due && words.yours(due)}${remaining}`, assignment.isActive ? 'note' : 'muted')];
 }

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { courseRoot } from '../../../../grader/index.ts';
 import { courseOutline } from '../../../../learner/outline/course-outline.ts';
-import { shortWay, titleOf } from '../../../../learner/outline/outline.ts';
+import { getCorePath, titleOf } from '../../../../learner/outline/outline.ts';
 import { parseProgress, progressText } from '../../../../learner/progress/progress-format.ts';
 import {
   markGoalReached,
@@ -23,7 +23,7 @@ it("initially lists only the core path, in its own order, with each row's kind",
   app = renderApp({ progress: begunProgress }, { columns: 160, rows: 40 });
   const rows = [...(await app.lastFrame()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
   expect(rows.map(([, kind, title]) => [kind, title])).toEqual(
-    shortWay(fixtureOutline).map((item) => [item.kind, titleOf(item)]),
+    getCorePath(fixtureOutline).map((item) => [item.kind, titleOf(item)]),
   );
 });
 

@@ -14,10 +14,10 @@ import { builtWords } from '../../../built/wording.ts';
 import type { ExerciseItem, Goal, OutlineItem } from '../../ports.ts';
 import {
   componentOf,
-  durationText,
   exerciseProgress,
   findItem,
   formatExerciseProgress,
+  formatMinutes,
   getTotals,
   hasPassed,
   isClusterPart,
@@ -63,7 +63,7 @@ function componentProgressLines(item: OutlineItem, context: ScreenContext, width
   const { passed, exercises } = getTotals(component?.items ?? [], context.progress);
   if (!component || exercises === 0) return [];
   const minutes = minutesLeft(component.items, context.progress);
-  const timeLeft = minutes > 0 ? `, about ${durationText(minutes)} left` : '';
+  const timeLeft = minutes > 0 ? `, about ${formatMinutes(minutes)} left` : '';
   const text = `${component.title}: ${passed} of ${exercises} built${timeLeft} (i)`;
   return [[], ...wrapLine([span(text, 'muted')], width)];
 }

@@ -1,4 +1,4 @@
-import { hasOwnWay } from '../../../../learner/index.ts';
+import { isOnFocusedPath } from '../../../../learner/index.ts';
 import { findEnding } from '../../../built/built.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
 import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
@@ -34,7 +34,7 @@ function getHomeKeyContext(state: HomeState, context: ScreenContext): HomeKeyCon
   return {
     ...homeEdges(state, list),
     showsAll: isAllShown(state, context),
-    isAssigned: context.outline.assignment?.leads,
+    isAssigned: context.outline.assignment?.isActive,
     hasFinishedPath: findEnding(context.outline, context.progress) !== null,
     hasScene: findOfferedScene(state, context) !== undefined,
     isGoalSelected: state.selected?.kind === 'goal',
@@ -51,7 +51,8 @@ function getHomeKeyContext(state: HomeState, context: ScreenContext): HomeKeyCon
  */
 function syncWithProgress(state: HomeState, _: object, context: ScreenContext): HomeState {
   const isSaved =
-    state.showsAll === context.progress.showsAll && hasOwnWay(context.outline, context.progress);
+    state.showsAll === context.progress.showsAll &&
+    isOnFocusedPath(context.outline, context.progress);
   return revealSelection(isSaved ? { ...state, showsAll: null } : state, context);
 }
 

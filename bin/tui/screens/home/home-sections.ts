@@ -1,7 +1,7 @@
 import {
+  getCorePath,
   listMilestones,
   type Milestone,
-  shortWay,
   showsAll,
   titleOf,
   words,
@@ -60,7 +60,7 @@ export function getSections(
 ): Section[] {
   const entries = goals.map((goal): Entry => ({ kind: 'goal', id: goal.name, heart: false, goal }));
   const { assignment } = outline;
-  if (!includeAll && assignment?.leads)
+  if (!includeAll && assignment?.isActive)
     return [
       { title: makeVisible(assignment.title), entries: assignment.items },
       { title: words.goals, entries: entries.filter(({ id }) => assignment.goals?.includes(id)) },
@@ -78,7 +78,9 @@ function corePathSections(outline: ScreenContext['outline']): Section[] {
     entries: milestone.items,
     milestone,
   }));
-  return sections.length > 0 ? sections : [{ title: 'The core path', entries: shortWay(outline) }];
+  return sections.length > 0
+    ? sections
+    : [{ title: 'The core path', entries: getCorePath(outline) }];
 }
 
 /**

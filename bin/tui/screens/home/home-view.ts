@@ -1,9 +1,9 @@
 import {
-  countWay,
   isDone,
-  isOnShortWay,
+  isOnCorePath,
   isReadyToHandIn,
   listMilestones,
+  measurePathProgress,
   minutesLeft,
   nextMilestone,
   scoreText,
@@ -20,7 +20,7 @@ import { isWide } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import { corePathSymbol, legend } from '../../components/symbols.ts';
-import { componentOf, durationText, type ScreenContext } from '../../session/screen-context.ts';
+import { componentOf, formatMinutes, type ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
 import { assignedMinutes, assignmentLine, getAssignmentScores } from './assignment-lines.ts';
 import { drawMap } from './cluster-map.ts';
@@ -45,7 +45,7 @@ function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, L
   const { name, reached, total, text, minutes } = measureProgress(state, context);
   const wide = isWide(size);
   const narrow = size.columns < 76;
-  const timeLeft = `  ${narrow ? '' : 'about '}${durationText(minutes)} left`;
+  const timeLeft = `  ${narrow ? '' : 'about '}${formatMinutes(minutes)} left`;
   return [
     [
       span('my-cluster', 'title'),
@@ -79,7 +79,7 @@ function measureProgress(state: HomeState, context: ScreenContext) {
       minutes: assignedMinutes(context),
     };
   }
-  const isCorePath = isOnShortWay(outline, progress) || !isAllShown(state, context);
+  const isCorePath = isOnCorePath(outline, progress) || !isAllShown(state, context);
   const milestone = isCorePath && nextMilestone(outline, progress);
   if (milestone) {
     const { number, items } = milestone;
@@ -92,7 +92,7 @@ function measureProgress(state: HomeState, context: ScreenContext) {
       minutes: minutesLeft(items, progress),
     };
   }
-  const { built, parts, minutes } = countWay(outline, progress, isCorePath);
+  const { built, parts, minutes } = measurePathProgress(outline, progress, isCorePath);
   const name = isCorePath ? 'core path' : 'full course';
   return { name, reached: built, total: parts, text: `${built} of ${parts} built`, minutes };
 }
