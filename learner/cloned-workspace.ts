@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { unlessMissing } from './disk/disk-trouble.ts';
+import { unlessMissing } from './disk/disk-errors.ts';
 import {
   defaultWorkspace,
   listAncestorDirs,

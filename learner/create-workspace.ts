@@ -5,7 +5,7 @@ import { publicFiles } from '../exercises/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { findClonedWorkspace } from './cloned-workspace.ts';
 import { createFile } from './disk/create-file.ts';
-import { withDiskErrors } from './disk/disk-trouble.ts';
+import { withDiskErrors } from './disk/disk-errors.ts';
 import { withLock } from './disk/lock.ts';
 import { chownRecursive, ensureOwnedDir, getOwnerForNewFile } from './disk/owner.ts';
 import { replaceManagedFile } from './disk/replace-file.ts';

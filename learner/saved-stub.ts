@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { UsageError } from '../platform/index.ts';
 import { isSameCode } from '../text/index.ts';
-import { unlessMissing } from './disk/disk-trouble.ts';
+import { unlessMissing } from './disk/disk-errors.ts';
 import { learnerFile, savedStubPath, type Workspace } from './workspace.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { unlessMissing } from './disk/disk-trouble.ts';
+import { unlessMissing } from './disk/disk-errors.ts';
 import { replaceManagedFile } from './disk/replace-file.ts';
 import { workspaceFiles } from './workspace-files.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { UsageError } from '../platform/index.ts';
-import { unlessMissing } from './disk/disk-trouble.ts';
+import { unlessMissing } from './disk/disk-errors.ts';
 
 const InfoSchema = v.looseObject({
   /** Accepts any version. A newer format implies a newer course, which `checkVersion` rejects. */

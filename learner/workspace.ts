@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { quoteWord, UsageError } from '../platform/index.ts';
-import { withDiskErrors } from './disk/disk-trouble.ts';
+import { withDiskErrors } from './disk/disk-errors.ts';
 import { checkVersion, readWorkspaceInfo } from './workspace-info.ts';
 
 /**

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
-import { unlessMissing, withDiskErrors } from '../disk/disk-trouble.ts';
+import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { withLock } from '../disk/lock.ts';
 import { ensureOwnedDir, getOwnerForNewFile } from '../disk/owner.ts';
 import { readSavedStub } from '../saved-stub.ts';
 import { learnerFile, statePath, type Workspace } from '../workspace.ts';
+import { getBackupPath, readBackup, saveBackup } from './backup-store.ts';
 import { readJournal, writeJournal } from './journal.ts';
 import {
   type JournalFiles,
@@ -14,7 +15,6 @@ import {
   planUndo,
   type Replacement,
 } from './journal-state.ts';
-import { getBackupPath, readBackup, saveBackup } from './saved-texts.ts';
 
 // A process can be killed between writing the journal and writing the file. So a replacement writes
 // the journal first, and an undo writes it last. Every journal entry that isn't undone has then

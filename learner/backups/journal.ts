@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import * as v from 'valibot';
-import { unlessMissing } from '../disk/disk-trouble.ts';
+import { unlessMissing } from '../disk/disk-errors.ts';
 import { ensureOwnedDir } from '../disk/owner.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';

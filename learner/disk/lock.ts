@@ -2,7 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { lstatSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { sleep } from '../../platform/index.ts';
-import { unlessMissing } from './disk-trouble.ts';
+import { unlessMissing } from './disk-errors.ts';
 
 /** How often to poll a lock that is held. */
 const pollIntervalMs = 5;

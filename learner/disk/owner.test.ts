@@ -9,8 +9,8 @@ import { revealHint } from '../progress/progress-state.ts';
 import { asOrdinaryUser, nobody } from '../testing/ordinary-user.ts';
 import { smallCourse, temporaryFolder } from '../testing/temporary-course.ts';
 import { learnerFile } from '../workspace.ts';
-import { withDiskErrors } from './disk-trouble.ts';
-import { getPermissionFixCommand } from './rights.ts';
+import { withDiskErrors } from './disk-errors.ts';
+import { getPermissionFixCommand } from './permissions.ts';
 
 const onlyAsRoot = { skip: nobody === undefined };
 if (nobody === undefined) console.warn('SKIPPED: the file ownership tests must run as root');

@@ -1,5 +1,5 @@
 import { type ResultRecord, wasCancelled } from '../../grader/index.ts';
-import { fingerprintWithImports } from './stamp.ts';
+import { fingerprintWithImports } from './fingerprint.ts';
 import { type Watch, watchFile } from './watch-file.ts';
 
 /** Callbacks for `watchGrading`. */

@@ -1,5 +1,5 @@
 import { copyFileSync, readFileSync, renameSync } from 'node:fs';
-import { unlessMissing, withDiskErrors } from '../disk/disk-trouble.ts';
+import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { withLock } from '../disk/lock.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';

@@ -2,7 +2,7 @@ import { accessSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
 import { type ResultRecord, withCurrentGroups } from '../../grader/index.ts';
-import { unlessMissing, withDiskErrors } from '../disk/disk-trouble.ts';
+import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { ensureOwnedDir, getOwnerForNewFile } from '../disk/owner.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 

@@ -8,7 +8,7 @@ import {
   refreshWorkspace,
   type WorkspaceExercise,
 } from '../create-workspace.ts';
-import { unlessMissing, withDiskErrors } from '../disk/disk-trouble.ts';
+import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { withLock } from '../disk/lock.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { learnerFile, savedStubPath, statePath, type Workspace } from '../workspace.ts';

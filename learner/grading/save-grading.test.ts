@@ -4,7 +4,7 @@ import type { ResultRecord } from '../../grader/index.ts';
 import { openProgress } from '../progress/progress.ts';
 import { exerciseProgress } from '../progress/progress-state.ts';
 import { smallWorkspace, write } from '../testing/temporary-course.ts';
-import { saveGrading } from './keep-grading.ts';
+import { saveGrading } from './save-grading.ts';
 
 /** Creates a workspace, with helpers to save gradings and read the resulting progress. */
 function prepareGrading() {

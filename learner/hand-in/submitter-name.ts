@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { maxSignatureLength } from '../../classroom/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { unlessMissing, withDiskErrors } from '../disk/disk-trouble.ts';
+import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 

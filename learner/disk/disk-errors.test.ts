@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withDiskErrors } from './disk-trouble.ts';
+import { withDiskErrors } from './disk-errors.ts';
 import { withLock } from './lock.ts';
 
 it("names the lock file, not the lock's holder, when it can't be created", () => {

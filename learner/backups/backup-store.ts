@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createFile } from '../disk/create-file.ts';
-import { unlessMissing } from '../disk/disk-trouble.ts';
+import { unlessMissing } from '../disk/disk-errors.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { UsageError } from '../../platform/index.ts';
-import { getPermissionFixCommand } from './rights.ts';
+import { getPermissionFixCommand } from './permissions.ts';
 
 type Advice = (dir: string, path: string) => { problem: string; fix: string };
 
