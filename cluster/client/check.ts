@@ -12,16 +12,16 @@ export interface Check<Client extends ClusterClient> {
    */
   readonly suspect?: PartName;
   /** Exercises the cluster as a client would. Throws MismatchError on failure. */
-  readonly look: (cluster: Client) => Promise<void>;
+  readonly run: (cluster: Client) => Promise<void>;
 }
 
 /** Runs a check. Returns the mismatch that it found, or undefined if it passes. */
 export async function runCheck<Client extends ClusterClient>(
-  { look }: Check<Client>,
+  { run }: Check<Client>,
   cluster: Client,
 ): Promise<Mismatch | undefined> {
   try {
-    await cluster.runWithHooks(() => look(cluster));
+    await cluster.runWithHooks(() => run(cluster));
     return undefined;
   } catch (error) {
     if (error instanceof MismatchError) return error.mismatch;

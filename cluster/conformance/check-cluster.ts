@@ -4,7 +4,7 @@ import { findCluster } from '../daemon/running-cluster.ts';
 import { conformanceAreas } from './areas.ts';
 import type { ConformanceArea, SkippedTest } from './conformance-check.ts';
 import { getHostCapabilities, selectRunnableChecks } from './host-requirements.ts';
-import { type Checked, takeChecks } from './take-checks.ts';
+import { type CheckResult, runConformanceChecks } from './take-checks.ts';
 
 /**
  * A cluster's results for the conformance tests of one area, as printed by `cluster check --json`.
@@ -54,8 +54,8 @@ export async function checkCluster({
     .filter(({ name }) => !only || only.includes(name))
     .map((area) => selectRunnableChecks(area, host));
   const checks = areas.flatMap((area) => area.checks);
-  const results: Checked[] = [];
-  await takeChecks({ port, certificates, compact }, checks, (result) => {
+  const results: CheckResult[] = [];
+  await runConformanceChecks({ port, certificates, compact }, checks, (result) => {
     results.push(result);
     onProgress(results.length, checks.length);
   });
@@ -64,11 +64,11 @@ export async function checkCluster({
 
 function createAreaReport(
   { name, checks, leftOut }: ConformanceArea,
-  results: readonly Checked[],
+  results: readonly CheckResult[],
 ): AreaReport {
-  const failed = results.flatMap(({ check, seen }) => {
+  const failed = results.flatMap(({ check, mismatch }) => {
     const { name: test, suspect = null } = check;
-    return seen && checks.includes(check) ? [{ test, suspect, ...seen }] : [];
+    return mismatch && checks.includes(check) ? [{ test, suspect, ...mismatch }] : [];
   });
   return {
     name,

@@ -3,49 +3,56 @@ import type { Mismatch } from '../client/mismatch.ts';
 import type { ConformanceCheck } from './conformance-check.ts';
 import { type ClusterAddress, ConformanceClient } from './conformance-client.ts';
 
-/** What came of a check; `seen` is there if the cluster does not do it. */
-export interface Checked {
+/** The result of a check. `mismatch` is set if the check failed. */
+export interface CheckResult {
   readonly check: ConformanceCheck;
-  readonly seen: Mismatch | undefined;
+  readonly mismatch: Mismatch | undefined;
 }
 
-/** So many checks run at once. Most of them wait for a Pod. */
-const lanes = 8;
+/** The number of checks that run at once. They spend most of their time waiting for Pods. */
+const concurrency = 8;
 
-/** Takes all checks, those that need the cluster for themselves at the end. Tells of each as soon as it is done. */
-export async function takeChecks(
+/**
+ * Runs the checks concurrently, then the serial ones one at a time. Calls `onResult` as each check
+ * finishes.
+ */
+export async function runConformanceChecks(
   address: ClusterAddress,
   checks: readonly ConformanceCheck[],
-  tell: (checked: Checked) => void,
+  onResult: (result: CheckResult) => void,
 ): Promise<void> {
-  const run = Date.now().toString(36);
-  const entries = checks.map((check, index) => ({ check, namespace: `check-${run}-${index}` }));
-  const together = entries.filter(({ check }) => !check.serial);
-  const takeNext = async () => {
-    for (let next = together.shift(); next; next = together.shift())
-      tell(await takeCheck(address, next));
+  const runId = Date.now().toString(36);
+  const entries = checks.map((check, index) => ({ check, namespace: `check-${runId}-${index}` }));
+  const parallelQueue = entries.filter(({ check }) => !check.serial);
+  const drainQueue = async () => {
+    for (let next = parallelQueue.shift(); next; next = parallelQueue.shift())
+      onResult(await runInOwnNamespace(address, next));
   };
-  await Promise.all(Array.from({ length: lanes }, takeNext));
-  for (const entry of entries) if (entry.check.serial) tell(await takeCheck(address, entry));
+  await Promise.all(Array.from({ length: concurrency }, drainQueue));
+  for (const entry of entries)
+    if (entry.check.serial) onResult(await runInOwnNamespace(address, entry));
 }
 
-async function takeCheck(
+async function runInOwnNamespace(
   address: ClusterAddress,
   { check, namespace }: { readonly check: ConformanceCheck; readonly namespace: string },
-): Promise<Checked> {
+): Promise<CheckResult> {
   const cluster = new ConformanceClient(address, namespace);
   try {
-    return { check, seen: await runCheck(check, cluster) };
+    return { check, mismatch: await runCheck(check, cluster) };
   } finally {
     await cluster.runDeferredDeletes();
-    await removeNamespace(cluster);
+    await deleteNamespace(cluster);
     cluster.close();
   }
 }
 
-/** Nobody waits for it: its Pods end at once, and the rest goes by itself. */
-async function removeNamespace(cluster: ConformanceClient): Promise<void> {
-  const now = { body: { gracePeriodSeconds: 0 } };
+/**
+ * Starts deleting the namespace without waiting. Its Pods are killed immediately, and the cluster
+ * cleans up the rest.
+ */
+async function deleteNamespace(cluster: ConformanceClient): Promise<void> {
+  const immediately = { body: { gracePeriodSeconds: 0 } };
   await cluster.send('DELETE', cluster.url('namespaces', cluster.namespace)).catch(() => {});
-  await cluster.send('DELETE', cluster.url('pods'), now).catch(() => {});
+  await cluster.send('DELETE', cluster.url('pods'), immediately).catch(() => {});
 }

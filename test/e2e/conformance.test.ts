@@ -4,7 +4,7 @@ import {
   getHostCapabilities,
   selectRunnableChecks,
 } from '../../cluster/conformance/host-requirements.ts';
-import { takeChecks } from '../../cluster/conformance/take-checks.ts';
+import { runConformanceChecks } from '../../cluster/conformance/take-checks.ts';
 import { findIsolation } from '../../cluster/runtime/isolation/find-isolation.ts';
 import { LivingWorkspace } from '../support/living-workspace.ts';
 
@@ -26,8 +26,8 @@ it('a cluster of references does what the official tests ask for', async () => {
   for (const why of new Set(lacks.map((each) => each.why))) console.warn(`SKIPPED: ${why}`);
   const checks = areas.flatMap((area) => area.checks);
   const failed: object[] = [];
-  await takeChecks({ port, certificates, compact }, checks, ({ check, seen }) => {
-    if (seen) failed.push({ test: check.name, ...seen });
+  await runConformanceChecks({ port, certificates, compact }, checks, ({ check, mismatch }) => {
+    if (mismatch) failed.push({ test: check.name, ...mismatch });
   });
   expect(failed).toEqual([]);
 }, 1_800_000);

@@ -11,7 +11,7 @@ export const accessChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The apiserver parses every request correctly.',
     suspect: 'apiserver/request-info',
-    async look(cluster) {
+    async run(cluster) {
       const kindOf = async (url: string) => (await cluster.get<{ kind: string }>(url)).kind;
       cluster.expect(await kindOf('/api/v1/namespaces/default'), 'Namespace');
       cluster.expect(await kindOf('/api/v1/namespaces/default/status'), 'Namespace');
@@ -30,7 +30,7 @@ export const accessChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The apiserver identifies who sent a request.',
     suspect: 'apiserver/authentication',
-    async look(cluster) {
+    async run(cluster) {
       cluster.expect(await getListPodsStatus(cluster, 'nobody-has-this-token'), 401);
       cluster.expect(await getListPodsStatus(cluster, null), 403);
       await cluster.request('POST', serviceAccountsUrl, { metadata: { name: 'guest' } });
@@ -54,7 +54,7 @@ export const accessChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Roles determine what a user may do.',
     suspect: 'apiserver/rbac-authorizer',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.request('POST', serviceAccountsUrl, { metadata: { name: 'reader' } });
       const token = await requestToken(cluster, 'reader');
       cluster.expect(await getListPodsStatus(cluster, token), 403);

@@ -9,7 +9,7 @@ export const admissionChecks: readonly DiagnosisCheck[] = [
   {
     name: "A namespace's rules modify new Pods and reject some of them.",
     suspect: 'apiserver/admission',
-    async look(cluster) {
+    async run(cluster) {
       const limits = [{ type: 'Container', default: { memory: '64Mi' } }];
       await cluster.request('POST', `${namespaceUrl}/limitranges`, {
         metadata: { name: 'tour' },

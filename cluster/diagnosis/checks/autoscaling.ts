@@ -9,7 +9,7 @@ export const autoscalingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'An autoscaler doubles a Deployment whose Pods use twice their target.',
     suspect: 'addons/horizontal-pod-autoscaler',
-    async look(cluster) {
+    async run(cluster) {
       const machines = Object.values(cluster.machines);
       for (const machine of machines) machine.memoryBytes = 100 * 2 ** 20;
       await createAutoscaledDeployment(cluster, 'busy', 2, {
@@ -24,7 +24,7 @@ export const autoscalingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'An autoscaler keeps a Deployment within its bounds, and ignores one that is scaled to 0.',
     suspect: 'addons/horizontal-pod-autoscaler',
-    async look(cluster) {
+    async run(cluster) {
       await createAutoscaledDeployment(cluster, 'elastic', 1, { minReplicas: 2, maxReplicas: 3 });
       await cluster.eventually(() => countReplicas(cluster, 'elastic'), 2);
       await scale(cluster, 'elastic', 5);

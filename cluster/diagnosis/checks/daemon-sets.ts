@@ -9,7 +9,7 @@ export const daemonSetChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A DaemonSet runs one Pod on each node. A NoSchedule taint only keeps new Pods away.',
     suspect: 'controllers/daemonset',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.request('POST', daemonSetsUrl, buildDeployment('guard', {}));
       await cluster.eventually(() => getReadyPodNodes(cluster), nodes);
       await setTaints(cluster, 'node-1', [{ key: 'tour', value: 'closed', effect: 'NoSchedule' }]);

@@ -10,7 +10,7 @@ export const dnsChecks: readonly DiagnosisCheck[] = [
   {
     name: "A Service's name resolves to its IP address, or to its Pods if it has none.",
     suspect: 'addons/cluster-dns',
-    async look(cluster) {
+    async run(cluster) {
       const ports = [{ name: 'http', port: 80, targetPort: 8080 }];
       const selector = { app: 'bell' };
       await cluster.request('POST', deploymentsUrl, buildDeployment('bell', { replicas: 2 }));

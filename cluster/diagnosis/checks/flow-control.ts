@@ -11,7 +11,7 @@ export const flowControlChecks: readonly DiagnosisCheck[] = [
   {
     name: "A quiet client doesn't wait behind another client's flood.",
     suspect: 'apiserver/flow-control',
-    async look(cluster) {
+    async run(cluster) {
       const requestAs = (as: string) => ({
         web: toWebRequest('GET', '/api', { token: adminToken, as }),
       });

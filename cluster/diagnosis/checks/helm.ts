@@ -9,7 +9,7 @@ export const helmChecks: readonly DiagnosisCheck[] = [
   {
     name: "When a chart is installed, the user's values override its defaults.",
     suspect: 'addons/helm-values',
-    async look(cluster) {
+    async run(cluster) {
       const values = { image: { name: 'web', tag: 1 }, color: 'red' };
       const response = await queryHelm(cluster, {
         about: 'values',
@@ -25,7 +25,7 @@ export const helmChecks: readonly DiagnosisCheck[] = [
   {
     name: 'An upgrade deletes only the objects that are no longer in the release.',
     suspect: 'addons/helm-values',
-    async look(cluster) {
+    async run(cluster) {
       const [web, job, cache] = ['web', 'job', 'cache'].map((name) => ({
         apiVersion: 'v1',
         kind: 'Pod',

@@ -12,7 +12,7 @@ export const imageChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A node pulls an image according to the pull policy, and lists it under its full name.',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await expectPull(cluster, 'never', 'shop:1', 'Never', ['is not present']);
       await cluster.request('DELETE', `${podsUrl}/never`);
       await expectPull(cluster, 'first', 'shop:1', 'IfNotPresent', pulled);
@@ -33,7 +33,7 @@ export const imageChecks: readonly DiagnosisCheck[] = [
     suspect,
     // The numbers are derived from the layer and disk sizes in
     // cluster/kubernetes/node/images/manifest.ts.
-    async look(cluster) {
+    async run(cluster) {
       for (const [index, version] of [1, 2, 3, 4, 5, 1].entries()) {
         await runImages(cluster, `tool-${index}`, [`tool:${version}`]);
         await cluster.request('DELETE', `${podsUrl}/tool-${index}`);

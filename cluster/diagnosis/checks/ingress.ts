@@ -10,7 +10,7 @@ export const ingressChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The most specific rule across all Ingresses decides which Service gets a request.',
     suspect: 'addons/ingress-router',
-    async look(cluster) {
+    async run(cluster) {
       const [lobby, lift] = [
         await createService(cluster, 'lobby'),
         await createService(cluster, 'lift'),

@@ -11,7 +11,7 @@ export const jobChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Job runs Pods until enough have succeeded, and counts each one exactly once.',
     suspect: 'controllers/job',
-    async look(cluster) {
+    async run(cluster) {
       const spec = { restartPolicy: 'Never', nodeSelector: { 'kubernetes.io/hostname': node } };
       const { metadata, ...pod } = buildPod(name, spec);
       const template = { metadata: { labels: metadata!.labels! }, ...pod };

@@ -8,7 +8,7 @@ export const keyChecks: readonly DiagnosisCheck[] = [
   {
     name: 'etcd keeps every version of a key until you compact it.',
     suspect: 'etcd/mvcc-store',
-    async look(cluster) {
+    async run(cluster) {
       await put(cluster, '/tour/b', 'one');
       await put(cluster, '/tour/a', 'two');
       const revision = await put(cluster, '/tour/b', 'three');
@@ -35,7 +35,7 @@ export const keyChecks: readonly DiagnosisCheck[] = [
   {
     name: 'An etcd transaction runs one branch atomically, at a single revision.',
     suspect: 'etcd/txn-cas-cad',
-    async look(cluster) {
+    async run(cluster) {
       await put(cluster, '/tour/lock', 'free');
       const first = await compareAndSwap(cluster, 'free', 'ada');
       cluster.expect(first.succeeded, true);
@@ -56,7 +56,7 @@ export const keyChecks: readonly DiagnosisCheck[] = [
   {
     name: 'An etcd watch delivers each change once, in order.',
     suspect: 'etcd/watch',
-    async look(cluster) {
+    async run(cluster) {
       const start = (await put(cluster, '/tour/news', '1')) - 1;
       const live = await cluster.watchKeys({
         key: '/tour/',
@@ -80,7 +80,7 @@ export const keyChecks: readonly DiagnosisCheck[] = [
   {
     name: 'An etcd watch is canceled if the next revision it needs has been compacted.',
     suspect: 'etcd/watch',
-    async look(cluster) {
+    async run(cluster) {
       const compacted = await put(cluster, '/tour/old', '1');
       const next = await put(cluster, '/tour/old', '2');
       await cluster.etcd({ call: 'compact', revision: compacted });
@@ -97,7 +97,7 @@ export const keyChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A key exists until its lease expires.',
     suspect: 'etcd/lease',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.etcd({ call: 'grant', lease: 7, ttl: 30 });
       await put(cluster, '/tour/session', 'ada', 7);
       const sessionExists = async () => {

@@ -9,7 +9,7 @@ export const logChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The collector delivers log lines before it records how far it has read.',
     suspect: 'addons/log-collector',
-    async look(cluster) {
+    async run(cluster) {
       const length = text.indexOf('\n') + 1;
       await cluster.eventually(() => collect(cluster), ['deliver ding', `read up to ${length}`]);
     },

@@ -5,7 +5,7 @@ export const memberChecks: readonly DiagnosisCheck[] = [
   {
     name: 'If the etcd leader crashes, another member takes over.',
     suspect: 'etcd/raft-leader-election',
-    async look(cluster) {
+    async run(cluster) {
       for (const round of [1, 2, 3]) {
         const { leader } = await waitForLeader(cluster);
         await cluster.interfere({ do: 'stop-member', member: leader });
@@ -24,7 +24,7 @@ export const memberChecks: readonly DiagnosisCheck[] = [
   {
     name: 'All etcd members have the same keys, even after they all crash.',
     suspect: 'etcd/raft-log-replication',
-    async look(cluster) {
+    async run(cluster) {
       const { leader } = await waitForLeader(cluster);
       const follower = (leader % 3) + 1;
       await cluster.interfere({ do: 'stop-member', member: follower });

@@ -15,17 +15,17 @@ export const nodeStartupChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Nodes register and become ready.',
     suspect: 'kubelet/node-registration-heartbeat',
-    look: (cluster) => cluster.eventually(() => findNodes(cluster, isReady), nodes),
+    run: (cluster) => cluster.eventually(() => findNodes(cluster, isReady), nodes),
   },
   {
     name: 'Ready nodes have no taints.',
     suspect: 'controllers/node-lifecycle',
-    look: (cluster) => cluster.eventually(() => findNodes(cluster, hasNoTaint), nodes),
+    run: (cluster) => cluster.eventually(() => findNodes(cluster, hasNoTaint), nodes),
   },
   {
     name: 'A kubelet keeps sending heartbeats for its node.',
     suspect: 'kubelet/node-registration-heartbeat',
-    async look(cluster) {
+    async run(cluster) {
       const url = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1';
       const { spec: before } = await cluster.get<Lease>(url);
       cluster.expect(before?.holderIdentity, 'node-1');
@@ -38,7 +38,7 @@ export const nodeStartupChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Node reports its conditions, when they last changed, and its resources.',
     suspect: 'kubelet/node-registration-heartbeat',
-    async look(cluster) {
+    async run(cluster) {
       const read = async () => (await cluster.get<Node>('/api/v1/nodes/node-1')).status ?? {};
       const before = await read();
       await cluster.advanceSeconds(15);
@@ -74,7 +74,7 @@ export const nodeFailureChecks: readonly DiagnosisCheck[] = [
   {
     name: 'If a node stops sending heartbeats, its Pods are replaced on other nodes.',
     suspect: 'controllers/node-lifecycle',
-    async look(cluster) {
+    async run(cluster) {
       const deployment = buildDeployment('mover', { replicas: 3 });
       deployment.spec!.template.spec!.tolerations = ['not-ready', 'unreachable'].map(
         (taintName) => ({

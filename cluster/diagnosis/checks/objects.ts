@@ -10,7 +10,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
   {
     name: "The apiserver rejects a write if the client hasn't seen the latest version.",
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const first = await create(cluster, 'one', { tour: '1', color: 'red' });
       const duplicate = await cluster.send('POST', url, { body: { metadata: { name: 'one' } } });
       cluster.expect(duplicate.status, 409);
@@ -30,7 +30,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The apiserver lists objects page by page, then streams every change.',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       await create(cluster, 'two', { tour: '22', color: 'blue' });
       await create(cluster, 'three', { tour: '3' });
       const first = await cluster.get<List<ConfigMap>>(`${labeledUrl}&limit=2`);
@@ -57,7 +57,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
   {
     name: 'An object with a finalizer remains until the finalizer is removed.',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const metadata = { name: 'held', finalizers: ['tour/hold'] };
       await cluster.request('POST', url, { metadata });
       await cluster.request('DELETE', `${url}/held`);
@@ -76,7 +76,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A label selector returns the objects that match it.',
     suspect: 'apiserver/label-selectors',
-    async look(cluster) {
+    async run(cluster) {
       await create(cluster, 'blank', { tour: '0', color: '' });
       const expectedBySelector: Record<string, readonly string[]> = {
         'tour,color=red': ['one'],

@@ -30,7 +30,7 @@ export const operatorChecks: readonly DiagnosisCheck[] = [
   {
     name: "A Website's objects are created and restored. Deleting the Website removes them all.",
     suspect: 'controllers/operator',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.request('POST', crdsUrl, websiteDefinition);
       const spec = { html: 'Open today', replicas: 2, image: 'web' };
       const site = { apiVersion: 'course.example/v1', kind: 'Website', spec };

@@ -9,7 +9,7 @@ export const patchChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A merge patch changes the fields it names, and null removes a field.',
     suspect: 'apiserver/patch',
-    async look(cluster) {
+    async run(cluster) {
       const url = `${namespaceUrl}/configmaps`;
       const data = { soup: '3', cake: '4', tea: '2' };
       await cluster.request('POST', url, { metadata: { name: 'menu' }, data });
@@ -21,7 +21,7 @@ export const patchChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A strategic merge patch changes and deletes individual list entries.',
     suspect: 'apiserver/patch',
-    async look(cluster) {
+    async run(cluster) {
       const url = `${namespaceUrl}/services`;
       const ports = [80, 81, 82].map((port) => ({ name: `port-${port}`, port }));
       await cluster.request('POST', url, { metadata: { name: 'patched' }, spec: { ports } });

@@ -13,7 +13,7 @@ export const podAffinityChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Pods run on the same node or on different nodes, according to their affinity.',
     suspect: 'scheduler/pod-affinity-and-spread',
-    async look(cluster) {
+    async run(cluster) {
       const antiAffinitySpec = { affinity: { podAntiAffinity: requiredTermFor('apart') } };
       const labels = { app: 'apart' };
       await createPods(
@@ -34,7 +34,7 @@ export const podAffinityChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Pods with a spread constraint are spread evenly across the nodes.',
     suspect: 'scheduler/pod-affinity-and-spread',
-    async look(cluster) {
+    async run(cluster) {
       const constraint = {
         maxSkew: 1,
         topologyKey: hostnameLabel,

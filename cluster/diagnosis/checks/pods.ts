@@ -9,7 +9,7 @@ export const podChecks: readonly DiagnosisCheck[] = [
   {
     name: "A container that exits is restarted if its Pod's policy says so. Init containers run first.",
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       const initContainers: Container[] = [{ name: 'prepare', image: 'web' }];
       await createPod(cluster, 'shop', { initContainers });
       await cluster.eventually(async () => listStarts(cluster, 'shop'), ['prepare']);
@@ -41,7 +41,7 @@ export const podChecks: readonly DiagnosisCheck[] = [
   {
     name: "A Pod's status shows where it is in its lifecycle.",
     suspect: 'kubelet/pod-phase-and-conditions',
-    async look(cluster) {
+    async run(cluster) {
       const statusReader = (name: string) => async () => {
         const { phase, ready, reason } = await readPod(cluster, name);
         return { phase, ready, reason };
@@ -76,7 +76,7 @@ export const podChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A failing probe marks a Pod as not ready, or restarts its container.',
     suspect: 'kubelet/probe-worker',
-    async look(cluster) {
+    async run(cluster) {
       const probe = { httpGet: { port: 8080 }, periodSeconds: 5, failureThreshold: 2 };
       const livenessProbe = { ...probe, failureThreshold: 6 };
       const machine = cluster.machines[node]!;

@@ -15,7 +15,7 @@ export const policyChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Pod selected by a NetworkPolicy only receives connections that a rule allows.',
     suspect: 'proxy/network-policy',
-    async look(cluster) {
+    async run(cluster) {
       await createPods(cluster);
       await cluster.eventually(
         () => listAllowedClients(cluster, 80),

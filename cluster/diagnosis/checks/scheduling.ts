@@ -17,7 +17,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Pod is only scheduled on a node that its node affinity allows.',
     suspect: 'scheduler/node-affinity',
-    async look(cluster) {
+    async run(cluster) {
       const preferredTerm = { weight: 100, preference: termFor('In', ['node-3']) };
       const preferred = { preferredDuringSchedulingIgnoredDuringExecution: [preferredTerm] };
       await createPods(cluster, {
@@ -31,7 +31,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Pod is only scheduled on a node whose taints it tolerates.',
     suspect: 'scheduler/taints-tolerations',
-    async look(cluster) {
+    async run(cluster) {
       const closed = { key: 'tour', value: 'closed', effect: 'NoSchedule' };
       await setTaints(cluster, 'node-1', [closed]);
       await setTaints(cluster, 'node-2', [closed, { key: 'other', effect: 'NoSchedule' }]);
@@ -53,7 +53,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A node only gets as many Pods as its resources allow.',
     suspect: 'scheduler/node-resources-fit',
-    async look(cluster) {
+    async run(cluster) {
       const big = ['big-1', 'big-2', 'big-3'];
       for (const name of [...big, 'too-much']) {
         await createBigPod(cluster, name);
@@ -75,7 +75,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'When room frees up, the Pod with the highest priority gets it first.',
     suspect: 'scheduler/scheduling-cycle',
-    async look(cluster) {
+    async run(cluster) {
       // Disable preemption. Otherwise the Pod would get the node regardless of queue order.
       await createPriorityClass(cluster, 'patient', 1000, 'Never');
       const nodeSelector = { [hostnameLabel]: 'node-1' };
@@ -96,7 +96,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Pod is only preempted for a higher-priority Pod when necessary.',
     suspect: 'scheduler/preemption',
-    async look(cluster) {
+    async run(cluster) {
       await createPriorityClass(cluster, 'useful', 500);
       await createPriorityClass(cluster, 'urgent', 1000);
       const nodeSelector = { [hostnameLabel]: 'node-1' };

@@ -10,7 +10,7 @@ export const serviceChecks: readonly DiagnosisCheck[] = [
   {
     name: "A Service's EndpointSlices list the addresses of its ready Pods.",
     suspect: 'proxy/endpointslice-controller',
-    async look(cluster) {
+    async run(cluster) {
       const readinessProbe = { httpGet: { port: 8080 }, periodSeconds: 1, failureThreshold: 1 };
       await cluster.request(
         'POST',
@@ -33,7 +33,7 @@ export const serviceChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Connections to a Service reach all of its ready Pods, and are refused if it has none.',
     suspect: 'proxy/service-proxy',
-    async look(cluster) {
+    async run(cluster) {
       const { spec } = await cluster.get<Service>(`${servicesUrl}/door`);
       const dial = { address: spec!.clusterIP!, port: 80 };
       const pods = (await listPodIps(cluster)).map((address) => `${address}:8080`);

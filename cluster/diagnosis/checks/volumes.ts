@@ -10,7 +10,7 @@ export const volumeChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A claim gets the smallest volume that is large enough.',
     suspect: 'controllers/pv-binder',
-    async look(cluster) {
+    async run(cluster) {
       for (const size of ['20Gi', '1Gi', '5Gi']) await createVolume(cluster, size);
       await createClaim(cluster);
       await cluster.eventually(() => describeClaim(cluster), 'Bound to disk-5gi');
@@ -21,7 +21,7 @@ export const volumeChecks: readonly DiagnosisCheck[] = [
   {
     name: 'After a claim is deleted, no new claim gets its data.',
     suspect: 'controllers/pv-binder',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.request('DELETE', `${claimsUrl}/data`);
       await cluster.eventually(() => getVolumePhase(cluster, 'disk-5gi'), 'Released');
       await createClaim(cluster);

@@ -20,7 +20,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Deployment gets its desired number of Pods, and each deleted Pod is replaced.',
     suspect: 'controllers/replicaset',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.request('POST', podsUrl, buildPod('store'));
       await cluster.request('POST', deploymentsUrl, buildDeployment('store', { replicas: 3 }));
       await cluster.eventually(() => describeReadiness(cluster, 'store'), '4 Pods, 4 ready');
@@ -43,7 +43,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A ReplicaSet adopts Pods that match its selector and have no owner.',
     suspect: 'controllers/replicaset',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.request('POST', podsUrl, buildPod('flock'));
       const { spec } = buildDeployment('flock', { replicas: 2 });
       await cluster.request('POST', replicaSetsUrl, { metadata: { name: 'flock' }, spec });
@@ -58,7 +58,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
   {
     name: 'After an interruption, controllers catch up on what they missed.',
     suspect: 'controllers/informer-workqueue',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.request('DELETE', `${podsUrl}/flock`, { gracePeriodSeconds: 0 });
       const { revision } = await cluster.etcd({ call: 'put', key: '/tour/last', value: '' });
       await cluster.etcd({ call: 'compact', revision });
@@ -68,7 +68,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A rolling update keeps the number of Pods within its limits.',
     suspect: 'controllers/deployment-rollout',
-    async look(cluster) {
+    async run(cluster) {
       const strategy = { rollingUpdate: { maxSurge: '10%', maxUnavailable: 0 } };
       await cluster.request(
         'POST',
@@ -101,7 +101,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Deleting a Deployment also deletes its ReplicaSet and Pods, unless they are orphaned.',
     suspect: 'controllers/garbage-collector',
-    async look(cluster) {
+    async run(cluster) {
       const count = async (app: string) => {
         const sets = await cluster.get<List<ReplicaSet>>(
           `${replicaSetsUrl}?labelSelector=app%3D${app}`,
@@ -130,7 +130,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A StatefulSet gives its Pods numbers, and each number keeps its template.',
     suspect: 'controllers/statefulset',
-    async look(cluster) {
+    async run(cluster) {
       const { spec } = buildDeployment('tale', { replicas: 3 });
       const set = { metadata: { name: 'tale' }, spec: { ...spec, serviceName: 'tale' } };
       const patchSpec = (specPatch: object) =>

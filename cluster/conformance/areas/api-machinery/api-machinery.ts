@@ -1,38 +1,38 @@
 import type { ConformanceArea } from '../../conformance-check.ts';
-import { answerChecks } from './answers.ts';
-import { chunkChecks } from './chunks.ts';
+import { serverResponseChecks } from './answers.ts';
+import { chunkingChecks } from './chunks.ts';
 import { conversionChecks } from './custom-resources/conversion.ts';
-import { definitionChecks } from './custom-resources/definition-checks.ts';
+import { crdChecks } from './custom-resources/definition-checks.ts';
 import { publishedSchemaChecks } from './custom-resources/published-schemas.ts';
 import { discoveryChecks } from './discovery.ts';
 import { fieldValidationChecks } from './field-validation.ts';
 import { flowControlChecks } from './flow-control.ts';
 import { garbageCollectorChecks } from './garbage-collector.ts';
 import { namespaceChecks } from './namespaces.ts';
-import { policyChecks } from './policies.ts';
+import { admissionPolicyChecks } from './policies.ts';
 import { quotaCountChecks } from './quota-counts.ts';
 import { resourceQuotaChecks } from './resource-quotas.ts';
 import { watcherChecks } from './watchers.ts';
-import { configurationChecks } from './webhooks/configurations.ts';
-import { denyingChecks } from './webhooks/deny.ts';
+import { webhookConfigurationChecks } from './webhooks/configurations.ts';
+import { denyingWebhookChecks } from './webhooks/deny.ts';
 import { mutatingChecks } from './webhooks/mutate.ts';
 
 export const apiMachinery: ConformanceArea = {
   name: 'sig-api-machinery',
   checks: [
-    ...denyingChecks,
+    ...denyingWebhookChecks,
     ...mutatingChecks,
-    ...configurationChecks,
-    ...answerChecks,
-    ...chunkChecks,
+    ...webhookConfigurationChecks,
+    ...serverResponseChecks,
+    ...chunkingChecks,
     ...conversionChecks,
-    ...definitionChecks,
+    ...crdChecks,
     ...discoveryChecks,
     ...fieldValidationChecks,
     ...flowControlChecks,
     ...garbageCollectorChecks,
     ...namespaceChecks,
-    ...policyChecks,
+    ...admissionPolicyChecks,
     ...publishedSchemaChecks,
     ...quotaCountChecks,
     ...resourceQuotaChecks,

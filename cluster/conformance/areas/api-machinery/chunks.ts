@@ -3,39 +3,42 @@ import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 
 const suspect = 'apiserver/registry';
-const count = 40;
+const templateCount = 40;
 const limit = 17;
-const names = Array.from({ length: count }, (_, i) => `template-${String(i).padStart(4, '0')}`);
+const names = Array.from(
+  { length: templateCount },
+  (_, i) => `template-${String(i).padStart(4, '0')}`,
+);
 
-/** Upstream: test/e2e/apimachinery/chunking.go, with fewer objects. */
-export const chunkChecks: readonly ConformanceCheck[] = [
+/** Checks for paginated lists. Upstream: test/e2e/apimachinery/chunking.go, with fewer objects. */
+export const chunkingChecks: readonly ConformanceCheck[] = [
   {
     name: 'Servers with support for API chunking should return chunks of results for list calls',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await createTemplates(cluster);
       const first = await expectPage(cluster, '', 0);
       const second = await expectPage(cluster, first.continue!, limit);
       const last = await expectPage(cluster, second.continue!, 2 * limit);
       const versions = [first, second, last].map(({ resourceVersion }) => resourceVersion);
       cluster.expect(new Set(versions).size, 1);
-      const all = await cluster.get(`${cluster.url('podtemplates')}?limit=${count + 1}`);
-      cluster.expect(all.items.length, count);
+      const all = await cluster.get(`${cluster.url('podtemplates')}?limit=${templateCount + 1}`);
+      cluster.expect(all.items.length, templateCount);
     },
   },
   {
     name: 'Servers with support for API chunking should support continue listing from the last key if the original version has been compacted away, though the list is inconsistent',
     suspect,
     serial: true,
-    async look(cluster) {
+    async run(cluster) {
       await createTemplates(cluster);
       const first = await expectPage(cluster, '', 0);
-      const label = { metadata: { labels: { changed: 'yes' } } };
-      const { metadata } = await cluster.request('PATCH', templateUrl(cluster), label);
+      const labelPatch = { metadata: { labels: { changed: 'yes' } } };
+      const { metadata } = await cluster.request('PATCH', templateUrl(cluster), labelPatch);
       await cluster.compact(Number(metadata.resourceVersion));
-      const old = await cluster.send('GET', pageUrl(cluster, first.continue!));
-      cluster.expect(old.status, 410);
-      const second = await expectPage(cluster, old.body.metadata.continue, limit);
+      const expired = await cluster.send('GET', pageUrl(cluster, first.continue!));
+      cluster.expect(expired.status, 410);
+      const second = await expectPage(cluster, expired.body.metadata.continue, limit);
       cluster.expect(second.resourceVersion === first.resourceVersion, false);
       const last = await expectPage(cluster, second.continue!, 2 * limit);
       cluster.expect(last.resourceVersion, second.resourceVersion);
@@ -57,17 +60,20 @@ function pageUrl(cluster: ConformanceClient, token: string): string {
   return `${cluster.url('podtemplates')}?${query}`;
 }
 
-/** Expects the page that begins with this object. Gives what the list says of itself. */
+/** Fetches a page and verifies that it starts at index `start`. Returns the list's metadata. */
 async function expectPage(
   cluster: ConformanceClient,
   token: string,
   start: number,
 ): Promise<KubernetesList['metadata']> {
   const { items, metadata } = await cluster.get(pageUrl(cluster, token));
-  const came = items.map((item: { metadata: { name: string } }) => item.metadata.name);
+  const actualNames = items.map((item: { metadata: { name: string } }) => item.metadata.name);
   const end = start + limit;
-  cluster.expect(came, names.slice(start, end));
-  cluster.expect(metadata.remainingItemCount, end < count ? count - end : undefined);
-  cluster.expect(Boolean(metadata.continue), end < count);
+  cluster.expect(actualNames, names.slice(start, end));
+  cluster.expect(
+    metadata.remainingItemCount,
+    end < templateCount ? templateCount - end : undefined,
+  );
+  cluster.expect(Boolean(metadata.continue), end < templateCount);
   return metadata;
 }

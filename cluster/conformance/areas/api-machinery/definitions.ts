@@ -1,42 +1,47 @@
 import type { ConformanceClient } from '../../conformance-client.ts';
 
-/** What a check says of a resource that it defines; the rest is usual. */
-export interface Defined {
-  /** By their names, the first one is stored: `{ v1: { type: 'object' } }`. */
+/** The parts of a CRD that a check specifies. Everything else gets a default. */
+export interface CrdOptions {
+  /**
+   * Schemas by version name, such as `{ v1: { type: 'object' } }`. The first is the storage
+   * version.
+   */
   readonly versions: Readonly<Record<string, object>>;
   readonly kind?: string;
-  /** Before `.example.com`; the check's namespace by default, so that no other check has it. */
+  /**
+   * The part of the group before `.example.com`. Defaults to the check's namespace, so that checks
+   * don't collide.
+   */
   readonly group?: string;
-  /** More that stands in the definition: `{ conversion: ... }`. */
+  /** Extra fields for the CRD's spec, such as `{ conversion: ... }`. */
   readonly spec?: object;
   readonly labels?: object;
 }
 
-/** A schema with which every object is right. */
-export const anything = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
+/** A schema that accepts any object. */
+export const permissiveSchema = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
 
-/** Where all definitions are. */
-export const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+export const crdsUrl = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 
-/** A resource that a check has defined. */
-export interface DefinedResource {
-  /** Where the definition is. */
+/** A CRD that a check has defined, with helpers for its custom resources. */
+export interface TestCrd {
+  /** The URL of the CRD itself. */
   readonly url: string;
   readonly group: string;
   readonly kind: string;
   readonly plural: string;
-  /** Where its objects are, or the one of this name. */
-  at(version: string, name?: string): string;
-  /** An object of it. */
-  make(version: string, name: string, fields?: object): object;
+  /** Returns the URL of the custom resource's collection, or of the named object. */
+  objectUrl(version: string, name?: string): string;
+  /** Builds a custom resource of this kind. */
+  makeObject(version: string, name: string, fields?: object): object;
 }
 
-/** The definition, and how its objects are reached once it is there. */
-export function describeDefinition(
+/** Builds a CRD and its helpers without creating it in the cluster. */
+export function makeCrd(
   { namespace }: ConformanceClient,
-  { versions, kind = 'Widget', group: start = namespace, spec, labels }: Defined,
-): DefinedResource & { readonly definition: object } {
-  const group = `${start}.example.com`;
+  { versions, kind = 'Widget', group: groupPrefix = namespace, spec, labels }: CrdOptions,
+): TestCrd & { readonly definition: object } {
+  const group = `${groupPrefix}.example.com`;
   const singular = kind.toLowerCase();
   const plural = `${singular}s`;
   const name = `${plural}.${group}`;
@@ -62,30 +67,27 @@ export function describeDefinition(
     group,
     kind,
     plural,
-    url: `${definitions}/${name}`,
-    at: (version, object) =>
-      `/apis/${group}/${version}/namespaces/${namespace}/${plural}${object ? `/${object}` : ''}`,
-    make: (version, object, fields) => ({
+    url: `${crdsUrl}/${name}`,
+    objectUrl: (version, objectName) =>
+      `/apis/${group}/${version}/namespaces/${namespace}/${plural}${objectName ? `/${objectName}` : ''}`,
+    makeObject: (version, objectName, fields) => ({
       apiVersion: `${group}/${version}`,
       kind,
-      metadata: { name: object },
+      metadata: { name: objectName },
       ...fields,
     }),
   };
 }
 
-/** Defines a resource until the check is over, and waits until it can be used. */
-export async function define(
-  cluster: ConformanceClient,
-  defined: Defined,
-): Promise<DefinedResource> {
-  const resource = describeDefinition(cluster, defined);
-  cluster.deferDelete(resource.url);
-  await cluster.request('POST', definitions, resource.definition);
-  const [version = ''] = Object.keys(defined.versions);
+/** Creates a CRD for the duration of the check and waits until it's served. */
+export async function createCrd(cluster: ConformanceClient, options: CrdOptions): Promise<TestCrd> {
+  const crd = makeCrd(cluster, options);
+  cluster.deferDelete(crd.url);
+  await cluster.request('POST', crdsUrl, crd.definition);
+  const [version = ''] = Object.keys(options.versions);
   await cluster.eventually(
-    async () => (await cluster.send('GET', resource.at(version))).status,
+    async () => (await cluster.send('GET', crd.objectUrl(version))).status,
     200,
   );
-  return resource;
+  return crd;
 }

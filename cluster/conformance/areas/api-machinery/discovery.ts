@@ -1,12 +1,12 @@
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
-import { anything, define } from './definitions.ts';
+import { createCrd, permissiveSchema } from './definitions.ts';
 
-const aggregated = 'AggregatedDiscovery should support';
+const prefix = 'AggregatedDiscovery should support';
 const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
-/** Something of each group that every cluster has. */
-const expected = [
+/** One resource from each API group that every cluster has. */
+const expectedResources = [
   'admissionregistration.k8s.io/v1/validatingwebhookconfigurations',
   'apiextensions.k8s.io/v1/customresourcedefinitions',
   'apiregistration.k8s.io/v1/apiservices',
@@ -30,73 +30,74 @@ const expected = [
 /** Upstream: test/e2e/apimachinery/aggregated_discovery.go and discovery.go. */
 export const discoveryChecks: readonly ConformanceCheck[] = [
   {
-    name: `${aggregated} raw aggregated discovery endpoint Accept headers`,
-    async look(cluster) {
+    name: `${prefix} raw aggregated discovery endpoint Accept headers`,
+    async run(cluster) {
       const found = await listResources(cluster, '/apis');
-      cluster.expect(missingIn(found), []);
+      cluster.expect(findMissingResources(found), []);
       cluster.expect((await listResources(cluster, '/api')).includes('/v1/namespaces'), true);
     },
   },
   {
-    name: `${aggregated} raw aggregated discovery request for CRDs`,
-    async look(cluster) {
-      const { group, plural } = await define(cluster, { versions: { v1: anything } });
-      const isThere = async () =>
+    name: `${prefix} raw aggregated discovery request for CRDs`,
+    async run(cluster) {
+      const { group, plural } = await createCrd(cluster, { versions: { v1: permissiveSchema } });
+      const isListed = async () =>
         (await listResources(cluster, '/apis')).includes(`${group}/v1/${plural}`);
-      await cluster.eventually(isThere, true);
+      await cluster.eventually(isListed, true);
     },
   },
   {
-    name: `${aggregated} aggregated discovery interface`,
-    async look(cluster) {
-      // client-go names the forms that it knows, and takes the first that the server has.
-      const found = await listResources(cluster, '/apis', clientAccept);
-      cluster.expect(missingIn(found), []);
+    name: `${prefix} aggregated discovery interface`,
+    async run(cluster) {
+      // client-go lists the formats that it supports, and gets the first one that the server
+      // offers.
+      const found = await listResources(cluster, '/apis', clientGoAccept);
+      cluster.expect(findMissingResources(found), []);
     },
   },
   {
-    name: `${aggregated} aggregated discovery interface for CRDs`,
-    async look(cluster) {
-      const { group, plural } = await define(cluster, { versions: { v1: anything } });
-      const isThere = async () =>
-        (await listResources(cluster, '/apis', clientAccept)).includes(`${group}/v1/${plural}`);
-      await cluster.eventually(isThere, true);
+    name: `${prefix} aggregated discovery interface for CRDs`,
+    async run(cluster) {
+      const { group, plural } = await createCrd(cluster, { versions: { v1: permissiveSchema } });
+      const isListed = async () =>
+        (await listResources(cluster, '/apis', clientGoAccept)).includes(`${group}/v1/${plural}`);
+      await cluster.eventually(isListed, true);
     },
   },
   {
     name: 'Discovery should validate PreferredVersion for each APIGroup',
-    async look(cluster) {
-      // Those of other checks come and go.
+    async run(cluster) {
+      // Ignore the groups that other checks create and delete concurrently.
       const groups = (await listGroups(cluster)).filter(
         ({ name }) => !name.endsWith('.example.com'),
       );
       for (const { name, preferredVersion, versions } of groups) {
-        const own = await cluster.get(`/apis/${name}`);
-        cluster.expect(own.preferredVersion, preferredVersion);
-        const all = versions.map(({ groupVersion }) => groupVersion);
-        cluster.expect(all.includes(preferredVersion.groupVersion), true);
+        const apiGroup = await cluster.get(`/apis/${name}`);
+        cluster.expect(apiGroup.preferredVersion, preferredVersion);
+        const groupVersions = versions.map(({ groupVersion }) => groupVersion);
+        cluster.expect(groupVersions.includes(preferredVersion.groupVersion), true);
       }
     },
   },
   {
     name: 'Discovery should locate the groupVersion and a resource within each APIGroup',
-    async look(cluster) {
+    async run(cluster) {
       const groups = await listGroups(cluster);
-      for (const each of expected) {
-        const [group, version, resource] = each.split('/');
+      for (const path of expectedResources) {
+        const [group, version, resource] = path.split('/');
         const found = groups.find(({ name }) => name === group);
-        const versions = found?.versions.map((known) => known.version) ?? [];
-        cluster.expect(versions.includes(version!) ? 'there' : each, 'there');
+        const versions = found?.versions.map((entry) => entry.version) ?? [];
+        cluster.expect(versions.includes(version!) ? 'there' : path, 'there');
         const list = await cluster.get(`/apis/${group}/${version}`);
         cluster.expect(list.groupVersion, `${group}/${version}`);
         const names = list.resources.map(({ name }: { name: string }) => name);
-        cluster.expect(names.includes(resource) ? 'there' : each, 'there');
+        cluster.expect(names.includes(resource) ? 'there' : path, 'there');
       }
     },
   },
 ];
 
-const clientAccept = `${accept},application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json`;
+const clientGoAccept = `${accept},application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json`;
 
 interface GroupVersion {
   readonly groupVersion: string;
@@ -121,13 +122,13 @@ interface DiscoveredGroup {
   }[];
 }
 
-/** All resources of one document: `apps/v1/deployments`. */
+/** Lists all resources in an aggregated discovery document, in the form `apps/v1/deployments`. */
 async function listResources(
   cluster: ConformanceClient,
   url: string,
-  wanted = accept,
+  acceptHeader = accept,
 ): Promise<string[]> {
-  const { kind, items } = await cluster.request('GET', url, undefined, { accept: wanted });
+  const { kind, items } = await cluster.request('GET', url, undefined, { accept: acceptHeader });
   cluster.expect(kind, 'APIGroupDiscoveryList');
   return items.flatMap(({ metadata, versions }: DiscoveredGroup) =>
     versions.flatMap(({ version, resources = [] }) =>
@@ -136,6 +137,6 @@ async function listResources(
   );
 }
 
-function missingIn(found: readonly string[]): string[] {
-  return expected.filter((each) => !found.includes(each));
+function findMissingResources(found: readonly string[]): string[] {
+  return expectedResources.filter((path) => !found.includes(path));
 }

@@ -2,30 +2,30 @@ import { type ApiOperationsOptions, verifyApiOperations } from '../../api-operat
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 
-const nobody = { kind: 'User', user: { name: 'nobody-is-called-so' } };
-const everywhere = { verbs: ['*'], nonResourceURLs: ['*'] };
+const unusedSubject = { kind: 'User', user: { name: 'nobody-is-called-so' } };
+const allNonResourceUrls = { verbs: ['*'], nonResourceURLs: ['*'] };
 
 /** Upstream: test/e2e/apimachinery/flowcontrol.go. */
 export const flowControlChecks: readonly ConformanceCheck[] = [
   {
     name: 'API priority and fairness should support FlowSchema API operations',
-    look: (cluster) =>
-      tryAll(cluster, {
+    run: (cluster) =>
+      verifyOperationsAndStatus(cluster, {
         url: cluster.url('flowschemas'),
         build: () => ({
           spec: {
             matchingPrecedence: 10000,
             priorityLevelConfiguration: { name: 'global-default' },
             distinguisherMethod: { type: 'ByUser' },
-            rules: [{ subjects: [nobody], nonResourceRules: [everywhere] }],
+            rules: [{ subjects: [unusedSubject], nonResourceRules: [allNonResourceUrls] }],
           },
         }),
       }),
   },
   {
     name: 'API priority and fairness should support PriorityLevelConfiguration API operations',
-    look: (cluster) =>
-      tryAll(cluster, {
+    run: (cluster) =>
+      verifyOperationsAndStatus(cluster, {
         url: cluster.url('prioritylevelconfigurations'),
         build: () => ({
           spec: {
@@ -37,21 +37,27 @@ export const flowControlChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-/** Their statuses bring no annotations with them, so they are tried here. */
-async function tryAll(cluster: ConformanceClient, operated: ApiOperationsOptions): Promise<void> {
-  await verifyApiOperations(cluster, operated);
-  const { url, build } = operated;
+/**
+ * Verifies the API operations, and then the status separately, because these resources ignore
+ * annotations sent with a status.
+ */
+async function verifyOperationsAndStatus(
+  cluster: ConformanceClient,
+  options: ApiOperationsOptions,
+): Promise<void> {
+  await verifyApiOperations(cluster, options);
+  const { url, build } = options;
   const { namespace: name } = cluster;
   await cluster.request('POST', url, { ...build(name), metadata: { name } });
-  const status = `${url}/${name}/status`;
+  const statusUrl = `${url}/${name}/status`;
   const conditions = [{ type: 'Patched', status: 'False', reason: 'Check', message: 'by hand' }];
-  const patched = await cluster.request('PATCH', status, { status: { conditions } });
+  const patched = await cluster.request('PATCH', statusUrl, { status: { conditions } });
   cluster.expect(patched.status.conditions, conditions);
-  const more = [...conditions, { ...conditions[0], type: 'Updated' }];
-  // The apiserver adds a condition of its own meanwhile.
-  const updated = await cluster.update(status, (latest) => {
-    latest.status = { conditions: more };
+  const updatedConditions = [...conditions, { ...conditions[0], type: 'Updated' }];
+  // The apiserver adds its own condition in the meantime, so the update may need a retry.
+  const updated = await cluster.update(statusUrl, (latest) => {
+    latest.status = { conditions: updatedConditions };
   });
-  cluster.expect(updated.status.conditions, more);
+  cluster.expect(updated.status.conditions, updatedConditions);
   await cluster.request('DELETE', `${url}/${name}`);
 }

@@ -16,7 +16,7 @@ import {
 const suspect = 'controllers/garbage-collector';
 const replicas = 10;
 
-const idle: PodSpec = {
+const pausePodSpec: PodSpec = {
   terminationGracePeriodSeconds: 0,
   containers: [{ name: 'main', image: pause }],
 };
@@ -26,102 +26,116 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
   {
     name: 'Garbage collector should delete pods created by rc when not orphaning',
     suspect,
-    async look(cluster) {
-      await cluster.create('replicationcontrollers', makeReplicationController('web', 2, idle));
-      await cluster.eventually(async () => (await list(cluster, 'pods')).length > 0, true);
-      await remove(cluster, 'replicationcontrollers', 'Background');
-      await awaitCount(cluster, 'replicationcontrollers', 0);
-      await awaitCount(cluster, 'pods', 0);
+    async run(cluster) {
+      await cluster.create(
+        'replicationcontrollers',
+        makeReplicationController('web', 2, pausePodSpec),
+      );
+      await cluster.eventually(async () => (await listMetadata(cluster, 'pods')).length > 0, true);
+      await deleteWithPolicy(cluster, 'replicationcontrollers', 'Background');
+      await waitForCount(cluster, 'replicationcontrollers', 0);
+      await waitForCount(cluster, 'pods', 0);
     },
   },
   {
     name: 'Garbage collector should orphan pods created by rc if delete options say so',
     suspect,
-    async look(cluster) {
-      await startReplicationController(cluster, makeReplicationController('web', replicas, idle));
-      await remove(cluster, 'replicationcontrollers', 'Orphan');
-      await awaitCount(cluster, 'replicationcontrollers', 0);
+    async run(cluster) {
+      await startReplicationController(
+        cluster,
+        makeReplicationController('web', replicas, pausePodSpec),
+      );
+      await deleteWithPolicy(cluster, 'replicationcontrollers', 'Orphan');
+      await waitForCount(cluster, 'replicationcontrollers', 0);
       cluster.expect(await listOwners(cluster, 'pods'), Array(replicas).fill([]));
     },
   },
   {
     name: 'Garbage collector should delete RS created by deployment when not orphaning',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startDeployment(cluster);
-      await remove(cluster, 'deployments', 'Background');
-      await awaitCount(cluster, 'deployments', 0);
-      await awaitCount(cluster, 'replicasets', 0);
-      await awaitCount(cluster, 'pods', 0);
+      await deleteWithPolicy(cluster, 'deployments', 'Background');
+      await waitForCount(cluster, 'deployments', 0);
+      await waitForCount(cluster, 'replicasets', 0);
+      await waitForCount(cluster, 'pods', 0);
     },
   },
   {
     name: 'Garbage collector should orphan RS created by deployment when deleteOptions.PropagationPolicy is Orphan',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startDeployment(cluster);
-      await awaitCount(cluster, 'pods', 2);
-      await remove(cluster, 'deployments', 'Orphan');
-      await awaitCount(cluster, 'deployments', 0);
+      await waitForCount(cluster, 'pods', 2);
+      await deleteWithPolicy(cluster, 'deployments', 'Orphan');
+      await waitForCount(cluster, 'deployments', 0);
       cluster.expect(await listOwners(cluster, 'replicasets'), [[]]);
-      cluster.expect((await list(cluster, 'pods')).length, 2);
+      cluster.expect((await listMetadata(cluster, 'pods')).length, 2);
     },
   },
   {
     name: 'Garbage collector should keep the rc around until all its pods are deleted if the deleteOptions says so',
     suspect,
-    async look(cluster) {
-      await startReplicationController(cluster, makeReplicationController('web', replicas, idle));
-      await remove(cluster, 'replicationcontrollers', 'Foreground');
-      await awaitCount(cluster, 'replicationcontrollers', 0);
-      cluster.expect((await list(cluster, 'pods')).length, 0);
+    async run(cluster) {
+      await startReplicationController(
+        cluster,
+        makeReplicationController('web', replicas, pausePodSpec),
+      );
+      await deleteWithPolicy(cluster, 'replicationcontrollers', 'Foreground');
+      await waitForCount(cluster, 'replicationcontrollers', 0);
+      cluster.expect((await listMetadata(cluster, 'pods')).length, 0);
     },
   },
   {
     name: "Garbage collector should not delete dependents that have both valid owner and owner that's waiting for dependents to be deleted",
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const other = await startReplicationController(
         cluster,
-        makeReplicationController('other', 0, idle),
+        makeReplicationController('other', 0, pausePodSpec),
       );
-      await startReplicationController(cluster, makeReplicationController('web', replicas, idle));
-      const kept = (await list(cluster, 'pods')).slice(0, replicas / 2);
-      for (const { name } of kept) await addOwner(cluster, name!, refer(other));
-      await remove(cluster, 'replicationcontrollers', 'Foreground');
-      await awaitCount(cluster, 'replicationcontrollers', 1);
-      cluster.expect(await listOwners(cluster, 'pods'), Array(kept.length).fill(['other']));
-      const going = (await list(cluster, 'pods')).filter((each) => each.deletionTimestamp);
-      cluster.expect(going, []);
+      await startReplicationController(
+        cluster,
+        makeReplicationController('web', replicas, pausePodSpec),
+      );
+      const sharedPods = (await listMetadata(cluster, 'pods')).slice(0, replicas / 2);
+      for (const { name } of sharedPods) await addOwner(cluster, name!, toOwnerReference(other));
+      await deleteWithPolicy(cluster, 'replicationcontrollers', 'Foreground');
+      await waitForCount(cluster, 'replicationcontrollers', 1);
+      cluster.expect(await listOwners(cluster, 'pods'), Array(sharedPods.length).fill(['other']));
+      const terminating = (await listMetadata(cluster, 'pods')).filter(
+        (each) => each.deletionTimestamp,
+      );
+      cluster.expect(terminating, []);
     },
   },
   {
     name: 'Garbage collector should not be blocked by dependency circle',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const names = ['web', 'second', 'third'];
       const pods = [];
       for (const name of names)
-        pods.push(await cluster.create('pods', { metadata: { name }, spec: idle }));
+        pods.push(await cluster.create('pods', { metadata: { name }, spec: pausePodSpec }));
       for (const [i, name] of names.entries()) {
-        const owner = refer(pods.at(i - 1));
+        const owner = toOwnerReference(pods.at(i - 1));
         await addOwner(cluster, name, { ...owner, controller: true, blockOwnerDeletion: true });
       }
-      await remove(cluster, 'pods', 'Foreground');
-      await awaitCount(cluster, 'pods', 0);
+      await deleteWithPolicy(cluster, 'pods', 'Foreground');
+      await waitForCount(cluster, 'pods', 0);
     },
   },
 ];
 
 async function startDeployment(cluster: ConformanceClient): Promise<void> {
-  const { metadata, spec } = makeReplicationController('web', 2, idle);
+  const { metadata, spec } = makeReplicationController('web', 2, pausePodSpec);
   const selector = { matchLabels: spec?.selector };
   await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
-  await awaitCount(cluster, 'replicasets', 1);
+  await waitForCount(cluster, 'replicasets', 1);
 }
 
-/** Deletes `web`, if it is still the one that was made. */
-async function remove(
+/** Deletes the object named `web`, with a precondition on its UID. */
+async function deleteWithPolicy(
   cluster: ConformanceClient,
   resource: ResourceName,
   propagationPolicy: string,
@@ -131,31 +145,34 @@ async function remove(
   await cluster.request('DELETE', url, { propagationPolicy, preconditions: { uid } });
 }
 
-async function list(cluster: ConformanceClient, resource: ResourceName): Promise<ObjectMeta[]> {
+async function listMetadata(
+  cluster: ConformanceClient,
+  resource: ResourceName,
+): Promise<ObjectMeta[]> {
   const { items } = await cluster.get(cluster.url(resource));
   return items.map(({ metadata }: { metadata: ObjectMeta }) => metadata);
 }
 
 async function listOwners(cluster: ConformanceClient, resource: ResourceName): Promise<string[][]> {
-  const all = await list(cluster, resource);
-  return all.map(({ ownerReferences = [] }) => ownerReferences.map(({ name }) => name));
+  const objects = await listMetadata(cluster, resource);
+  return objects.map(({ ownerReferences = [] }) => ownerReferences.map(({ name }) => name));
 }
 
-function awaitCount(
+function waitForCount(
   cluster: ConformanceClient,
   resource: ResourceName,
   count: number,
 ): Promise<void> {
-  return cluster.eventually(async () => (await list(cluster, resource)).length, count);
+  return cluster.eventually(async () => (await listMetadata(cluster, resource)).length, count);
 }
 
-/** Gives a Pod one more owner. Its strategic merge patch keeps the others. */
+/** Adds an owner to a Pod. The strategic merge patch preserves the existing owners. */
 async function addOwner(cluster: ConformanceClient, pod: string, owner: OwnerReference) {
   const contentType = 'application/strategic-merge-patch+json';
   const patch = { metadata: { ownerReferences: [owner] } };
   await cluster.request('PATCH', cluster.url('pods', pod), patch, { contentType });
 }
 
-function refer({ kind, metadata }: KubernetesObject): OwnerReference {
+function toOwnerReference({ kind, metadata }: KubernetesObject): OwnerReference {
   return { apiVersion: 'v1', kind: kind!, name: metadata!.name!, uid: metadata!.uid! };
 }

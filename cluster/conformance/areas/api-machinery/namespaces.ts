@@ -10,84 +10,92 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
   {
     name: 'Namespaces should ensure that all pods are removed when a namespace is deleted',
     suspect: 'controllers/garbage-collector',
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, makePod('web', { image: pause }));
-      await renew(cluster);
+      await recreateNamespace(cluster);
       cluster.expect((await cluster.send('GET', cluster.url('pods', 'web'))).status, 404);
     },
   },
   {
     name: 'Namespaces should ensure that all services are removed when a namespace is deleted',
-    async look(cluster) {
+    async run(cluster) {
       const spec = { selector: { app: 'web' }, ports: [{ port: 80 }] };
       await cluster.create('services', { metadata: { name: 'web' }, spec });
-      await renew(cluster);
+      await recreateNamespace(cluster);
       cluster.expect((await cluster.send('GET', cluster.url('services', 'web'))).status, 404);
     },
   },
   {
     name: 'Namespaces should patch a Namespace',
     suspect: 'apiserver/patch',
-    async look(cluster) {
+    async run(cluster) {
       const contentType = 'application/strategic-merge-patch+json';
       const patch = { metadata: { labels: { patched: 'yes' } } };
-      await cluster.request('PATCH', urlOf(cluster), patch, { contentType });
-      cluster.expect((await cluster.get(urlOf(cluster))).metadata.labels.patched, 'yes');
+      await cluster.request('PATCH', namespaceUrl(cluster), patch, { contentType });
+      cluster.expect((await cluster.get(namespaceUrl(cluster))).metadata.labels.patched, 'yes');
     },
   },
   {
     name: 'Namespaces should apply changes to a namespace status',
     suspect: 'apiserver/registry',
-    async look(cluster) {
-      const url = `${urlOf(cluster)}/status`;
+    async run(cluster) {
+      const url = `${namespaceUrl(cluster)}/status`;
       cluster.expect((await cluster.get(url)).status.phase, 'Active');
       const conditions = [{ type: 'Patched', status: 'True', reason: 'Check', message: 'by hand' }];
       const metadata = { annotations: { patched: 'yes' } };
       const patched = await cluster.request('PATCH', url, { metadata, status: { conditions } });
       cluster.expect(patched.metadata.annotations?.patched, 'yes');
       cluster.expect(patched.status.conditions, conditions);
-      const more = [...conditions, { ...conditions[0], type: 'Updated' }];
-      const changed = { ...patched, status: { ...patched.status, conditions: more } };
-      cluster.expect((await cluster.request('PUT', url, changed)).status.conditions, more);
+      const updatedConditions = [...conditions, { ...conditions[0], type: 'Updated' }];
+      const changed = { ...patched, status: { ...patched.status, conditions: updatedConditions } };
+      cluster.expect(
+        (await cluster.request('PUT', url, changed)).status.conditions,
+        updatedConditions,
+      );
     },
   },
   {
     name: 'Namespaces should apply an update to a Namespace',
     suspect: 'apiserver/registry',
-    async look(cluster) {
-      const { metadata, ...rest } = await cluster.get(urlOf(cluster));
+    async run(cluster) {
+      const { metadata, ...rest } = await cluster.get(namespaceUrl(cluster));
       const labels = { ...metadata.labels, updated: 'yes' };
       const updated = { ...rest, metadata: { ...metadata, labels } };
       cluster.expect(
-        (await cluster.request('PUT', urlOf(cluster), updated)).metadata.labels,
+        (await cluster.request('PUT', namespaceUrl(cluster), updated)).metadata.labels,
         labels,
       );
     },
   },
   {
     name: 'Namespaces should apply a finalizer to a Namespace',
-    async look(cluster) {
-      const before = (await cluster.get(urlOf(cluster))).spec.finalizers;
+    async run(cluster) {
+      const before = (await cluster.get(namespaceUrl(cluster))).spec.finalizers;
       cluster.expect(before, ['kubernetes']);
-      cluster.expect(await finalize(cluster, [...before, finalizer]), [...before, finalizer]);
-      cluster.expect(await finalize(cluster, before), before);
+      cluster.expect(await setFinalizers(cluster, [...before, finalizer]), [...before, finalizer]);
+      cluster.expect(await setFinalizers(cluster, before), before);
     },
   },
 ];
 
-function urlOf(cluster: ConformanceClient): string {
+function namespaceUrl(cluster: ConformanceClient): string {
   return cluster.url('namespaces', cluster.namespace);
 }
 
-/** Deletes the namespace, waits until it is gone, and makes it again. */
-async function renew(cluster: ConformanceClient): Promise<void> {
-  await cluster.request('DELETE', urlOf(cluster));
-  await cluster.eventually(async () => (await cluster.send('GET', urlOf(cluster))).status, 404, 90);
+/** Deletes the check's namespace, waits until it's gone, and creates it again. */
+async function recreateNamespace(cluster: ConformanceClient): Promise<void> {
+  await cluster.request('DELETE', namespaceUrl(cluster));
+  await cluster.eventually(
+    async () => (await cluster.send('GET', namespaceUrl(cluster))).status,
+    404,
+    90,
+  );
   await cluster.create('namespaces', { metadata: { name: cluster.namespace } });
 }
 
-async function finalize(cluster: ConformanceClient, finalizers: string[]): Promise<string[]> {
-  const namespace: Stored<Namespace> = await cluster.get(urlOf(cluster));
+async function setFinalizers(cluster: ConformanceClient, finalizers: string[]): Promise<string[]> {
+  const namespace: Stored<Namespace> = await cluster.get(namespaceUrl(cluster));
   const changed = { ...namespace, spec: { finalizers } };
-  return (await cluster.request('PUT', `${urlOf(cluster)}/finalize`, changed)).spec.finalizers;
+  return (await cluster.request('PUT', `${namespaceUrl(cluster)}/finalize`, changed)).spec
+    .finalizers;
 }

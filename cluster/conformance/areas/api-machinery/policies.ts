@@ -5,8 +5,8 @@ import type { ConformanceClient } from '../../conformance-client.ts';
 const prefix = 'ValidatingAdmissionPolicy [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';
 
-/** What a policy for Deployments says besides. */
-const ofDeployments = {
+/** The part of a policy's spec that matches Deployments. */
+const matchDeployments = {
   matchConstraints: {
     resourceRules: [
       {
@@ -20,11 +20,11 @@ const ofDeployments = {
 };
 
 /** Upstream: test/e2e/apimachinery/validatingadmissionpolicy.go. */
-export const policyChecks: readonly ConformanceCheck[] = [
+export const admissionPolicyChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should validate against a Deployment`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await bindPolicy(cluster, {
         validations: [
           {
@@ -34,15 +34,15 @@ export const policyChecks: readonly ConformanceCheck[] = [
           { expression: `namespaceObject.metadata.name == '${cluster.namespace}'` },
         ],
       });
-      await cluster.eventually(() => refusalOf(cluster, 1), 'wants replicas > 1, got 1');
-      cluster.expect(await refusalOf(cluster, 2), '');
+      await cluster.eventually(() => getDenialMessage(cluster, 1), 'wants replicas > 1, got 1');
+      cluster.expect(await getDenialMessage(cluster, 2), '');
       await cluster.create('replicasets', makeWorkload(1));
     },
   },
   {
     name: `${prefix} should allow expressions to refer variables.`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await bindPolicy(cluster, {
         variables: [
           { name: 'replicas', expression: 'object.spec.replicas' },
@@ -54,21 +54,27 @@ export const policyChecks: readonly ConformanceCheck[] = [
         ],
       });
       await cluster.eventually(
-        () => refusalOf(cluster, 1),
+        () => getDenialMessage(cluster, 1),
         'failed expression: variables.replicas > 1',
       );
-      cluster.expect(await refusalOf(cluster, 2), 'failed expression: variables.oddReplicas');
-      cluster.expect(await refusalOf(cluster, 3), '');
+      cluster.expect(
+        await getDenialMessage(cluster, 2),
+        'failed expression: variables.oddReplicas',
+      );
+      cluster.expect(await getDenialMessage(cluster, 3), '');
       await cluster.create('replicasets', makeWorkload(1));
     },
   },
   {
     name: `${prefix} should support ValidatingAdmissionPolicy API operations`,
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('validatingadmissionpolicies'),
         build: () => ({
-          spec: { ...ofDeployments, validations: [{ expression: 'object.spec.replicas <= 100' }] },
+          spec: {
+            ...matchDeployments,
+            validations: [{ expression: 'object.spec.replicas <= 100' }],
+          },
         }),
         status: {
           conditions: [
@@ -86,7 +92,7 @@ export const policyChecks: readonly ConformanceCheck[] = [
   },
   {
     name: `${prefix} should support ValidatingAdmissionPolicyBinding API operations`,
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('validatingadmissionpolicybindings'),
         build: () => ({
@@ -96,7 +102,7 @@ export const policyChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-/** Binds a policy for the Deployments of the check's namespace. */
+/** Creates a policy and binds it to the Deployments in the check's namespace. */
 async function bindPolicy(cluster: ConformanceClient, spec: object): Promise<void> {
   const { namespace: name } = cluster;
   const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': name } };
@@ -104,7 +110,7 @@ async function bindPolicy(cluster: ConformanceClient, spec: object): Promise<voi
   cluster.deferDelete(cluster.url('validatingadmissionpolicies', name));
   await cluster.create('validatingadmissionpolicies', {
     metadata,
-    spec: { ...ofDeployments, ...spec },
+    spec: { ...matchDeployments, ...spec },
   });
   cluster.deferDelete(cluster.url('validatingadmissionpolicybindings', name));
   await cluster.create('validatingadmissionpolicybindings', {
@@ -113,8 +119,11 @@ async function bindPolicy(cluster: ConformanceClient, spec: object): Promise<voi
   });
 }
 
-/** What the policy has against a Deployment of this size; '' if nothing. */
-async function refusalOf(cluster: ConformanceClient, replicas: number): Promise<string> {
+/**
+ * Dry-runs a Deployment with this many replicas. Returns the denial message, or '' if it's
+ * admitted.
+ */
+async function getDenialMessage(cluster: ConformanceClient, replicas: number): Promise<string> {
   const url = `${cluster.url('deployments')}?dryRun=All`;
   const { status, body } = await cluster.send('POST', url, { body: makeWorkload(replicas) });
   if (status === 201) return '';

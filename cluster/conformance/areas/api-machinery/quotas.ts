@@ -1,26 +1,28 @@
 import type { ConformanceClient } from '../../conformance-client.ts';
 
-type Amounts = Readonly<Record<string, string>>;
+type ResourceList = Readonly<Record<string, string>>;
 
 export async function createQuota(
   cluster: ConformanceClient,
   name: string,
-  hard: Amounts,
+  hard: ResourceList,
   scopes?: readonly string[],
 ) {
   const spec = { hard, ...(scopes && { scopes }) };
   return cluster.create('resourcequotas', { metadata: { name }, spec });
 }
 
-/** Waits until a quota says that so much of it is used, as far as it is named here. */
-export async function awaitUsed(
+/**
+ * Waits until a quota reports this usage. Resources that aren't listed in `amounts` are ignored.
+ */
+export async function waitForQuotaUsage(
   cluster: ConformanceClient,
   name: string,
-  amounts: Amounts,
+  amounts: ResourceList,
 ): Promise<void> {
   const readUsed = async () => {
     const { used = {} } = (await cluster.get(cluster.url('resourcequotas', name))).status ?? {};
-    return Object.fromEntries(Object.keys(amounts).map((each) => [each, used[each]]));
+    return Object.fromEntries(Object.keys(amounts).map((resource) => [resource, used[resource]]));
   };
   await cluster.eventually(readUsed, amounts);
 }

@@ -2,15 +2,15 @@ import type { ResourceRequirements } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { makePod, pause } from '../../pods.ts';
-import { awaitUsed, createQuota } from './quotas.ts';
+import { createQuota, waitForQuotaUsage } from './quotas.ts';
 
 const suspect = 'apiserver/admission';
-const dongles = 'example.com/dongle';
-const sized: ResourceRequirements = {
+const extendedResource = 'example.com/dongle';
+const burstableResources: ResourceRequirements = {
   requests: { cpu: '500m', memory: '200Mi' },
   limits: { cpu: '1', memory: '400Mi' },
 };
-const usedBySized = {
+const burstableUsage = {
   pods: '1',
   'requests.cpu': '500m',
   'requests.memory': '200Mi',
@@ -18,74 +18,82 @@ const usedBySized = {
   'limits.memory': '400Mi',
 };
 
-/** The other tests of test/e2e/apimachinery/resource_quota.go. */
+/**
+ * Checks for everything about quotas except object counts. Upstream:
+ * test/e2e/apimachinery/resource_quota.go.
+ */
 export const resourceQuotaChecks: readonly ConformanceCheck[] = [
   {
     name: 'ResourceQuota should create a ResourceQuota and ensure its status is promptly calculated.',
-    async look(cluster) {
+    async run(cluster) {
       await createQuota(cluster, 'all', { resourcequotas: '1', pods: '5' });
-      await awaitUsed(cluster, 'all', { resourcequotas: '1', pods: '0' });
+      await waitForQuotaUsage(cluster, 'all', { resourcequotas: '1', pods: '0' });
     },
   },
   {
     name: 'ResourceQuota should create a ResourceQuota and capture the life of a pod.',
     suspect,
-    async look(cluster) {
-      const extended = `requests.${dongles}`;
-      const hard = { cpu: '1', memory: '500Mi', 'ephemeral-storage': '50Gi', [extended]: '3' };
+    async run(cluster) {
+      const extendedQuotaKey = `requests.${extendedResource}`;
+      const hard = {
+        cpu: '1',
+        memory: '500Mi',
+        'ephemeral-storage': '50Gi',
+        [extendedQuotaKey]: '3',
+      };
       await createQuota(cluster, 'all', { pods: '5', ...hard });
-      await awaitUsed(cluster, 'all', { pods: '0' });
+      await waitForQuotaUsage(cluster, 'all', { pods: '0' });
       const requests = { cpu: '500m', memory: '252Mi', 'ephemeral-storage': '30Gi' };
-      const limits = { [dongles]: '2' };
+      const limits = { [extendedResource]: '2' };
       await createPod(cluster, 'web', { requests: { ...requests, ...limits }, limits });
-      const used = { pods: '1', ...requests, [extended]: '2' };
-      await awaitUsed(cluster, 'all', used);
-      await refusePod(cluster, { requests: { cpu: '600m', memory: '100Mi' } });
+      const used = { pods: '1', ...requests, [extendedQuotaKey]: '2' };
+      await waitForQuotaUsage(cluster, 'all', used);
+      await expectPodRejected(cluster, { requests: { cpu: '600m', memory: '100Mi' } });
       const small = { cpu: '500m', memory: '100Mi', 'ephemeral-storage': '10Gi' };
-      await refusePod(cluster, { requests: { ...small, ...limits }, limits });
+      await expectPodRejected(cluster, { requests: { ...small, ...limits }, limits });
 
       const url = cluster.url('pods', 'web');
       const changed = await cluster.get(url);
       changed.spec.containers[0].resources.requests = small;
       cluster.expect((await cluster.send('PUT', url, { body: changed })).status >= 400, true);
-      await awaitUsed(cluster, 'all', used);
+      await waitForQuotaUsage(cluster, 'all', used);
       await cluster.request('DELETE', url, { gracePeriodSeconds: 0 });
-      const names = Object.keys(used).map((name) => [name, '0']);
-      await awaitUsed(cluster, 'all', Object.fromEntries(names));
+      const zeroEntries = Object.keys(used).map((name) => [name, '0']);
+      await waitForQuotaUsage(cluster, 'all', Object.fromEntries(zeroEntries));
     },
   },
   {
     name: 'ResourceQuota should verify ResourceQuota with terminating scopes.',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const hard = { pods: '5', 'requests.cpu': '1', 'requests.memory': '500Mi' };
-      const all = { ...hard, 'limits.cpu': '2', 'limits.memory': '1Gi' };
-      await createQuota(cluster, 'ending', all, ['Terminating']);
-      await createQuota(cluster, 'lasting', all, ['NotTerminating']);
-      await tryScopes(cluster, 'lasting', 'ending', sized, usedBySized);
-      await tryScopes(cluster, 'ending', 'lasting', sized, usedBySized, 3600);
+      const hardWithLimits = { ...hard, 'limits.cpu': '2', 'limits.memory': '1Gi' };
+      await createQuota(cluster, 'ending', hardWithLimits, ['Terminating']);
+      await createQuota(cluster, 'lasting', hardWithLimits, ['NotTerminating']);
+      await verifyScopes(cluster, 'lasting', 'ending', burstableResources, burstableUsage);
+      await verifyScopes(cluster, 'ending', 'lasting', burstableResources, burstableUsage, 3600);
     },
   },
   {
     name: 'ResourceQuota should verify ResourceQuota with best effort scope.',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await createQuota(cluster, 'modest', { pods: '5' }, ['BestEffort']);
       await createQuota(cluster, 'sized', { pods: '5' }, ['NotBestEffort']);
-      await tryScopes(cluster, 'modest', 'sized', {}, { pods: '1' });
-      await tryScopes(cluster, 'sized', 'modest', sized, { pods: '1' });
+      await verifyScopes(cluster, 'modest', 'sized', {}, { pods: '1' });
+      await verifyScopes(cluster, 'sized', 'modest', burstableResources, { pods: '1' });
     },
   },
   {
     name: 'ResourceQuota should be able to update and delete ResourceQuota.',
     suspect: 'apiserver/registry',
-    async look(cluster) {
-      const made = await createQuota(cluster, 'all', { cpu: '1', memory: '500Mi' });
+    async run(cluster) {
+      const created = await createQuota(cluster, 'all', { cpu: '1', memory: '500Mi' });
       const url = cluster.url('resourcequotas', 'all');
       cluster.expect((await cluster.get(url)).spec.hard, { cpu: '1', memory: '500Mi' });
       const hard = { cpu: '2', memory: '1Gi' };
-      const { resourceVersion: _, ...metadata } = made.metadata;
-      await cluster.request('PUT', url, { ...made, metadata, spec: { hard } });
+      const { resourceVersion: _, ...metadata } = created.metadata;
+      await cluster.request('PUT', url, { ...created, metadata, spec: { hard } });
       cluster.expect((await cluster.get(url)).spec.hard, hard);
       await cluster.request('DELETE', url);
       cluster.expect((await cluster.send('GET', url)).status, 404);
@@ -94,13 +102,13 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
   {
     name: 'ResourceQuota should manage the lifecycle of a ResourceQuota',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const labels = { mine: cluster.namespace };
       const spec = { hard: { cpu: '1', memory: '500Mi' } };
       await cluster.create('resourcequotas', { metadata: { name: 'all', labels }, spec });
       const selector = `?labelSelector=mine%3D${cluster.namespace}`;
-      const everywhere = await cluster.get(`/api/v1/resourcequotas${selector}`);
-      cluster.expect(everywhere.items.length, 1);
+      const allNamespaces = await cluster.get(`/api/v1/resourcequotas${selector}`);
+      cluster.expect(allNamespaces.items.length, 1);
       const url = cluster.url('resourcequotas', 'all');
       const patched = await cluster.request('PATCH', url, { spec: { hard: { memory: '750Mi' } } });
       cluster.expect(patched.spec.hard, { cpu: '1', memory: '750Mi' });
@@ -110,39 +118,41 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'ResourceQuota should apply changes to a resourcequota status',
-    async look(cluster) {
+    async run(cluster) {
       const hard = { cpu: '500m', memory: '500Mi' };
       await createQuota(cluster, 'all', hard);
       const url = cluster.url('resourcequotas', 'all');
       const readHard = async () => (await cluster.get(`${url}/status`)).status?.hard;
       await cluster.eventually(readHard, hard);
-      const more = { cpu: '2', memory: '2Gi' };
-      const patched = await cluster.request('PATCH', `${url}/status`, { status: { hard: more } });
-      cluster.expect(patched.status.hard, more);
+      const raisedHard = { cpu: '2', memory: '2Gi' };
+      const patched = await cluster.request('PATCH', `${url}/status`, {
+        status: { hard: raisedHard },
+      });
+      cluster.expect(patched.status.hard, raisedHard);
       cluster.expect(patched.spec.hard, hard);
       await cluster.eventually(readHard, hard);
-      await cluster.request('PATCH', url, { spec: { hard: more } });
-      await cluster.eventually(readHard, more);
+      await cluster.request('PATCH', url, { spec: { hard: raisedHard } });
+      await cluster.eventually(readHard, raisedHard);
     },
   },
 ];
 
-/** Makes a Pod that one quota counts and the other does not, and deletes it. */
-async function tryScopes(
+/** Creates a Pod, verifies that only one of two scoped quotas counts it, and deletes it. */
+async function verifyScopes(
   cluster: ConformanceClient,
-  counting: string,
-  other: string,
+  matchingQuota: string,
+  otherQuota: string,
   resources: ResourceRequirements,
   used: Readonly<Record<string, string>>,
   activeDeadlineSeconds?: number,
 ): Promise<void> {
-  const nothing = Object.fromEntries(Object.keys(used).map((name) => [name, '0']));
-  const more = activeDeadlineSeconds === undefined ? {} : { activeDeadlineSeconds };
-  await createPod(cluster, 'web', resources, more);
-  await awaitUsed(cluster, counting, used);
-  await awaitUsed(cluster, other, nothing);
+  const zeroUsage = Object.fromEntries(Object.keys(used).map((name) => [name, '0']));
+  const deadlineSpec = activeDeadlineSeconds === undefined ? {} : { activeDeadlineSeconds };
+  await createPod(cluster, 'web', resources, deadlineSpec);
+  await waitForQuotaUsage(cluster, matchingQuota, used);
+  await waitForQuotaUsage(cluster, otherQuota, zeroUsage);
   await cluster.request('DELETE', cluster.url('pods', 'web'), { gracePeriodSeconds: 0 });
-  await awaitUsed(cluster, counting, nothing);
+  await waitForQuotaUsage(cluster, matchingQuota, zeroUsage);
 }
 
 async function createPod(
@@ -154,7 +164,7 @@ async function createPod(
   await cluster.create('pods', makePod(name, { image: pause, resources }, spec));
 }
 
-async function refusePod(cluster: ConformanceClient, resources: ResourceRequirements) {
+async function expectPodRejected(cluster: ConformanceClient, resources: ResourceRequirements) {
   const body = makePod('more', { image: pause, resources });
   cluster.expect((await cluster.send('POST', cluster.url('pods'), { body })).status, 403);
 }

@@ -7,7 +7,7 @@ export const controllerRevisionChecks: readonly ConformanceCheck[] = [
   {
     name: 'ControllerRevision should manage the lifecycle of a ControllerRevision',
     suspect: 'controllers/daemonset',
-    async look(cluster) {
+    async run(cluster) {
       const url = cluster.url('controllerrevisions');
       const list = async (label = 'name=web'): Promise<Stored<ControllerRevision>[]> =>
         (await cluster.get(`${url}?labelSelector=${encodeURIComponent(label)}`)).items;

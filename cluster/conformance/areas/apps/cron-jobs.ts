@@ -36,7 +36,7 @@ async function listJobs(cluster: ConformanceClient): Promise<string[]> {
 export const cronJobChecks: readonly ConformanceCheck[] = [
   {
     name: 'CronJob should schedule multiple jobs concurrently',
-    async look(cluster) {
+    async run(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Allow' });
       await cluster.eventually(async () => (await listJobs(cluster)).length > 0, true, 10);
       const active = async () =>
@@ -46,7 +46,7 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'CronJob should replace jobs when ReplaceConcurrent',
-    async look(cluster) {
+    async run(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Replace' });
       await cluster.eventually(async () => (await listJobs(cluster)).length > 0, true, 10);
       const [first] = await listJobs(cluster);
@@ -59,7 +59,7 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'CronJob should not schedule new jobs when ForbidConcurrent',
-    async look(cluster) {
+    async run(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Forbid' });
       await cluster.eventually(async () => (await listJobs(cluster)).length > 0, true, 10);
       const events = `${cluster.url('events')}?fieldSelector=reason%3DJobAlreadyActive`;
@@ -69,7 +69,7 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'CronJob should not schedule jobs when suspended',
-    async look(cluster) {
+    async run(cluster) {
       // Without Forbid, the next minute could bring one more Job before the first one is counted.
       await startCronJob(cluster, { suspend: true, concurrencyPolicy: 'Forbid' });
       const { metadata } = await cluster.get(cluster.url('jobs'));
@@ -95,7 +95,7 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
   {
     name: 'CronJob should support CronJob API operations',
     suspect: 'apiserver/registry',
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('cronjobs'),
         build: () => makeCronJob({ suspend: true }),

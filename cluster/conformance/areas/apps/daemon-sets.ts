@@ -67,7 +67,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'Daemon set should run and stop simple daemon',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { nodes, pods } = await startDaemons(cluster);
       const { name } = pods[0]!.metadata;
       await cluster.request('DELETE', cluster.url('pods', name), { gracePeriodSeconds: 0 });
@@ -81,7 +81,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'Daemon set should run and stop complex daemon',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const colour = `colour-${cluster.namespace}`;
       const [node] = (await listNodes(cluster)) as [string];
       const paint = (value: string | null) =>
@@ -110,7 +110,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'Daemon set should retry creating failed daemon pods',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { nodes, pods } = await startDaemons(cluster);
       const url = cluster.url('pods', pods[0]!.metadata.name);
       await change(cluster, `${url}/status`, ({ status }) => {
@@ -123,7 +123,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'Daemon set should update pod when spec was updated and update strategy is RollingUpdate',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { url, nodes } = await startDaemons(cluster);
       await expectRevision(cluster, url, 1);
       await cluster.request('PATCH', url, withImage(httpd));
@@ -141,7 +141,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'Daemon set should rollback without unnecessary restarts',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { url, nodes, pods } = await startDaemons(cluster);
       await cluster.request('PATCH', url, withImage('foo:non-existent'));
       const isStuck = ({ spec }: Pod) => spec?.containers[0]?.image === 'foo:non-existent';
@@ -160,12 +160,12 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'Daemon set should list and delete a collection of DaemonSets',
     suspect: 'apiserver/registry',
-    look: (cluster) => tryCollection(cluster, 'daemonsets', [makeWorkload('daemon')]),
+    run: (cluster) => tryCollection(cluster, 'daemonsets', [makeWorkload('daemon')]),
   },
   {
     name: 'Daemon set should verify changes to a daemon set status',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const { url } = await startDaemons(cluster);
       await tryConditions(cluster, url);
     },

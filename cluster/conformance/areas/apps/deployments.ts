@@ -60,7 +60,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
   {
     name: 'Deployment RollingUpdateDeployment should delete old pods and create new ones',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const large = '3546343826724305832';
       await startSet(cluster, { [revision]: large });
       const url = await createDeployment(cluster);
@@ -75,7 +75,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
   {
     name: 'Deployment RecreateDeployment should delete old pods and create new ones',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const url = await createDeployment(cluster, { strategy: { type: 'Recreate' } }, httpd);
       await awaitRollout(cluster, url);
       const changes = await cluster.watch(cluster.url('pods'));
@@ -92,7 +92,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
   {
     name: 'Deployment deployment should delete old replica sets',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startSet(cluster);
       await awaitRollout(cluster, await createDeployment(cluster, { revisionHistoryLimit: 0 }));
       await cluster.eventually(async () => (await listSets(cluster)).length, 1);
@@ -103,7 +103,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
   {
     name: 'Deployment deployment should support rollover',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startSet(cluster);
       const rollingUpdate = { maxUnavailable: 0, maxSurge: 1 };
       const strategy = { type: 'RollingUpdate', rollingUpdate };
@@ -119,7 +119,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
   {
     name: 'Deployment deployment should support proportional scaling',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const rollingUpdate = { maxSurge: 2, maxUnavailable: 1 };
       const url = await createDeployment(cluster, {
         replicas: 5,
@@ -142,7 +142,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
   {
     name: 'Deployment Deployment should have a working scale subresource',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const url = await createDeployment(cluster);
       await awaitRollout(cluster, url);
       await tryScale(cluster, url);
@@ -152,7 +152,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
   {
     name: 'Deployment should run the lifecycle of a Deployment',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const changes = await cluster.watch(cluster.url('deployments'));
       const url = await createDeployment(cluster);
       await awaitRollout(cluster, url);
@@ -187,7 +187,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
   {
     name: 'Deployment should validate Deployment Status endpoints',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const url = await createDeployment(cluster);
       await awaitRollout(cluster, url);
       await tryConditions(cluster, url);

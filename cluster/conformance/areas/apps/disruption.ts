@@ -32,7 +32,7 @@ async function evict(cluster: ConformanceClient, pod: Stored<Pod>): Promise<stri
 export const disruptionChecks: readonly ConformanceCheck[] = [
   {
     name: 'DisruptionController should create a PodDisruptionBudget',
-    async look(cluster) {
+    async run(cluster) {
       const url = await createBudget(cluster, '1%');
       await cluster.eventually(async () => (await cluster.get(url)).status?.observedGeneration, 1);
       const updated = await change(cluster, url, ({ spec }) => {
@@ -48,7 +48,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
   {
     name: 'DisruptionController Listing PodDisruptionBudgets for all namespaces should list and delete a collection of PodDisruptionBudgets',
     suspect: 'apiserver/registry',
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('poddisruptionbudgets'),
         build: () => ({ spec: { minAvailable: 1, selector } }),
@@ -56,7 +56,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'DisruptionController should observe PodDisruptionBudget status updated',
-    async look(cluster) {
+    async run(cluster) {
       await startPods(cluster, 3);
       const url = await createBudget(cluster, 1);
       const allowed = async () => (await cluster.get(url)).status?.disruptionsAllowed;
@@ -65,7 +65,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'DisruptionController should update/patch PodDisruptionBudget status',
-    async look(cluster) {
+    async run(cluster) {
       await startPods(cluster, 1);
       const [pod] = await listPods(cluster, 'web');
       const url = await createBudget(cluster, 1);
@@ -84,7 +84,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'DisruptionController should block an eviction until the PDB is updated to allow it',
-    async look(cluster) {
+    async run(cluster) {
       await startPods(cluster, 3);
       const url = await createBudget(cluster, 3);
       await cluster.eventually(async () => (await cluster.get(url)).status?.currentHealthy, 3);

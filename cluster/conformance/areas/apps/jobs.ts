@@ -56,7 +56,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     name: 'Job should run a job to completion when tasks sometimes fail and are locally restarted',
     needs: ['walls'],
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const container = { image: busybox, command: failOnce, ...data };
       const volumes = [{ name: 'data', emptyDir: {} }];
       const template = makeTemplate('work', container, { restartPolicy: 'OnFailure', volumes });
@@ -68,7 +68,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
   {
     name: 'Job should delete a job',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const url = await createJob(cluster);
       await awaitPods(cluster, 'work', 2);
       await cluster.request('DELETE', url, { propagationPolicy: 'Foreground' });
@@ -78,7 +78,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Job should adopt matching orphans and release non-matching pods',
-    async look(cluster) {
+    async run(cluster) {
       const job = await cluster.get(await createJob(cluster));
       const [pod] = (await awaitPods(cluster, 'work', 2)) as [Stored<Pod>];
       const url = cluster.url('pods', pod.metadata.name);
@@ -95,7 +95,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Job should create pods for an Indexed job with completion indexes and specified hostname',
-    async look(cluster) {
+    async run(cluster) {
       const command = shellCommand('echo "I am $JOB_COMPLETION_INDEX of $(hostname)"');
       const container = { image: busybox, command };
       const template = makeTemplate('work', container, { restartPolicy: 'Never' });
@@ -116,7 +116,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Job should allow to use the pod failure policy on exit code to fail the job early',
-    async look(cluster) {
+    async run(cluster) {
       const container = { image: busybox, command: shellCommand('exit 1') };
       const template = makeTemplate('work', container, { restartPolicy: 'Never' });
       const onExitCodes = { operator: 'In', values: [1] };
@@ -129,7 +129,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
   {
     name: 'Job should allow to use a pod failure policy to ignore failure matching on DisruptionTarget condition',
     needs: ['walls'],
-    async look(cluster) {
+    async run(cluster) {
       const marker = '/data/$JOB_COMPLETION_INDEX';
       const command = shellCommand(
         `if [[ -r ${marker} ]]; then exit 0; else touch ${marker}; sleep 1000000; fi`,
@@ -175,7 +175,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
   {
     name: 'Job should apply changes to a job status',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const url = await createJob(cluster);
       await awaitPods(cluster, 'work', 2);
       const condition = { type: 'CustomConditionType', status: 'True' };
@@ -196,7 +196,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
   {
     name: 'Job should manage the lifecycle of a job',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const url = await createJob(cluster, { suspend: true });
       const patched = await cluster.request('PATCH', url, {
         metadata: { labels: { life: 'patched' } },

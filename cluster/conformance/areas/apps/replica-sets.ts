@@ -18,12 +18,12 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicaSet should serve a basic image on each replica with a public image',
     suspect,
-    look: (cluster) => tryServing(cluster, 'replicasets'),
+    run: (cluster) => tryServing(cluster, 'replicasets'),
   },
   {
     name: 'ReplicaSet should adopt matching pods on creation and release no longer matching pods',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await tryAdoption(cluster, 'replicasets');
       await tryRelease(cluster);
     },
@@ -31,7 +31,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicaSet Replicaset should have a working scale subresource',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
       await awaitPods(cluster, 'web', 1);
       await tryScale(cluster, cluster.url('replicasets', 'web'));
@@ -41,7 +41,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicaSet Replace and Patch tests',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const url = cluster.url('replicasets', 'web');
       await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
       await awaitPods(cluster, 'web', 1);
@@ -71,7 +71,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicaSet should list and delete a collection of ReplicaSets',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       await tryCollection(cluster, 'replicasets', [makeWorkload('web', { replicas: 3 })]);
       await cluster.eventually(async () => (await listPods(cluster, 'web')).length, 0);
     },
@@ -79,7 +79,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicaSet should validate Replicaset Status endpoints',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
       await awaitPods(cluster, 'web', 1);
       await tryConditions(cluster, cluster.url('replicasets', 'web'));

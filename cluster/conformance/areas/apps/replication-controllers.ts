@@ -8,15 +8,15 @@ const resource = 'replicationcontrollers';
 export const replicationControllerChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicationController should serve a basic image on each replica with a public image',
-    look: (cluster) => tryServing(cluster, resource),
+    run: (cluster) => tryServing(cluster, resource),
   },
   {
     name: 'ReplicationController should adopt matching pods on creation',
-    look: (cluster) => tryAdoption(cluster, resource),
+    run: (cluster) => tryAdoption(cluster, resource),
   },
   {
     name: 'ReplicationController should release no longer matching pods',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create(resource, makeReplicas(resource, 1));
       await awaitPods(cluster, 'web', 1);
       await tryRelease(cluster);
@@ -24,7 +24,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'ReplicationController should get and update a ReplicationController scale',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create(resource, makeReplicas(resource, 1));
       await awaitPods(cluster, 'web', 1);
       await tryScale(cluster, cluster.url(resource, 'web'));
@@ -33,7 +33,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'ReplicationController should surface a failure condition on a common issue like exceeded quota',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('resourcequotas', {
         metadata: { name: 'two' },
         spec: { hard: { pods: '2' } },
@@ -55,7 +55,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'ReplicationController should test the lifecycle of a ReplicationController',
-    async look(cluster) {
+    async run(cluster) {
       const url = cluster.url(resource, 'web');
       const changes = await cluster.watch(cluster.url(resource));
       const { metadata, spec } = makeReplicas(resource, 1);

@@ -67,7 +67,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     name: `${basic} Scaling should happen in predictable order and halt if any stateful pod is unhealthy`,
     needs: ['walls'],
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const changes = await cluster.watch(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
       const seen = (type: string) =>
         changes.filter((each) => each.type === type).map(({ object }) => object.metadata.name);
@@ -93,7 +93,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     name: `${basic} Burst scaling should run to completion even with unhealthy pods`,
     needs: ['walls'],
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const spec = { replicas: 1, podManagementPolicy: 'Parallel' };
       const url = await createSet(cluster, spec, server);
       await awaitPods(cluster, 'web', 1);
@@ -111,7 +111,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
   {
     name: `${basic} should perform rolling updates and roll backs of template modifications`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const url = await createSet(cluster, { replicas: 3 });
       await awaitPods(cluster, 'web', 3);
       const first = (await cluster.get(url)).status;
@@ -138,7 +138,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
   {
     name: `${basic} should perform canary updates and phased rolling updates of template modifications`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const partition = (from: number) => ({
         updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: from } },
       });
@@ -164,7 +164,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
   {
     name: `${basic} Should recreate evicted statefulset`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { items } = await cluster.get(cluster.url('nodes'));
       const nodeName = items[0].metadata.name;
       const container = { image: pause, ports: [{ containerPort: 21017, hostPort: 21017 }] };
@@ -185,7 +185,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
   {
     name: `${basic} should have a working scale subresource`,
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const url = await createSet(cluster, { replicas: 1 });
       await awaitPods(cluster, 'web', 1);
       await tryScale(cluster, url);
@@ -195,7 +195,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
   {
     name: `${basic} should list, patch and delete a collection of StatefulSets`,
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const url = await createSet(cluster, { replicas: 1 });
       await awaitPods(cluster, 'web', 1);
       const metadata = { labels: { patched: 'true' } };
@@ -215,7 +215,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
   {
     name: `${basic} should validate Statefulset Status endpoints`,
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const url = await createSet(cluster, { replicas: 1 });
       await awaitPods(cluster, 'web', 1);
       await tryConditions(cluster, url);

@@ -8,7 +8,7 @@ export const architecture: ConformanceArea = {
     {
       name: 'Conformance Tests should have at least two untainted nodes',
       suspect: 'kubelet/node-registration-heartbeat',
-      async look(cluster) {
+      async run(cluster) {
         const hasTwo = async () => {
           const { items } = await cluster.get(cluster.url('nodes'));
           return items.filter(isOpen).length >= 2;

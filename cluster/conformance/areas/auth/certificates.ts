@@ -11,7 +11,7 @@ const conditionOf = (type: string) => ({ type, status: 'True', reason: 'Check', 
 export const certificateChecks: readonly ConformanceCheck[] = [
   {
     name: 'Certificates API [Privileged:ClusterAdmin] should support CSR API operations',
-    async look(cluster) {
+    async run(cluster) {
       const { namespace: name } = cluster;
       const url = cluster.url('certificatesigningrequests');
       const signerName = `example.com/${name}`;

@@ -26,7 +26,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     name: 'ServiceAccounts should mount an API token into pods',
     needs: ['walls'],
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });
       const container = { image: busybox, command: ['sleep', '1000'] };
       const spec = { serviceAccountName: 'shop', terminationGracePeriodSeconds: 0 };
@@ -51,7 +51,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'ServiceAccounts should allow opting out of API token automount',
-    async look(cluster) {
+    async run(cluster) {
       for (const [name, automountServiceAccountToken] of [
         ['mounted', true],
         ['unmounted', false],
@@ -73,7 +73,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     name: 'ServiceAccounts should mount projected service account token',
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       const sources = [{ serviceAccountToken: { path: 'token', expirationSeconds: 3600 } }];
       const volumes = [{ name: 'own', projected: { sources } }];
       const volumeMounts = [{ name: 'own', mountPath: '/own', readOnly: true }];
@@ -87,7 +87,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     name: 'ServiceAccounts ServiceAccountIssuerDiscovery should support OIDC discovery of service account issuer',
     needs: ['walls'],
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const audience = 'checked';
       const serviceAccountToken = { path: 'token', expirationSeconds: 600, audience };
       const volumes = [{ name: 'own', projected: { sources: [{ serviceAccountToken }] } }];
@@ -100,7 +100,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
   {
     name: 'ServiceAccounts should run through the lifecycle of a ServiceAccount',
     suspect: 'apiserver/registry',
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('serviceaccounts'),
         build: () => ({ automountServiceAccountToken: false }),
@@ -108,7 +108,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'ServiceAccounts should guarantee kube-root-ca.crt exist in any namespace',
-    async look(cluster) {
+    async run(cluster) {
       const url = cluster.url('configmaps', rootCertificate);
       const read = async () => (await cluster.send('GET', url)).body.data?.['ca.crt'];
       const isThere = async () => Boolean(await read());
@@ -126,7 +126,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
   {
     name: 'ServiceAccounts should update a ServiceAccount',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const metadata = { name: 'shop' };
       const made = await cluster.create('serviceaccounts', {
         metadata,
@@ -144,7 +144,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
   {
     name: 'ServiceAccounts should create a serviceAccountToken and ensure a successful TokenReview',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });
       const url = `${cluster.url('serviceaccounts', 'shop')}/token`;
       const { status } = await cluster.request('POST', url, {});

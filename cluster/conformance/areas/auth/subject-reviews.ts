@@ -5,7 +5,7 @@ export const subjectReviewChecks: readonly ConformanceCheck[] = [
   {
     name: 'SubjectReview should support SubjectReview API operations',
     suspect: 'apiserver/rbac-authorizer',
-    async look(cluster) {
+    async run(cluster) {
       const { namespace } = cluster;
       await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });
       const user = `system:serviceaccount:${namespace}:shop`;

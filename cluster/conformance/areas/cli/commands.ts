@@ -18,21 +18,21 @@ export const commandChecks: readonly ConformanceCheck[] = [
   ].map(
     (test): ConformanceCheck => ({
       name: `Kubectl client ${test}`,
-      async look(cluster) {
+      async run(cluster) {
         cluster.expect((await cluster.get('/api/')).versions.includes('v1'), true);
       },
     }),
   ),
   {
     name: 'Kubectl client Kubectl version should check is all data is printed',
-    async look(cluster) {
+    async run(cluster) {
       const { gitVersion = '' } = await cluster.get('/version');
       cluster.expect(/^v\d+\.\d+\.\d+/.test(gitVersion), true);
     },
   },
   {
     name: 'Kubectl client Kubectl cluster-info should check if Kubernetes control plane services is included in cluster-info',
-    async look(cluster) {
+    async run(cluster) {
       const selector = 'labelSelector=kubernetes.io%2Fcluster-service%3Dtrue';
       const { items } = await cluster.get(`/api/v1/namespaces/kube-system/services?${selector}`);
       cluster.expect(items.length > 0, true);
@@ -41,7 +41,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Kubectl describe should check if kubectl describe prints relevant information for rc and pods',
     suspect: 'controllers/replicaset',
-    async look(cluster) {
+    async run(cluster) {
       const { metadata } = await startReplicationController(
         cluster,
         makeReplicationController('web', 1, idle),
@@ -58,7 +58,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Kubectl diff should check if kubectl diff finds a difference for Deployments',
     suspect: 'apiserver/patch',
-    async look(cluster) {
+    async run(cluster) {
       const { metadata, spec } = makeReplicationController('web', 1, idle);
       const selector = { matchLabels: spec!.selector };
       await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
@@ -74,7 +74,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Kubectl expose should create services for rc',
     suspect: 'proxy/endpointslice-controller',
-    async look(cluster) {
+    async run(cluster) {
       const args = ['guestbook', '--http-port', '6379'];
       const containers = [{ name: 'main', image: agnhost, args, ports: [{ containerPort: 6379 }] }];
       await startReplicationController(
@@ -103,7 +103,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Kubectl label should update the label on a resource',
     suspect: 'apiserver/patch',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('pods', makePod('web', { image: pause }));
       const url = cluster.url('pods', 'web');
       const write = (value: string | null) =>
@@ -121,7 +121,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Kubectl patch should add annotations for pods in rc',
     suspect: 'apiserver/patch',
-    async look(cluster) {
+    async run(cluster) {
       await startReplicationController(cluster, makeReplicationController('web', 2, idle));
       const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
       for (const { metadata } of items) {
@@ -135,7 +135,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   {
     name: "Kubectl client Kubectl replace should update a single-container pod's image",
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, makePod('web', { image: 'httpd:2.4' }));
       const url = cluster.url('pods', 'web');
       const replace = async () => {
@@ -151,7 +151,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Kubectl run pod should create a pod from an image when restart is Never',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
       const { spec } = await cluster.get(cluster.url('pods', 'web'));
       cluster.expect([spec.containers[0].image, spec.restartPolicy], ['httpd:2.4', 'Never']);
@@ -160,7 +160,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Kubectl server-side dry-run should check if kubectl can dry-run update Pods',
     suspect: 'apiserver/patch',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
       const patch = { spec: { containers: [{ name: 'main', image: busybox }] } };
       const url = cluster.url('pods', 'web');
@@ -171,7 +171,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Kubectl logs logs should be able to retrieve and filter logs',
-    async look(cluster) {
+    async run(cluster) {
       const args = ['logs-generator', '--log-lines-total', '40', '--run-duration', '4s'];
       await cluster.create('pods', makePod('logs', { image: agnhost, args }));
       const read = (query: string) => readLog(cluster, 'logs', `main&${query}`);

@@ -33,7 +33,7 @@ export const workloadChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Guestbook application should create and stop a working application',
     suspect: 'controllers/deployment-rollout',
-    async look(cluster) {
+    async run(cluster) {
       for (const [name, port, ...args] of guestbook) {
         const ports = [{ port }];
         const selector = { name };
@@ -55,7 +55,7 @@ export const workloadChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Update Demo should create and stop a replication controller',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startReplicationController(
         cluster,
         makeReplicationController('update-demo', 2, nautilus),
@@ -72,7 +72,7 @@ export const workloadChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Update Demo should scale a replication controller',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startReplicationController(
         cluster,
         makeReplicationController('update-demo', 2, nautilus),

@@ -38,7 +38,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
   {
     name: 'EndpointSlice should create and delete Endpoints and EndpointSlices for a Service with a selector specified',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await createService(cluster);
       const slices = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3Dweb`;
       const count = async () => (await cluster.get(slices)).items.length;
@@ -52,7 +52,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
   {
     name: 'EndpointSlice should create Endpoints and EndpointSlices for Pods matching a Service',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await createService(cluster, { ports: [{ port: 80, targetPort: 'main' }] });
       const ports = [8080, 8081].map((containerPort) => [{ name: 'main', containerPort }]);
       const pods = await Promise.all(
@@ -66,7 +66,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
   {
     name: 'EndpointSlice should support creating EndpointSlice API operations',
     suspect: 'apiserver/registry',
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('endpointslices'),
         build: () => ({
@@ -78,7 +78,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'EndpointSliceMirroring should mirror a custom Endpoints resource through create update and delete',
-    async look(cluster) {
+    async run(cluster) {
       const ports = [{ name: 'example', port: 80, protocol: 'TCP' }];
       await cluster.create('services', { metadata: { name: 'web' }, spec: { ports } });
       const behind = (ip: string) => [{ addresses: [{ ip }], ports: [{ port: 80 }] }];
@@ -94,7 +94,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
   {
     name: 'Endpoints should test the lifecycle of an Endpoint',
     suspect: 'apiserver/registry',
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('endpoints'),
         build: () => ({
@@ -104,7 +104,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'API Server should provide secure master service',
-    async look(cluster) {
+    async run(cluster) {
       const { spec } = await cluster.get('/api/v1/namespaces/default/services/kubernetes');
       const [port] = spec.ports;
       cluster.expect([port.name, port.port], ['https', 443]);
@@ -112,7 +112,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'API Server should have Endpoints and EndpointSlices pointing to API Server',
-    async look(cluster) {
+    async run(cluster) {
       const { subsets } = await cluster.get('/api/v1/namespaces/default/endpoints/kubernetes');
       const [{ addresses, ports }] = subsets;
       const { items } = await cluster.get(

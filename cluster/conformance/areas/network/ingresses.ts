@@ -8,7 +8,7 @@ export const ingressChecks: readonly ConformanceCheck[] = [
   {
     name: 'Ingress API should support creating Ingress API operations',
     suspect,
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('ingresses'),
         build: () => ({
@@ -20,7 +20,7 @@ export const ingressChecks: readonly ConformanceCheck[] = [
   {
     name: 'IngressClass API should support creating IngressClass API operations',
     suspect,
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('ingressclasses'),
         build: () => ({ spec: { controller: 'example.com/controller' } }),

@@ -45,14 +45,14 @@ export const nameChecks: readonly ConformanceCheck[] = [
   {
     name: 'DNS should provide DNS for the cluster',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, makePod('pod', { image: agnhost }));
       await awaitRecords(cluster, ['kubernetes.default.svc.cluster.local']);
     },
   },
   {
     name: 'DNS should provide /etc/hosts entries for the cluster',
-    async look(cluster) {
+    async run(cluster) {
       const place = { hostname: 'querier', subdomain: 'nobody' };
       await startPod(cluster, makePod('pod', { image: agnhost }, place));
       const long = `querier.nobody.${cluster.namespace}.svc.cluster.local`;
@@ -62,7 +62,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
   {
     name: 'DNS should provide DNS for services',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startQuerier(cluster);
       const { spec } = await cluster.get(cluster.url('services', 'single'));
       const end = `${cluster.namespace}.svc.cluster.local`;
@@ -77,7 +77,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
   {
     name: 'DNS should resolve DNS of partial qualified names for services',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startQuerier(cluster);
       const { namespace } = cluster;
       await awaitRecords(cluster, [
@@ -92,7 +92,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
   {
     name: 'DNS should provide DNS for pods for Hostname',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startQuerier(cluster);
       const long = `querier.group.${cluster.namespace}.svc.cluster.local`;
       await awaitHosts(cluster, [long, 'querier']);
@@ -102,7 +102,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
   {
     name: 'DNS should provide DNS for pods for Subdomain',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startQuerier(cluster);
       await awaitRecords(cluster, [`group.${cluster.namespace}.svc.cluster.local`]);
     },
@@ -110,7 +110,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
   {
     name: 'DNS should provide DNS for ExternalName services',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const url = cluster.url('services', 'outside');
       await startPod(cluster, makePod('pod', { image: agnhost }));
       const spec = { type: 'ExternalName', externalName: 'foo.example.com' };
@@ -131,7 +131,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
   {
     name: 'DNS should support configurable pod DNS nameservers',
     needs: ['walls'],
-    async look(cluster) {
+    async run(cluster) {
       const dnsConfig = { nameservers: ['1.1.1.1'], searches: ['resolv.conf.local'] };
       const own = { dnsPolicy: 'None', dnsConfig };
       await startPod(cluster, makePod('pod', { image: agnhost }, own));

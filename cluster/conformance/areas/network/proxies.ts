@@ -28,7 +28,7 @@ const link = (path: string) => `<a href="${path}">test</a>`;
 export const proxyChecks: readonly ConformanceCheck[] = [
   {
     name: 'Proxy version v1 A set of valid responses are returned for both pod and service ProxyWithPath',
-    async look(cluster) {
+    async run(cluster) {
       for (const place of await startPorter(cluster))
         for (const method of ['GET', 'HEAD', ...methods])
           await tryMethod(cluster, method, `${place}/proxy/some/path/with/${method}`);
@@ -36,7 +36,7 @@ export const proxyChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Proxy version v1 A set of valid responses are returned for both pod and service Proxy',
-    async look(cluster) {
+    async run(cluster) {
       for (const place of await startPorter(cluster)) {
         for (const method of methods)
           await tryMethod(cluster, method, `${place}/proxy?method=${method}`);
@@ -50,7 +50,7 @@ export const proxyChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Proxy version v1 should proxy through a service and a pod',
-    async look(cluster) {
+    async run(cluster) {
       const serve = {
         SERVE_PORT_80: link('/rewriteme'),
         SERVE_PORT_160: 'foo',

@@ -39,7 +39,7 @@ function checkAffinity(test: string, onNode: boolean, steps: readonly string[]):
   return {
     name: test,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const type = onNode ? 'NodePort' : 'ClusterIP';
       await Promise.all([startServers(cluster, 3), startClient(cluster)]);
       const { clusterIP, ports } = await createService(cluster, {
@@ -81,7 +81,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
   {
     name: 'Services should be able to create a functioning NodePort service',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await Promise.all([startServers(cluster, 1), startClient(cluster)]);
       const { clusterIP, ports } = await createService(cluster, { type: 'NodePort' });
       await awaitAnswer(cluster, 'web');
@@ -93,7 +93,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
   {
     name: 'Services should be able to change the type from ExternalName to ClusterIP',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await Promise.all([startServers(cluster, 1), startClient(cluster)]);
       const external = { type: 'ExternalName', externalName: 'example.com', ports: [] };
       await createService(cluster, { ...external, selector: {} });
@@ -109,7 +109,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
   {
     name: 'Services should be able to change the type from ExternalName to NodePort',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await Promise.all([startServers(cluster, 1), startClient(cluster)]);
       await createService(cluster, {
         type: 'ExternalName',
@@ -153,7 +153,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
     name: 'Services should serve endpoints on same port and different protocols',
     needs: ['walls', 'bash'],
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await Promise.all([startServers(cluster, 1), startClient(cluster)]);
       const ports = ['TCP', 'UDP'].map((protocol) => ({
         name: protocol.toLowerCase(),

@@ -50,7 +50,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
   {
     name: 'Service endpoints latency should not be very high',
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, makeServer('one'));
       const changes = await cluster.watch(cluster.url('endpoints'));
       const names = Array.from({ length: 20 }, (_, i) => `web-${i}`);
@@ -64,7 +64,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
   {
     name: 'Services should find a service from listing all namespaces',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const { items } = await cluster.get('/api/v1/services');
       const isKnown = ({ metadata }: { metadata: { name: string; namespace: string } }) =>
         metadata.name === 'kubernetes' && metadata.namespace === 'default';
@@ -74,7 +74,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
   {
     name: 'Services should delete a collection of services',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const url = cluster.url('services');
       for (const [name, kind] of [
         ['a', 'some'],
@@ -96,7 +96,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
   {
     name: 'Services should complete a service status lifecycle',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const url = cluster.url('services', 'web');
       const changes = await cluster.watch(cluster.url('services'));
       await createService(cluster, { type: 'LoadBalancer' });

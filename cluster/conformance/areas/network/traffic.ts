@@ -63,7 +63,7 @@ export const trafficChecks: readonly ConformanceCheck[] = [
   {
     name: 'HostPort validates that there is no conflict between pods with same hostPort but different hostIP and protocol',
     needs: ['walls', 'bash'],
-    async look(cluster) {
+    async run(cluster) {
       const { items } = await cluster.get(cluster.url('nodes'));
       const nodeName = items[0].metadata.name;
       const [node] = await listNodeAddresses(cluster);

@@ -80,10 +80,10 @@ async function selectLimits(cluster: ConformanceClient): Promise<void> {
 export const limitRangeChecks: readonly ConformanceCheck[] = [
   {
     name: 'LimitRange should create a LimitRange with defaults and ensure pod has those defaults applied.',
-    look: limitPods,
+    run: limitPods,
   },
   {
     name: 'LimitRange should list, patch and delete a LimitRange by collection',
-    look: selectLimits,
+    run: selectLimits,
   },
 ];

@@ -88,17 +88,17 @@ export const placingChecks: readonly ConformanceCheck[] = [
     name: 'SchedulerPredicates validates resource limits of pods that are allowed to run',
     suspect: 'scheduler/node-resources-fit',
     serial: true,
-    look: fillNodes,
+    run: fillNodes,
   },
   {
     name: 'SchedulerPredicates validates that NodeSelector is respected if matching',
     suspect: 'scheduler/node-affinity',
-    look: selectNode,
+    run: selectNode,
   },
   {
     name: 'SchedulerPredicates validates that NodeSelector is respected if not matching',
     suspect: 'scheduler/node-affinity',
-    look: (cluster) =>
+    run: (cluster) =>
       expectPlace(
         cluster,
         makePod('restricted', { image: pause }, { nodeSelector: { label: 'nonempty' } }),
@@ -107,6 +107,6 @@ export const placingChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'SchedulerPredicates validates that there exists conflict between pods with same hostPort and protocol but one using 0.0.0.0 hostIP',
-    look: takePort,
+    run: takePort,
   },
 ];

@@ -159,7 +159,7 @@ export const preemptionChecks: readonly ConformanceCheck[] = [
         'PreemptionExecutionPath runs ReplicaSets to verify preemption running path',
         pushOutReplicas,
       ],
-    ] satisfies [string, ConformanceCheck['look']][]
+    ] satisfies [string, ConformanceCheck['run']][]
   ).map(([test, look]) => ({
     name: `SchedulerPreemption ${test}`,
     suspect: 'scheduler/preemption' as const,
@@ -168,6 +168,6 @@ export const preemptionChecks: readonly ConformanceCheck[] = [
   })),
   {
     name: 'SchedulerPreemption PriorityClass endpoints verify PriorityClass endpoints can be operated with different HTTP methods',
-    look: changeClasses,
+    run: changeClasses,
   },
 ];

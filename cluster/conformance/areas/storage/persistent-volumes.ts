@@ -75,11 +75,11 @@ function expectCondition(
 export const persistentVolumeChecks: readonly ConformanceCheck[] = [
   {
     name: 'PersistentVolumes CSI Conformance should run through the lifecycle of a PV and a PVC',
-    look: runThrough,
+    run: runThrough,
   },
   {
     name: 'PersistentVolumes CSI Conformance should apply changes to a pv/pvc status',
     suspect: 'controllers/pv-binder',
-    look: changeStatus,
+    run: changeStatus,
   },
 ];

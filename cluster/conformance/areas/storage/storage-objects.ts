@@ -83,7 +83,7 @@ export const storageObjectChecks: readonly ConformanceCheck[] = [
   })),
   {
     name: 'VolumeAttachment Conformance should apply changes to a volumeattachment status',
-    look: changeAttachment,
+    run: changeAttachment,
   },
-  { name: 'CSIInlineVolumes should support CSIVolumeSource in Pod API', look: nameDriver },
+  { name: 'CSIInlineVolumes should support CSIVolumeSource in Pod API', run: nameDriver },
 ];

@@ -1,9 +1,11 @@
 import type { ConformanceClient } from '../../../conformance-client.ts';
 
-export type ConfigurationKind = 'validatingwebhookconfigurations' | 'mutatingwebhookconfigurations';
+export type WebhookConfigurationResource =
+  | 'validatingwebhookconfigurations'
+  | 'mutatingwebhookconfigurations';
 
-/** What a check wants of one webhook, besides what all have. */
-export interface Hook {
+/** The fields of a webhook that a check sets. `makeWebhook` fills in the rest. */
+export interface WebhookOptions {
   readonly clientConfig: object;
   readonly resources: readonly string[];
   readonly operations?: readonly string[];
@@ -11,10 +13,10 @@ export interface Hook {
   readonly [field: string]: unknown;
 }
 
-/** A webhook that has a say in the check's own namespace only. */
-export function makeHook(
+/** Builds a webhook that by default applies only to the check's own namespace. */
+export function makeWebhook(
   cluster: ConformanceClient,
-  { resources, operations = ['CREATE'], apiGroups = [''], ...hook }: Hook,
+  { resources, operations = ['CREATE'], apiGroups = [''], ...hook }: WebhookOptions,
   index = 0,
 ): object {
   return {
@@ -27,16 +29,16 @@ export function makeHook(
   };
 }
 
-/** Configures webhooks, which are gone when the check is over. Gives the URL of the configuration. */
-export async function configure(
+/** Creates a webhook configuration for the duration of the check and returns its URL. */
+export async function registerWebhooks(
   cluster: ConformanceClient,
-  kind: ConfigurationKind,
-  hooks: readonly Hook[],
+  kind: WebhookConfigurationResource,
+  hooks: readonly WebhookOptions[],
   name = cluster.namespace,
 ): Promise<string> {
   const url = cluster.url(kind, name);
   cluster.deferDelete(url);
-  const webhooks = hooks.map((hook, i) => makeHook(cluster, hook, i));
+  const webhooks = hooks.map((hook, i) => makeWebhook(cluster, hook, i));
   await cluster.create(kind, { metadata: { name, labels: { list: cluster.namespace } }, webhooks });
   return url;
 }

@@ -3,33 +3,36 @@ import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
-import { anything, define, describeDefinition } from '../definitions.ts';
-import { configure, type Hook } from './configure.ts';
+import { createCrd, makeCrd, permissiveSchema } from '../definitions.ts';
+import { registerWebhooks, type WebhookOptions } from './configure.ts';
 import { startHookServer } from './hook-server.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';
 const pause = 'registry.k8s.io/pause:3.10';
-const marked = (value: string) => ({ 'webhook-e2e-test': value });
+const testMarker = (value: string) => ({ 'webhook-e2e-test': value });
 
-/** A refusal can take a moment: the apiserver first has to see the configuration. */
-async function awaitRefusal(
+/**
+ * Repeats a request until it's denied with this message, because the apiserver takes a moment to
+ * see a new configuration.
+ */
+async function waitForDenial(
   cluster: ConformanceClient,
   [method, url, body]: readonly [method: string, url: string, body?: object],
   text: string,
 ): Promise<void> {
   await cluster.eventually(async () => {
-    const answer = await cluster.send(method, url, body && { body });
-    return String(answer.body.message ?? '').includes(text) || answer.text;
+    const response = await cluster.send(method, url, body && { body });
+    return String(response.body.message ?? '').includes(text) || response.text;
   }, true);
 }
 
-/** Upstream: test/e2e/apimachinery/webhook.go. Those that refuse. */
-export const denyingChecks: readonly ConformanceCheck[] = [
+/** Checks for webhooks that deny requests. Upstream: test/e2e/apimachinery/webhook.go. */
+export const denyingWebhookChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should be able to deny pod and configmap creation`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
       const { namespace } = cluster;
       const skipped = `${namespace}-skipped`;
@@ -39,8 +42,8 @@ export const denyingChecks: readonly ConformanceCheck[] = [
           { key: 'skip-webhook-admission', operator: 'NotIn', values: ['yes'] },
         ],
       };
-      const silent = { service: { namespace, name: 'nobody' } };
-      await configure(cluster, 'validatingwebhookconfigurations', [
+      const unreachable = { service: { namespace, name: 'nobody' } };
+      await registerWebhooks(cluster, 'validatingwebhookconfigurations', [
         { clientConfig: clientConfig('/pods'), resources: ['pods'], timeoutSeconds: 2 },
         {
           clientConfig: clientConfig('/configmaps'),
@@ -48,51 +51,55 @@ export const denyingChecks: readonly ConformanceCheck[] = [
           operations: ['CREATE', 'UPDATE'],
           namespaceSelector,
         },
-        { clientConfig: silent, resources: ['configmaps'], failurePolicy: 'Ignore' },
+        { clientConfig: unreachable, resources: ['configmaps'], failurePolicy: 'Ignore' },
       ]);
-      const pod = (name: string, label: string) => ({
+      const makeLabeledPod = (name: string, label: string) => ({
         ...makePod(name, { name: label, image: pause }),
-        metadata: { name, labels: marked(label) },
+        metadata: { name, labels: testMarker(label) },
       });
-      const pods = cluster.url('pods');
-      const unwanted = pod('disallowed-pod', 'webhook-disallow');
-      await awaitRefusal(
+      const podsUrl = cluster.url('pods');
+      const unwanted = makeLabeledPod('disallowed-pod', 'webhook-disallow');
+      await waitForDenial(
         cluster,
-        ['POST', pods, unwanted],
+        ['POST', podsUrl, unwanted],
         'the pod contains unwanted container name',
       );
-      await awaitRefusal(cluster, ['POST', pods, unwanted], 'the pod contains unwanted label');
-      const hanging = await cluster.send('POST', pods, {
-        body: pod('hanging-pod', 'wait-forever'),
+      await waitForDenial(cluster, ['POST', podsUrl, unwanted], 'the pod contains unwanted label');
+      const hanging = await cluster.send('POST', podsUrl, {
+        body: makeLabeledPod('hanging-pod', 'wait-forever'),
       });
       cluster.expect(/webhook.*deadline/.test(hanging.body.message), true);
-      cluster.expect((await cluster.send('GET', `${pods}/hanging-pod`)).status, 404);
+      cluster.expect((await cluster.send('GET', `${podsUrl}/hanging-pod`)).status, 404);
 
-      const maps = cluster.url('configmaps');
-      const refusal = 'the configmap contains unwanted key and value';
-      const wrong = { metadata: { name: 'disallowed' }, data: marked('webhook-disallow') };
-      await awaitRefusal(cluster, ['POST', maps, wrong], refusal);
-      const right = await cluster.create('configmaps', {
+      const configMapsUrl = cluster.url('configmaps');
+      const denialMessage = 'the configmap contains unwanted key and value';
+      const disallowed = { metadata: { name: 'disallowed' }, data: testMarker('webhook-disallow') };
+      await waitForDenial(cluster, ['POST', configMapsUrl, disallowed], denialMessage);
+      const allowed = await cluster.create('configmaps', {
         metadata: { name: 'allowed' },
         data: { admit: 'this' },
       });
-      const url = `${maps}/allowed`;
-      await awaitRefusal(cluster, ['PUT', url, { ...right, data: wrong.data }], refusal);
-      await awaitRefusal(cluster, ['PATCH', url, { data: wrong.data }], refusal);
+      const url = `${configMapsUrl}/allowed`;
+      await waitForDenial(
+        cluster,
+        ['PUT', url, { ...allowed, data: disallowed.data }],
+        denialMessage,
+      );
+      await waitForDenial(cluster, ['PATCH', url, { data: disallowed.data }], denialMessage);
 
-      const namespaces = '/api/v1/namespaces';
-      cluster.deferDelete(`${namespaces}/${skipped}`);
+      const namespacesUrl = '/api/v1/namespaces';
+      cluster.deferDelete(`${namespacesUrl}/${skipped}`);
       const labels = { 'skip-webhook-admission': 'yes' };
-      await cluster.request('POST', namespaces, { metadata: { name: skipped, labels } });
-      await cluster.request('POST', `${namespaces}/${skipped}/configmaps`, wrong);
+      await cluster.request('POST', namespacesUrl, { metadata: { name: skipped, labels } });
+      await cluster.request('POST', `${namespacesUrl}/${skipped}/configmaps`, disallowed);
     },
   },
   {
     name: `${prefix} should be able to deny attaching pod`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
-      await configure(cluster, 'validatingwebhookconfigurations', [
+      await registerWebhooks(cluster, 'validatingwebhookconfigurations', [
         {
           clientConfig: clientConfig('/pods/attach'),
           resources: ['pods/attach'],
@@ -104,16 +111,18 @@ export const denyingChecks: readonly ConformanceCheck[] = [
       const url = cluster.url('pods', name);
       await cluster.eventually(async () => isReady(await cluster.get(url)), true);
       const attach = `${url}/attach?container=container1&stdin=true&stdout=true`;
-      await awaitRefusal(cluster, ['POST', attach], `attaching to pod '${name}' is not allowed`);
+      await waitForDenial(cluster, ['POST', attach], `attaching to pod '${name}' is not allowed`);
     },
   },
   {
     name: `${prefix} should be able to deny custom resource creation, update and deletion`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
-      const { at, make, group, plural } = await define(cluster, { versions: { v1: anything } });
-      await configure(cluster, 'validatingwebhookconfigurations', [
+      const { objectUrl, makeObject, group, plural } = await createCrd(cluster, {
+        versions: { v1: permissiveSchema },
+      });
+      await registerWebhooks(cluster, 'validatingwebhookconfigurations', [
         {
           clientConfig: clientConfig('/custom-resource'),
           apiGroups: [group],
@@ -121,14 +130,22 @@ export const denyingChecks: readonly ConformanceCheck[] = [
           operations: ['CREATE', 'UPDATE', 'DELETE'],
         },
       ]);
-      const data = (value: string) => ({ data: marked(value) });
-      const refusal = 'the custom resource contains unwanted data';
-      const wrong = make('v1', 'one', data('webhook-disallow'));
-      await awaitRefusal(cluster, ['POST', at('v1'), wrong], refusal);
-      await cluster.request('POST', at('v1'), make('v1', 'two', data('webhook-nondeletable')));
-      const url = at('v1', 'two');
-      await awaitRefusal(cluster, ['PATCH', url, data('webhook-disallow')], refusal);
-      await awaitRefusal(cluster, ['DELETE', url], 'the custom resource cannot be deleted because');
+      const data = (value: string) => ({ data: testMarker(value) });
+      const denialMessage = 'the custom resource contains unwanted data';
+      const disallowed = makeObject('v1', 'one', data('webhook-disallow'));
+      await waitForDenial(cluster, ['POST', objectUrl('v1'), disallowed], denialMessage);
+      await cluster.request(
+        'POST',
+        objectUrl('v1'),
+        makeObject('v1', 'two', data('webhook-nondeletable')),
+      );
+      const url = objectUrl('v1', 'two');
+      await waitForDenial(cluster, ['PATCH', url, data('webhook-disallow')], denialMessage);
+      await waitForDenial(
+        cluster,
+        ['DELETE', url],
+        'the custom resource cannot be deleted because',
+      );
       await cluster.request('PATCH', url, data('webhook-allow'));
       await cluster.request('DELETE', url);
     },
@@ -136,10 +153,10 @@ export const denyingChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should deny crd creation`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
-      const labels = { [cluster.namespace]: 'true', ...marked('webhook-disallow') };
-      await configure(cluster, 'validatingwebhookconfigurations', [
+      const labels = { [cluster.namespace]: 'true', ...testMarker('webhook-disallow') };
+      await registerWebhooks(cluster, 'validatingwebhookconfigurations', [
         {
           clientConfig: clientConfig('/crd'),
           apiGroups: ['apiextensions.k8s.io'],
@@ -148,29 +165,29 @@ export const denyingChecks: readonly ConformanceCheck[] = [
           objectSelector: { matchLabels: { [cluster.namespace]: 'true' } },
         },
       ]);
-      const { url, definition } = describeDefinition(cluster, {
-        versions: { v1: anything },
+      const { url, definition } = makeCrd(cluster, {
+        versions: { v1: permissiveSchema },
         labels,
       });
       cluster.deferDelete(url);
       const request = ['POST', url.replace(/\/[^/]*$/, ''), definition] as const;
-      await awaitRefusal(cluster, request, 'the crd contains unwanted label');
+      await waitForDenial(cluster, request, 'the crd contains unwanted label');
     },
   },
   {
     name: `${prefix} should unconditionally reject operations on fail closed webhook`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { namespace } = cluster;
       const values = [namespace, `${namespace}-second`];
       const key = 'kubernetes.io/metadata.name';
-      const silent: Hook = {
+      const unreachable: WebhookOptions = {
         clientConfig: { service: { namespace, name: 'nobody' } },
         resources: ['configmaps'],
         failurePolicy: 'Fail',
         namespaceSelector: { matchExpressions: [{ key, operator: 'In', values }] },
       };
-      await configure(cluster, 'validatingwebhookconfigurations', [silent]);
+      await registerWebhooks(cluster, 'validatingwebhookconfigurations', [unreachable]);
       const body = { metadata: { generateName: 'any-' } };
       const create = async (url: string) => (await cluster.send('POST', url, { body })).body.reason;
       await cluster.eventually(() => create(cluster.url('configmaps')), 'InternalError');
@@ -183,27 +200,31 @@ export const denyingChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should honor timeout`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
-      const slow = (more: object): Hook => ({
+      const makeSlowWebhook = (overrides: object): WebhookOptions => ({
         clientConfig: clientConfig('/always-allow-delay-5s'),
         resources: ['configmaps'],
-        ...more,
+        ...overrides,
       });
       const kind = 'validatingwebhookconfigurations';
-      const maps = cluster.url('configmaps');
-      const url = await configure(cluster, kind, [slow({ timeoutSeconds: 1 })]);
-      const request = ['POST', maps, { metadata: { generateName: 'any-' } }] as const;
-      await awaitRefusal(cluster, request, 'deadline exceeded');
-      const change = async (fields: object) => {
+      const configMapsUrl = cluster.url('configmaps');
+      const url = await registerWebhooks(cluster, kind, [makeSlowWebhook({ timeoutSeconds: 1 })]);
+      const request = ['POST', configMapsUrl, { metadata: { generateName: 'any-' } }] as const;
+      await waitForDenial(cluster, request, 'deadline exceeded');
+      const updateWebhook = async (fields: object) => {
         const { webhooks, ...configuration } = await cluster.get(url);
         const changed = [{ ...webhooks[0], ...fields }];
         return cluster.request('PUT', url, { ...configuration, webhooks: changed });
       };
-      const create = async () => (await cluster.send('POST', maps, { body: request[2] })).status;
-      await change({ failurePolicy: 'Ignore' });
+      const create = async () =>
+        (await cluster.send('POST', configMapsUrl, { body: request[2] })).status;
+      await updateWebhook({ failurePolicy: 'Ignore' });
       await cluster.eventually(create, 201);
-      const { webhooks } = await change({ failurePolicy: 'Fail', timeoutSeconds: undefined });
+      const { webhooks } = await updateWebhook({
+        failurePolicy: 'Fail',
+        timeoutSeconds: undefined,
+      });
       cluster.expect(webhooks[0].timeoutSeconds, 10);
       await cluster.eventually(async () => {
         const start = Date.now();

@@ -1,8 +1,8 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod } from '../../../pods.ts';
-import { anything, type DefinedResource, define } from '../definitions.ts';
-import { configure } from './configure.ts';
+import { createCrd, permissiveSchema, type TestCrd } from '../definitions.ts';
+import { registerWebhooks } from './configure.ts';
 import { startHookServer } from './hook-server.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
@@ -16,13 +16,13 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should mutate configmap`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
       const hook = {
         clientConfig: clientConfig('/mutating-configmaps'),
         resources: ['configmaps'],
       };
-      await configure(cluster, kind, [hook, hook]);
+      await registerWebhooks(cluster, kind, [hook, hook]);
       const made = { metadata: { generateName: 'any-' }, data: started };
       await cluster.eventually(async () => (await cluster.create('configmaps', made)).data, stages);
     },
@@ -30,10 +30,10 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should mutate pod and apply defaults after mutation`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
       const hook = { clientConfig: clientConfig('/mutating-pods'), resources: ['pods'] };
-      await configure(cluster, kind, [hook]);
+      await registerWebhooks(cluster, kind, [hook]);
       const name = 'webhook-to-be-mutated';
       const url = `${cluster.url('pods')}?dryRun=All`;
       const create = () => cluster.request('POST', url, makePod(name, { name: 'example' }));
@@ -46,8 +46,8 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should mutate custom resource`,
     suspect,
-    async look(cluster) {
-      const resource = await define(cluster, { versions: { v1: anything } });
+    async run(cluster) {
+      const resource = await createCrd(cluster, { versions: { v1: permissiveSchema } });
       await mutate(cluster, resource);
       await cluster.eventually(() => create(cluster, resource), stages);
     },
@@ -55,12 +55,12 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should mutate custom resource with pruning`,
     suspect,
-    async look(cluster) {
+    async run(cluster) {
       const text = { type: 'string' };
       const { 'mutation-stage-2': _, ...kept } = stages;
       const properties = Object.fromEntries(Object.keys(kept).map((name) => [name, text]));
       const schema = { type: 'object', properties: { data: { type: 'object', properties } } };
-      const resource = await define(cluster, { versions: { v1: schema, v2: schema } });
+      const resource = await createCrd(cluster, { versions: { v1: schema, v2: schema } });
       await mutate(cluster, resource);
       await cluster.eventually(() => create(cluster, resource), kept);
     },
@@ -68,12 +68,14 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} should mutate custom resource with different stored version`,
     suspect,
-    async look(cluster) {
-      const resource = await define(cluster, { versions: { v1: anything, v2: anything } });
+    async run(cluster) {
+      const resource = await createCrd(cluster, {
+        versions: { v1: permissiveSchema, v2: permissiveSchema },
+      });
       await mutate(cluster, resource);
       await cluster.eventually(() => create(cluster, resource), stages);
-      const { at, url, make } = resource;
-      await cluster.request('POST', at('v1'), make('v1', 'one', { data: started }));
+      const { objectUrl, url, makeObject } = resource;
+      await cluster.request('POST', objectUrl('v1'), makeObject('v1', 'one', { data: started }));
       const { spec } = await cluster.get(url);
       const versions = spec.versions.map((each: { name: string }) => ({
         ...each,
@@ -83,7 +85,9 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
       await cluster.request('PATCH', url, { spec: { versions } }, { contentType: strategic });
       const patch = [{ op: 'add', path: '/dummy', value: 'test' }];
       const contentType = 'application/json-patch+json';
-      const patched = await cluster.request('PATCH', at('v2', 'one'), patch, { contentType });
+      const patched = await cluster.request('PATCH', objectUrl('v2', 'one'), patch, {
+        contentType,
+      });
       cluster.expect(patched.data, stages);
       cluster.expect(patched.dummy, 'test');
     },
@@ -91,10 +95,7 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
 ];
 
 /** Two webhooks, and the second one needs what the first one adds. */
-async function mutate(
-  cluster: ConformanceClient,
-  { group, plural }: DefinedResource,
-): Promise<void> {
+async function mutate(cluster: ConformanceClient, { group, plural }: TestCrd): Promise<void> {
   const { clientConfig } = await startHookServer(cluster, 'webhook');
   const hook = {
     clientConfig: clientConfig('/mutating-custom-resource'),
@@ -102,13 +103,16 @@ async function mutate(
     resources: [plural],
     operations: ['CREATE', 'UPDATE'],
   };
-  await configure(cluster, kind, [hook, { ...hook, operations: ['CREATE'] }]);
+  await registerWebhooks(cluster, kind, [hook, { ...hook, operations: ['CREATE'] }]);
 }
 
 let made = 0;
 
 /** Gives the data of a new object, as the webhooks want it. */
-async function create(cluster: ConformanceClient, { at, make }: DefinedResource): Promise<object> {
-  const object = make('v1', `any-${++made}`, { data: started });
-  return (await cluster.request('POST', at('v1'), object)).data;
+async function create(
+  cluster: ConformanceClient,
+  { objectUrl, makeObject }: TestCrd,
+): Promise<object> {
+  const object = makeObject('v1', `any-${++made}`, { data: started });
+  return (await cluster.request('POST', objectUrl('v1'), object)).data;
 }

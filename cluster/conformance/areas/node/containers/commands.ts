@@ -26,7 +26,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   {
     name: 'Containers should use the image defaults if command and args are blank',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, makePod('teller', { image: agnhost }));
       await cluster.eventually(() => readLog(cluster, 'teller'), 'Paused\n', 10);
     },
@@ -36,7 +36,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
       name: `Containers should be able to override ${what}`,
       needs: own.command ? ['walls'] : [],
       suspect: 'kubelet/compute-pod-actions',
-      async look(cluster) {
+      async run(cluster) {
         const log = await runPod(cluster, makePod('teller', { image: agnhost, ...own }));
         cluster.expect(log, printed);
       },

@@ -64,7 +64,7 @@ export const endingChecks: readonly ConformanceCheck[] = [
     name: 'Container Runtime blackbox test when starting a container that exits should run with the expected status',
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await Promise.all(policies.map(([policy, seen]) => expectRuns(cluster, policy, seen)));
     },
   },
@@ -73,7 +73,7 @@ export const endingChecks: readonly ConformanceCheck[] = [
       name: `Container Runtime blackbox test on terminated container should report termination message ${what}`,
       needs: container.command!.join().includes('/dev/') ? ['walls'] : [],
       suspect: 'kubelet/pod-phase-and-conditions',
-      async look(cluster) {
+      async run(cluster) {
         const { spec } = makePod(longName, container);
         await cluster.create('pods', { metadata: { name: longName }, spec });
         const said = async () => {

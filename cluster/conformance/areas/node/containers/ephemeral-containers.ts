@@ -16,12 +16,12 @@ export const ephemeralContainerChecks: readonly ConformanceCheck[] = [
   {
     name: 'Ephemeral Containers will start an ephemeral container in an existing pod',
     needs: ['script'],
-    look: joinPod,
+    run: joinPod,
   },
   {
     name: 'Ephemeral Containers should update the ephemeral containers in an existing pod',
     needs: ['script'],
-    async look(cluster) {
+    async run(cluster) {
       await joinPod(cluster);
       const url = `${cluster.url('pods', 'target')}/ephemeralcontainers`;
       cluster.expect((await cluster.get(url)).spec.ephemeralContainers.length, 1);

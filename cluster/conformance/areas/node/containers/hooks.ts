@@ -26,7 +26,7 @@ export const hookChecks: readonly ConformanceCheck[] = [
       const name = type.toLowerCase();
       return {
         name: `Container Lifecycle Hook when create a pod with lifecycle hook should execute ${name} ${way} hook properly`,
-        async look(cluster) {
+        async run(cluster) {
           const server = makePod('server', { image: agnhost, args: ['netexec'] });
           const { status } = await startPod(cluster, server);
           const lifecycle = { [type]: handler(status!.podIP!, name) };
@@ -40,7 +40,7 @@ export const hookChecks: readonly ConformanceCheck[] = [
   ),
   {
     name: 'PreStop should call prestop when killing a pod',
-    async look(cluster) {
+    async run(cluster) {
       const ports = [{ containerPort: 8080 }];
       const server = makePod('server', { image: agnhost, args: ['nettest'], ports });
       const { status } = await startPod(cluster, server);

@@ -12,7 +12,7 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
     ({ restartPolicy, own, phase }): ConformanceCheck => ({
       name: `InitContainer should invoke init containers on a Restart${restartPolicy} pod`,
       suspect: 'kubelet/compute-pod-actions',
-      async look(cluster) {
+      async run(cluster) {
         await cluster.create(
           'pods',
           prepared(['true', 'true'], makePod('p', own, { restartPolicy })),
@@ -29,7 +29,7 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
   {
     name: 'InitContainer should not start app containers if init containers fail on a RestartAlways pod',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       const pod = makePod('p', { image: pause }, { restartPolicy: 'Always' });
       await cluster.create('pods', prepared(['false', 'true'], pod));
       const isTriedAgain = async () => (await failing(cluster)).restartCount >= 2;
@@ -42,7 +42,7 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
   {
     name: 'InitContainer should not start app containers and fail the pod if init containers fail on a RestartNever pod',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create(
         'pods',
         prepared(['true', 'false'], makePod('p', { command: ['true'] })),

@@ -38,7 +38,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
     ([what, container, probe]): ConformanceCheck => ({
       name: `Probing container should *not* be restarted with a ${what} liveness probe`,
       suspect: 'kubelet/probe-worker',
-      async look(cluster) {
+      async run(cluster) {
         const startupProbe = { ...probe, periodSeconds: 1, failureThreshold: 60 };
         const livenessProbe = { ...often, ...probe };
         await startPod(cluster, keptPod({ ...container, startupProbe, livenessProbe }));
@@ -54,7 +54,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
     ([what, container, probe]): ConformanceCheck => ({
       name: `Probing container should be restarted with a ${what} liveness probe`,
       suspect: 'kubelet/probe-worker',
-      async look(cluster) {
+      async run(cluster) {
         const livenessProbe = { ...often, initialDelaySeconds: 1, ...probe };
         await startPod(cluster, keptPod({ ...container, livenessProbe }, 1));
         await cluster.eventually(async () => Math.min(await countRestarts(cluster), 1), 1);
@@ -64,7 +64,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
   {
     name: 'Probing container should have monotonically increasing restart count',
     suspect: 'kubelet/probe-worker',
-    async look(cluster) {
+    async run(cluster) {
       const httpGet = { path: '/echo?code=500&msg=ill', port: 8080 };
       const container = { image: agnhost, args: ['netexec'], livenessProbe: { ...often, httpGet } };
       await cluster.create('pods', keptPod(container, 1));
@@ -81,7 +81,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
   {
     name: 'Probing container with readiness probe should not be ready before initial delay and never restart',
     suspect: 'kubelet/probe-worker',
-    async look(cluster) {
+    async run(cluster) {
       const delay = 5;
       const httpGet = { path: '/', port: 80 };
       const readinessProbe = { ...often, httpGet, initialDelaySeconds: delay };
@@ -96,7 +96,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
   {
     name: 'Probing container with readiness probe that fails should never be ready and never restart',
     suspect: 'kubelet/probe-worker',
-    async look(cluster) {
+    async run(cluster) {
       const readinessProbe = { ...often, exec: { command: ['false'] } };
       await cluster.create('pods', keptPod({ ...webServer, readinessProbe }));
       const url = cluster.url('pods', 'probed');

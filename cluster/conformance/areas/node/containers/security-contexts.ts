@@ -10,7 +10,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   {
     name: 'Security Context When creating a container with runAsUser should run the container with uid 65534',
     needs: ['walls'],
-    async look(cluster) {
+    async run(cluster) {
       const securityContext = { runAsUser: 65534 };
       const log = await runPod(
         cluster,
@@ -22,7 +22,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   {
     name: 'Security Context should support pod.Spec.SecurityContext.RunAsUser And pod.Spec.SecurityContext.RunAsGroup',
     needs: ['walls'],
-    async look(cluster) {
+    async run(cluster) {
       const pod = makePod('who', { command: shellCommand('id') }, { securityContext: ofPod });
       cluster.expect(readIds(await runPod(cluster, pod)), ['1001', '2001']);
     },
@@ -30,7 +30,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   {
     name: 'Security Context should support container.SecurityContext.RunAsUser And container.SecurityContext.RunAsGroup',
     needs: ['walls'],
-    async look(cluster) {
+    async run(cluster) {
       const container = { command: shellCommand('id'), securityContext: ofContainer };
       const pod = makePod('who', container, { securityContext: ofPod });
       cluster.expect(readIds(await runPod(cluster, pod)), ['1002', '2002']);
@@ -38,7 +38,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Security Context When creating a pod with readOnlyRootFilesystem should run the container with writable rootfs when readOnlyRootFilesystem=false',
-    async look(cluster) {
+    async run(cluster) {
       const securityContext = { readOnlyRootFilesystem: false };
       await runPod(
         cluster,
@@ -49,7 +49,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   {
     name: 'Security Context When creating a pod with privileged should run the container as unprivileged when false',
     needs: ['walls', 'ip'],
-    async look(cluster) {
+    async run(cluster) {
       const command = shellCommand('ip link add dummy0 type dummy || true');
       const pod = makePod('maker', { command, securityContext: { privileged: false } });
       const log = await runPod(cluster, pod);
@@ -60,7 +60,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   {
     name: 'Security Context when creating containers with AllowPrivilegeEscalation should not allow privilege escalation when false',
     needs: ['walls'],
-    async look(cluster) {
+    async run(cluster) {
       const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.3';
       const securityContext = { allowPrivilegeEscalation: false, runAsUser: 1000 };
       const log = await runPod(cluster, makePod('climber', { image, securityContext }));

@@ -8,7 +8,7 @@ export const nodeChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     // A new node would get Pods of DaemonSets.
     serial: true,
-    async look(cluster) {
+    async run(cluster) {
       const name = cluster.namespace;
       const ready = { type: 'Ready', status: 'True', reason: 'Check', message: 'Set by a check' };
       const node = { spec: { unschedulable: true }, status: { conditions: [ready] } };
@@ -31,7 +31,7 @@ export const nodeChecks: readonly ConformanceCheck[] = [
   {
     name: 'Lease lease API should be available',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const spec = {
         holderIdentity: 'holder',
         leaseDurationSeconds: 30,

@@ -15,7 +15,7 @@ export const taintChecks: readonly ConformanceCheck[] = [
     name: 'NoExecuteTaintManager Multiple Pods evicts pods with minTolerationSeconds',
     suspect: 'controllers/node-lifecycle',
     serial: true,
-    async look(cluster) {
+    async run(cluster) {
       const { spec } = await startPod(cluster, tolerantPod('short', 1));
       await startPod(cluster, tolerantPod('long', 4, spec!.nodeName));
       await withTaint(cluster, spec!.nodeName!, async () => {
@@ -29,7 +29,7 @@ export const taintChecks: readonly ConformanceCheck[] = [
     name: 'NoExecuteTaintManager Single Pod removing taint cancels eviction',
     suspect: 'controllers/node-lifecycle',
     serial: true,
-    async look(cluster) {
+    async run(cluster) {
       const { spec } = await startPod(cluster, tolerantPod('patient', 4));
       await withTaint(cluster, spec!.nodeName!, () =>
         cluster.consistently(() => isTerminatingOrGone(cluster, 'patient'), false, 1),

@@ -11,7 +11,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubelet when scheduling a busybox command in a pod should print the output to logs',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await startPod(
         cluster,
         makePod('p', { command: shellCommand("echo 'Hello World' ; sleep 240") }),
@@ -22,7 +22,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubelet when scheduling a busybox command that always fails in a pod should be possible to delete',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('pods', makePod('p', { command: ['false'] }));
       await cluster.request('DELETE', cluster.url('pods', 'p'));
       const status = async () => (await cluster.send('GET', cluster.url('pods', 'p'))).status;
@@ -32,7 +32,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubelet when scheduling a busybox command that always fails in a pod should have an terminated reason',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('pods', makePod('p', { command: ['false'] }));
       const end = async () => {
         const { containerStatuses = [] } = (await cluster.get(cluster.url('pods', 'p'))).status;
@@ -45,7 +45,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubelet when scheduling a read only busybox container should not write to root filesystem',
     needs: ['walls'],
-    async look(cluster) {
+    async run(cluster) {
       const securityContext = { readOnlyRootFilesystem: true };
       const command = shellCommand('echo test > /file; sleep 240');
       await startPod(cluster, makePod('p', { command, securityContext }));
@@ -58,7 +58,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubelet when scheduling an agnhost Pod with hostAliases should write entries to /etc/hosts',
     needs: ['walls'],
-    async look(cluster) {
+    async run(cluster) {
       const hostAliases = [{ ip: '123.45.67.89', hostnames: ['foo', 'bar'] }];
       const pod = makePod('p', { image: agnhost, args: ['etc-hosts'] }, { hostAliases });
       const log = await runPod(cluster, pod);
@@ -68,7 +68,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   {
     name: 'KubeletManagedEtcHosts should test kubelet managed /etc/hosts file',
     needs: ['walls'],
-    async look(cluster) {
+    async run(cluster) {
       await startPod(
         cluster,
         readHosts('own-network', { first: [original], last: [original, hosts] }),

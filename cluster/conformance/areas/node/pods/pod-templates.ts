@@ -9,7 +9,7 @@ export const podTemplateChecks: readonly ConformanceCheck[] = [
   {
     name: 'PodTemplates should run the lifecycle of PodTemplates',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const everywhere = `/api/v1/podtemplates?labelSelector=mine%3D${cluster.namespace}`;
       const count = async () => (await cluster.get(everywhere)).items.length;
       cluster.expect(await count(), 0);
@@ -26,7 +26,7 @@ export const podTemplateChecks: readonly ConformanceCheck[] = [
   {
     name: 'PodTemplates should delete a collection of pod templates',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       for (const name of ['one', 'two', 'three']) await make(cluster, name);
       const all = `${cluster.url('podtemplates')}?labelSelector=mine%3D${cluster.namespace}`;
       cluster.expect((await cluster.get(all)).items.length, 3);
@@ -37,7 +37,7 @@ export const podTemplateChecks: readonly ConformanceCheck[] = [
   {
     name: 'PodTemplates should replace a pod template',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const made = await make(cluster, 'one');
       const metadata = { ...made.metadata, annotations: { updated: 'true' } };
       const url = cluster.url('podtemplates', 'one');

@@ -11,7 +11,7 @@ const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
 export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods Extended Pods Set QOS Class should be set on Pods with matching resource requests and limits for memory and cpu',
-    async look(cluster) {
+    async run(cluster) {
       const amount = { cpu: '100m', memory: '100Mi' };
       const resources = { requests: amount, limits: amount };
       const made = await cluster.create('pods', makePod('sure', { image: pause, resources }));
@@ -21,7 +21,7 @@ export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should get a host IP',
     suspect: 'kubelet/pod-phase-and-conditions',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('pods', makePod('placed', { image: pause }));
       const url = cluster.url('pods', 'placed');
       const hasAddress = async () =>
@@ -32,7 +32,7 @@ export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should be submitted and removed',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const mine = `${cluster.url('pods')}?labelSelector=name%3Dweb`;
       const { items, metadata } = await cluster.get(mine);
       cluster.expect(items, []);
@@ -50,7 +50,7 @@ export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should be updated',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const pod = await startPod(cluster, makePod('web', { image: nginx }));
       const url = cluster.url('pods', 'web');
       await cluster.request('PATCH', url, { metadata: { labels: { time: 'later' } } });
@@ -62,7 +62,7 @@ export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should allow activeDeadlineSeconds to be updated',
     suspect: 'kubelet/pod-phase-and-conditions',
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, makePod('web', { image: nginx }));
       const url = cluster.url('pods', 'web');
       await cluster.update(url, ({ spec }) => {
@@ -78,7 +78,7 @@ export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should contain environment variables for services',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       const port = { port: 8765, targetPort: 8080 };
       const spec = { ports: [port], selector: { name: 'server' } };
       const made = await cluster.create('services', { metadata: { name: 'fooservice' }, spec });
@@ -99,7 +99,7 @@ export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should delete a collection of pods',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const labels = { type: 'Testing' };
       const spec = { terminationGracePeriodSeconds: 1 };
       await Promise.all(
@@ -116,7 +116,7 @@ export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should patch a pod status',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, makePod('web', { image: agnhost }));
       const status = { message: 'Patched by a check', reason: 'Check' };
       const patched = await cluster.request('PATCH', `${cluster.url('pods', 'web')}/status`, {
@@ -128,7 +128,7 @@ export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should run through the lifecycle of Pods and PodStatus',
     suspect: 'apiserver/registry',
-    look: live,
+    run: live,
   },
 ];
 

@@ -10,7 +10,7 @@ const podFixed = { cpu: '10m', memory: '1Mi' };
 export const runtimeClassChecks: readonly ConformanceCheck[] = [
   {
     name: 'RuntimeClass should support RuntimeClasses API operations',
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: classes,
         build: () => ({ ...runtimeClass, handler: 'any' }),
@@ -18,11 +18,11 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'RuntimeClass should reject a Pod requesting a non-existent RuntimeClass',
-    look: (cluster) => expectRefusal(cluster),
+    run: (cluster) => expectRefusal(cluster),
   },
   {
     name: 'RuntimeClass should reject a Pod requesting a deleted RuntimeClass',
-    async look(cluster) {
+    async run(cluster) {
       await makeClass(cluster, {});
       await cluster.request('DELETE', `${classes}/${cluster.namespace}`);
       await expectRefusal(cluster);
@@ -30,11 +30,11 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'RuntimeClass should schedule a Pod requesting a RuntimeClass without PodOverhead',
-    look: (cluster) => expectOverhead(cluster, {}, undefined),
+    run: (cluster) => expectOverhead(cluster, {}, undefined),
   },
   {
     name: 'RuntimeClass should schedule a Pod requesting a RuntimeClass and initialize its Overhead',
-    look: (cluster) => expectOverhead(cluster, { overhead: { podFixed } }, podFixed),
+    run: (cluster) => expectOverhead(cluster, { overhead: { podFixed } }, podFixed),
   },
 ];
 

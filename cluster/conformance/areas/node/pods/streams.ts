@@ -9,7 +9,7 @@ const stdout = 1;
 export const streamChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should support remote command execution over websockets',
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, alive);
       const query = 'stderr=1&stdout=1&container=main&command=echo&command=remote+execution+test';
       const path = `${cluster.url('pods', 'teller')}/exec?${query}`;
@@ -24,7 +24,7 @@ export const streamChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Pods should support retrieving logs from the container over websockets',
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, alive);
       const path = `${cluster.url('pods', 'teller')}/log?container=main`;
       const log = async () => (await cluster.readWebSocket(path, 'binary.k8s.io')).join('');

@@ -10,7 +10,7 @@ const [wrong, right] = [
 export const sysctlChecks: readonly ConformanceCheck[] = [
   {
     name: 'Sysctls should reject invalid sysctls',
-    async look(cluster) {
+    async run(cluster) {
       const sysctls = [...wrong, ...right].map((name) => ({ name, value: '100000000' }));
       const body = makePod('tuned', {}, { securityContext: { sysctls } });
       const answer = await cluster.send('POST', cluster.url('pods'), { body });

@@ -10,7 +10,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
   {
     name: 'ConfigMap should be consumable via environment variable',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('configmaps', {
         metadata: { name: 'words' },
         data: { 'data-1': 'one' },
@@ -24,7 +24,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
   {
     name: 'ConfigMap should be consumable via the environment',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       const data = { data_1: 'one', data_2: 'two' };
       await cluster.create('configmaps', { metadata: { name: 'words' }, data });
       const configMapRef = { name: 'words' };
@@ -36,7 +36,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'ConfigMap should fail to create ConfigMap with empty key',
-    async look(cluster) {
+    async run(cluster) {
       const options = { body: { metadata: { name: 'empty' }, data: { '': 'one' } } };
       const { status } = await cluster.send('POST', cluster.url('configmaps'), options);
       cluster.expect(status, 422);
@@ -45,7 +45,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
   {
     name: 'ConfigMap should run through a ConfigMap lifecycle',
     suspect: 'apiserver/registry',
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: cluster.url('configmaps'),
         build: () => ({ data: { words: 'some' } }),
@@ -54,7 +54,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
   {
     name: 'ConfigMap should update ConfigMap successfully',
     suspect: 'apiserver/registry',
-    async look(cluster) {
+    async run(cluster) {
       const made = await cluster.create('configmaps', { metadata: { name: 'words' } });
       const url = cluster.url('configmaps', 'words');
       await cluster.request('PUT', url, { ...made, data: { one: '1' } });

@@ -14,7 +14,7 @@ export const downwardApiChecks: readonly ConformanceCheck[] = [
   {
     name: 'Downward API should provide pod name, namespace and IP address as env vars',
     suspect: 'kubelet/compute-pod-actions',
-    look: (cluster) =>
+    run: (cluster) =>
       expectVariables(cluster, [
         [field('metadata.name'), 'reader'],
         [field('metadata.namespace'), cluster.namespace],
@@ -24,17 +24,17 @@ export const downwardApiChecks: readonly ConformanceCheck[] = [
   {
     name: 'Downward API should provide host IP as an env var',
     suspect: 'kubelet/compute-pod-actions',
-    look: (cluster) => expectVariables(cluster, [[field('status.hostIP'), address]]),
+    run: (cluster) => expectVariables(cluster, [[field('status.hostIP'), address]]),
   },
   {
     name: 'Downward API should provide hostIPs as an env var',
     suspect: 'kubelet/compute-pod-actions',
-    look: (cluster) => expectVariables(cluster, [[field('status.hostIPs'), address]]),
+    run: (cluster) => expectVariables(cluster, [[field('status.hostIPs'), address]]),
   },
   {
     name: 'Downward API should provide pod UID as env vars',
     suspect: 'kubelet/compute-pod-actions',
-    look: (cluster) =>
+    run: (cluster) =>
       expectVariables(cluster, [
         [field('metadata.uid'), '[a-z0-9]{8}(-[a-z0-9]{4}){3}-[a-z0-9]{12}'],
       ]),
@@ -42,7 +42,7 @@ export const downwardApiChecks: readonly ConformanceCheck[] = [
   {
     name: "Downward API should provide container's limits.cpu/memory and requests.cpu/memory as env vars",
     suspect: 'kubelet/compute-pod-actions',
-    look: (cluster) =>
+    run: (cluster) =>
       expectVariables(cluster, [
         [resource('limits.cpu'), '2'],
         [resource('limits.memory'), '67108864'],
@@ -53,7 +53,7 @@ export const downwardApiChecks: readonly ConformanceCheck[] = [
   {
     name: 'Downward API should provide default limits.cpu/memory from node allocatable',
     suspect: 'kubelet/compute-pod-actions',
-    look: (cluster) =>
+    run: (cluster) =>
       expectVariables(
         cluster,
         [

@@ -8,7 +8,7 @@ export const secretChecks: readonly ConformanceCheck[] = [
   {
     name: 'Secrets should be consumable from pods in env vars',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('secrets', { metadata: { name: 'words' }, data });
       const valueFrom = { secretKeyRef: { name: 'words', key: 'data-1' } };
       const env = [{ name: 'SECRET_DATA', valueFrom }];
@@ -19,7 +19,7 @@ export const secretChecks: readonly ConformanceCheck[] = [
   {
     name: 'Secrets should be consumable via the environment',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await cluster.create('secrets', { metadata: { name: 'words' }, data });
       const secretRef = { name: 'words' };
       const envFrom = [{ secretRef }, { prefix: 'p-', secretRef }];
@@ -33,7 +33,7 @@ export const secretChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Secrets should fail to create secret due to empty secret key',
-    async look(cluster) {
+    async run(cluster) {
       const options = { body: { metadata: { name: 'empty' }, data: { '': data['data-1'] } } };
       const { status } = await cluster.send('POST', cluster.url('secrets'), options);
       cluster.expect(status, 422);
@@ -42,7 +42,7 @@ export const secretChecks: readonly ConformanceCheck[] = [
   {
     name: 'Secrets should patch a secret',
     suspect: 'apiserver/patch',
-    async look(cluster) {
+    async run(cluster) {
       const labels = { constant: cluster.namespace };
       await cluster.create('secrets', { metadata: { name: 'words', labels }, data });
       const everywhere = `/api/v1/secrets?labelSelector=constant%3D${cluster.namespace}`;

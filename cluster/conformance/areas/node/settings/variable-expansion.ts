@@ -10,7 +10,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
   {
     name: 'Variable Expansion should allow composing env vars into new env vars',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       const env = [
         { name: 'FOO', value: 'foo-value' },
         { name: 'BAR', value: 'bar-value' },
@@ -28,7 +28,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     ([where, words]): ConformanceCheck => ({
       name: `Variable Expansion should allow substituting values in a container's ${where}`,
       suspect: 'kubelet/compute-pod-actions',
-      async look(cluster) {
+      async run(cluster) {
         const log = await runPod(cluster, makePod('reader', { ...testValue, ...words }));
         cluster.expect(log, 'test-value\n');
       },
@@ -38,7 +38,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     name: 'Variable Expansion should allow substituting values in a volume subpath',
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       const pod = mountPart('$(POD_NAME)', 'test -d /whole/reader; echo $?', [
         { name: 'POD_NAME', value: 'reader' },
       ]);
@@ -49,7 +49,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     ([what, value]): ConformanceCheck => ({
       name: `Variable Expansion should fail substituting values in a volume subpath with ${what}`,
       suspect: 'kubelet/compute-pod-actions',
-      async look(cluster) {
+      async run(cluster) {
         const env = [{ name: 'POD_NAME', value }];
         await cluster.create('pods', mountPart('$(POD_NAME)', 'true', env));
         const url = cluster.url('pods', 'reader');
@@ -62,7 +62,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
   {
     name: 'Variable Expansion should verify that a failing subpath expansion can be modified during the lifecycle of a container',
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       const { metadata, spec } = mountOfAnnotation();
       await cluster.create('pods', { metadata: { ...metadata, annotations: { not: 'it' } }, spec });
       const url = cluster.url('pods', 'reader');
@@ -76,7 +76,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     name: 'Variable Expansion should succeed in writing subpaths in container',
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
-    async look(cluster) {
+    async run(cluster) {
       await startPod(cluster, mountOfAnnotation());
       const write = shellCommand('touch /whole/mypath/foo/test.log && test -f /part/test.log');
       cluster.expect((await cluster.exec('reader', write)).status, 'Success');

@@ -5,7 +5,7 @@ import { configMapVolume, keep, secretVolume } from './keyed-volumes.ts';
 /** Upstream: test/e2e/common/storage/projected_combined.go. */
 export const allSourcesCheck: ConformanceCheck = {
   name: 'Projected combined should project all components that make up the projection API',
-  async look(cluster) {
+  async run(cluster) {
     await keep(cluster, configMapVolume, 'map', { 'map-data': 'map-value' });
     await keep(cluster, secretVolume, 'secret', { 'secret-data': 'secret-value' });
     const own = [{ path: 'podname', fieldRef: { fieldPath: 'metadata.name' } }];

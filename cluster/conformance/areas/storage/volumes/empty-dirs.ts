@@ -77,5 +77,5 @@ async function share(cluster: ConformanceClient): Promise<void> {
 export const emptyDirChecks: readonly ConformanceCheck[] = [
   ...writing,
   ...beingThere,
-  { name: 'EmptyDir volumes pod should support shared volumes between containers', look: share },
+  { name: 'EmptyDir volumes pod should support shared volumes between containers', run: share },
 ];

@@ -109,5 +109,5 @@ export const followChecks: readonly ConformanceCheck[] = [
     name: `${volume.called} optional updates should be reflected in volume`,
     look: (cluster: ConformanceClient) => followOptional(cluster, volume),
   })),
-  { name: 'ConfigMap binary data should be reflected in volume', look: readBinary },
+  { name: 'ConfigMap binary data should be reflected in volume', run: readBinary },
 ];

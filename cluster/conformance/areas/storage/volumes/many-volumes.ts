@@ -40,9 +40,9 @@ async function mountMany(cluster: ConformanceClient): Promise<void> {
 
 /** Upstream: test/e2e/storage/empty_dir_wrapper.go. */
 export const manyVolumeChecks: readonly ConformanceCheck[] = [
-  { name: 'EmptyDir wrapper volumes should not conflict', look: mountBoth },
+  { name: 'EmptyDir wrapper volumes should not conflict', run: mountBoth },
   {
     name: 'EmptyDir wrapper volumes should not cause race condition when used for configmaps',
-    look: mountMany,
+    run: mountMany,
   },
 ];

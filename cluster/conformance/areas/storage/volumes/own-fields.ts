@@ -91,18 +91,18 @@ function checkKind(called: string, make: MakeVolume): ConformanceCheck[] {
     })),
     {
       name: `${called} should provide podname only`,
-      async look(cluster) {
+      async run(cluster) {
         const log = await lookInto(cluster, make({ items: [name] }), [`file_content=${file}`]);
         expectLines(cluster, log, [`content of file "${file}": reader`]);
       },
     },
     {
       name: `${called} should set DefaultMode on files`,
-      look: (cluster) => readMode(cluster, make, { defaultMode: 0o400, items: [name] }),
+      run: (cluster) => readMode(cluster, make, { defaultMode: 0o400, items: [name] }),
     },
     {
       name: `${called} should set mode on item file`,
-      look: (cluster) => readMode(cluster, make, { items: [{ ...name, mode: 0o400 }] }),
+      run: (cluster) => readMode(cluster, make, { items: [{ ...name, mode: 0o400 }] }),
     },
     ...(['labels', 'annotations'] as const).map((map) => ({
       name: `${called} should update ${map} on modification`,

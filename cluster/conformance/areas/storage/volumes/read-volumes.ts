@@ -114,7 +114,7 @@ export const readChecks: readonly ConformanceCheck[] = [
   })),
   {
     name: 'Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace',
-    look: (cluster) =>
+    run: (cluster) =>
       withSecondNamespace(cluster, async (second) => {
         const url = cluster.url('secrets').replace(cluster.namespace, second);
         await cluster.request('POST', url, {
