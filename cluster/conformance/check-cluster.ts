@@ -4,7 +4,7 @@ import { findCluster } from '../daemon/running-cluster.ts';
 import { conformanceAreas } from './areas.ts';
 import type { ConformanceArea, SkippedTest } from './conformance-check.ts';
 import { getHostCapabilities, selectRunnableChecks } from './host-requirements.ts';
-import { type CheckResult, runConformanceChecks } from './take-checks.ts';
+import { type CheckResult, runConformanceChecks } from './run-checks.ts';
 
 /**
  * A cluster's results for the conformance tests of one area, as printed by `cluster check --json`.

@@ -4,7 +4,7 @@ import {
   getHostCapabilities,
   selectRunnableChecks,
 } from '../../cluster/conformance/host-requirements.ts';
-import { runConformanceChecks } from '../../cluster/conformance/take-checks.ts';
+import { runConformanceChecks } from '../../cluster/conformance/run-checks.ts';
 import { findIsolation } from '../../cluster/runtime/isolation/find-isolation.ts';
 import { LivingWorkspace } from '../support/living-workspace.ts';
 

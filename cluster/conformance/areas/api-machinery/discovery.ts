@@ -1,6 +1,6 @@
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
-import { createCrd, permissiveSchema } from './definitions.ts';
+import { createCrd, permissiveSchema } from './crds.ts';
 
 const prefix = 'AggregatedDiscovery should support';
 const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';

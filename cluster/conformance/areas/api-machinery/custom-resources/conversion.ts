@@ -1,6 +1,6 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient, WatchEvent } from '../../../conformance-client.ts';
-import { createCrd, type TestCrd } from '../definitions.ts';
+import { createCrd, type TestCrd } from '../crds.ts';
 import { startHookServer } from '../webhooks/hook-server.ts';
 
 const prefix = 'CustomResourceConversionWebhook [Privileged:ClusterAdmin]';

@@ -1,6 +1,6 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
-import { createCrd, permissiveSchema, type TestCrd } from '../definitions.ts';
+import { createCrd, permissiveSchema, type TestCrd } from '../crds.ts';
 
 const prefix = 'CustomResourcePublishOpenAPI [Privileged:ClusterAdmin]';
 

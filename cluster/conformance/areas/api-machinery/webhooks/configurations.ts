@@ -1,12 +1,12 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
+import { startHookServer } from './hook-server.ts';
 import {
   makeWebhook,
   registerWebhooks,
   type WebhookConfigurationResource,
   type WebhookOptions,
-} from './configure.ts';
-import { startHookServer } from './hook-server.ts';
+} from './register-webhooks.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';

@@ -3,9 +3,9 @@ import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
-import { createCrd, makeCrd, permissiveSchema } from '../definitions.ts';
-import { registerWebhooks, type WebhookOptions } from './configure.ts';
+import { createCrd, makeCrd, permissiveSchema } from '../crds.ts';
 import { startHookServer } from './hook-server.ts';
+import { registerWebhooks, type WebhookOptions } from './register-webhooks.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';

@@ -1,9 +1,9 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod } from '../../../pods.ts';
-import { createCrd, permissiveSchema, type TestCrd } from '../definitions.ts';
-import { registerWebhooks } from './configure.ts';
+import { createCrd, permissiveSchema, type TestCrd } from '../crds.ts';
 import { startHookServer } from './hook-server.ts';
+import { registerWebhooks } from './register-webhooks.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';

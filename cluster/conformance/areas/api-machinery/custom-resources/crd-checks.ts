@@ -1,5 +1,5 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
-import { crdsUrl, createCrd, permissiveSchema } from '../definitions.ts';
+import { crdsUrl, createCrd, permissiveSchema } from '../crds.ts';
 
 const prefix = 'CustomResourceDefinition resources [Privileged:ClusterAdmin]';
 
