@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLessonSize, measureLesson, minutesToRead } from './lesson-size.ts';
+import { checkLessonSize, estimateReadingMinutes, measureLesson } from './lesson-size.ts';
 import { readLessons } from './lessons.ts';
 import { createLessonFolder, frontMatter } from './testing/lesson-folder.ts';
 
@@ -45,7 +45,7 @@ it('reports excess length, a late or missing activity, and wrong minutes', () =>
 });
 
 it('counts two minutes per activity and half a minute per question', () => {
-  expect(minutesToRead({ words: 650, wordsBeforeActivity: 0, activities: 2, questions: 4 })).toBe(
-    11,
-  );
+  expect(
+    estimateReadingMinutes({ words: 650, wordsBeforeActivity: 0, activities: 2, questions: 4 }),
+  ).toBe(11);
 });

@@ -28,7 +28,12 @@ function measureBlocks(
   blocks: Lesson['blocks'],
   count: (tokens: readonly Token[]) => number,
 ): LessonSize {
-  const size = { words: 0, wordsBeforeActivity: null as number | null, activities: 0, questions: 0 };
+  const size = {
+    words: 0,
+    wordsBeforeActivity: null as number | null,
+    activities: 0,
+    questions: 0,
+  };
   for (const block of blocks) {
     if (block.type === 'quiz') size.questions += block.questions.length;
     if (block.type === 'simulation' || block.type === 'try') {
@@ -47,7 +52,7 @@ function measureBlocks(
  * Estimates the minutes for a careful non-native reader: 130 words per minute, two minutes per
  * activity and half a minute per question.
  */
-export function minutesToRead(
+export function estimateReadingMinutes(
   { words, activities, questions }: LessonSize,
   wordsPerMinute = 130,
 ): number {
@@ -71,7 +76,7 @@ export function estimateTranslatedMinutes(
     const spaced = prose.replace(unspacedChars, ' ').match(/[\p{L}\p{N}]\S*/gu) ?? [];
     return spaced.length + ((prose.match(unspacedChars)?.length ?? 0) * words) / characters;
   };
-  return minutesToRead(measureBlocks(blocks, count), words);
+  return estimateReadingMinutes(measureBlocks(blocks, count), words);
 }
 
 /**
@@ -79,10 +84,10 @@ export function estimateTranslatedMinutes(
  */
 export function checkLessonSize(lesson: Lesson): AuthorError[] {
   const size = measureLesson(lesson);
-  const minutes = minutesToRead(size);
+  const minutes = estimateReadingMinutes(size);
   const createError = (field: string, problem: string, fix: string) =>
     new AuthorError(lesson.file, field, problem, fix);
-  const { words, wordsBeforeActivity: before } = size;
+  const { words, wordsBeforeActivity } = size;
   return [
     ...(words > limits.words
       ? [
@@ -93,14 +98,14 @@ export function checkLessonSize(lesson: Lesson): AuthorError[] {
           ),
         ]
       : []),
-    ...(before === null
+    ...(wordsBeforeActivity === null
       ? [createError('', 'gives the reader nothing to do', 'add a simulation or a try fence')]
       : []),
-    ...(before !== null && before > limits.wordsBeforeActivity
+    ...(wordsBeforeActivity !== null && wordsBeforeActivity > limits.wordsBeforeActivity
       ? [
           createError(
             '',
-            `gives the reader nothing to do for the first ${before} words`,
+            `gives the reader nothing to do for the first ${wordsBeforeActivity} words`,
             `add an activity within the first ${limits.wordsBeforeActivity}`,
           ),
         ]

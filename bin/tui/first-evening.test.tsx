@@ -2,7 +2,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { type LessonSize, measureLesson, minutesToRead } from '../../content/lesson-size.ts';
+import {
+  estimateReadingMinutes,
+  type LessonSize,
+  measureLesson,
+} from '../../content/lesson-size.ts';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { estimateMinutes } from '../../grader/author/effort.ts';
 import { courseRoot, type Grader, openGrader, type ResultRecord } from '../../grader/index.ts';
@@ -135,10 +139,10 @@ it('little reading separates the warm-up from the first step that schedules a Po
   });
   const [overview, exerciseLesson] = lessons.map(measureLesson) as [LessonSize, LessonSize];
   expect(overview.words + exerciseLesson.words + words).toBeLessThanOrEqual(1250);
-  expect(minutesToRead(exerciseLesson) + stepMinutes).toBeLessThanOrEqual(16);
-  expect(minutesToRead(overview) + minutesToRead(exerciseLesson) + stepMinutes).toBeLessThanOrEqual(
-    25,
-  );
+  expect(estimateReadingMinutes(exerciseLesson) + stepMinutes).toBeLessThanOrEqual(16);
+  expect(
+    estimateReadingMinutes(overview) + estimateReadingMinutes(exerciseLesson) + stepMinutes,
+  ).toBeLessThanOrEqual(25);
 });
 
 it('the first step passes on its own, and a solution written for the old step order keeps its points', async () => {

@@ -4,7 +4,7 @@ import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 
 /** Has the core answer a request that came over the network. */
 export async function answerWeb(core: CoreSupervisor, request: WebRequest): Promise<HttpReply> {
-  const { response, pieces } = await core.askStream({ web: request });
+  const { response, pieces } = await core.sendStreaming({ web: request });
   if ('web' in response) return { ...response.web, ...(response.streams && { pieces }) };
   throw new Error(
     'failed' in response ? response.failed : 'the core responded to a different request',

@@ -5,7 +5,7 @@ it.each(['while it opens', 'later'])(
   'a watch that is given up %s ends in the core',
   async (when) => {
     const pieces = { return: vi.fn() };
-    const core = { askStream: async () => ({ response: { etcd: {} }, pieces }) };
+    const core = { sendStreaming: async () => ({ response: { etcd: {} }, pieces }) };
     const watcher = new AbortController();
     const opened = coreEtcd(core as never).watch({} as never, watcher.signal);
     if (when === 'later') await opened;

@@ -9,7 +9,7 @@ export function coreEtcd(core: CoreSupervisor): EtcdBackend {
   return {
     call: async (etcd) => readAnswer(await core.ask({ etcd })),
     async watch(etcd, signal) {
-      const { response, pieces } = await core.askStream({ etcd });
+      const { response, pieces } = await core.sendStreaming({ etcd });
       const end = () => void pieces.return?.();
       if (signal.aborted) end();
       else signal.addEventListener('abort', end, { once: true });

@@ -123,7 +123,7 @@ it(
     );
     copyFileSync(join(answerKeyFolder, 'reference.ts'), learnerFile());
     await open([part, hub]);
-    await cluster.core.askStream({ etcd: { call: 'watch', key: 'endless' } });
+    await cluster.core.sendStreaming({ etcd: { call: 'watch', key: 'endless' } });
     await cluster.core.ask({ etcd: { call: 'put', key: 'endless', value: 'x' } });
     await expect
       .poll(() => [...cluster.core.excluded], { ...pollOptions, timeout: 60_000 })

@@ -58,7 +58,7 @@ export class AdminClient {
   async *watch<T>(url: string, isClosed: () => boolean): AsyncGenerator<WatchLine<T>> {
     while (!isClosed()) {
       const web = this.#request(`${url}?watch=true`, 'application/json');
-      const { pieces } = await this.#core.askStream({ web });
+      const { pieces } = await this.#core.sendStreaming({ web });
       for await (const chunk of pieces)
         for (const line of chunk.split('\n')) if (line) yield JSON.parse(line) as WatchLine<T>;
       await sleep(retryMs);

@@ -100,7 +100,7 @@ it('resumes a streaming list in the next core without repeating events', async (
   const url = `/api/v1/namespaces?${streamed}&allowWatchBookmarks=true`;
   const headers = { accept: ['application/json'] };
   const web = { method: 'GET', url, headers, body: '', clientCertificate: admin.certificate };
-  const { pieces } = await core.askStream({ web });
+  const { pieces } = await core.sendStreaming({ web });
   const first = await pieces.next();
   expect(first.value).toMatch(/"ADDED".*"name":"default".*\n.*initial-events-end.*\n$/s);
   process.kill(core.pid!, 'SIGKILL');
@@ -196,7 +196,7 @@ it('keeps running a part that prints to the console', async () => {
   const send = () => core.ask({ question: { to: 'cluster DNS', about } });
   // It returns SERVFAIL until its caches have synced.
   await expect.poll(send).toMatchObject({ told: { status: 'NOERROR' } });
-  expect({ pid: core.pid, own: core.learnerIds }).toEqual({ pid, own: [id] });
+  expect({ pid: core.pid, ids: core.learnerIds }).toEqual({ pid, ids: [id] });
 });
 
 it('stays paused at a breakpoint in a part while a client waits', async () => {

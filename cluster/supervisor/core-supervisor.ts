@@ -143,16 +143,16 @@ export class CoreSupervisor {
 
   ask(request: NewRequest): ReturnType<RequestQueue['ask']> {
     const { callExternal } = this.#options;
-    return sendWithExternalCalls(request, callExternal, async (each) => {
-      const response = await this.#requests.ask(each);
+    return sendWithExternalCalls(request, callExternal, async (attempt) => {
+      const response = await this.#requests.ask(attempt);
       return { response, result: response };
     });
   }
 
-  askStream(request: NewRequest): Promise<StreamedResponse> {
+  sendStreaming(request: NewRequest): Promise<StreamedResponse> {
     const { callExternal } = this.#options;
-    return sendWithExternalCalls(request, callExternal, async (each) => {
-      const result = await this.#requests.askStream(each);
+    return sendWithExternalCalls(request, callExternal, async (attempt) => {
+      const result = await this.#requests.sendStreaming(attempt);
       return { response: result.response, result };
     });
   }
@@ -267,7 +267,7 @@ export class CoreSupervisor {
     } catch (error) {
       this.#reportFailure('disk', error as Error);
       const failed = `the cluster can't write to disk: ${(error as Error).message}`;
-      for (const each of waiting) each.settle({ id: each.request.id, failed });
+      for (const attempt of waiting) attempt.settle({ id: attempt.request.id, failed });
       this.#requeueEvents(machineEvents);
       await this.#restart();
       this.#nextTurnAt = clusterNow() + diskRetryMs;
@@ -312,7 +312,7 @@ export class CoreSupervisor {
     this.#requeueEvents(machineEvents);
     if (request) {
       const failed = `a cluster component failed to finish this request: ${error.message}`;
-      for (const each of waiting) each.settle({ id: each.request.id, failed });
+      for (const attempt of waiting) attempt.settle({ id: attempt.request.id, failed });
     } else this.#requests.requeue(waiting);
     // A query such as a DNS lookup will be repeated, and would crash the core every time.
     const isQuery = request !== undefined && 'question' in waiting[0]!.request;

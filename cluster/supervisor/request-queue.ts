@@ -76,7 +76,7 @@ export class RequestQueue {
   }
 
   /** Queues a request whose response may be a stream. */
-  async askStream(body: NewRequest): Promise<StreamedResponse> {
+  async sendStreaming(body: NewRequest): Promise<StreamedResponse> {
     const pieces = new ChunkQueue(() => this.#cancel(id));
     // Register the reader first, because chunks may arrive together with the response.
     const id = this.#lastId + 1;

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { setInterval as each } from 'node:timers/promises';
+import { setInterval as every } from 'node:timers/promises';
 import { agnhostGuestbook } from './agnhost-guestbook.ts';
 import { findAgnhostPort, listAgnhostUdpPorts, nameVariable, parseFlags } from './agnhost-ports.ts';
 import { conversionSite } from './conversion-site.ts';
@@ -119,7 +119,7 @@ async function generateLogs(flags: Readonly<Record<string, string>>): Promise<vo
   const total = Number(flags['log-lines-total'] ?? 0);
   const ms = Number.parseFloat(flags['run-duration'] ?? '0') * 1000;
   let line = 0;
-  for await (const _ of each(Math.max(1, ms / Math.max(1, total)))) {
+  for await (const _ of every(Math.max(1, ms / Math.max(1, total)))) {
     if (line >= total) break;
     const [verb, namespace] = [verbs, namespaces].map((list) => list[line % list.length]);
     const request = `${verb} /api/v1/namespaces/${namespace}/pods/${line}`;
