@@ -122,7 +122,7 @@ it('clicking a choice answers the question, and scrolling it out of view deselec
   expect(await click('A write is an event', { focusesWindow: true })).not.toContain('✓ Correct.');
   expect(await click('A write is an event')).toContain('✓ Correct.');
   for (let notch = 0; notch < 10; notch++) await turnWheel(-1);
-  expect(front()).toMatchObject({ quiz: { at: null } });
+  expect(front()).toMatchObject({ quiz: { focused: null } });
 });
 
 it('clicking a term shows its definition until the next click', async () => {

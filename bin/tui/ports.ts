@@ -119,7 +119,7 @@ export interface ProgressPort {
   read(): Progress;
   /** Subscribes to changes made outside the UI. Returns a function that unsubscribes. */
   watch?(onChange: () => void): () => void;
-  keepPlace(position: Place): void;
+  keepPlace(place: Place): void;
   keepShowsAll(showsAll: boolean): void;
   keepSeenEnd(ending: string): void;
   keepPosition(lesson: string, position: Position): void;
@@ -150,7 +150,7 @@ export type EarlyFailureCallback = (partialRecord: ResultRecord) => void;
 /** Receives grading events while an exercise's file is being watched. */
 export interface WatchListener {
   started(): void;
-  earlyFailure: EarlyFailureCallback;
+  early: EarlyFailureCallback;
   /**
    * Called with the verdict, and again if type errors are added to it. A quiet verdict doesn't take
    * the focus.

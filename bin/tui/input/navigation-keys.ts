@@ -78,7 +78,7 @@ export function playKey<State>(
 }
 
 /**
- * Binds `]` to go to the next lesson or exercise, core path first. It first stops at the completion
+ * Binds `]` to go to the next lesson or exercise, core path first. It first stops at the summary
  * screen if a pass just completed something, and at the map after the warm-up.
  */
 export function nextStepKey<State extends ItemRef>(

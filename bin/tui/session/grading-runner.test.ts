@@ -40,7 +40,7 @@ it('shows a timed-out test immediately, but only saves the final verdict', () =>
   verdict();
   const early = { ...record, status: 'timed-out' } as const;
   events.started();
-  events.earlyFailure(early);
+  events.early(early);
   expect(actions.findLast(({ type }) => type === 'graded')).toMatchObject({
     record: early,
     focusVerdict: true,

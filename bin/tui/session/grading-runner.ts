@@ -45,7 +45,7 @@ export class GradingRunner {
         gradingCount += 1;
         this.handleStarted(exercise);
       },
-      earlyFailure: (record) => this.handleEarlyFailure(record, shouldFocusVerdict()),
+      early: (record) => this.handleEarlyFailure(record, shouldFocusVerdict()),
       graded: (record, isQuiet) =>
         this.handleVerdict(record, {
           focusVerdict: shouldFocusVerdict() && !isQuiet,

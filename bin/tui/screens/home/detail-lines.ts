@@ -92,7 +92,7 @@ export function nextLine(context: ScreenContext): Line {
 }
 
 /**
- * Returns the title of the completion page if `c` leads there, which it does until the page has
+ * Returns the title of the final summary if `c` leads there, which it does until the page has
  * been seen.
  */
 export function pendingCompletionTitle({

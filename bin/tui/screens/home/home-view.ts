@@ -103,7 +103,7 @@ function progressBar(passed: number, exercises: number, width: number): Line {
 }
 
 /**
- * Renders the first of these that applies: the search, workspace notices, an unseen completion page
+ * Renders the first of these that applies: the search, workspace notices, an unseen final summary
  * (which has no row in the list), the assignment, or a new scene.
  */
 function drawStatus(state: HomeState, context: ScreenContext): Line {

@@ -76,7 +76,7 @@ it('estimates the time for the full course once the core path is done', async ()
     );
   app = renderApp({ progress }, small);
   expect(await app.lastFrame()).toMatch(/full course .* 5 of 24 built {2}about \d+ h left/);
-  // Skip the last scene and the core path's completion page.
+  // Skip the last scene and the core path's final summary.
   app.press('c', 'enter', 'enter');
   expect(await app.lastFrame()).toContain('What etcd is for');
 });
