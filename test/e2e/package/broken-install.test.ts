@@ -1,27 +1,28 @@
-// The built course beside packages that are missing or made for another computer, as copied folders are.
+// Runs the built course with dependencies that are missing or built for another platform, as
+// happens when a directory is copied between machines.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-// For a fresh build.
+// Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(join(tmpdir(), 'course-broken-'));
 const modules = join(folder, 'node_modules');
 const platform = `${process.platform}-${process.arch}`;
-const foreign = platform === 'darwin-arm64' ? 'linux-x64' : 'darwin-arm64';
+const foreignPlatform = platform === 'darwin-arm64' ? 'linux-x64' : 'darwin-arm64';
 
 beforeAll(() => {
-  for (const part of ['dist', 'package.json'])
-    cpSync(join(root, part), join(folder, part), { recursive: true });
-  for (const part of ['lessons', 'exercises', 'grader', 'cluster'])
-    symlinkSync(join(root, part), join(folder, part));
+  for (const entry of ['dist', 'package.json'])
+    cpSync(join(root, entry), join(folder, entry), { recursive: true });
+  for (const entry of ['lessons', 'exercises', 'grader', 'cluster'])
+    symlinkSync(join(root, entry), join(folder, entry));
   course('init');
-  const answer = join(root, 'grader/answer-keys/start/warm-up/reference.ts');
-  for (const of of ['my-cluster', 'class/ada'])
-    cpSync(answer, join(folder, of, 'start', 'warm-up.ts'));
+  const solution = join(root, 'grader/answer-keys/start/warm-up/reference.ts');
+  for (const workspace of ['my-cluster', 'class/ada'])
+    cpSync(solution, join(folder, workspace, 'start', 'warm-up.ts'));
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -31,30 +32,30 @@ function course(...args: string[]) {
     [join(folder, 'dist', 'course.js'), ...args],
     { cwd: folder, encoding: 'utf8' },
   );
-  return { status, said: stdout + stderr };
+  return { status, output: stdout + stderr };
 }
 
-/** What else the course needs, which is there. */
-function plantOthers(): void {
+/** Links every runtime dependency except esbuild. */
+function linkOtherDependencies(): void {
   mkdirSync(modules);
   for (const name of ['libsql', '@libsql', '@neon-rs', 'detect-libc'])
     symlinkSync(join(root, 'node_modules', name), join(modules, name));
 }
 
-function plantForeignEsbuild(): void {
-  mkdirSync(join(modules, '@esbuild', foreign, 'bin'), { recursive: true });
-  writeFileSync(join(modules, '@esbuild', foreign, 'package.json'), '{}');
-  writeFileSync(join(modules, '@esbuild', foreign, 'bin', 'esbuild'), '');
+function installForeignEsbuild(): void {
+  mkdirSync(join(modules, '@esbuild', foreignPlatform, 'bin'), { recursive: true });
+  writeFileSync(join(modules, '@esbuild', foreignPlatform, 'package.json'), '{}');
+  writeFileSync(join(modules, '@esbuild', foreignPlatform, 'bin', 'esbuild'), '');
   cpSync(join(root, 'node_modules', 'esbuild'), join(modules, 'esbuild'), { recursive: true });
 }
 
-const remedy = `cd '${folder}' && npm install`;
+const fixCommand = `cd '${folder}' && npm install`;
 
 describe.each([
-  ['missing', () => plantOthers(), /Cannot find module 'esbuild'/],
-  ['made for another platform', plantForeignEsbuild, /for another platform/],
-])('where esbuild is %s', (_, plant, cause) => {
-  beforeAll(plant);
+  ['missing', () => linkOtherDependencies(), /Cannot find module 'esbuild'/],
+  ['built for another platform', installForeignEsbuild, /for another platform/],
+])('when esbuild is %s', (_, setUp, cause) => {
+  beforeAll(setUp);
 
   it.each([
     ['grade', 'start/warm-up'],
@@ -62,14 +63,14 @@ describe.each([
     ['story', '--with', 'etcd/lease'],
     ['doctor'],
     ['class', 'grade', 'class', '--out', 'results', '--sandbox', 'auto'],
-  ])('%s names the cause and the remedy', (...args) => {
-    const { said } = course(...args);
-    expect(said).toContain(remedy);
-    expect(said).not.toContain('bug in the course');
-    expect(said).toMatch(cause);
+  ])('%s reports the cause and the fix', (...args) => {
+    const { output } = course(...args);
+    expect(output).toContain(fixCommand);
+    expect(output).not.toContain('bug in the course');
+    expect(output).toMatch(cause);
   });
 
-  it('what needs no esbuild works', () => {
+  it("commands that don't need esbuild still work", () => {
     expect(course('list').status).toBe(0);
   });
 });

@@ -16,12 +16,12 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-/** Runs the example as Gradescope does and gives what Gradescope reads. */
+/** Runs the example autograder the way Gradescope does, and returns its results.json. */
 function runAutograder(assignment: object) {
   writeFileSync(join(root, 'source/assignment.json'), JSON.stringify(assignment));
   const course = join(root, 'course');
-  const program = builtFile('course.js');
-  writeFileSync(course, `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"\n`, {
+  const cliPath = builtFile('course.js');
+  writeFileSync(course, `#!/bin/sh\nexec "${process.execPath}" "${cliPath}" "$@"\n`, {
     mode: 0o755,
   });
   const { PATH, HOME } = process.env;
@@ -40,7 +40,7 @@ function runAutograder(assignment: object) {
   return JSON.parse(readFileSync(join(root, 'results/results.json'), 'utf8'));
 }
 
-it('run_autograder grades a single uploaded file by the time that Gradescope noted', () => {
+it("run_autograder grades a single uploaded file using Gradescope's submission time", () => {
   cpSync(join(exercise.answerKey, 'reference.ts'), join(root, 'submission/node-affinity.ts'));
   writeFileSync(
     join(root, 'submission_metadata.json'),
@@ -53,13 +53,13 @@ it('run_autograder grades a single uploaded file by the time that Gradescope not
   });
   expect(score).toBe(8);
   expect(output).toContain('Submitted 14.4 hours late: a 20% penalty applies.');
-  const shares = (tests as { score: number; max_score: number }[]).map(
+  const fractions = (tests as { score: number; max_score: number }[]).map(
     (test) => test.score / test.max_score,
   );
-  expect(shares).toEqual(Object.keys(exercise.points).map(() => 1));
+  expect(fractions).toEqual(Object.keys(exercise.points).map(() => 1));
 });
 
-it("run_autograder counts lateness from the learner's own deadline", () => {
+it("run_autograder measures lateness from the learner's individual deadline", () => {
   cpSync(join(exercise.answerKey, 'reference.ts'), join(root, 'submission/node-affinity.ts'));
   const due = '2018-07-01T00:00:00.000000-07:00';
   writeFileSync(
@@ -72,11 +72,11 @@ it("run_autograder counts lateness from the learner's own deadline", () => {
       })),
     }),
   );
-  const rules = { exercises: { [exercise.id]: 10 }, due, late: { percentPerDay: 20 } };
-  expect(runAutograder(rules).score).toBe(8);
+  const assignment = { exercises: { [exercise.id]: 10 }, due, late: { percentPerDay: 20 } };
+  expect(runAutograder(assignment).score).toBe(8);
 });
 
-it('run_autograder gives 0 with the reason where no file was uploaded', () => {
+it('run_autograder scores 0 and explains why if no file was uploaded', () => {
   const { score, output } = runAutograder({ exercises: { [exercise.id]: 10 } });
   expect(score).toBe(0);
   expect(output).toContain('Nothing was submitted for this exercise.');

@@ -2,33 +2,36 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-// For a fresh build.
+// Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 import { readPacked } from '../../support/packed.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const listed = join(import.meta.dirname, 'package-contents.txt');
+const contentsPath = join(import.meta.dirname, 'package-contents.txt');
 
-it('the package holds exactly the committed list of files (RECORD=1 writes it)', () => {
+it('the package contains exactly the committed list of files (RECORD=1 updates it)', () => {
   const packed = execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
     cwd: root,
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'ignore'],
   });
   const [{ files }] = readPacked(packed);
-  const text = `${[...new Set(files.map(({ path }) => foldMadeUpNames(path)))].sort().join('\n')}\n`;
-  if (process.env.RECORD) writeFileSync(listed, text);
-  expect(text).toBe(readFileSync(listed, 'utf8'));
+  const text = `${[...new Set(files.map(({ path }) => collapseVariableNames(path)))].sort().join('\n')}\n`;
+  if (process.env.RECORD) writeFileSync(contentsPath, text);
+  expect(text).toBe(readFileSync(contentsPath, 'utf8'));
 });
 
-it('npm 12 tells the same in an object', () => {
+it("accepts both the array and npm 12's object as `npm pack` output", () => {
   const packed = { filename: 'course-1.tgz', files: [{ path: 'README.md' }] };
   expect(readPacked(JSON.stringify([packed]))).toEqual([packed]);
   expect(readPacked(JSON.stringify({ course: packed }))).toEqual([packed]);
 });
 
-/** Names that a build makes up are folded, and goals, so that a new one is only a new folder. */
-function foldMadeUpNames(path: string): string {
+/**
+ * Collapses build-generated file names into a wildcard. Goal names are collapsed too, so that
+ * adding a goal doesn't change the list.
+ */
+function collapseVariableNames(path: string): string {
   return path
     .replace(/^cluster\/goals\/[^/]+\//, 'cluster/goals/*/')
     .replace(/^dist\/chunks\/.*/, 'dist/chunks/*')

@@ -1,16 +1,16 @@
-// Yarn's Plug'n'Play has no node_modules: the packed course, installed and used as there.
+// Installs and runs the packed course under Yarn Plug'n'Play, which has no node_modules.
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-// For a fresh build.
+// Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
 import { readPacked } from '../../support/packed.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const answer = join(root, 'grader/answer-keys/start/warm-up/reference.ts');
+const solution = join(root, 'grader/answer-keys/start/warm-up/reference.ts');
 let folder: string;
 
 beforeEach(() => {
@@ -27,7 +27,9 @@ function run(cwd: string, program: string, ...args: string[]): string {
   return stdout;
 }
 
-it("with Yarn's Plug'n'Play the course grades, from its workspace too, and a class", ({ skip }) => {
+it("under Yarn Plug'n'Play, grades an exercise, grades from the workspace, and grades a class", ({
+  skip,
+}) => {
   const modules = installFromNpm(join(folder, 'yarn'), '@yarnpkg/cli-dist', '4.19.0');
   if (!modules) return skip();
   const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', folder];
@@ -42,14 +44,14 @@ it("with Yarn's Plug'n'Play the course grades, from its workspace too, and a cla
   yarn('course', 'init');
 
   const workspace = join(home, 'my-cluster');
-  copyFileSync(answer, join(workspace, 'start', 'warm-up.ts'));
+  copyFileSync(solution, join(workspace, 'start', 'warm-up.ts'));
   expect(yarn('course', 'grade', 'start/warm-up')).toContain('100 of 100 points');
   const launcher = join(workspace, '.course', 'run.mjs');
   const graded = run(workspace, process.execPath, launcher, 'grade', 'start/warm-up');
   expect(graded).toContain('100 of 100 points');
 
   mkdirSync(join(home, 'class', 'ada', 'start'), { recursive: true });
-  copyFileSync(answer, join(home, 'class', 'ada', 'start', 'warm-up.ts'));
+  copyFileSync(solution, join(home, 'class', 'ada', 'start', 'warm-up.ts'));
   const classGrade = ['class', 'grade', 'class', '--out', 'results', '--sandbox', 'auto'];
   expect(yarn('course', ...classGrade)).toContain('passed 1,');
 });

@@ -4,11 +4,11 @@ import { promisify } from 'node:util';
 import { listDescendants } from '../../../grader/sandbox/process-tree.ts';
 
 const isRoot = process.getuid?.() === 0;
-/** Not everybody finds what only administrators are supposed to need. */
+/** The sbin directories aren't on every user's PATH. */
 export const env = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin:/sbin` };
 
-/** How a program gets namespaces of its own. */
-export const unshare = [
+/** The `unshare` flags that give a process its own namespaces. */
+export const unshareFlags = [
   ...(isRoot ? [] : ['--user', '--map-root-user']),
   '--net',
   '--mount',
@@ -17,59 +17,60 @@ export const unshare = [
   '--fork',
   '--kill-child',
 ];
-/** `ip netns` keeps its names below /run: with this, nobody else sees them. */
-export const ownNames = 'mount -t tmpfs tmpfs /run';
+/** `ip netns` stores its names under /run, so a private /run hides them from the host. */
+export const mountPrivateRun = 'mount -t tmpfs tmpfs /run';
 
 /**
- * A place for network namespaces. Nothing of it is seen outside, and when this process ends, however it ends, the
- * kernel ends all that runs in it and removes the namespaces.
+ * An isolated environment for creating network namespaces, invisible to the host. However this
+ * process exits, the kernel kills everything inside and removes the namespaces.
  */
-export class Enclosure {
-  readonly #keeper: ChildProcess;
-  readonly #door: readonly string[];
+export class NetnsSandbox {
+  readonly #holder: ChildProcess;
+  readonly #nsenterFlags: readonly string[];
 
-  private constructor(keeper: ChildProcess, first: number) {
-    this.#keeper = keeper;
+  private constructor(holder: ChildProcess, initPid: number) {
+    this.#holder = holder;
     const user = isRoot ? [] : ['--user', '--preserve-credentials'];
-    this.#door = ['--target', String(first), ...user, '--net', '--mount', '--pid', '--'];
+    this.#nsenterFlags = ['--target', String(initPid), ...user, '--net', '--mount', '--pid', '--'];
   }
 
-  static async open(): Promise<Enclosure> {
-    // The first process in there reads what never comes: it ends when our end of the pipe does, and all others with it.
-    const script = `${ownNames} && echo open && exec cat`;
-    const keeper = await startProgram('unshare', [...unshare, 'sh', '-c', script], 'pipe');
-    return new Enclosure(keeper, listDescendants(keeper.pid!)[0]!);
+  static async open(): Promise<NetnsSandbox> {
+    // The init process blocks reading stdin. It exits when our end of the pipe closes, which kills
+    // every other process inside.
+    const script = `${mountPrivateRun} && echo open && exec cat`;
+    const holder = await spawnUntilReady('unshare', [...unshareFlags, 'sh', '-c', script], 'pipe');
+    return new NetnsSandbox(holder, listDescendants(holder.pid!)[0]!);
   }
 
-  /** What a command prints that is run in there. */
+  /** Runs a command inside and returns its stdout. */
   async run(command: readonly string[], input = ''): Promise<string> {
-    const running = promisify(execFile)('nsenter', [...this.#door, ...command], { env });
+    const running = promisify(execFile)('nsenter', [...this.#nsenterFlags, ...command], { env });
     running.child.stdin?.end(input);
     return (await running).stdout;
   }
 
-  /** Starts a program that goes on until the end, and waits for the first thing that it prints. */
+  /** Starts a long-running process inside and waits for its first output. */
   async start(command: readonly string[]): Promise<void> {
-    await startProgram('nsenter', [...this.#door, ...command], 'ignore');
+    await spawnUntilReady('nsenter', [...this.#nsenterFlags, ...command], 'ignore');
   }
 
   async close(): Promise<void> {
-    const ended = once(this.#keeper, 'exit');
-    this.#keeper.stdin?.end();
-    await ended;
+    const exited = once(this.#holder, 'exit');
+    this.#holder.stdin?.end();
+    await exited;
   }
 }
 
-/** Starts a program and waits until it has printed something: then it works. */
-async function startProgram(
+/** Spawns a process and waits for its first output, which signals that it's ready. */
+async function spawnUntilReady(
   file: string,
   args: readonly string[],
   stdin: 'pipe' | 'ignore',
 ): Promise<ChildProcess> {
-  const program = spawn(file, args, { env, stdio: [stdin, 'pipe', 'inherit'] });
-  const ended = once(program, 'exit').then(([code]) => {
+  const child = spawn(file, args, { env, stdio: [stdin, 'pipe', 'inherit'] });
+  const exited = once(child, 'exit').then(([code]) => {
     throw new Error(`${file} ${args.join(' ')} ended with ${code}`);
   });
-  await Promise.race([once(program.stdout!, 'data'), ended]);
-  return program;
+  await Promise.race([once(child.stdout!, 'data'), exited]);
+  return child;
 }

@@ -1,16 +1,16 @@
 /**
- * How probable it is that of so many throws no more than `count` hit, or no fewer, whichever is less. Each throw hits
- * with this probability, which is neither 0 nor 1.
+ * Returns the smaller tail of the binomial distribution: the minimum of P(X <= count) and P(X >=
+ * count). `probability` must be strictly between 0 and 1.
  */
-export function tailOf(count: number, throws: number, probability: number): number {
-  const odds = Math.log(probability / (1 - probability));
-  // Logarithms, since a thousand misses in a row are less than the smallest number there is.
-  let chance = throws * Math.log1p(-probability);
+export function binomialTail(count: number, trials: number, probability: number): number {
+  const logOdds = Math.log(probability / (1 - probability));
+  // Work in log space, because the probability of a thousand misses in a row can underflow.
+  let logProbability = trials * Math.log1p(-probability);
   let [atMost, atLeast] = [0, 0];
-  for (let hits = 0; hits <= throws; hits++) {
-    if (hits <= count) atMost += Math.exp(chance);
-    if (hits >= count) atLeast += Math.exp(chance);
-    chance += odds + Math.log((throws - hits) / (hits + 1));
+  for (let hits = 0; hits <= trials; hits++) {
+    if (hits <= count) atMost += Math.exp(logProbability);
+    if (hits >= count) atLeast += Math.exp(logProbability);
+    logProbability += logOdds + Math.log((trials - hits) / (hits + 1));
   }
   return Math.min(atMost, atLeast);
 }

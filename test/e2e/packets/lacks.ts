@@ -1,32 +1,46 @@
 import { spawnSync } from 'node:child_process';
-import { env, ownNames, unshare } from './enclosure.ts';
+import { env, mountPrivateRun, unshareFlags } from './enclosure.ts';
 
-const noRules = '*nat\nCOMMIT\n*filter\nCOMMIT\n';
+const emptyRules = '*nat\nCOMMIT\n*filter\nCOMMIT\n';
 
-/** What this machine lacks to send packets through these rules; undefined when it lacks nothing. */
-export function lackFor(rules: string): string | undefined {
-  const refusal = refusalOf(rules);
-  if (refusal === undefined) return undefined;
-  const modules = missingModules(refusal);
+/**
+ * Describes what this machine is missing to send packets through these rules, or returns undefined
+ * if nothing is.
+ */
+export function findMissingSupport(rules: string): string | undefined {
+  const errorMessage = tryLoadRules(rules);
+  if (errorMessage === undefined) return undefined;
+  const modules = parseMissingModules(errorMessage);
   if (modules.length > 0) return `the kernel's iptables modules ${modules.join(', ')}`;
-  const other = refusalOf(noRules);
-  // The machine is willing: the rules are wrong, and the test is to say so.
-  if (other === undefined) return undefined;
-  return `network namespaces, and in them iptables (apt-get install iptables iproute2): ${other}`;
+  const baselineError = tryLoadRules(emptyRules);
+  // An empty rule set loads, so these rules are invalid and the test should fail rather than skip.
+  if (baselineError === undefined) return undefined;
+  return `network namespaces, and in them iptables (apt-get install iptables iproute2): ${baselineError}`;
 }
 
-/** The matches and targets that the kernel does not know, or iptables itself. */
-export function missingModules(refusal: string): string[] {
-  const told = refusal.matchAll(
+/**
+ * Extracts the matches and targets that the kernel or iptables doesn't support from an error
+ * message.
+ */
+export function parseMissingModules(errorMessage: string): string[] {
+  const matches = errorMessage.matchAll(
     /Extension (\w+) revision \d+ not supported|Couldn't load (?:match|target) `(\w+)'/g,
   );
-  return [...new Set([...told].map(([, kernels, own]) => kernels ?? own ?? ''))];
+  return [
+    ...new Set(
+      [...matches].map(
+        ([, kernelModule, iptablesExtension]) => kernelModule ?? iptablesExtension ?? '',
+      ),
+    ),
+  ];
 }
 
-/** What is said to the wish for a namespace with these rules in it; undefined when it is granted. */
-function refusalOf(rules: string): string | undefined {
-  const script = `${ownNames} && ip netns add try && ip netns exec try iptables-restore`;
-  const { status, stderr, error } = spawnSync('unshare', [...unshare, 'sh', '-ec', script], {
+/**
+ * Loads the rules in a new network namespace. Returns the error message, or undefined on success.
+ */
+function tryLoadRules(rules: string): string | undefined {
+  const script = `${mountPrivateRun} && ip netns add try && ip netns exec try iptables-restore`;
+  const { status, stderr, error } = spawnSync('unshare', [...unshareFlags, 'sh', '-ec', script], {
     env,
     input: rules,
     encoding: 'utf8',

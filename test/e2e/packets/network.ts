@@ -1,6 +1,9 @@
-import type { Enclosure } from './enclosure.ts';
+import type { NetnsSandbox } from './enclosure.ts';
 
-/** Everybody in the network, each in a namespace of the same name: a node, its Pods, and a client outside. */
+/**
+ * The hosts in the test network: a node, its Pods and an external client. Each has a network
+ * namespace of the same name.
+ */
 export const addresses = {
   node: '192.0.2.1',
   client: '192.0.2.2',
@@ -13,34 +16,39 @@ export type Host = keyof typeof addresses;
 
 export const pods = ['pod-1', 'pod-2', 'pod-3'] as const;
 
-/** The address that the node has on its side towards the Pods. */
+/** The node's address on its links to the Pods. */
 export const podGateway = '10.244.0.254';
 
 export const podNetwork = '10.244.0.0/24';
 
-/** Makes the namespaces and lays the cables. All that a client or a Pod sends goes to the node, which passes it on. */
-export async function buildNetwork(enclosure: Enclosure): Promise<void> {
+/** Creates the namespaces and links. The client and the Pods route all traffic through the node. */
+export async function buildNetwork(sandbox: NetnsSandbox): Promise<void> {
   const script = [
     ...Object.keys(addresses).flatMap((host) => [
       `ip netns add ${host}`,
       `ip -n ${host} link set lo up`,
     ]),
-    ...cable('client', addresses.node),
-    ...pods.flatMap((pod) => cable(pod, podGateway)),
-    // Somewhere to send what is for a cluster IP; the rules give it another destination before it leaves.
+    ...vethCommands('client', addresses.node),
+    ...pods.flatMap((pod) => vethCommands(pod, podGateway)),
+    // Cluster IPs need a route, even though the rules rewrite the destination before the packet
+    // leaves.
     `ip -n node route add default via ${addresses.client}`,
     ...Object.entries({
       ip_forward: 1,
-      // Else only the first refusals of a second are told.
+      // Otherwise the kernel rate-limits ICMP, and only the first few rejections each second are
+      // sent.
       icmp_ratelimit: 0,
       icmp_msgs_per_sec: 1_000_000,
     }).map(([name, value]) => onNode(`echo ${value} > /proc/sys/net/ipv4/${name}`)),
   ];
-  await enclosure.run(['sh', '-ec', script.join('\n')]);
+  await sandbox.run(['sh', '-ec', script.join('\n')]);
 }
 
-/** A cable from the node to somebody; `gateway` is the node's address on it. */
-function cable(to: Exclude<Host, 'node'>, gateway: string): string[] {
+/**
+ * Returns the commands that link the node to a host with a veth pair. `gateway` is the node's
+ * address on that link.
+ */
+function vethCommands(to: Exclude<Host, 'node'>, gateway: string): string[] {
   return [
     `ip -n node link add ${to} type veth peer name eth0 netns ${to}`,
     `ip -n node address add ${gateway} peer ${addresses[to]} dev ${to}`,
@@ -48,7 +56,7 @@ function cable(to: Exclude<Host, 'node'>, gateway: string): string[] {
     `ip -n ${to} address add ${addresses[to]} peer ${gateway} dev eth0`,
     `ip -n ${to} link set eth0 up`,
     `ip -n ${to} route add default via ${gateway}`,
-    // The kernel notices a little later that the other end is up, and drops all packets until then.
+    // The kernel takes a moment to notice that the peer is up, and drops all packets until then.
     `until ip -n node link show dev ${to} | grep -q 'state UP'; do sleep 0.05; done`,
   ];
 }

@@ -1,40 +1,48 @@
 import { join } from 'node:path';
-import { Enclosure } from './enclosure.ts';
+import { NetnsSandbox } from './enclosure.ts';
 import { buildNetwork, type Host, pods } from './network.ts';
 import type { Call } from './possible-ends.ts';
 import { podPort } from './services.ts';
 
-/** Gives these rules to a real node, opens all connections, and tells for each call how they ended, in order. */
+/**
+ * Loads the rules into a real kernel, opens all connections, and returns each call's outcomes in
+ * order.
+ */
 export async function openConnections(
   rules: string,
   calls: readonly Call[],
 ): Promise<Map<Call, string[]>> {
-  const enclosure = await Enclosure.open();
+  const sandbox = await NetnsSandbox.open();
   try {
-    await buildNetwork(enclosure);
-    await enclosure.run(on('node', 'iptables-restore'), rules);
+    await buildNetwork(sandbox);
+    await sandbox.run(onHost('node', 'iptables-restore'), rules);
     await Promise.all(
-      pods.map((pod) => enclosure.start(on(pod, ...program('server'), pod, String(podPort)))),
+      pods.map((pod) =>
+        sandbox.start(onHost(pod, ...scriptCommand('server'), pod, String(podPort))),
+      ),
     );
     const hosts = [...new Set(calls.map(({ from }) => from))];
-    const ends = await Promise.all(
+    const outcomesByHost = await Promise.all(
       hosts.map(async (host) => {
-        const own = calls.filter(({ from }) => from === host);
-        const told = await enclosure.run(on(host, ...program('connect')), JSON.stringify(own));
-        const endsOf: string[][] = JSON.parse(told);
-        return own.map((call, i) => [call, endsOf[i]!] as const);
+        const hostCalls = calls.filter(({ from }) => from === host);
+        const output = await sandbox.run(
+          onHost(host, ...scriptCommand('connect')),
+          JSON.stringify(hostCalls),
+        );
+        const outcomes: string[][] = JSON.parse(output);
+        return hostCalls.map((call, i) => [call, outcomes[i]!] as const);
       }),
     );
-    return new Map(ends.flat());
+    return new Map(outcomesByHost.flat());
   } finally {
-    await enclosure.close();
+    await sandbox.close();
   }
 }
 
-function on(host: Host, ...command: string[]): string[] {
+function onHost(host: Host, ...command: string[]): string[] {
   return ['ip', 'netns', 'exec', host, ...command];
 }
 
-function program(name: string): string[] {
+function scriptCommand(name: string): string[] {
   return [process.execPath, join(import.meta.dirname, `programs/${name}.mjs`)];
 }

@@ -1,6 +1,6 @@
 import { parseIptables } from 'course/kit';
 import { expect, it } from 'vitest';
-import { type Call, surpriseIn } from './possible-ends.ts';
+import { type Call, findUnexpectedOutcome } from './possible-ends.ts';
 
 const rules = parseIptables(`*nat
 :A - [0:0]
@@ -16,19 +16,19 @@ COMMIT
 const call: Call = { from: 'client', to: '10.96.0.1', port: 80, times: 2 };
 const [one, two] = ['pod-1 saw 192.0.2.2', 'pod-2 saw 192.0.2.2'] as const;
 
-it('a connection that ends as the rules allow is no surprise', () => {
-  expect(surpriseIn(rules, call, [one, one])).toBeUndefined();
-  expect(surpriseIn(rules, call, [two, two])).toBeUndefined();
+it('accepts outcomes that the rules allow', () => {
+  expect(findUnexpectedOutcome(rules, call, [one, one])).toBeUndefined();
+  expect(findUnexpectedOutcome(rules, call, [two, two])).toBeUndefined();
 });
 
-it('one that ends otherwise is', () => {
-  expect(surpriseIn(rules, call, ['refused'])).toBe(
+it("reports an outcome that the rules don't allow", () => {
+  expect(findUnexpectedOutcome(rules, call, ['refused'])).toBe(
     `connection 1: refused; the tracer allows ${one}, ${two}`,
   );
 });
 
-it('whoever was remembered has to come to the same place again', () => {
-  expect(surpriseIn(rules, call, [two, one])).toBe(
+it('requires a remembered client to reach the same Pod again', () => {
+  expect(findUnexpectedOutcome(rules, call, [two, one])).toBe(
     `connection 2: ${one}; the tracer allows ${two}`,
   );
 });

@@ -4,7 +4,9 @@ import { podPort } from './services.ts';
 
 const hosts = Object.keys(addresses) as Host[];
 
-/** Connections from somebody to an address: the first one alone, then the others. */
+/**
+ * A batch of connections from a host to an address. The first one is opened alone, before the rest.
+ */
 export interface Call {
   readonly from: Host;
   readonly to: string;
@@ -12,54 +14,60 @@ export interface Call {
   readonly times: number;
 }
 
-/** A way in which a connection can end, told as those who open it tell it: `pod-1 saw 192.0.2.2`, `refused`, `silence`. */
-export interface PossibleEnd {
+/**
+ * A possible outcome of a connection, as the client reports it: `pod-1 saw 192.0.2.2`, `refused` or
+ * `silence` (a timeout).
+ */
+export interface PossibleOutcome {
   readonly end: string;
   readonly probability: number;
   readonly remembered: readonly string[];
 }
 
-/** What the tracer allows. */
-export function possibleEnds(
+/** Returns the outcomes that the packet tracer allows for a call. */
+export function getPossibleOutcomes(
   rules: IptablesRules,
   { from, to, port }: Call,
   recent: NonNullable<PacketHost['recent']> = {},
-): PossibleEnd[] {
+): PossibleOutcome[] {
   const packet = { source: addresses[from], destination: to, protocol: 'tcp', port } as const;
   const host = { addresses: [addresses.node, podGateway], recent };
-  return tracePacket(rules, packet, host).map((outcome) => ({
-    end: endOf(outcome),
-    probability: outcome.probability,
-    remembered: outcome.remembered,
+  return tracePacket(rules, packet, host).map((traced) => ({
+    end: formatOutcome(traced),
+    probability: traced.probability,
+    remembered: traced.remembered,
   }));
 }
 
-function endOf({ verdict, destination, port, source, masqueraded }: PacketOutcome): string {
+function formatOutcome({ verdict, destination, port, source, masqueraded }: PacketOutcome): string {
   if (verdict === 'REJECT') return 'refused';
   if (verdict === 'DROP') return 'silence';
   const host = hosts.find((each) => addresses[each] === destination);
   if (!host) return 'silence';
   if (!host.startsWith('pod-') || port !== podPort) return 'refused';
-  // Whoever gets a packet from its own address throws it away.
+  // A host drops incoming packets that have its own address as the source.
   if (source === destination && !masqueraded) return 'silence';
   return `${host} saw ${masqueraded ? podGateway : source}`;
 }
 
-/** The first connection that ended in a way that the tracer does not allow, in words. */
-export function surpriseIn(
+/**
+ * Describes the first connection whose outcome the tracer doesn't allow, or returns undefined if
+ * there is none.
+ */
+export function findUnexpectedOutcome(
   rules: IptablesRules,
   call: Call,
-  ends: readonly string[],
+  outcomes: readonly string[],
 ): string | undefined {
   const recent: Record<string, Record<string, number>> = {};
-  let possible = possibleEnds(rules, call);
-  for (const [i, end] of ends.entries()) {
-    const met = possible.find((each) => each.end === end);
-    if (!met)
-      return `connection ${i + 1}: ${end}; the tracer allows ${possible.map((each) => each.end).join(', ')}`;
-    if (met.remembered.length === 0) continue;
-    for (const list of met.remembered) recent[list] = { [addresses[call.from]]: 0 };
-    possible = possibleEnds(rules, call, recent);
+  let possible = getPossibleOutcomes(rules, call);
+  for (const [i, actual] of outcomes.entries()) {
+    const match = possible.find((each) => each.end === actual);
+    if (!match)
+      return `connection ${i + 1}: ${actual}; the tracer allows ${possible.map((each) => each.end).join(', ')}`;
+    if (match.remembered.length === 0) continue;
+    for (const list of match.remembered) recent[list] = { [addresses[call.from]]: 0 };
+    possible = getPossibleOutcomes(rules, call, recent);
   }
   return undefined;
 }

@@ -1,12 +1,12 @@
 import { parseIptables, seededRandom } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { lackFor } from './lacks.ts';
+import { findMissingSupport } from './lacks.ts';
 import { addresses, type Host } from './network.ts';
 import { openConnections } from './open-connections.ts';
-import { type Call, surpriseIn } from './possible-ends.ts';
+import { type Call, findUnexpectedOutcome } from './possible-ends.ts';
 import { randomRules } from './random-rules.ts';
 
-// More rules: PACKET_SEEDS=1,2,3 npx vitest run test/e2e/packets/random-rules.test.ts
+// To test other seeds: PACKET_SEEDS=1,2,3 npx vitest run test/e2e/packets/random-rules.test.ts
 const seeds = (process.env.PACKET_SEEDS ?? '1,2,3').split(',').map(Number);
 
 const hosts: readonly Host[] = ['client', 'pod-1', 'pod-3', 'node'];
@@ -15,14 +15,14 @@ const calls: readonly Call[] = hosts.flatMap((from) => [
   { from, to: addresses.node, port: 30_001, times: 5 },
 ]);
 
-describe.skipIf(lackFor(''))('the tracer knows what the kernel does with', () => {
-  it.concurrent.each(seeds)('the random rules of seed %i', async (seed) => {
+describe.skipIf(findMissingSupport(''))('the packet tracer agrees with the kernel', () => {
+  it.concurrent.each(seeds)('on random rules from seed %i', async (seed) => {
     const text = randomRules(seededRandom(seed));
     const rules = parseIptables(text);
-    const ends = await openConnections(text, calls);
+    const outcomesByCall = await openConnections(text, calls);
     for (const call of calls)
       expect(
-        surpriseIn(rules, call, ends.get(call)!),
+        findUnexpectedOutcome(rules, call, outcomesByCall.get(call)!),
         `${call.from} to ${call.to}:${call.port} with\n${text}`,
       ).toBeUndefined();
   });

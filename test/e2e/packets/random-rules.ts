@@ -4,7 +4,7 @@ import { podPort } from './services.ts';
 
 const networks = [...Object.values(addresses), podGateway, podNetwork, '10.96.0.0/16'];
 
-/** What a condition is made of: `!` may stand before the last part. */
+/** The pieces of a match condition. A `!` may be inserted between `before` and `after`. */
 const conditions: readonly (readonly [before: string, after: string, values: readonly string[]])[] =
   [
     ['', '-s', networks],
@@ -17,16 +17,18 @@ const conditions: readonly (readonly [before: string, after: string, values: rea
     ['-m statistic --mode random ', '--probability', ['0.5']],
   ];
 
-const marks = ['MARK --or-mark 0x1', 'MARK --xor-mark 0x3', 'MARK --set-xmark 0x2/0x2'];
+const markTargets = ['MARK --or-mark 0x1', 'MARK --xor-mark 0x3', 'MARK --set-xmark 0x2/0x2'];
 
-const redirections = [addresses['pod-1'], addresses['pod-2'], addresses.node].map(
+const dnatTargets = [addresses['pod-1'], addresses['pod-2'], addresses.node].map(
   (address) => `DNAT --to-destination ${address}:${podPort}`,
 );
 
-// What answers a connection is not asked again, as on any node.
-const answers = '-m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT';
+// Always accept reply traffic, as any node does.
+const acceptEstablished = '-m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT';
 
-/** Rules that nobody would write: whatever the tracer and the kernel do differently, some of them show. */
+/**
+ * Generates random iptables rules, to find differences between the packet tracer and the kernel.
+ */
 export function randomRules(random: Random): string {
   const pickOne = <T>(values: readonly T[]): T => values[random.intn(values.length)] as T;
   const condition = (): string => {
@@ -38,23 +40,23 @@ export function randomRules(random: Random): string {
       { length: count },
       () => `-A ${chain} -p tcp ${pickOne(['', condition()])}-j ${pickOne(targets)}`,
     );
-  const settle = ['A', 'B', ...marks, ...redirections];
+  const entryTargets = ['A', 'B', ...markTargets, ...dnatTargets];
   return [
     '*nat',
     ':B - [0:0]',
     ':A - [0:0]',
     ':C - [0:0]',
-    ...rules(3, 'PREROUTING', settle),
-    ...rules(3, 'OUTPUT', settle),
-    ...rules(3, 'A', ['B', 'RETURN', 'ACCEPT', ...marks, ...redirections]),
-    ...rules(3, 'B', ['RETURN', ...marks, ...redirections]),
+    ...rules(3, 'PREROUTING', entryTargets),
+    ...rules(3, 'OUTPUT', entryTargets),
+    ...rules(3, 'A', ['B', 'RETURN', 'ACCEPT', ...markTargets, ...dnatTargets]),
+    ...rules(3, 'B', ['RETURN', ...markTargets, ...dnatTargets]),
     ...rules(3, 'POSTROUTING', ['C', 'MASQUERADE', 'RETURN', 'ACCEPT']),
-    ...rules(2, 'C', ['MASQUERADE', 'RETURN', ...marks]),
+    ...rules(2, 'C', ['MASQUERADE', 'RETURN', ...markTargets]),
     'COMMIT',
     '*filter',
     ':F - [0:0]',
     ...['INPUT', 'FORWARD', 'OUTPUT'].flatMap((chain) => [
-      `-A ${chain} ${answers}`,
+      `-A ${chain} ${acceptEstablished}`,
       ...rules(2, chain, ['F', 'F', 'REJECT', 'ACCEPT', 'RETURN']),
     ]),
     ...rules(2, 'F', ['REJECT', 'DROP', 'RETURN', 'ACCEPT']),

@@ -3,11 +3,11 @@ import { addresses, type pods } from './network.ts';
 
 type Pod = (typeof pods)[number];
 
-/** The port on which all Pods listen. */
+/** The port that all Pods listen on. */
 export const podPort = 8080;
 
-/** Where each Service is to be found. All have the port 80 on their cluster IP. */
-export const found = {
+/** The addresses of each Service. All use port 80 on their cluster IP. */
+export const serviceAddresses = {
   web: { clusterIP: '10.96.0.1', nodePort: 30_001 },
   empty: { clusterIP: '10.96.0.2', nodePort: 30_002 },
   here: { clusterIP: '10.96.0.3', nodePort: 30_003 },
@@ -16,23 +16,23 @@ export const found = {
   sticky: { clusterIP: '10.96.0.6', nodePort: 30_006 },
 } as const;
 
-type Name = keyof typeof found;
+type ServiceName = keyof typeof serviceAddresses;
 
-/** An address of no machine; a router outside sends what is for it to the node. */
+/** Not assigned to any host. An external router would forward its traffic to the node. */
 export const externalIP = '198.51.100.1';
 
-const onlyHere = { externalTrafficPolicy: 'Local' };
+const externalPolicyLocal = { externalTrafficPolicy: 'Local' };
 
 export const services: Service[] = [
   service('web', { externalIPs: [externalIP] }),
   service('empty'),
-  service('here', onlyHere),
-  service('elsewhere', onlyHere),
+  service('here', externalPolicyLocal),
+  service('elsewhere', externalPolicyLocal),
   service('inside', { internalTrafficPolicy: 'Local' }),
   service('sticky', { sessionAffinity: 'ClientIP' }),
 ];
 
-/** All Pods are on our node, but of some we say that they are on another. */
+/** All Pods really run on the one node, but some endpoints claim to be on another. */
 export const slices: EndpointSlice[] = [
   slice('web', { node: ['pod-1', 'pod-2', 'pod-3'] }),
   slice('here', { node: ['pod-1'], other: ['pod-2'] }),
@@ -41,21 +41,24 @@ export const slices: EndpointSlice[] = [
   slice('sticky', { node: ['pod-1', 'pod-2', 'pod-3'] }),
 ];
 
-function service(name: Name, more: ServiceSpec = {}): Service {
-  const { clusterIP, nodePort } = found[name];
+function service(name: ServiceName, overrides: ServiceSpec = {}): Service {
+  const { clusterIP, nodePort } = serviceAddresses[name];
   const ports = [{ port: 80, targetPort: podPort, nodePort }];
   return {
     metadata: { name, namespace: 'default' },
-    spec: { type: 'NodePort', clusterIP, ports, ...more },
+    spec: { type: 'NodePort', clusterIP, ports, ...overrides },
   };
 }
 
-function slice(name: Name, where: Partial<Record<'node' | 'other', Pod[]>>): EndpointSlice {
+function slice(
+  name: ServiceName,
+  podsByNode: Partial<Record<'node' | 'other', Pod[]>>,
+): EndpointSlice {
   return {
     metadata: { name, namespace: 'default', labels: { 'kubernetes.io/service-name': name } },
     addressType: 'IPv4',
     ports: [{ port: podPort }],
-    endpoints: Object.entries(where).flatMap(([nodeName, pods]) =>
+    endpoints: Object.entries(podsByNode).flatMap(([nodeName, pods]) =>
       pods.map((pod) => ({ addresses: [addresses[pod]], nodeName, conditions: { ready: true } })),
     ),
   };

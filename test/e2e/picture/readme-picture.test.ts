@@ -7,15 +7,17 @@ import { hasTmux, openTerminal } from '../../support/tmux.ts';
 import { drawSvg } from './draw-svg.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const program = builtFile('course.js');
+const cliPath = builtFile('course.js');
 const folder = mkdtempSync(join(tmpdir(), 'course-picture-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A learner who is in the middle: two steps work, the third one has a mistake, two are not written. */
-function writeHalfOfTheStore(file: string): void {
-  const key = join(root, 'grader', 'answer-keys', 'etcd', 'mvcc-store', 'reference.ts');
-  const whole = readFileSync(key, 'utf8');
-  const half = whole
+/**
+ * Writes a half-finished solution: two steps pass, the third has a bug, and two aren't implemented.
+ */
+function writePartialSolution(file: string): void {
+  const referencePath = join(root, 'grader', 'answer-keys', 'etcd', 'mvcc-store', 'reference.ts');
+  const reference = readFileSync(referencePath, 'utf8');
+  const partial = reference
     .replace('if (kvs.length > 0) {', '{')
     .replace(
       /(compact\(revision: number\): CompactionResponse \{\n).*?\n {2}\}\n/s,
@@ -26,13 +28,13 @@ function writeHalfOfTheStore(file: string): void {
       "$1    throw new NotImplemented('step 5: changes');\n  }\n",
     )
     .replace('  type PutOptions,', '  NotImplemented,\n  type PutOptions,');
-  // In one step, because an empty file would be an attempt, too.
-  writeFileSync(`${file}.new`, half);
+  // Write atomically, because an empty file would be graded as an attempt too.
+  writeFileSync(`${file}.new`, partial);
   renameSync(`${file}.new`, file);
 }
 
-it.runIf(hasTmux())('the README shows the screen as it is (RECORD=1 draws it anew)', async () => {
-  const launch = `EDITOR=vi '${process.execPath}' '${program}' launch`;
+it.runIf(hasTmux())("the README's screenshot is up to date (RECORD=1 updates it)", async () => {
+  const launch = `EDITOR=vi '${process.execPath}' '${cliPath}' launch`;
   const terminal = openTerminal(80, 25, folder, launch);
   try {
     await terminal.waitFor('Enter create');
@@ -42,7 +44,7 @@ it.runIf(hasTmux())('the README shows the screen as it is (RECORD=1 draws it ane
     await terminal.waitFor(/0 of \d+ done/);
     terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await terminal.waitFor('55 minutes');
-    writeHalfOfTheStore(join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));
+    writePartialSolution(join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));
     await terminal.waitFor('creates no revision when');
     const path = join(root, 'docs', 'screen.svg');
     const draw = () =>
@@ -52,7 +54,7 @@ it.runIf(hasTmux())('the README shows the screen as it is (RECORD=1 draws it ane
         'The terminal UI of course, with the verdict on a store that is half written',
       );
     if (process.env.RECORD) writeFileSync(path, draw());
-    // A save can be graded twice, and the screen says so meanwhile.
+    // Poll, because a save may be graded twice and the screen shows that while it happens.
     await expect.poll(draw).toBe(readFileSync(path, 'utf8'));
     terminal.send('q');
     await terminal.waitFor('ended with 0');

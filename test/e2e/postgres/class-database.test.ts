@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => server?.destroy());
 
-async function beginInDatabase(): Promise<StoreFixture> {
+async function createDatabaseFixture(): Promise<StoreFixture> {
   const database = await ClassDatabase.open(server.address);
   const id = await database.add('Week 1');
   return {
@@ -36,6 +36,6 @@ async function beginInDatabase(): Promise<StoreFixture> {
   };
 }
 
-describe.skipIf(!hasPostgres)('the store in a database', () => {
-  testClassStore(beginInDatabase);
+describe.skipIf(!hasPostgres)('the PostgreSQL class store', () => {
+  testClassStore(createDatabaseFixture);
 });

@@ -24,8 +24,8 @@ it.each([
   ['postgres://ada:se@cr:et@db/school', 'postgres://ada@db/school'],
   ['postgres://ada:12/cr@et@db/school', 'postgres://ada@db/school'],
   ['postgres://ada:12#cret@db/school', 'postgres://ada@db/school'],
-])('%s is shown without its password', (address, shown) => {
-  expect(redactPassword(address)).toBe(shown);
+])('redacts any password in %s', (address, redacted) => {
+  expect(redactPassword(address)).toBe(redacted);
 });
 
 it.each([
@@ -34,32 +34,32 @@ it.each([
   ['postgres://ada:12/cret@db/school', /"postgres:\/\/ada@db\/school" isn't a PostgreSQL/],
   ['postgres://ada@127.0.0.1:1/school?sslrootcert=/none', /no such file/],
   ['postgres://ada@127.0.0.1:1/school', /nothing is listening at that address/],
-])('%s is refused with a reason', async (address, reason) => {
+])('rejects %s with a reason', async (address, reason) => {
   await expect(Connection.open(address)).rejects.toThrow(reason);
 });
 
-describe.skipIf(!hasPostgres)('a server', () => {
+describe.skipIf(!hasPostgres)('connecting to a real server', () => {
   let server: TestPostgres;
   beforeAll(async () => {
     server = await TestPostgres.start();
   });
   afterAll(() => server?.destroy());
 
-  const ask = (connection: Connection) =>
+  const selectOne = (connection: Connection) =>
     connection.withClient(async (client) => (await client.query('select 1 as one')).rows[0].one);
 
-  it('without the database that was named is told as such', async () => {
+  it("reports a database that doesn't exist", async () => {
     const address = server.address.replace(/postgres$/, 'school');
     await expect(Connection.open(address)).rejects.toThrow('there is no such database');
   });
 
-  it('that proves itself by a certificate is trusted where that is known', async () => {
-    const { authority, server: own } = createCertificates(Date.now());
+  it('trusts a TLS certificate only if its CA is configured', async () => {
+    const { authority, server: serverCertificate } = createCertificates(Date.now());
     const folder = mkdtempSync(join(tmpdir(), 'certificates-'));
     const file = join(folder, 'authority.pem');
     writeFileSync(file, authority);
     await server.stop();
-    server.enableTls(own);
+    server.enableTls(serverCertificate);
     await server.run();
     const address = `${server.address}?sslmode=require`;
     await expect(Connection.open(address)).rejects.toThrow('its certificate is not trusted');
@@ -72,7 +72,7 @@ describe.skipIf(!hasPostgres)('a server', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it('gets the settings of the address beside ours', async () => {
+  it("applies the URL's options in addition to ours", async () => {
     const address = `${server.address}?options=-c%20statement_timeout%3D7s&application_name=a`;
     const connection = (await Connection.open(address)).withSchema('"class_a-b"');
     const show = (name: string) =>
@@ -85,7 +85,7 @@ describe.skipIf(!hasPostgres)('a server', () => {
     await connection.close();
   });
 
-  it('that ends a deadlock is asked again', async () => {
+  it('retries after a deadlock', async () => {
     const connection = await Connection.open(server.address);
     const lock = (...keys: number[]) =>
       connection.withClient(async (client) => {
@@ -104,34 +104,34 @@ describe.skipIf(!hasPostgres)('a server', () => {
     await connection.close();
   });
 
-  it('that restarts is waited for, and people hear of it once', async () => {
-    const told: string[] = [];
-    const connection = await Connection.open(server.address, { log: (line) => told.push(line) });
+  it('waits for a restarting server and logs the outage once', async () => {
+    const logged: string[] = [];
+    const connection = await Connection.open(server.address, { log: (line) => logged.push(line) });
     await server.stop('SIGQUIT');
-    const answer = ask(connection);
+    const result = selectOne(connection);
     await sleep(1200);
     await server.run();
-    expect(await answer).toBe(1);
-    expect(told).toEqual([
+    expect(await result).toBe(1);
+    expect(logged).toEqual([
       expect.stringContaining("isn't responding"),
       expect.stringContaining('is reachable again'),
     ]);
     await connection.close();
   });
 
-  it('that has no free connection is waited for', async () => {
+  it('waits for a free connection slot', async () => {
     await server.stop();
     await server.run(5);
-    const [one, other, third] = await Promise.all(
+    const [first, second, third] = await Promise.all(
       [1, 2, 3].map(() => Connection.open(server.address)),
     );
     let release = () => {};
     const held = new Promise<void>((resolve) => {
       release = resolve;
     });
-    // All five, also those that PostgreSQL keeps for its administrator.
+    // Use all five slots, including those that PostgreSQL reserves for superusers.
     const hold = vi.fn(() => held);
-    const busy = [one!, one!, other!, other!, third!].map((each) => each.withClient(hold));
+    const busy = [first!, first!, second!, second!, third!].map((each) => each.withClient(hold));
     await expect.poll(() => hold).toHaveBeenCalledTimes(5);
     let isOpen = false;
     const log = vi.fn();
@@ -142,9 +142,9 @@ describe.skipIf(!hasPostgres)('a server', () => {
     expect(isOpen).toBe(false);
     release();
     await Promise.all(busy);
-    await Promise.all([one, other, third].map((each) => each!.close()));
+    await Promise.all([first, second, third].map((each) => each!.close()));
     const connection = await late;
-    expect(await ask(connection)).toBe(1);
+    expect(await selectOne(connection)).toBe(1);
     await connection.close();
   });
 });

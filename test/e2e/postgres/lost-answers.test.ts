@@ -10,100 +10,101 @@ import {
 import { createFakeRecord } from '../../../grader/verdict/testing/fake-record.ts';
 
 const hasPostgres = findPostgres() !== undefined;
-if (!hasPostgres) console.warn('SKIPPED: lost answers, because PostgreSQL is not installed');
+if (!hasPostgres) console.warn('SKIPPED: lost responses, because PostgreSQL is not installed');
 
-/** What PostgreSQL says when it waits for a question, and when it ends. */
-const ready = 'Z\0\0\0\x05I';
-const fields = 'SFATAL\0VFATAL\0C57P01\0Mthe server ends\0\0';
-const goodbye = Buffer.from(`E\0\0\0${String.fromCharCode(fields.length + 4)}${fields}`);
+/** PostgreSQL's wire messages for ReadyForQuery and for a fatal error at shutdown. */
+const readyForQuery = 'Z\0\0\0\x05I';
+const errorFields = 'SFATAL\0VFATAL\0C57P01\0Mthe server ends\0\0';
+const shutdownError = Buffer.from(
+  `E\0\0\0${String.fromCharCode(errorFields.length + 4)}${errorFields}`,
+);
 
-describe.skipIf(!hasPostgres)('over a network that breaks', () => {
+describe.skipIf(!hasPostgres)('over an unreliable network', () => {
   let server: TestPostgres;
-  let network: Server;
+  let proxy: Server;
   let database: ClassDatabase;
-  /** So many answers to `commit` do not arrive. */
-  let toLose = 0;
-  /** So many connections end as soon as they are there. */
-  let toEnd = 0;
+  /** The number of upcoming `commit` responses to drop. */
+  let responsesToDrop = 0;
+  /** The number of upcoming connections to close right after they're established. */
+  let connectionsToClose = 0;
 
   beforeAll(async () => {
     server = await TestPostgres.start();
     const { port } = new URL(server.address);
-    network = createServer((near) => {
-      const far = connect(Number(port), '127.0.0.1');
-      near.pipe(far);
-      far.on('data', (answer) => {
-        if (toEnd > 0 && answer.includes(ready)) {
-          toEnd -= 1;
-          near.end(Buffer.concat([answer, goodbye]));
+    proxy = createServer((client) => {
+      const upstream = connect(Number(port), '127.0.0.1');
+      client.pipe(upstream);
+      upstream.on('data', (response) => {
+        if (connectionsToClose > 0 && response.includes(readyForQuery)) {
+          connectionsToClose -= 1;
+          client.end(Buffer.concat([response, shutdownError]));
           return;
         }
-        const isLost = toLose > 0 && answer.includes('COMMIT\0');
-        if (isLost) toLose -= 1;
-        if (isLost) near.destroy();
-        else near.write(answer);
+        const shouldDrop = responsesToDrop > 0 && response.includes('COMMIT\0');
+        if (shouldDrop) responsesToDrop -= 1;
+        if (shouldDrop) client.destroy();
+        else client.write(response);
       });
-      near.on('error', () => {}).on('close', () => far.destroy());
-      far.on('error', () => {}).on('close', () => near.destroy());
+      client.on('error', () => {}).on('close', () => upstream.destroy());
+      upstream.on('error', () => {}).on('close', () => client.destroy());
     });
-    await new Promise<void>((resolve) => network.listen(0, '127.0.0.1', resolve));
-    const { port: own } = network.address() as AddressInfo;
-    database = await ClassDatabase.open(server.address.replace(port, String(own)));
+    await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
+    const { port: proxyPort } = proxy.address() as AddressInfo;
+    database = await ClassDatabase.open(server.address.replace(port, String(proxyPort)));
   });
   afterAll(async () => {
     await database?.close();
-    network?.close();
+    proxy?.close();
     await server?.destroy();
   });
 
-  async function losing<T>(work: () => Promise<T>): Promise<T> {
-    toLose = 1;
-    const result = await work();
-    expect(toLose, 'an answer was lost').toBe(0);
+  async function withLostResponse<T>(operation: () => Promise<T>): Promise<T> {
+    responsesToDrop = 1;
+    const result = await operation();
+    expect(responsesToDrop, 'a response was dropped').toBe(0);
     return result;
   }
 
-  it('a connection that ends as soon as it is there is replaced', async () => {
-    toEnd = 1;
-    const address = server.address.replace(
-      /:\d+\//,
-      `:${(network.address() as AddressInfo).port}/`,
-    );
+  it("replaces a connection that closes right after it's established", async () => {
+    connectionsToClose = 1;
+    const address = server.address.replace(/:\d+\//, `:${(proxy.address() as AddressInfo).port}/`);
     const connection = await Connection.open(address);
-    expect(toEnd).toBe(0);
+    expect(connectionsToClose).toBe(0);
     await connection.close();
   });
 
-  it('a change whose answer is lost is made once', async () => {
-    const id = await losing(() => database.add('Week 1'));
-    const fact = { name: 'rules', value: '{}' };
+  it('applies a change exactly once when its response is lost', async () => {
+    const id = await withLostResponse(() => database.add('Week 1'));
+    const metadataRow = { name: 'rules', value: '{}' };
     const file = {
       async *iterate(sql: string) {
-        if (sql.includes(' facts ')) yield fact;
+        if (sql.includes(' facts ')) yield metadataRow;
       },
     } as unknown as Database;
-    await losing(() => database.importFrom(id, file));
+    await withLostResponse(() => database.importFrom(id, file));
     const { data, queue, close } = await database.open(id);
     expect(await data.getMetadata('rules')).toBe('{}');
 
     const [exercise, tree] = ['etcd/watch', 't'];
-    await losing(() => queue.put([{ id: 'a', exercise, tree, file: 'f.ts', suite: 's' }]));
+    await withLostResponse(() =>
+      queue.put([{ id: 'a', exercise, tree, file: 'f.ts', suite: 's' }]),
+    );
     const work = { learner: 'ada', exercise, job: 'a', missing: null };
-    await losing(() => data.enroll([], [work]));
+    await withLostResponse(() => data.enroll([], [work]));
     expect(await data.works()).toHaveLength(1);
     expect(await data.formerWorks('ada', exercise)).toEqual([]);
-    await losing(() => queue.startRun(() => true));
+    await withLostResponse(() => queue.startRun(() => true));
 
-    // The first lease has ended when it is asked again.
-    expect(await losing(() => queue.claim('x', 100))).toHaveLength(1);
-    await losing(() => queue.record('a', 'x', { record: createFakeRecord() }));
+    // The first lease has expired by the time the claim is retried.
+    expect(await withLostResponse(() => queue.claim('x', 100))).toHaveLength(1);
+    await withLostResponse(() => queue.record('a', 'x', { record: createFakeRecord() }));
     expect(await data.progress()).toEqual({ all: 1, done: 1 });
 
-    const copy = await losing(() => database.openCopy(id));
+    const copy = await withLostResponse(() => database.openCopy(id));
     expect(await copy.data.works()).toHaveLength(1);
-    await losing(() => copy.close());
+    await withLostResponse(() => copy.close());
     await close();
-    await losing(() => database.remove(id));
+    await withLostResponse(() => database.remove(id));
     expect(await database.classes()).toEqual([]);
   });
 });

@@ -18,7 +18,7 @@ import { createFakeRecord } from '../../../grader/verdict/testing/fake-record.ts
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres) console.warn('SKIPPED: many workers, because PostgreSQL is not installed');
 
-const minute = 60_000;
+const minuteMs = 60_000;
 const exercises = ['etcd/watch', 'etcd/lease', 'etcd/txn'];
 const learners = Array.from({ length: 60 }, (_, index): StoredLearner => {
   const id = `learner-${index}`;
@@ -46,8 +46,8 @@ const works = jobs.map(({ id: job, tree: learner, exercise }): StoredWork => {
   return { learner, exercise, job, missing: null };
 });
 
-/** As the manual gives them. */
-const rightsOfWorkers = /```sql\n([^`]*)```/.exec(
+/** The SQL grants from the manual. */
+const workerGrants = /```sql\n([^`]*)```/.exec(
   readFileSync(join(courseRoot, 'docs/workers.md'), 'utf8'),
 )![1]!;
 
@@ -63,7 +63,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     await server?.destroy();
   });
 
-  async function beginClass(size = learners.length): Promise<{ id: string; store: ClassStore }> {
+  async function createClass(size = learners.length): Promise<{ id: string; store: ClassStore }> {
     const id = await database.add('Week 1');
     const store = await database.open(id);
     await enroll(store, size);
@@ -76,43 +76,45 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     await queue.startRun(() => true);
   }
 
-  async function ask(address: string, sql: string): Promise<Record<string, unknown>[]> {
+  async function query(address: string, sql: string): Promise<Record<string, unknown>[]> {
     const connection = await Connection.open(address);
     const { rows } = await connection.withClient((client) => client.query(sql));
     await connection.close();
     return rows;
   }
 
-  it('loses no file while they stop, vanish and have trouble', async ({ signal }) => {
-    const { id, store } = await beginClass();
+  it('loses no job when workers stop, disappear or fail', async ({ signal }) => {
+    const { id, store } = await createClass();
     const random = seededRandom(1);
     const stores = await Promise.all(Array.from({ length: 8 }, () => database.open(id)));
-    const work = async ({ queue, data }: ClassStore, owner: string) => {
-      // A lost file stays open, and the test runs out of time.
+    const runWorker = async ({ queue, data }: ClassStore, owner: string) => {
+      // A lost job would stay unfinished, and the test would time out.
       while (!signal.aborted) {
         const claimed = await queue.claim(owner, 20);
         if (claimed.length === 0 && !(await data.hasUnfinishedJobs())) return;
         if (claimed.length === 0) await sleep(5);
         for (const [index, job] of claimed.entries()) {
-          const fate = random.intn(10);
-          if (fate === 0)
+          const roll = random.intn(10);
+          if (roll === 0)
             await queue.release(
               claimed.slice(index).map((each) => each.id),
               owner,
             );
-          if (fate <= 1) break;
-          const result = fate < 5 ? { failure: 'the power went' } : { record: createFakeRecord() };
+          if (roll <= 1) break;
+          const result = roll < 5 ? { failure: 'the power went' } : { record: createFakeRecord() };
           await queue.record(job.id, owner, result);
         }
       }
     };
-    await Promise.all(stores.flatMap((each, a) => [0, 1].map((b) => work(each, `w ${a} ${b}`))));
+    await Promise.all(
+      stores.flatMap((each, a) => [0, 1].map((b) => runWorker(each, `w ${a} ${b}`))),
+    );
     expect(await store.data.progress()).toEqual({ all: jobs.length, done: jobs.length });
     await Promise.all([store, ...stores].map((each) => each.close()));
   });
 
-  it('can be enrolled by two teachers at once', async () => {
-    const { id, store } = await beginClass();
+  it('can be enrolled by two teachers concurrently', async () => {
+    const { id, store } = await createClass();
     const other = await database.open(id);
     for (let size = 60; size > 50; size -= 2)
       await Promise.all([enroll(store, size), enroll(other, size - 1)]);
@@ -121,31 +123,31 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     await Promise.all([store.close(), other.close()]);
   });
 
-  it('goes on after a move into the database in the middle of a grading', async () => {
-    const { id, store } = await beginClass(1);
-    await ask(
+  it('resumes grading after being moved into the database midway', async () => {
+    const { id, store } = await createClass(1);
+    await query(
       server.address,
       `update "class_${id}".jobs set state = 'claimed', owner = 'gone', lease_ms = 1`,
     );
-    expect(await store.queue.claim('x', minute)).toHaveLength(3);
+    expect(await store.queue.claim('x', minuteMs)).toHaveLength(3);
     await store.close();
   });
 
-  it('keeps a message with a character that PostgreSQL has no place for', async () => {
-    const { store } = await beginClass(1);
+  it("stores a message containing a NUL character, which PostgreSQL can't represent", async () => {
+    const { store } = await createClass(1);
     for (let tries = 0; tries < 3; tries += 1)
-      for (const { id } of await store.queue.claim('x', minute))
+      for (const { id } of await store.queue.claim('x', minuteMs))
         await store.queue.record(id, 'x', { failure: 'a \0 here' });
-    const told = { aside: 'a \uFFFD here (3 times)' };
-    expect(await store.data.summary(jobs[0]!.id)).toMatchObject(told);
+    const expected = { aside: 'a \uFFFD here (3 times)' };
+    expect(await store.data.summary(jobs[0]!.id)).toMatchObject(expected);
     await store.close();
   });
 
-  it('shows each record once while others are made', async () => {
-    const { id, store } = await beginClass(1);
+  it('yields each record once while others are being added', async () => {
+    const { id, store } = await createClass(1);
     const record = JSON.stringify(createFakeRecord()).replaceAll("'", "''");
     const add = (ids: string) =>
-      ask(
+      query(
         server.address,
         `set search_path = "class_${id}";
         insert into jobs (id, exercise, tree, file, suite, state, record)
@@ -165,61 +167,63 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     await store.close();
   });
 
-  it('is not in the way of others that begin and end', async () => {
-    const { store } = await beginClass();
-    const isOver = Promise.all(
+  it("doesn't deadlock with other classes being created and removed", async () => {
+    const { store } = await createClass();
+    const othersFinished = Promise.all(
       Array.from({ length: 6 }, async () => {
-        const own = await ClassDatabase.open(server.address);
+        const otherDatabase = await ClassDatabase.open(server.address);
         for (let i = 0; i < 3; i += 1) {
-          const id = await own.add('Short');
-          const one = await own.open(id);
-          await enroll(one, 3);
-          await one.queue.claim('x', minute);
-          await one.close();
-          await own.remove(id);
+          const id = await otherDatabase.add('Short');
+          const otherStore = await otherDatabase.open(id);
+          await enroll(otherStore, 3);
+          await otherStore.queue.claim('x', minuteMs);
+          await otherStore.close();
+          await otherDatabase.remove(id);
         }
-        await own.close();
+        await otherDatabase.close();
       }),
     );
-    for (let claimed = 1; claimed > 0; ) claimed = (await store.queue.claim('x', minute)).length;
-    await isOver;
+    for (let claimed = 1; claimed > 0; ) claimed = (await store.queue.claim('x', minuteMs)).length;
+    await othersFinished;
     const sql = 'select sum(deadlocks)::integer as deadlocks from pg_stat_database';
-    expect(await ask(server.address, sql)).toEqual([{ deadlocks: 0 }]);
+    expect(await query(server.address, sql)).toEqual([{ deadlocks: 0 }]);
     await store.close();
   });
 
-  /** The address of another database of the server. */
+  /** Creates another database on the server and returns its URL. */
   async function createDatabase(name: string): Promise<string> {
-    await ask(server.address, `create database ${name}`);
+    await query(server.address, `create database ${name}`);
     return server.address.replace(/postgres$/, name);
   }
 
-  it('can be the first in a database that many find empty at once', async () => {
+  it('can start in an empty database that many clients initialize at once', async () => {
     const address = await createDatabase('empty');
-    const all = await Promise.all(Array.from({ length: 10 }, () => ClassDatabase.open(address)));
-    expect(await all[0]!.classes()).toEqual([]);
-    await Promise.all(all.map((each) => each.close()));
+    const databases = await Promise.all(
+      Array.from({ length: 10 }, () => ClassDatabase.open(address)),
+    );
+    expect(await databases[0]!.classes()).toEqual([]);
+    await Promise.all(databases.map((each) => each.close()));
   });
 
-  it('can be graded by a user with few rights', async () => {
+  it('can be graded by a user with minimal privileges', async () => {
     const address = await createDatabase('shared');
     const teacher = await ClassDatabase.open(address);
-    await ask(address, `create role worker login; ${rightsOfWorkers}`);
+    await query(address, `create role worker login; ${workerGrants}`);
     const id = await teacher.add('Week 1');
     const store = await teacher.open(id);
     await enroll(store, 1);
 
-    const own = await ClassDatabase.open(address.replace('teacher@', 'worker@'));
-    expect(await own.unfinishedClasses()).toEqual([{ id, title: 'Week 1' }]);
-    const { queue, submissions, close } = await own.open(id);
-    const claimed = (await queue.claim('x', minute)).map((each) => each.id);
+    const otherDatabase = await ClassDatabase.open(address.replace('teacher@', 'worker@'));
+    expect(await otherDatabase.unfinishedClasses()).toEqual([{ id, title: 'Week 1' }]);
+    const { queue, submissions, close } = await otherDatabase.open(id);
+    const claimed = (await queue.claim('x', minuteMs)).map((each) => each.id);
     await queue.release(claimed, 'x');
-    expect(await queue.claim('x', minute)).toHaveLength(3);
+    expect(await queue.claim('x', minuteMs)).toHaveLength(3);
     expect(await queue.record(claimed[0]!, 'x', { record: createFakeRecord() })).toBe('done');
     expect(await queue.record(claimed[1]!, 'x', { failure: 'the power went' })).toBe('again');
     expect(await submissions!.get('none')).toBeUndefined();
-    await expect(own.remove(id)).rejects.toThrow("this user doesn't have permission");
+    await expect(otherDatabase.remove(id)).rejects.toThrow("this user doesn't have permission");
     await Promise.all([close(), store.close()]);
-    await Promise.all([own.close(), teacher.close()]);
+    await Promise.all([otherDatabase.close(), teacher.close()]);
   });
 });

@@ -18,7 +18,7 @@ describe.skipIf(!hasPostgres)('a worker', () => {
   });
   afterAll(() => server?.destroy());
 
-  it('ends well when the class that it waits for is deleted, as a preview is', async ({
+  it("exits cleanly when the class it's waiting on is deleted, as happens with previews", async ({
     signal,
   }) => {
     const database = await ClassDatabase.open(server.address);
@@ -32,20 +32,20 @@ describe.skipIf(!hasPostgres)('a worker', () => {
     await queue.claim('somebody else', 1e9);
     await close();
 
-    const told: string[] = [];
-    const end = workOnClasses({
+    const logged: string[] = [];
+    const result = workOnClasses({
       database: server.address,
       exercises: [],
       concurrency: 2,
       sandbox: 'none',
       signal,
-      log: (line) => void told.push(line),
+      log: (line) => void logged.push(line),
       onProgress: () => {},
     });
-    while (told.length === 0) await sleep(20);
+    while (logged.length === 0) await sleep(20);
     await sleep(100);
     await database.remove(id);
-    expect(await end).toEqual({ graded: 0, isDone: true, rejected: [] });
+    expect(await result).toEqual({ graded: 0, isDone: true, rejected: [] });
     await database.close();
   });
 });

@@ -18,12 +18,12 @@ const manifest = read('kubernetes.yaml');
 const [secret, job] = parseAllDocuments(manifest).map((each) => each.toJS());
 const { worker, database } = parse(read('compose.yaml')).services;
 const dockerfile = read('Dockerfile');
-/** The arguments of a line of the Dockerfile such as `CMD ["class", "work"]`. */
+/** Returns the arguments of a Dockerfile instruction such as `CMD ["class", "work"]`. */
 const argumentsOf = (instruction: string): string[] =>
   JSON.parse(new RegExp(`^${instruction} (.*)$`, 'm').exec(dockerfile)![1]!);
 
-describe('a cluster takes kubernetes.yaml', async () => {
-  const program = (await findClients(newest))?.kubectl ?? '';
+describe('applying kubernetes.yaml to a cluster', async () => {
+  const kubectlPath = (await findClients(newest))?.kubectl ?? '';
 
   const root = mkdtempSync(join(tmpdir(), 'course-workers-'));
   let cluster: OpenCluster;
@@ -33,7 +33,10 @@ describe('a cluster takes kubernetes.yaml', async () => {
     const settings = clusterFolder.makeSettings(1, 'token');
     const runFolder = join(root, 'run');
     cluster = await openCluster({ folder: clusterFolder, settings, root, own: [], runFolder });
-    kubectl = new ClientProgram(program, formatKubeconfig({ ...settings, port: cluster.web.port }));
+    kubectl = new ClientProgram(
+      kubectlPath,
+      formatKubeconfig({ ...settings, port: cluster.web.port }),
+    );
   });
   afterAll(async () => {
     await cluster.close();
@@ -43,7 +46,7 @@ describe('a cluster takes kubernetes.yaml', async () => {
   const apply = (text: string) =>
     kubectl.run(['apply', '--dry-run=server', '--validate=strict', '-f', '-'], text);
 
-  it.runIf(program)('with every field of it', async () => {
+  it.runIf(kubectlPath)('passes strict validation', async () => {
     expect(await apply(manifest)).toEqual({
       code: 0,
       out: 'secret/course-database created (server dry run)\njob.batch/course-worker created (server dry run)\n',
@@ -51,8 +54,8 @@ describe('a cluster takes kubernetes.yaml', async () => {
     });
   });
 
-  it.runIf(program).each(['hostUsers', 'procMount', 'appArmorProfile', 'podFailurePolicy'])(
-    'and would refuse a misspelled %s',
+  it.runIf(kubectlPath).each(['hostUsers', 'procMount', 'appArmorProfile', 'podFailurePolicy'])(
+    'fails if %s is misspelled',
     async (field) => {
       const { code, err } = await apply(manifest.replace(`${field}:`, `${field}z:`));
       expect(code).toBe(1);
@@ -66,13 +69,13 @@ it('the Job is a work queue', () => {
   expect(job.spec).not.toHaveProperty('completions');
 });
 
-it('the image installs this package and starts its command', () => {
+it('the image installs this package and runs its CLI', () => {
   const { name, bin } = JSON.parse(readFileSync(join(courseRoot, 'package.json'), 'utf8'));
   expect(dockerfile).toContain(`/${name}-*.tgz`);
   expect(Object.keys(bin)).toContain(argumentsOf('ENTRYPOINT').at(-1));
 });
 
-it('the workers are started with options and a variable that the course knows', () => {
+it('the workers use only options and environment variables that the CLI supports', () => {
   const help = execFileSync(process.execPath, [builtFile('course.js'), 'class', 'work', '--help'], {
     encoding: 'utf8',
   });
@@ -87,7 +90,7 @@ it('the workers are started with options and a variable that the course knows', 
     for (const variable of Object.keys(variables)) expect(help).toContain(variable);
 });
 
-it('compose.yaml names only files and services that are there', () => {
+it('compose.yaml refers only to files and services that exist', () => {
   expect(Object.keys(worker.depends_on)).toEqual(['database']);
   expect(database.image).toBe('postgres:15');
   const [, profile] = worker.security_opt

@@ -1,5 +1,6 @@
-// A file that passed in a released version must pass forever. `released.txt` lists the reference and accepted solutions of those
-// versions by their git hash, so the test needs no history. If only a file's comments have changed, its line ends with a hash of its code.
+// A file that passed in a released version must keep passing. `released.txt` lists those versions'
+// reference and accepted solutions by git hash, so the test needs no git history. If only a file's
+// comments have changed, its line also has a hash of the code alone.
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,7 +25,7 @@ function findExercise(path: string): Exercise {
   return catalog.find(({ id }) => path.startsWith(`grader/answer-keys/${id}/`))!;
 }
 
-function hashAsGit(path: string): string {
+function gitBlobHash(path: string): string {
   const bytes = readFileSync(path);
   return createHash('sha1').update(`blob ${bytes.length}\0`).update(bytes).digest('hex');
 }
@@ -39,7 +40,7 @@ function findSolution({ answerKey }: Exercise, hash: string, codeHash?: string):
     .filter((folder) => existsSync(join(answerKey, folder)))
     .flatMap((folder) => readdirSync(join(answerKey, folder)).map((name) => `${folder}/${name}`));
   return [secretFiles.reference, ...others].find(
-    (file) => hashAsGit(join(answerKey, file)) === hash || hashCode(join(answerKey, file)) === codeHash,
+    (file) => gitBlobHash(join(answerKey, file)) === hash || hashCode(join(answerKey, file)) === codeHash,
   );
 }
 

@@ -6,16 +6,16 @@ import type { TestProject } from 'vitest/node';
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** The folder of a freshly built site. */
+    /** The directory of the freshly built site. */
     site: string;
   }
 }
 
-/** Builds the site once for all of its tests. */
+/** Builds the site once for all site tests. */
 export default function buildSite(project: TestProject): () => void {
   const site = mkdtempSync(join(tmpdir(), 'course-site-'));
-  for (const words of [['scripts/build-when-old.mjs'], ['scripts/site.mjs', site]])
-    execFileSync(process.execPath, words, { cwd: project.config.root });
+  for (const args of [['scripts/build-when-old.mjs'], ['scripts/site.mjs', site]])
+    execFileSync(process.execPath, args, { cwd: project.config.root });
   project.provide('site', site);
   return () => rmSync(site, { recursive: true, force: true });
 }

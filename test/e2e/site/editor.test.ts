@@ -1,10 +1,10 @@
-// The editor's types and keys.
+// Tests type checking, completion and key bindings in the editor.
 import { expect, it } from 'vitest';
 import { nightly } from '../../support/nightly.ts';
-import { inBrowsers } from './in-browsers.ts';
+import { describeInBrowsers } from './in-browsers.ts';
 import type { Visitor } from './visitor.ts';
 
-const answer =
+const solution =
   'return nodes.filter(n => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null; //';
 
 function expectText({ tab }: Visitor, selector: string) {
@@ -12,21 +12,23 @@ function expectText({ tab }: Visitor, selector: string) {
   return expect.poll(() => tab.read(text), { timeout: 60_000 });
 }
 
-async function type({ tab }: Visitor, ...keys: string[]): Promise<void> {
+async function pressKeys({ tab }: Visitor, ...keys: string[]): Promise<void> {
   for (const key of keys) await tab.press(key);
 }
 
-inBrowsers((stage) => {
+describeInBrowsers((context) => {
   async function open(path: string): Promise<Visitor> {
-    const visitor = await stage.visit(path, 'workbench.html');
+    const visitor = await context.visit(path, 'workbench.html');
     await visitor.openWarmUp();
     return visitor;
   }
 
-  it('a slip is underlined beside the failure, explained, and told in the verdict', async () => {
+  it('a type error is underlined alongside the test failure, explained on hover, and shown in the verdict', async () => {
     const visitor = await open('slip');
     await visitor.waitFor('Type checking is on');
-    const loaded = [...stage.host.loaded.keys()].map((name) => name.replace(/^assets\/\w+\//, ''));
+    const loaded = [...context.host.loaded.keys()].map((name) =>
+      name.replace(/^assets\/\w+\//, ''),
+    );
     expect(loaded.join()).toMatch(/suites\/start\/warm-up.*,types\.js/);
     await visitor.writeBeforeReturn('nodes[0].pod.x;');
     await expectText(visitor, '.cm-typeError').toBe('pod');
@@ -41,26 +43,26 @@ inBrowsers((stage) => {
     expect(await visitor.listBarriers()).toEqual([]);
   });
 
-  it('completion takes only the keys that are meant for it, and no key takes a sign', async () => {
+  it('completion consumes only its own keys, and no shortcut swallows a symbol', async () => {
     const visitor = await open('keys');
-    const list = '.cm-completionLabel';
+    const completionLabels = '.cm-completionLabel';
     await visitor.waitFor('Type checking is on');
     await visitor.typeBeforeReturn('nodes[0].');
-    await expectText(visitor, list).toBe('namepodsready');
-    await type(visitor, 'r', 'Tab', ...';nodes[0].po');
-    await expectText(visitor, list).toBe('pods');
-    await type(visitor, 'Enter', ...';nodes[0].');
-    await expectText(visitor, list).toBe('namepodsready');
-    await type(visitor, 'ArrowDown', 'Enter', ...';nodes[0].');
-    await expectText(visitor, list).toBe('namepodsready');
+    await expectText(visitor, completionLabels).toBe('namepodsready');
+    await pressKeys(visitor, 'r', 'Tab', ...';nodes[0].po');
+    await expectText(visitor, completionLabels).toBe('pods');
+    await pressKeys(visitor, 'Enter', ...';nodes[0].');
+    await expectText(visitor, completionLabels).toBe('namepodsready');
+    await pressKeys(visitor, 'ArrowDown', 'Enter', ...';nodes[0].');
+    await expectText(visitor, completionLabels).toBe('namepodsready');
     await expectText(visitor, '.cm-line').toMatch(/\.ready;nodes\[0\]\.po +;nodes\[0\]\.name;/);
 
     const isInEditor = () => visitor.tab.read("document.activeElement.matches('.cm-content')");
-    await type(visitor, 'Escape');
-    await expectText(visitor, list).toBe('');
+    await pressKeys(visitor, 'Escape');
+    await expectText(visitor, completionLabels).toBe('');
     expect(await isInEditor()).toBe(true);
-    expect(await visitor.tab.read(listSwallowedSigns)).toEqual([]);
-    await type(visitor, 'Escape');
+    expect(await visitor.tab.read(listSwallowedSymbols)).toEqual([]);
+    await pressKeys(visitor, 'Escape');
     await expect.poll(isInEditor).toBe(false);
   });
 
@@ -68,12 +70,13 @@ inBrowsers((stage) => {
     ['program', '"use strict";(()=>{'],
     ['declarations', '{"/library/'],
   ] as const)
-    it(`a file passes although the types' ${file} cannot be read`, nightly, async () => {
-      const isOfTypes = (text: string) => text.startsWith(start) && text.includes('/library');
-      stage.host.edit = (content) => (isOfTypes(`${content}`) ? '<p>Gone' : content);
+    it(`a file passes even if the type checker's ${file} can't be loaded`, nightly, async () => {
+      const isTypeCheckerAsset = (text: string) =>
+        text.startsWith(start) && text.includes('/library');
+      context.host.edit = (content) => (isTypeCheckerAsset(`${content}`) ? '<p>Gone' : content);
       const visitor = await open(file);
       await visitor.waitFor('Type checking is off');
-      await visitor.writeBeforeReturn(answer);
+      await visitor.writeBeforeReturn(solution);
       await visitor.waitFor('100 of 100');
     });
 });
@@ -85,8 +88,11 @@ function locate({ tab }: Visitor, selector: string, text: string): Promise<[numb
   })()`) as Promise<[number, number]>;
 }
 
-/** Each sign, from each letter's and digit's key, as Windows tells AltGr and as a Mac tells Option. */
-const listSwallowedSigns = `[...'[]{}\\\\|@~\`#$^<>/€ł'].filter((key) =>
+/**
+ * A page expression that lists the symbols swallowed by a shortcut. It tries each symbol on every
+ * letter and digit key, with the modifiers that Windows reports for AltGr and macOS for Option.
+ */
+const listSwallowedSymbols = `[...'[]{}\\\\|@~\`#$^<>/€ł'].filter((key) =>
   Array.from({ length: 43 }, (_, index) => 48 + index).some((keyCode) =>
     [true, false].some((ctrlKey) => {
       const event = new KeyboardEvent('keydown', { key, keyCode, ctrlKey, altKey: true, bubbles: true, cancelable: true });

@@ -9,20 +9,26 @@ import { firefox } from './browsers/firefox.ts';
 import { SiteHost } from './site-host.ts';
 import { Visitor } from './visitor.ts';
 
-/** A built site on loopback, and a browser with an empty profile. */
-export interface Stage {
+/** The built site served on loopback, and a browser with an empty profile. */
+export interface SiteTestContext {
   readonly name: string;
-  /** The site's files. */
+  /** The directory with the site's files. */
   readonly site: string;
-  /** Where downloads arrive. */
+  /** The download directory. */
   readonly folder: string;
   readonly host: SiteHost;
-  /** Opens a tab until the test ends. Each `path` has a copy of the site, and so a storage of its own. */
+  /**
+   * Opens a tab that closes when the test ends. Each `path` serves its own copy of the site, with
+   * separate storage.
+   */
   visit(path: string, address?: string): Promise<Visitor>;
 }
 
-/** Declares the tests for Chromium, and for Firefox at night. A request that leaves the site or finds no file fails its test. */
-export function inBrowsers(declare: (stage: Stage) => void): void {
+/**
+ * Declares the tests for Chromium and, in nightly runs, for Firefox. A request that leaves the site
+ * or hits a missing file fails the test.
+ */
+export function describeInBrowsers(declare: (context: SiteTestContext) => void): void {
   const scratch = mkdtempSync(join(tmpdir(), 'course-site-'));
   const site = inject('site');
   afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -31,8 +37,8 @@ export function inBrowsers(declare: (stage: Stage) => void): void {
     [chromium, {}],
     [firefox, nightly],
   ] as const) {
-    const program = findProgram(kind);
-    describe.runIf(program)(`in ${kind.name}`, options, () => {
+    const binary = findProgram(kind);
+    describe.runIf(binary)(`in ${kind.name}`, options, () => {
       const folder = join(scratch, kind.name);
       const visitors: Visitor[] = [];
       let host: SiteHost;
@@ -40,7 +46,7 @@ export function inBrowsers(declare: (stage: Stage) => void): void {
 
       beforeAll(async () => {
         host = await SiteHost.start(site);
-        browser = await kind.start(program!, { folder, proxyPort: host.port });
+        browser = await kind.start(binary!, { folder, proxyPort: host.port });
       });
       afterEach(async () => {
         for (const visitor of visitors.splice(0)) await visitor.leave();

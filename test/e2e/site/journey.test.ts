@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { nightly } from '../../support/nightly.ts';
-import { inBrowsers } from './in-browsers.ts';
+import { describeInBrowsers } from './in-browsers.ts';
 import { unpack, type Visitor } from './visitor.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -18,7 +18,7 @@ const runNode = (cwd: string, ...words: string[]) =>
 
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-inBrowsers((stage) => {
+describeInBrowsers((stage) => {
   const visit = (path: string) => stage.visit(path, 'workbench.html');
 
   /** Gives the folder of the unpacked workspace. */

@@ -1,11 +1,11 @@
 // The site in another language than English.
 import { expect, it } from 'vitest';
-import { inBrowsers } from './in-browsers.ts';
+import { describeInBrowsers } from './in-browsers.ts';
 import type { Visitor } from './visitor.ts';
 
 const lesson = 'lessons/etcd/revisions/';
 
-inBrowsers((stage) => {
+describeInBrowsers((stage) => {
   const inChromium = it.runIf(stage.name === 'Chromium');
 
   async function arrive(path: string, languages: string, address: string): Promise<Visitor> {

@@ -5,7 +5,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { readLessonHeads } from '../../../content/lesson-heads.ts';
 import { nightly } from '../../support/nightly.ts';
-import { inBrowsers } from './in-browsers.ts';
+import { describeInBrowsers } from './in-browsers.ts';
 import type { Visitor } from './visitor.ts';
 
 const lesson = 'lessons/etcd/revisions/';
@@ -22,7 +22,7 @@ const waitForTick = (visitor: Visitor, id: string) =>
 const waitUntilTaken = (visitor: Visitor) =>
   waitUntil(visitor, "!Object.keys(localStorage).some((key) => key.includes(' note '))");
 
-inBrowsers((stage) => {
+describeInBrowsers((stage) => {
   async function openLesson(path: string, score = '0 of 4 correct'): Promise<Visitor> {
     const visitor = await stage.visit(path, lesson);
     await visitor.waitFor(score);

@@ -8,7 +8,7 @@ import { readCatalog } from '../../../exercises/catalog.ts';
 import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
-import { inBrowsers } from './in-browsers.ts';
+import { describeInBrowsers } from './in-browsers.ts';
 import type { Visitor } from './visitor.ts';
 
 const answer =
@@ -52,7 +52,7 @@ async function storeWorkspace(visitor: Visitor, files: [string, string][]): Prom
   await visitor.reload();
 }
 
-inBrowsers((stage) => {
+describeInBrowsers((stage) => {
   async function watchWarmUp(path: string): Promise<Visitor> {
     const visitor = await stage.visit(path, 'workbench.html');
     await visitor.openWarmUp();

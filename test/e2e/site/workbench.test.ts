@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { nightly } from '../../support/nightly.ts';
-import { inBrowsers } from './in-browsers.ts';
+import { describeInBrowsers } from './in-browsers.ts';
 import type { Visitor } from './visitor.ts';
 
 const answer = 'return nodes.filter(n=>n.ready).sort((a,b)=>a.pods-b.pods)[0]?.name??null;//';
@@ -12,7 +12,7 @@ const poll = ({ tab }: Visitor, expression: string) =>
   expect.poll(() => tab.read(expression).catch(() => ''), { timeout: 60_000 });
 const textOf = (selector: string) => `document.querySelector('${selector}').textContent`;
 
-inBrowsers((stage) => {
+describeInBrowsers((stage) => {
   const visit = (path: string, hash: string) => stage.visit(path, `workbench.html${hash}`);
 
   it('a pass takes no key from the editor, is told, and Next leads on', async () => {

@@ -1,9 +1,10 @@
-// Opens an enclosure in which somebody sleeps, says which processes that are, and leaves it open: to be killed.
+// Opens a sandbox with a sleeping process inside, prints the PIDs, and waits to be killed without
+// closing it.
 import { listDescendants } from '../../../../grader/sandbox/process-tree.ts';
-import { Enclosure } from '../enclosure.ts';
+import { NetnsSandbox } from '../enclosure.ts';
 
-const enclosure = await Enclosure.open();
-await enclosure.start([
+const sandbox = await NetnsSandbox.open();
+await sandbox.start([
   'sh',
   '-c',
   'ip netns add left && echo open && exec ip netns exec left sleep 600',

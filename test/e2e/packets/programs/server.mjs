@@ -1,4 +1,4 @@
-// Tells everybody who comes which server this is, and from what address they seem to come.
+// Replies to each connection with this server's name and the source address that it sees.
 import { createServer } from 'node:net';
 
 const [name, port] = process.argv.slice(2);
