@@ -1,5 +1,5 @@
 import { addresses, podGateway, pods } from './network.ts';
-import type { Call } from './possible-ends.ts';
+import type { Call } from './possible-outcomes.ts';
 import { externalIP, serviceAddresses } from './services.ts';
 
 /** A batch of connections, along with every outcome that the packet tracer should allow. */

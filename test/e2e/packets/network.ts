@@ -1,4 +1,4 @@
-import type { NetnsSandbox } from './enclosure.ts';
+import type { NetnsSandbox } from './netns-sandbox.ts';
 
 /**
  * The hosts in the test network: a node, its Pods and an external client. Each has a network

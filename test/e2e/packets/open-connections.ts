@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { NetnsSandbox } from './enclosure.ts';
+import { NetnsSandbox } from './netns-sandbox.ts';
 import { buildNetwork, type Host, pods } from './network.ts';
-import type { Call } from './possible-ends.ts';
+import type { Call } from './possible-outcomes.ts';
 import { podPort } from './services.ts';
 
 /**

@@ -1,12 +1,12 @@
 import { parseIptables } from 'course/kit';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { iptablesRules } from '#reference/proxy/service-proxy';
+import { binomialTail } from './binomial-tail.ts';
 import { calls } from './calls.ts';
-import { binomialTail } from './fair-dice.ts';
-import { findMissingSupport } from './lacks.ts';
+import { findMissingSupport } from './find-missing-support.ts';
 import { podNetwork } from './network.ts';
 import { openConnections } from './open-connections.ts';
-import { type Call, findUnexpectedOutcome, getPossibleOutcomes } from './possible-ends.ts';
+import { type Call, findUnexpectedOutcome, getPossibleOutcomes } from './possible-outcomes.ts';
 import { services, slices } from './services.ts';
 
 // Validates the packet tracer by running the rules that kube-proxy would write in a real kernel.

@@ -1,9 +1,9 @@
 import { parseIptables, seededRandom } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { findMissingSupport } from './lacks.ts';
+import { findMissingSupport } from './find-missing-support.ts';
 import { addresses, type Host } from './network.ts';
 import { openConnections } from './open-connections.ts';
-import { type Call, findUnexpectedOutcome } from './possible-ends.ts';
+import { type Call, findUnexpectedOutcome } from './possible-outcomes.ts';
 import { randomRules } from './random-rules.ts';
 
 // To test other seeds: PACKET_SEEDS=1,2,3 npx vitest run test/e2e/packets/random-rules.test.ts

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { natCases } from '../../../exercises/kit/iptables/restore-cases.ts';
-import { NetnsSandbox } from './enclosure.ts';
-import { findMissingSupport } from './lacks.ts';
+import { findMissingSupport } from './find-missing-support.ts';
+import { NetnsSandbox } from './netns-sandbox.ts';
 
 it.skipIf(findMissingSupport(''))(
   'the real iptables-restore accepts and rejects the same rules as the packet tracer',

@@ -1,4 +1,4 @@
-import { parseAnsiLine, type Run } from './read-screen.ts';
+import { parseAnsiLine, type Run } from './parse-ansi-line.ts';
 
 const [cellWidth, lineHeight, margin] = [8.4, 17, 14];
 const [backgroundColor, textColor] = ['#1e1f22', '#d6d6d6'];

@@ -1,7 +1,7 @@
 // Opens a sandbox with a sleeping process inside, prints the PIDs, and waits to be killed without
 // closing it.
 import { listDescendants } from '../../../../grader/sandbox/process-tree.ts';
-import { NetnsSandbox } from '../enclosure.ts';
+import { NetnsSandbox } from '../netns-sandbox.ts';
 
 const sandbox = await NetnsSandbox.open();
 await sandbox.start([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { binomialTail } from './fair-dice.ts';
+import { binomialTail } from './binomial-tail.ts';
 
 it('returns the tail probabilities of three coin flips', () => {
   expect(binomialTail(0, 3, 0.5)).toBeCloseTo(1 / 8);

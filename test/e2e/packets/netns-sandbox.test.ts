@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { findMissingSupport, parseMissingModules } from './lacks.ts';
+import { findMissingSupport, parseMissingModules } from './find-missing-support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-enclosure-'));
 const bundle = join(folder, 'left-open.mjs');

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { env, mountPrivateRun, unshareFlags } from './enclosure.ts';
+import { env, mountPrivateRun, unshareFlags } from './netns-sandbox.ts';
 
 const emptyRules = '*nat\nCOMMIT\n*filter\nCOMMIT\n';
 

@@ -1,6 +1,6 @@
 import { parseIptables } from 'course/kit';
 import { expect, it } from 'vitest';
-import { type Call, findUnexpectedOutcome } from './possible-ends.ts';
+import { type Call, findUnexpectedOutcome } from './possible-outcomes.ts';
 
 const rules = parseIptables(`*nat
 :A - [0:0]
