@@ -98,14 +98,14 @@ async function selectReporter(cluster: ConformanceClient): Promise<void> {
 export const eventChecks: readonly ConformanceCheck[] = groups.flatMap((group) => [
   {
     name: `${group.called} should ${group.life}`,
-    async look(cluster) {
+    async run(cluster) {
       await follow(cluster, group);
       if (group.text === 'note') await selectReporter(cluster);
     },
   },
   {
     name: `${group.called} should delete a collection of events`,
-    look: (cluster) =>
+    run: (cluster) =>
       verifyApiOperations(cluster, {
         url: `${group.root}/namespaces/${cluster.namespace}/events`,
         build: () => group.make(cluster.namespace),

@@ -128,7 +128,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
   ...['ClusterIP', 'NodePort'].map((type) => ({
     name: `Services should be able to change the type from ${type} to ExternalName`,
     suspect: 'addons/cluster-dns' as const,
-    async look(cluster: ConformanceClient) {
+    async run(cluster: ConformanceClient) {
       await startClient(cluster);
       await createService(cluster, { type });
       await cluster.create('services', {

@@ -25,7 +25,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
   ].map(({ test, ports }) => ({
     name: test,
     suspect: 'proxy/endpointslice-controller' as const,
-    async look(cluster: ConformanceClient) {
+    async run(cluster: ConformanceClient) {
       const last = ports.at(-1)!;
       await createService(cluster, {
         ports: ports.map((port) => ({ name: `port-${port}`, port, targetPort: `main-${port}` })),

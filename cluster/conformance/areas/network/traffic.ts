@@ -34,7 +34,7 @@ const networkingChecks = protocols.flatMap(({ protocol, needs, send }) => [
   {
     name: `Networking Granular Checks: Pods should function for intra-pod communication: ${protocol}`,
     needs,
-    async look(cluster: ConformanceClient) {
+    async run(cluster: ConformanceClient) {
       const servers = await startAll(cluster, false);
       const [asked] = servers as [Pod];
       for (const { metadata, status } of servers) {
@@ -48,7 +48,7 @@ const networkingChecks = protocols.flatMap(({ protocol, needs, send }) => [
   {
     name: `Networking Granular Checks: Pods should function for node-pod communication: ${protocol}`,
     needs,
-    async look(cluster: ConformanceClient) {
+    async run(cluster: ConformanceClient) {
       for (const { status } of await startAll(cluster, true)) {
         const answer = async () => (await send(cluster, status?.podIP ?? '')).slice(0, 3);
         await cluster.eventually(answer, 'web', 30);

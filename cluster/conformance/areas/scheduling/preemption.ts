@@ -160,11 +160,11 @@ export const preemptionChecks: readonly ConformanceCheck[] = [
         pushOutReplicas,
       ],
     ] satisfies [string, ConformanceCheck['run']][]
-  ).map(([test, look]) => ({
+  ).map(([test, run]) => ({
     name: `SchedulerPreemption ${test}`,
     suspect: 'scheduler/preemption' as const,
-    alone: true as const,
-    look,
+    serial: true as const,
+    run,
   })),
   {
     name: 'SchedulerPreemption PriorityClass endpoints verify PriorityClass endpoints can be operated with different HTTP methods',

@@ -27,6 +27,6 @@ async function freeze(cluster: ConformanceClient, kind: KeyedVolume): Promise<vo
 export const immutableChecks: readonly ConformanceCheck[] = [configMapVolume, secretVolume].map(
   (kind) => ({
     name: `${kind.called} should be immutable if \`immutable\` field is set`,
-    look: (cluster) => freeze(cluster, kind),
+    run: (cluster) => freeze(cluster, kind),
   }),
 );

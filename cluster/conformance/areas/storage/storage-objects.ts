@@ -78,7 +78,7 @@ async function nameDriver(cluster: ConformanceClient): Promise<void> {
 export const storageObjectChecks: readonly ConformanceCheck[] = [
   ...Object.entries(stored).map(([test, [resource, object]]) => ({
     name: test,
-    look: (cluster: ConformanceClient) =>
+    run: (cluster: ConformanceClient) =>
       verifyApiOperations(cluster, { url: cluster.url(resource), build: () => object }),
   })),
   {

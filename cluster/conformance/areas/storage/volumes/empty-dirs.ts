@@ -32,7 +32,7 @@ const writing: readonly ConformanceCheck[] = Object.entries(users).flatMap(([who
   Object.entries(modes).flatMap(([mode, shown]) =>
     Object.entries(mediums).map(([where, medium]) => ({
       name: `EmptyDir volumes should support (${who},${mode},${where})`,
-      look: (cluster: ConformanceClient) =>
+      run: (cluster: ConformanceClient) =>
         look(
           cluster,
           medium,
@@ -49,7 +49,7 @@ const beingThere: readonly ConformanceCheck[] = Object.entries({
   tmpfs: 'Memory',
 }).map(([where, medium]) => ({
   name: `EmptyDir volumes volume on ${where} should have the correct mode`,
-  look: (cluster) =>
+  run: (cluster) =>
     look(cluster, medium, [`file_perm=${place}`], [`perms of file "${place}": -rwxrwxrwx`]),
 }));
 

@@ -103,11 +103,11 @@ async function readBinary(cluster: ConformanceClient): Promise<void> {
 export const followChecks: readonly ConformanceCheck[] = [
   ...[configMapVolume, projectedConfigMap].map((volume) => ({
     name: `${volume.called} updates should be reflected in volume`,
-    look: (cluster: ConformanceClient) => followUpdate(cluster, volume),
+    run: (cluster: ConformanceClient) => followUpdate(cluster, volume),
   })),
   ...keyedVolumes.map((volume) => ({
     name: `${volume.called} optional updates should be reflected in volume`,
-    look: (cluster: ConformanceClient) => followOptional(cluster, volume),
+    run: (cluster: ConformanceClient) => followOptional(cluster, volume),
   })),
   { name: 'ConfigMap binary data should be reflected in volume', run: readBinary },
 ];

@@ -86,7 +86,7 @@ function checkKind(called: string, make: MakeVolume): ConformanceCheck[] {
   return [
     ...[...amounts, ...defaults].map(([test, resource, told]) => ({
       name: `${called} should provide ${test}`,
-      look: (cluster: ConformanceClient) =>
+      run: (cluster: ConformanceClient) =>
         readAmount(cluster, make, resource, told, test.startsWith('node') ? {} : { resources }),
     })),
     {
@@ -106,7 +106,7 @@ function checkKind(called: string, make: MakeVolume): ConformanceCheck[] {
     },
     ...(['labels', 'annotations'] as const).map((map) => ({
       name: `${called} should update ${map} on modification`,
-      look: (cluster: ConformanceClient) => followMap(cluster, make, map),
+      run: (cluster: ConformanceClient) => followMap(cluster, make, map),
     })),
   ];
 }

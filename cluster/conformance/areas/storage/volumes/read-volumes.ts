@@ -100,7 +100,7 @@ async function readTwice(cluster: ConformanceClient, volume: KeyedVolume): Promi
 function checkReadings(volume: KeyedVolume, readings: readonly Reading[]): ConformanceCheck[] {
   return readings.map((reading) => ({
     name: `${volume.called} ${reading.test}`,
-    look: (cluster) => readKey(cluster, volume, reading),
+    run: (cluster) => readKey(cluster, volume, reading),
   }));
 }
 
@@ -110,7 +110,7 @@ export const readChecks: readonly ConformanceCheck[] = [
   ...[secretVolume, projectedSecret].flatMap((each) => checkReadings(each, ofSecrets)),
   ...keyedVolumes.map((volume) => ({
     name: `${volume.called} should be consumable in multiple volumes in ${volume.resource === 'secrets' ? 'a' : 'the same'} pod`,
-    look: (cluster: ConformanceClient) => readTwice(cluster, volume),
+    run: (cluster: ConformanceClient) => readTwice(cluster, volume),
   })),
   {
     name: 'Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace',

@@ -54,7 +54,7 @@ const subPaths: readonly SubPath[] = [
 export const subPathChecks: readonly ConformanceCheck[] = subPaths.map(
   ({ test, volume, subPath, text, over: mountPath = '/test-volume' }) => ({
     name: `Subpath Atomic writer volumes should support subpaths with ${test}`,
-    async look(cluster) {
+    async run(cluster) {
       await keep(cluster, secretVolume, 'secret', { key: 'secret-value' });
       await keep(cluster, configMapVolume, 'map', { key: 'map-value' });
       const args = ['mounttest', `--file_content=${mountPath}`];
