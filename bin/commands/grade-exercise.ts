@@ -32,7 +32,7 @@ export async function gradeExercise(
   const { dir, id } = session.workspace;
   const record = await grader.grade({ exercise, root: dir, owner: id, ...options });
   try {
-    saveGrading(session, record, getExerciseSteps(exercise), { asked: true, now: Date.now() });
+    saveGrading(session, record, getExerciseSteps(exercise), { requested: true, now: Date.now() });
   } catch (error) {
     // The learner still wants the verdict, so a failure to save it is only a warning.
     if (!(error instanceof UsageError)) throw error;

@@ -20,9 +20,9 @@ export async function reset(id: string, { yes, workspace: flag }: ResetOptions):
   }
   const backup = resetExercise(workspace, exercise);
   if (!backup) printText(`${exercise.file} is already identical to the stub.\n`);
-  else if (backup.kept)
+  else if (backup.backupPath)
     printText(
-      `Reset ${exercise.file} to the stub. Your version is backed up; run "npx course undo" to restore it.\n  ${backup.kept}\n`,
+      `Reset ${exercise.file} to the stub. Your version is backed up; run "npx course undo" to restore it.\n  ${backup.backupPath}\n`,
     );
   else printText(`${exercise.file} was missing, so it was recreated from the stub.\n`);
 }

@@ -26,9 +26,9 @@ describe('reset', () => {
   it('restores the stub and backs up the file', () => {
     const { text, edit, reset } = prepareWorkspace();
     edit('my work');
-    const { kept } = reset()!;
+    const { backupPath } = reset()!;
     expect(text()).toBe(stub);
-    expect(readFileSync(kept!, 'utf8')).toBe('my work');
+    expect(readFileSync(backupPath!, 'utf8')).toBe('my work');
   });
 
   it('does nothing if the file equals the stub', () => {
@@ -41,7 +41,7 @@ describe('reset', () => {
   it('recreates a deleted file', () => {
     const { path, text, reset, workspace } = prepareWorkspace();
     rmSync(path);
-    expect(reset()).toMatchObject({ kept: null });
+    expect(reset()).toMatchObject({ backupPath: null });
     expect(text()).toBe(stub);
     expect(undo(workspace)).toBeNull();
   });
@@ -177,7 +177,7 @@ describe('undo and redo', () => {
     edit('one');
     reset();
     edit('two');
-    rmSync(reset()!.kept!);
+    rmSync(reset()!.backupPath!);
     undo(workspace);
     expect(text()).toBe('one');
     rmSync(backups, { recursive: true });

@@ -28,7 +28,7 @@ export interface Backup {
   /** The learner's file, relative to the workspace. */
   readonly file: string;
   /** The absolute path of the backup, or null if the file didn't exist. */
-  readonly kept: string | null;
+  readonly backupPath: string | null;
 }
 
 interface ExerciseRef {
@@ -63,7 +63,7 @@ export function replaceLearnerFile(
     const saved = before && saveBackup(workspace, id, before);
     if (saved) addToJournal(workspace, { exercise: id, file, reason, saved });
     writeLearnerFile(learnerFile(workspace, exercise), after);
-    return { exercise: id, file, kept: saved && getBackupPath(workspace, saved) };
+    return { exercise: id, file, backupPath: saved && getBackupPath(workspace, saved) };
   });
 }
 
@@ -103,7 +103,7 @@ function restoreStep(workspace: Workspace, { replacement, text }: JournalStep): 
   const { exercise, file } = replacement;
   const backupName = createJournalFiles(workspace).backUp(replacement);
   writeLearnerFile(learnerFile(workspace, replacement), readBackup(workspace, text)!);
-  return { exercise, file, kept: backupName && getBackupPath(workspace, backupName) };
+  return { exercise, file, backupPath: backupName && getBackupPath(workspace, backupName) };
 }
 
 function createJournalFiles(workspace: Workspace): JournalFiles {

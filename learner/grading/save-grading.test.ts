@@ -12,7 +12,7 @@ function prepareGrading() {
   const progress = openProgress(workspace);
   const grade = (hash: string, points = 0, requested = false) =>
     saveGrading({ workspace, progress }, createRecord(exercise, hash, points), [], {
-      asked: requested,
+      requested,
       now: 1,
     });
   const current = () => progress.read().current?.id;

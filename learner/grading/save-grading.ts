@@ -16,7 +16,7 @@ export function saveGrading(
   { workspace, progress }: Pick<LearnerSession, 'workspace' | 'progress'>,
   record: ResultRecord,
   steps: readonly Step[],
-  { asked: requested, now }: { readonly asked: boolean; readonly now: number },
+  { requested, now }: { readonly requested: boolean; readonly now: number },
 ): void {
   const { exercise, submission } = record;
   const last = lastVerdict(workspace, exercise);

@@ -47,7 +47,7 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
       const { session } = context;
       const exercise = session?.catalog.find(({ id }) => id === record.exercise);
       if (session && exercise)
-        saveGrading(session, record, getExerciseSteps(exercise), { asked, now: Date.now() });
+        saveGrading(session, record, getExerciseSteps(exercise), { requested: asked, now: Date.now() });
     },
     lastVerdict: (exercise) =>
       context.session ? lastVerdict(context.session.workspace, exercise) : null,
