@@ -9,43 +9,54 @@ import { clusterNow } from '../supervisor/steady-clock.ts';
 import { backOffMs } from './back-off.ts';
 import { says } from './wording.ts';
 
-/** What a scheduler in a box is made of, and who answers it. */
-export interface BoxSettings {
+export interface SandboxedSchedulerOptions {
   readonly exercises: readonly Exercise[];
   readonly learnerIds: readonly string[];
   readonly files: LearnerFileCache;
   readonly schedulerName: string;
-  /** Answers a call from the box, which can be anything. */
+  /** Handles a call from the sandbox. The argument is untrusted. */
   readonly serve: (call: unknown) => Promise<string>;
   readonly print: (text: string) => void;
 }
 
-/** After so many failures without a binding between them, the references replace the learner's files. */
-const mostFailures = 3;
-/** A turn needs one call. Waiting for answers costs a box no time, so a loop of calls is found by their number. */
-const mostCalls = 20;
-/** So many changes can take as long as a whole turn. */
-const changesPerPatience = 1000;
+/**
+ * After this many failures with no successful binding in between, the reference solutions replace
+ * the learner's files.
+ */
+const maxFailures = 3;
+/**
+ * A turn needs only one call. Time spent waiting for responses doesn't count toward the sandbox's
+ * timeout, so counting calls is how we catch an endless loop.
+ */
+const maxCallsPerTurn = 20;
+/** The turn's timeout grows by its base value for every this many changes. */
+const changesPerTimeout = 1000;
 
-/** The scheduler's process: it is started again when it fails, and when a file is saved. */
-export class BoxedScheduler {
-  /** The exercises whose files are the learner's at present. */
+/**
+ * Runs the learner's scheduler in a sandboxed process, and restarts it when it fails or a file is
+ * saved.
+ */
+export class SandboxedScheduler {
+  /** The exercises that currently use the learner's file. */
   learnerIds: readonly string[];
-  readonly #settings: BoxSettings;
+  readonly #options: SandboxedSchedulerOptions;
   #process: CoreProcess | undefined;
-  /** Has started with a saved file, and takes over at the next turn. */
+  /** A process started with newly saved files. It takes over on the next turn. */
   #successor: CoreProcess | undefined;
   #failures = 0;
   #calls = 0;
   #isClosed = false;
 
-  constructor(settings: BoxSettings) {
-    this.#settings = settings;
-    this.learnerIds = settings.learnerIds;
+  constructor(options: SandboxedSchedulerOptions) {
+    this.#options = options;
+    this.learnerIds = options.learnerIds;
   }
 
-  /** Makes sure that a process runs. Gives true for a new one, which knows nothing yet. */
-  async prepare(): Promise<boolean> {
+  /**
+   * Ensures that a process is running. Returns true if it's a new one, which needs the full cluster
+   * state.
+   */
+  async ensureRunning(): Promise<boolean> {
     if (this.#process && !this.#successor) return false;
     this.#process?.kill();
     const successor = this.#successor;
@@ -54,34 +65,43 @@ export class BoxedScheduler {
     return true;
   }
 
-  /** Gives what the box says that it has decided. Throws if the scheduler throws or loops. */
+  /**
+   * Runs one scheduling turn and returns the sandbox's untrusted decision. Throws if the scheduler
+   * throws or hangs.
+   */
   turn(changes: readonly Change[]): Promise<unknown> {
     this.#calls = 0;
-    const patience = 1 + changes.length / changesPerPatience;
-    return this.#process!.turn({ now: clusterNow(), changes }, patience);
+    const timeoutFactor = 1 + changes.length / changesPerTimeout;
+    return this.#process!.turn({ now: clusterNow(), changes }, timeoutFactor);
   }
 
-  /** Goes on with these files of the learner's. Throws, and keeps those before, if they do not start. */
-  async swapParts(own: readonly string[]): Promise<void> {
-    const successor = await this.#start(own);
+  /**
+   * Switches to the learner's files for these exercises. If they fail to start, throws and keeps
+   * the current ones.
+   */
+  async swapParts(learnerIds: readonly string[]): Promise<void> {
+    const successor = await this.#start(learnerIds);
     this.#successor?.kill();
-    [this.#successor, this.learnerIds, this.#failures] = [successor, own, 0];
+    [this.#successor, this.learnerIds, this.#failures] = [successor, learnerIds, 0];
   }
 
-  noteSuccess(): void {
+  recordSuccess(): void {
     this.#failures = 0;
   }
 
-  /** Ends the process, and says why. Gives how long to wait before the next one. */
-  noteFailure(error: Error): number {
-    const why = describeFailure(error, this.#process?.bundle);
+  /**
+   * Kills the process and prints the reason. Returns the delay in milliseconds before the next
+   * start.
+   */
+  recordFailure(error: Error): number {
+    const reason = describeFailure(error, this.#process?.bundle);
     this.#process?.kill();
     this.#process = undefined;
     if (this.#isClosed) return 0;
     const waitMs = backOffMs(++this.#failures);
-    this.#settings.print(says.stopped(why, waitMs));
-    if (this.#failures >= mostFailures && this.learnerIds.length > 0) {
-      this.#settings.print(says.replaced(this.learnerIds));
+    this.#options.print(says.stopped(reason, waitMs));
+    if (this.#failures >= maxFailures && this.learnerIds.length > 0) {
+      this.#options.print(says.replaced(this.learnerIds));
       this.learnerIds = [];
     }
     return waitMs;
@@ -94,27 +114,27 @@ export class BoxedScheduler {
   }
 
   async #start(learnerIds: readonly string[]): Promise<CoreProcess> {
-    const { exercises, files, schedulerName } = this.#settings;
-    const cast = await buildCoreBundle(await readCoreCode('joined'), {
+    const { exercises, files, schedulerName } = this.#options;
+    const bundle = await buildCoreBundle(await readCoreCode('joined'), {
       exercises,
       learnerIds,
       files,
     });
-    const beginning = { schedulerName, seed: randomInt(2 ** 32) };
-    const started = await CoreProcess.join(cast, beginning, (call) => this.#serve(call));
+    const startOptions = { schedulerName, seed: randomInt(2 ** 32) };
+    const started = await CoreProcess.join(bundle, startOptions, (call) => this.#serve(call));
     if (this.#isClosed) started.kill();
     return started;
   }
 
   #serve(call: unknown): Promise<string> {
-    if (++this.#calls > mostCalls)
+    if (++this.#calls > maxCallsPerTurn)
       throw new Error('The scheduler is making an endless stream of calls.');
-    return this.#settings.serve(call);
+    return this.#options.serve(call);
   }
 }
 
-function describeFailure(error: Error, cast: CoreBundle | undefined): string {
-  const [said = ''] = error.message.split('\n');
-  const place = error instanceof CoreBroke && cast?.locate(error.stack ?? '');
-  return place ? `${said} (${place.file}, line ${place.line})` : said;
+function describeFailure(error: Error, bundle: CoreBundle | undefined): string {
+  const [summary = ''] = error.message.split('\n');
+  const location = error instanceof CoreBroke && bundle?.locate(error.stack ?? '');
+  return location ? `${summary} (${location.file}, line ${location.line})` : summary;
 }

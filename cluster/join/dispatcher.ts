@@ -2,16 +2,16 @@ import { ApiError, keyOf, type Pod } from 'course/kit';
 import * as v from 'valibot';
 import type { CallReply, Change } from '../kubernetes/joined/turn.ts';
 import { schedulerName } from './fence.ts';
-import { parseCall, refusal } from './fence-calls.ts';
-import type { FencedClient } from './fenced-client.ts';
+import { blockedError, parseCall } from './fence-calls.ts';
+import type { FilteredClient } from './fenced-client.ts';
 import type { Mirror } from './mirror.ts';
 import { Outbox } from './outbox.ts';
 import { findUnsupported, simplifyPod } from './pod-demands.ts';
 import { Reporter } from './reporter.ts';
 import { says } from './wording.ts';
 
-/** A Decision. It comes from the box, so it can be anything. */
-const decision = v.object({
+/** Validates a Decision from the sandbox, which is untrusted. */
+const decisionSchema = v.object({
   pod: v.string(),
   message: v.pipe(
     v.string(),
@@ -20,37 +20,45 @@ const decision = v.object({
   reason: v.optional(v.picklist(['Unschedulable', 'SchedulerError'])),
 });
 
-/** What a dispatcher works with. */
-export interface DispatcherSettings {
+export interface DispatcherOptions {
   readonly namespace: string;
-  readonly client: FencedClient;
+  readonly client: FilteredClient;
   readonly mirror: Mirror;
   readonly print: (text: string) => void;
 }
 
-/** Stands between the cluster and the box: chooses what the scheduler hears, answers its calls, and tells its decisions. */
+/**
+ * Mediates between the real cluster and the sandboxed scheduler: filters the changes that it
+ * receives, handles its calls and reports its decisions.
+ */
 export class Dispatcher {
-  readonly #given: DispatcherSettings;
+  readonly #options: DispatcherOptions;
   readonly #outbox: Outbox;
   readonly #reporter: Reporter;
-  /** The bindings that the apiserver has accepted in this turn. Only those are told as done. */
+  /**
+   * The bindings that the apiserver accepted during this turn. Only these are reported as
+   * scheduled.
+   */
   readonly #bound: { readonly pod: Pod; readonly nodeName: string }[] = [];
 
-  constructor(given: DispatcherSettings) {
-    this.#given = given;
-    this.#outbox = new Outbox(given.client, given.print);
-    this.#reporter = new Reporter(this.#outbox, given.print);
+  constructor(options: DispatcherOptions) {
+    this.#options = options;
+    this.#outbox = new Outbox(options.client, options.print);
+    this.#reporter = new Reporter(this.#outbox, options.print);
   }
 
-  /** The news for the next turn: all nodes, the Pods on them, and the Pods that the scheduler can place. */
+  /**
+   * Collects the changes for the next turn: all nodes, the Pods bound to them, and the pending Pods
+   * that this scheduler can handle.
+   */
   async collectChanges(): Promise<Change[]> {
     const changes: Change[] = [];
-    for (const change of this.#given.mirror.takeChanges()) {
+    for (const change of this.#options.mirror.takeChanges()) {
       if (change.resource === 'nodes') changes.push(change);
       else if (
         change.isDeleted ||
         change.object.spec?.nodeName ||
-        (await this.#takes(change.object))
+        (await this.#shouldSchedule(change.object))
       )
         changes.push({ ...change, object: simplifyPod(change.object) });
       if (change.resource === 'pods' && change.isDeleted) this.#reporter.forget(change.object);
@@ -58,52 +66,63 @@ export class Dispatcher {
     return changes;
   }
 
-  /** Gives a CallReply as JSON. Never rejects. */
+  /** Handles a call from the sandbox and returns a CallReply as JSON. Never rejects. */
   async serve(text: unknown): Promise<string> {
     const reply: CallReply = await this.#bind(text).then(
       () => ({}),
       (error: Error) => ({ error: toApiError(error).status }),
     );
-    if (reply.error?.code === 403) this.#given.print(reply.error.message ?? '');
+    if (reply.error?.code === 403) this.#options.print(reply.error.message ?? '');
     return JSON.stringify(reply);
   }
 
-  /** Tells what a turn has done, also one that failed. Gives whether it has bound a Pod. */
-  async report(said: unknown): Promise<boolean> {
-    const { success, output } = v.safeParse(decision, said);
+  /** Reports the outcome of a turn, including a failed one. Returns whether a Pod was bound. */
+  async report(decision: unknown): Promise<boolean> {
+    const { success, output } = v.safeParse(decisionSchema, decision);
     const bound = this.#bound.splice(0);
     for (const { pod, nodeName } of bound) {
       const isExplained = success && !output.reason && output.pod === keyOf(pod);
       await this.#reporter.tellBound(pod, nodeName, isExplained ? output.message : says.noReason);
     }
-    const waiting = success && this.#given.mirror.findPod(output.pod);
-    if (waiting && output.reason && !waiting.spec?.nodeName && (await this.#takes(waiting)))
-      await this.#reporter.tellUnbound(waiting, output.reason, output.message);
+    const pendingPod = success && this.#options.mirror.findPod(output.pod);
+    if (
+      pendingPod &&
+      output.reason &&
+      !pendingPod.spec?.nodeName &&
+      (await this.#shouldSchedule(pendingPod))
+    )
+      await this.#reporter.tellUnbound(pendingPod, output.reason, output.message);
     await this.#outbox.retry();
     return bound.length > 0;
   }
 
-  /** The host reads the cluster and writes the reports, so the box has a need for only one of the fence's calls. */
+  /**
+   * Only `bind` is accepted from the sandbox. The host does the reads and writes the reports
+   * itself.
+   */
   async #bind(text: unknown): Promise<void> {
-    const { client, mirror } = this.#given;
+    const { client, mirror } = this.#options;
     const call = parseCall(JSON.parse(String(text)));
-    if (call.verb !== 'bind') throw refusal(says.onlyBinds);
+    if (call.verb !== 'bind') throw blockedError(says.onlyBinds);
     const pod = mirror.findPod(`${call.namespace}/${call.name}`);
     if (!pod) throw new ApiError({ code: 404, reason: 'NotFound', message: says.gone(call.name) });
     const unsupported = findUnsupported(pod);
-    if (unsupported.length > 0) throw refusal(says.unsupported(unsupported));
+    if (unsupported.length > 0) throw blockedError(says.unsupported(unsupported));
     await client.call(call);
     mirror.noteBinding(pod, call.body);
     this.#bound.push({ pod, nodeName: call.body });
   }
 
-  /** Whether a Pod without a node is one for the scheduler. If it names the scheduler in vain, people are told why. */
-  async #takes(pod: Pod): Promise<boolean> {
+  /**
+   * Returns whether this scheduler should handle an unbound Pod. If the Pod asks for it but can't
+   * be handled, reports why.
+   */
+  async #shouldSchedule(pod: Pod): Promise<boolean> {
     const { metadata: { namespace, name = '' } = {}, spec } = pod;
     if (spec?.schedulerName !== schedulerName) return false;
     const unsupported = findUnsupported(pod);
-    if (namespace !== this.#given.namespace)
-      this.#reporter.tell(pod, says.elsewhere(keyOf(pod), this.#given.namespace));
+    if (namespace !== this.#options.namespace)
+      this.#reporter.tell(pod, says.elsewhere(keyOf(pod), this.#options.namespace));
     else if (spec.schedulingGates?.length) this.#reporter.tell(pod, says.gated(name));
     else if (unsupported.length > 0)
       await this.#reporter.tellUnbound(pod, 'Unschedulable', says.unsupported(unsupported));
@@ -112,7 +131,7 @@ export class Dispatcher {
   }
 }
 
-/** The scheduler's `bind` throws ApiError and nothing else. */
+/** Wraps other errors, because the scheduler expects `bind` to throw only ApiError. */
 function toApiError(error: Error): ApiError {
   if (error instanceof ApiError) return error;
   return new ApiError({ code: 504, reason: 'Timeout', message: error.message });

@@ -1,8 +1,8 @@
 import { ApiError } from 'course/kit';
 
-/** A token bucket for each key: `burst` writes at once, and then one in each `refillMs`. */
-export class WriteBudget {
-  /** When the bucket of a key is full again. A full bucket has no entry. */
+/** A token bucket per key. It allows `burst` writes at once, then one every `refillMs`. */
+export class WriteRateLimiter {
+  /** The time at which each key's bucket will be full again. Full buckets have no entry. */
   readonly #fullAt = new Map<string, number>();
   readonly #burst: number;
   readonly #refillMs: number;
@@ -12,9 +12,10 @@ export class WriteBudget {
     this.#refillMs = refillMs;
   }
 
-  /** Throws ApiError 429. */
-  spend(key: string, now: number): void {
-    for (const [each, fullAt] of this.#fullAt) if (fullAt <= now) this.#fullAt.delete(each);
+  /** Takes a token. Throws a 429 ApiError if the bucket is empty. */
+  take(key: string, now: number): void {
+    for (const [bucketKey, fullAt] of this.#fullAt)
+      if (fullAt <= now) this.#fullAt.delete(bucketKey);
     const fullAt = (this.#fullAt.get(key) ?? now) + this.#refillMs;
     if (fullAt - now > this.#burst * this.#refillMs) {
       const message = 'Request blocked: your scheduler is writing too many events and conditions.';

@@ -1,7 +1,10 @@
 import { ApiError, apiResources } from 'course/kit';
 import * as v from 'valibot';
 
-/** One piece of a path: a DNS subdomain, so never `..`, and without a slash, a percent or a question mark. */
+/**
+ * A name that's safe as a path segment. It must be a DNS subdomain, which rules out `..`, `/`, `%`
+ * and `?`.
+ */
 const name = v.pipe(
   v.string(),
   v.maxLength(253),
@@ -9,7 +12,7 @@ const name = v.pipe(
 );
 const namespace = v.optional(v.union([v.literal(''), name]), '');
 const option = v.optional(v.pipe(v.string(), v.maxLength(4096)));
-/** People read it in a terminal, which obeys control characters. */
+/** Truncates a message and strips control characters, because it's displayed in a terminal. */
 const message = v.pipe(
   v.string(),
   v.transform((text) => text.slice(0, 1024).replace(/[\p{Cc}\p{Cf}\p{Cs}]/gu, ' ')),
@@ -25,7 +28,7 @@ const query = v.object({
   allowWatchBookmarks: v.optional(v.boolean()),
 });
 
-const unscheduled = v.object({
+const unscheduledCondition = v.object({
   type: v.literal('PodScheduled'),
   status: v.literal('False'),
   reason: v.picklist(['Unschedulable', 'SchedulerError']),
@@ -35,10 +38,10 @@ const unscheduled = v.object({
 const conditions = v.pipe(
   v.array(v.looseObject({ type: v.string() })),
   v.transform((all): unknown => all.find(({ type }) => type === 'PodScheduled')),
-  unscheduled,
+  unscheduledCondition,
 );
 
-/** All that the box can ask for. A field that is not named here is dropped. */
+/** Every call that the sandbox may make. Fields that aren't listed here are dropped. */
 const allowedCall = v.variant('verb', [
   v.object({
     verb: v.picklist(['list', 'watch']),
@@ -66,33 +69,44 @@ const allowedCall = v.variant('verb', [
   }),
 ]);
 
-/** A call of the box that has the shape of something that a scheduler does. */
+/** A validated call from the sandbox. */
 export type AllowedCall = v.InferOutput<typeof allowedCall>;
 
-/** The call with these verbs. */
+/** Narrows AllowedCall to the given verbs. */
 export type CallOf<Verb> = Extract<AllowedCall, { verb: Verb }>;
 
-/** The answer to a call that the fence does not let through. */
-export function refusal(why: string): ApiError {
-  return new ApiError({ code: 403, reason: 'Forbidden', message: `Request blocked: ${why}.` });
+/** Creates the 403 error for a call that the request filter blocks. */
+export function blockedError(reason: string): ApiError {
+  return new ApiError({ code: 403, reason: 'Forbidden', message: `Request blocked: ${reason}.` });
 }
 
-/** A copy of the call with only the checked fields. Throws ApiError 403, which repeats no free text of the box. */
+/**
+ * Validates a call and returns a copy with only the known fields. Throws a 403 ApiError that never
+ * echoes free-form text from the sandbox.
+ */
 export function parseCall(call: unknown): AllowedCall {
   const { success, output, issues } = v.safeParse(allowedCall, call, { abortEarly: true });
   if (success) return output;
   const { verb, resource } = Object(call);
   const isWord = (word: unknown) => typeof word === 'string' && /^[a-zA-Z]{1,40}$/.test(word);
-  const what = isWord(verb) && isWord(resource) ? `${verb} ${resource}` : 'make this call';
+  const action = isWord(verb) && isWord(resource) ? `${verb} ${resource}` : 'make this call';
   const field = v.getDotPath(issues[0]) ?? 'verb';
-  const how = ['verb', 'resource'].includes(field) ? '' : ` with this value of ${field}`;
-  throw refusal(`your scheduler isn't allowed to ${what}${how}`);
+  const detail = ['verb', 'resource'].includes(field) ? '' : ` with this value of ${field}`;
+  throw blockedError(`your scheduler isn't allowed to ${action}${detail}`);
 }
 
-/** The path of a resource, or of one of its objects. The names must have been checked. */
+/**
+ * Returns the API path of a resource or one of its objects. The names must already be validated.
+ */
 export function pathOf(resource: keyof typeof apiResources, namespace = '', name = ''): string {
   const { group, apiVersion, namespaced } = apiResources[resource];
-  const within = namespaced && namespace && `namespaces/${encodeURIComponent(namespace)}`;
-  const pieces = [group ? 'apis' : 'api', apiVersion, within, resource, encodeURIComponent(name)];
-  return `/${pieces.filter(Boolean).join('/')}`;
+  const namespaceSegment = namespaced && namespace && `namespaces/${encodeURIComponent(namespace)}`;
+  const segments = [
+    group ? 'apis' : 'api',
+    apiVersion,
+    namespaceSegment,
+    resource,
+    encodeURIComponent(name),
+  ];
+  return `/${segments.filter(Boolean).join('/')}`;
 }

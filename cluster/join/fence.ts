@@ -8,92 +8,102 @@ import {
   type Pod,
   type Stored,
 } from 'course/kit';
-import { WriteBudget } from './fence-budget.ts';
-import { type CallOf, parseCall, pathOf, refusal } from './fence-calls.ts';
+import { WriteRateLimiter } from './fence-budget.ts';
+import { blockedError, type CallOf, parseCall, pathOf } from './fence-calls.ts';
 
-/** What a Pod has in `spec.schedulerName` if it wants the learner's scheduler. */
+/** The `spec.schedulerName` of Pods that should use the learner's scheduler. */
 export const schedulerName = 'course-scheduler';
 
-/** The label with which a namespace consents. */
+/** The label that a namespace must have to opt in to the learner's scheduler. */
 export const consentLabel = { key: 'course/join', value: 'allowed' } as const;
 
-/** A request to the apiserver that the host has built. */
+/** An apiserver request that the host has built. */
 export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PATCH';
-  /** With its query. */
+  /** Includes the query string. */
   readonly path: string;
   readonly contentType?: string;
-  /** Is sent as JSON. */
+  /** Sent as JSON. */
   readonly body?: object;
 }
 
-/** What a fence is given. */
-export interface FenceSurroundings {
+export interface RequestFilterOptions {
   readonly namespace: string;
-  /** GETs one object from the apiserver, as it is there. Undefined for a 404; rejects for each other failure. */
+  /**
+   * Fetches an object directly from the apiserver. Resolves to undefined on a 404, and rejects on
+   * any other failure.
+   */
   readonly read: (path: string) => Promise<KubernetesObject | undefined>;
   readonly now: () => number;
 }
 
-/** The namespace does not consent, or no longer. It ends the work, and is no answer for the box. */
+/**
+ * Thrown when the namespace hasn't opted in, or no longer does. It's fatal, and is never returned
+ * to the sandbox.
+ */
 export class NoConsentError extends Error {
   override readonly name = 'NoConsentError';
   readonly lacks: 'namespace' | 'label';
 
   constructor(namespace: string, lacks: 'namespace' | 'label') {
     const label = `doesn't have the label ${consentLabel.key}=${consentLabel.value}`;
-    const why = lacks === 'label' ? label : "doesn't exist or is being deleted";
-    super(`The namespace ${namespace} ${why}.`);
+    const reason = lacks === 'label' ? label : "doesn't exist or is being deleted";
+    super(`The namespace ${namespace} ${reason}.`);
     this.lacks = lacks;
   }
 }
 
-interface PodName {
+interface PodRef {
   readonly namespace: string;
   readonly name: string;
   readonly uid?: string;
 }
 
-/** So many bound Pods are remembered. */
-const mostKnown = 4096;
+const maxRememberedBindings = 4096;
 
 /**
- * Turns the calls of the box into requests to a real apiserver, or refuses them. Before each write, it reads the
- * namespace and the Pod itself, and the write carries the uid that it has read.
+ * Turns calls from the sandboxed scheduler into requests to a real apiserver, or rejects them.
+ * Before each write, it reads the namespace and the Pod itself, and pins the write to the UID that
+ * it read.
  */
-export class Fence {
-  readonly #given: FenceSurroundings;
-  readonly #perPod = new WriteBudget(25, 10_000);
-  readonly #inAll = new WriteBudget(1000, 200);
-  /** The node that each Pod was sent to, by uid. */
+export class RequestFilter {
+  readonly #options: RequestFilterOptions;
+  readonly #perPodLimiter = new WriteRateLimiter(25, 10_000);
+  readonly #globalLimiter = new WriteRateLimiter(1000, 200);
+  /** The node that each Pod was bound to, by Pod UID. */
   readonly #bound = new Map<string, string>();
   #consent: 'unknown' | 'given' | NoConsentError = 'unknown';
 
-  constructor(given: FenceSurroundings) {
-    this.#given = given;
+  constructor(options: RequestFilterOptions) {
+    this.#options = options;
   }
 
-  /** Call it at the start, and now and then. Rejects with NoConsentError, and from then on always. */
+  /**
+   * Checks that the namespace has opted in. Call it at startup and periodically. Once it rejects
+   * with NoConsentError, it always does.
+   */
   async checkConsent(): Promise<void> {
-    const { namespace, read } = this.#given;
-    const found = await read(pathOf('namespaces', '', namespace));
-    if (!found || found.metadata?.deletionTimestamp)
+    const { namespace, read } = this.#options;
+    const namespaceObject = await read(pathOf('namespaces', '', namespace));
+    if (!namespaceObject || namespaceObject.metadata?.deletionTimestamp)
       this.#consent = new NoConsentError(namespace, 'namespace');
-    else if (found.metadata?.labels?.[consentLabel.key] !== consentLabel.value)
+    else if (namespaceObject.metadata?.labels?.[consentLabel.key] !== consentLabel.value)
       this.#consent = new NoConsentError(namespace, 'label');
     if (this.#consent instanceof NoConsentError) throw this.#consent;
     this.#consent = 'given';
   }
 
   /**
-   * The request for a call of the box: a ClientRequest, with the options of a list or a watch in `query`.
-   * Rejects with ApiError, which is the answer for the box; with NoConsentError; or with what `read` rejects with.
+   * Validates a call from the sandbox and builds its request. A call is a ClientRequest, with list
+   * and watch options in `query`.
+   * Rejects with an ApiError to return to the sandbox, with NoConsentError, or with an error from
+   * `read`.
    */
   async admit(untrusted: unknown): Promise<ApiRequest> {
     if (this.#consent instanceof NoConsentError) throw this.#consent;
     const call = parseCall(untrusted);
-    const reads = ['list', 'watch'].includes(call.verb);
-    if (!reads || this.#consent === 'unknown') await this.checkConsent();
+    const isRead = ['list', 'watch'].includes(call.verb);
+    if (!isRead || this.#consent === 'unknown') await this.checkConsent();
     switch (call.verb) {
       case 'bind':
         return this.#bind(call);
@@ -107,8 +117,8 @@ export class Fence {
   }
 
   async #bind({ namespace, name, body: node }: CallOf<'bind'>): Promise<ApiRequest> {
-    const { uid } = requireWaiting(await this.#readPod({ namespace, name })).metadata;
-    if (!(await this.#given.read(pathOf('nodes', '', node))))
+    const { uid } = requirePending(await this.#readPod({ namespace, name })).metadata;
+    if (!(await this.#options.read(pathOf('nodes', '', node))))
       throw notFound(apiResources.nodes, node);
     remember(this.#bound, uid, node);
     return post(`${pathOf('pods', namespace, name)}/binding`, {
@@ -119,13 +129,13 @@ export class Fence {
   }
 
   async #markUnscheduled({ body }: CallOf<'updateStatus'>): Promise<ApiRequest> {
-    const { metadata, status } = requireWaiting(await this.#readPod(body.metadata));
+    const { metadata, status } = requirePending(await this.#readPod(body.metadata));
     const { namespace, name, uid, resourceVersion } = metadata;
-    this.#spend(`condition ${uid}`);
-    const before = status?.conditions?.find(({ type }) => type === 'PodScheduled');
-    const since = before?.status === 'False' && before.lastTransitionTime;
-    const condition = { ...body.status.conditions, lastTransitionTime: since || this.#time() };
-    // With the resourceVersion, the patch fails if the Pod has got a node in the meantime.
+    this.#takeToken(`condition ${uid}`);
+    const previous = status?.conditions?.find(({ type }) => type === 'PodScheduled');
+    const since = previous?.status === 'False' && previous.lastTransitionTime;
+    const condition = { ...body.status.conditions, lastTransitionTime: since || this.#timestamp() };
+    // The resourceVersion makes the patch fail if the Pod has been bound in the meantime.
     return patch(`${pathOf('pods', namespace, name)}/status`, {
       metadata: { uid, resourceVersion },
       status: { conditions: [condition] },
@@ -135,8 +145,8 @@ export class Fence {
   async #createEvent({ body }: CallOf<'create'>): Promise<ApiRequest> {
     const { involvedObject: pod, reason, message } = body;
     await this.#allowEvent(pod);
-    const stem = pod.name.slice(0, 200).replace(/[.-]+$/, '');
-    const name = `${stem}.${randomBytes(8).toString('hex')}`;
+    const prefix = pod.name.slice(0, 200).replace(/[.-]+$/, '');
+    const name = `${prefix}.${randomBytes(8).toString('hex')}`;
     return post(pathOf('events', pod.namespace), {
       kind: 'Event',
       metadata: { namespace: pod.namespace, name },
@@ -145,50 +155,52 @@ export class Fence {
       reason,
       message,
       count: 1,
-      firstTimestamp: this.#time(),
-      lastTimestamp: this.#time(),
+      firstTimestamp: this.#timestamp(),
+      lastTimestamp: this.#timestamp(),
       source: { component: schedulerName },
       reportingComponent: schedulerName,
     });
   }
 
-  async #allowEvent(about: PodName): Promise<void> {
-    const pod = await this.#readPod(about);
+  async #allowEvent(podRef: PodRef): Promise<void> {
+    const pod = await this.#readPod(podRef);
     const { uid } = pod.metadata;
     const node = pod.spec?.nodeName;
-    if (!node || node !== this.#bound.get(uid)) requireWaiting(pod);
-    this.#spend(`event ${uid}`);
+    if (!node || node !== this.#bound.get(uid)) requirePending(pod);
+    this.#takeToken(`event ${uid}`);
   }
 
-  /** The Pod as it is now, if it is one for this scheduler. */
-  async #readPod({ namespace, name, uid }: PodName): Promise<Stored<Pod>> {
-    this.#requireOurs(namespace);
-    const found = await this.#given.read(pathOf('pods', namespace, name));
+  /** Fetches the current Pod, and throws unless it belongs to this scheduler. */
+  async #readPod({ namespace, name, uid }: PodRef): Promise<Stored<Pod>> {
+    this.#requireOwnNamespace(namespace);
+    const found = await this.#options.read(pathOf('pods', namespace, name));
     const pod = found as Stored<Pod> | undefined;
     if (!pod) throw notFound(apiResources.pods, name);
     if (pod.spec?.schedulerName !== schedulerName)
-      throw refusal(`the Pod ${name} doesn't have schedulerName: ${schedulerName}`);
+      throw blockedError(`the Pod ${name} doesn't have schedulerName: ${schedulerName}`);
     if (uid !== undefined && uid !== pod.metadata.uid)
       throw conflict(apiResources.pods, name, 'this name now belongs to another Pod');
     return pod;
   }
 
-  #requireOurs(namespace: string): void {
-    if (namespace !== this.#given.namespace)
-      throw refusal(`your scheduler may only work in the ${this.#given.namespace} namespace`);
+  #requireOwnNamespace(namespace: string): void {
+    if (namespace !== this.#options.namespace)
+      throw blockedError(
+        `your scheduler may only work in the ${this.#options.namespace} namespace`,
+      );
   }
 
-  #spend(key: string): void {
-    this.#perPod.spend(key, this.#given.now());
-    this.#inAll.spend('', this.#given.now());
+  #takeToken(key: string): void {
+    this.#perPodLimiter.take(key, this.#options.now());
+    this.#globalLimiter.take('', this.#options.now());
   }
 
-  #time(): string {
-    return formatTime(this.#given.now());
+  #timestamp(): string {
+    return formatTime(this.#options.now());
   }
 }
 
-/** Pods of all namespaces can be listed, because they all take room on the nodes. */
+/** Pods can be listed in all namespaces, because they all use node capacity. */
 function listOrWatch({ verb, resource, namespace, query }: CallOf<'list' | 'watch'>): ApiRequest {
   const search = new URLSearchParams(verb === 'watch' ? { watch: 'true' } : {});
   for (const [key, value] of Object.entries(query))
@@ -199,12 +211,12 @@ function listOrWatch({ verb, resource, namespace, query }: CallOf<'list' | 'watc
   };
 }
 
-function requireWaiting(pod: Stored<Pod>): Stored<Pod> {
+function requirePending(pod: Stored<Pod>): Stored<Pod> {
   const { metadata, spec } = pod;
-  const refuse = (why: string) => conflict(apiResources.pods, metadata.name, why);
-  if (spec?.nodeName) throw refuse(`the Pod is already on node ${spec.nodeName}`);
-  if (metadata.deletionTimestamp) throw refuse('the Pod is being deleted');
-  if (spec?.schedulingGates?.length) throw refuse('the Pod still has a scheduling gate');
+  const conflictError = (reason: string) => conflict(apiResources.pods, metadata.name, reason);
+  if (spec?.nodeName) throw conflictError(`the Pod is already on node ${spec.nodeName}`);
+  if (metadata.deletionTimestamp) throw conflictError('the Pod is being deleted');
+  if (spec?.schedulingGates?.length) throw conflictError('the Pod still has a scheduling gate');
   return pod;
 }
 
@@ -217,8 +229,8 @@ function patch(path: string, body: object): ApiRequest {
   return { method: 'PATCH', path, contentType: 'application/strategic-merge-patch+json', body };
 }
 
-function remember<T>(known: Map<string, T>, key: string, value: T): void {
-  known.set(key, value);
-  const [oldest = ''] = known.keys();
-  if (known.size > mostKnown) known.delete(oldest);
+function remember<T>(map: Map<string, T>, key: string, value: T): void {
+  map.set(key, value);
+  const [oldest = ''] = map.keys();
+  if (map.size > maxRememberedBindings) map.delete(oldest);
 }

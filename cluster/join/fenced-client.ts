@@ -1,11 +1,11 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { ApiError, apiResources, type KubernetesObject, type WatchEvent } from 'course/kit';
-import { type ApiRequest, Fence } from './fence.ts';
+import { type ApiRequest, RequestFilter } from './fence.ts';
 import type { Mirrored } from './mirror.ts';
 import type { Connection } from './read-kubeconfig.ts';
 
-type Watched = 'nodes' | 'pods';
+type WatchedResource = 'nodes' | 'pods';
 
 interface Page {
   readonly metadata: { readonly resourceVersion: string; readonly continue?: string };
@@ -13,32 +13,45 @@ interface Page {
 }
 
 const timeoutMs = 15_000;
-/** The apiserver sends a bookmark each minute, so a longer silence means that the connection is lost. */
-const silenceMs = 150_000;
+/**
+ * The apiserver sends a bookmark every minute, so a longer silence means that the connection is
+ * lost.
+ */
+const idleTimeoutMs = 150_000;
 const pageSize = 500;
 
-/** The only way from `join` to the apiserver: the fence makes each request. */
-export class FencedClient {
+/**
+ * The only client through which `cluster join` reaches the apiserver. Every request goes through
+ * the RequestFilter.
+ */
+export class FilteredClient {
   readonly #connection: Connection;
-  readonly #fence: Fence;
+  readonly #filter: RequestFilter;
 
   constructor(connection: Connection, namespace: string) {
     this.#connection = connection;
-    this.#fence = new Fence({ namespace, now: Date.now, read: (path) => this.#read(path) });
+    this.#filter = new RequestFilter({
+      namespace,
+      now: Date.now,
+      read: (path) => this.#read(path),
+    });
   }
 
-  /** Rejects with NoConsentError. */
+  /** Rejects with NoConsentError if the namespace hasn't opted in. */
   checkConsent(): Promise<void> {
-    return this.#fence.checkConsent();
+    return this.#filter.checkConsent();
   }
 
-  /** Rejects with ApiError, with NoConsentError, or with an error of the network. */
+  /** Filters and sends a call. Rejects with ApiError, NoConsentError or a network error. */
   async call(untrusted: unknown): Promise<unknown> {
-    return this.#fetch(await this.#fence.admit(untrusted));
+    return this.#fetch(await this.#filter.admit(untrusted));
   }
 
-  /** All objects of all namespaces. The items of a real list do not say their kind. */
-  async list(resource: Watched): Promise<{ items: Mirrored[]; resourceVersion: string }> {
+  /**
+   * Lists a resource in all namespaces. Adds `apiVersion` and `kind`, which a real apiserver omits
+   * from list items.
+   */
+  async list(resource: WatchedResource): Promise<{ items: Mirrored[]; resourceVersion: string }> {
     const { apiVersion, kind } = apiResources[resource];
     const items: Mirrored[] = [];
     let page: Page | undefined;
@@ -50,17 +63,17 @@ export class FencedClient {
     return { items, resourceVersion: page.metadata.resourceVersion };
   }
 
-  /** Resolves when the apiserver has accepted the watch. */
+  /** Starts a watch. Resolves once the apiserver has accepted it. */
   async watch(
-    resource: Watched,
+    resource: WatchedResource,
     resourceVersion: string,
     signal: AbortSignal,
   ): Promise<AsyncIterable<WatchEvent<Mirrored>>> {
     const query = { resourceVersion, allowWatchBookmarks: true };
-    const request = await this.#fence.admit({ verb: 'watch', resource, query });
-    const silence = new AbortController();
-    const timer = setTimeout(() => silence.abort(), silenceMs).unref();
-    const response = await this.#send(request, AbortSignal.any([signal, silence.signal]));
+    const request = await this.#filter.admit({ verb: 'watch', resource, query });
+    const idle = new AbortController();
+    const timer = setTimeout(() => idle.abort(), idleTimeoutMs).unref();
+    const response = await this.#send(request, AbortSignal.any([signal, idle.signal]));
     return readEvents(response, timer);
   }
 
@@ -85,25 +98,28 @@ export class FencedClient {
   }
 }
 
-/** Ends when the stream does, for whatever reason. */
-async function* readEvents(response: IncomingMessage, silence: NodeJS.Timeout) {
+/** Yields watch events until the stream ends for any reason. */
+async function* readEvents(response: IncomingMessage, idleTimer: NodeJS.Timeout) {
   try {
-    let rest = '';
+    let partialLine = '';
     for await (const chunk of response.setEncoding('utf8')) {
-      silence.refresh();
-      const lines = `${rest}${chunk}`.split('\n');
-      rest = lines.pop() ?? '';
+      idleTimer.refresh();
+      const lines = `${partialLine}${chunk}`.split('\n');
+      partialLine = lines.pop() ?? '';
       for (const line of lines) yield parseObject(line) as WatchEvent<Mirrored>;
     }
   } catch {
-    // The list that follows tells whether the apiserver is away.
+    // The relist that follows will show whether the apiserver is down.
   } finally {
-    clearTimeout(silence);
+    clearTimeout(idleTimer);
     response.destroy();
   }
 }
 
-/** Go writes some empty lists and times as null, which the kit's types do not know. `managedFields` is only large. */
+/**
+ * Drops nulls, which Go writes for some empty lists and times but the kit's types don't allow. Also
+ * drops `managedFields`, which is large and unused.
+ */
 function parseObject(json: string): unknown {
   return JSON.parse(json, (key, value) =>
     value === null || (key === 'managedFields' && Array.isArray(value)) ? undefined : value,

@@ -4,11 +4,11 @@ import { getSandboxReport } from '../../grader/hosting.ts';
 import { component } from '../kubernetes/components/scheduler/component.ts';
 import { LearnerFileCache } from '../supervisor/learner-file-cache.ts';
 import { watchParts } from '../supervisor/saves/watch-parts.ts';
-import { backOffMs, rest } from './back-off.ts';
-import { BoxedScheduler } from './boxed-scheduler.ts';
+import { backOffMs, sleepUnlessAborted } from './back-off.ts';
+import { SandboxedScheduler } from './boxed-scheduler.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { NoConsentError, schedulerName } from './fence.ts';
-import { FencedClient } from './fenced-client.ts';
+import { FilteredClient } from './fenced-client.ts';
 import { Mirror } from './mirror.ts';
 import { type Connection, KubeconfigError, readKubeconfig } from './read-kubeconfig.ts';
 import { Reflector } from './reflector.ts';
@@ -49,7 +49,7 @@ export async function join(request: JoinRequest): Promise<JoinProblem | undefine
   try {
     connection = readKubeconfig(request.kubeconfig, request.context);
     request.signal.addEventListener('abort', connection.close);
-    const client = new FencedClient(connection, request.namespace);
+    const client = new FilteredClient(connection, request.namespace);
     const problem = await tryAccess(client, connection.server, request.signal);
     if (request.signal.aborted) return undefined;
     if (problem) return problem;
@@ -67,7 +67,7 @@ export async function join(request: JoinRequest): Promise<JoinProblem | undefine
 
 /** A server that is away at the start is most probably the wrong one, so it is not waited for. A busy one is. */
 async function tryAccess(
-  client: FencedClient,
+  client: FilteredClient,
   server: string,
   signal: AbortSignal,
   tries = 1,
@@ -79,7 +79,7 @@ async function tryAccess(
   } catch (error) {
     if (error instanceof NoConsentError) throw error;
     if (error instanceof ApiError && error.code === 429 && tries < 5 && !signal.aborted) {
-      await rest(backOffMs(tries), signal);
+      await sleepUnlessAborted(backOffMs(tries), signal);
       return tryAccess(client, server, signal, tries + 1);
     }
     const isRefused = error instanceof ApiError && [401, 403].includes(error.code);
@@ -88,7 +88,7 @@ async function tryAccess(
   }
 }
 
-async function work(client: FencedClient, request: JoinRequest): Promise<void> {
+async function work(client: FilteredClient, request: JoinRequest): Promise<void> {
   const { namespace, print } = request;
   const mirror = new Mirror();
   const reflector = new Reflector(client, mirror, print);
@@ -116,7 +116,7 @@ function openScheduler({ catalog, root, print, ...request }: JoinRequest, dispat
   const learnerIds = joinedParts.filter((id) => request.own.includes(id));
   const files = new LearnerFileCache(root ?? '.');
   const serve = (call: unknown) => dispatcher.serve(call);
-  const scheduler = new BoxedScheduler({
+  const scheduler = new SandboxedScheduler({
     exercises,
     learnerIds,
     files,
@@ -134,20 +134,20 @@ function openScheduler({ catalog, root, print, ...request }: JoinRequest, dispat
 }
 
 /** Gives how long to rest before the next turn. */
-async function takeTurn(scheduler: BoxedScheduler, mirror: Mirror, dispatcher: Dispatcher) {
+async function takeTurn(scheduler: SandboxedScheduler, mirror: Mirror, dispatcher: Dispatcher) {
   try {
-    if (await scheduler.prepare()) mirror.rewind();
+    if (await scheduler.ensureRunning()) mirror.rewind();
     const decision = await scheduler.turn(await dispatcher.collectChanges());
-    if (await dispatcher.report(decision)) scheduler.noteSuccess();
+    if (await dispatcher.report(decision)) scheduler.recordSuccess();
     return decision ? 0 : idleMs;
   } catch (error) {
     await dispatcher.report(undefined);
-    return scheduler.noteFailure(error as Error);
+    return scheduler.recordFailure(error as Error);
   }
 }
 
 /** The fence asks before each write, but a scheduler that has nothing to do must leave, too. */
-function keepConsent(client: FencedClient, signal: AbortSignal): Promise<void> {
+function keepConsent(client: FilteredClient, signal: AbortSignal): Promise<void> {
   return repeat(signal, async () => {
     await client.checkConsent().catch((error) => {
       if (error instanceof NoConsentError) throw error;
@@ -158,5 +158,5 @@ function keepConsent(client: FencedClient, signal: AbortSignal): Promise<void> {
 
 /** `step` gives how long to rest after it. */
 async function repeat(signal: AbortSignal, step: () => Promise<number>): Promise<void> {
-  while (!signal.aborted) await rest(await step(), signal);
+  while (!signal.aborted) await sleepUnlessAborted(await step(), signal);
 }

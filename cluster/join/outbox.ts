@@ -1,7 +1,7 @@
 import { ApiError } from 'course/kit';
 import { backOffMs } from './back-off.ts';
 import { NoConsentError } from './fence.ts';
-import type { FencedClient } from './fenced-client.ts';
+import type { FilteredClient } from './fenced-client.ts';
 import { says } from './wording.ts';
 
 /** An event or a condition of a Pod, as a call for the fence. */
@@ -25,13 +25,13 @@ const lasting = [400, 401, 403, 404, 422];
 
 /** Writes events and conditions. It tries again if that can help, and tells what it gives up. */
 export class Outbox {
-  readonly #client: Pick<FencedClient, 'call'>;
+  readonly #client: Pick<FilteredClient, 'call'>;
   readonly #print: (text: string) => void;
   readonly #now: () => number;
   /** A newer report about a Pod takes the place of the one that waits. */
   readonly #waiting = new Map<string, Waiting>();
 
-  constructor(client: Pick<FencedClient, 'call'>, print: (text: string) => void, now = Date.now) {
+  constructor(client: Pick<FilteredClient, 'call'>, print: (text: string) => void, now = Date.now) {
     this.#client = client;
     this.#print = print;
     this.#now = now;

@@ -1,7 +1,7 @@
 import type { Change } from '../kubernetes/joined/turn.ts';
-import { backOffMs, rest } from './back-off.ts';
+import { backOffMs, sleepUnlessAborted } from './back-off.ts';
 import { NoConsentError } from './fence.ts';
-import type { FencedClient } from './fenced-client.ts';
+import type { FilteredClient } from './fenced-client.ts';
 import type { Mirror } from './mirror.ts';
 import { says } from './wording.ts';
 
@@ -11,12 +11,12 @@ const resources = ['nodes', 'pods'] as const;
 export class Reflector {
   /** Whether the mirror can be trusted at present. */
   isCurrent = false;
-  readonly #client: FencedClient;
+  readonly #client: FilteredClient;
   readonly #mirror: Mirror;
   readonly #print: (text: string) => void;
   #failures = 0;
 
-  constructor(client: FencedClient, mirror: Mirror, print: (text: string) => void) {
+  constructor(client: FilteredClient, mirror: Mirror, print: (text: string) => void) {
     this.#client = client;
     this.#mirror = mirror;
     this.#print = print;
@@ -31,7 +31,7 @@ export class Reflector {
         if (error instanceof NoConsentError) throw error;
         if (!signal.aborted) this.#print(says.away(error as Error, backOffMs(++this.#failures)));
       }
-      await rest(backOffMs(this.#failures), signal);
+      await sleepUnlessAborted(backOffMs(this.#failures), signal);
     }
   }
 

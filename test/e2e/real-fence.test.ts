@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type ApiRequest, Fence, NoConsentError } from '../../cluster/join/fence.ts';
+import { type ApiRequest, NoConsentError, RequestFilter } from '../../cluster/join/fence.ts';
 import { callsAbout } from '../../cluster/join/testing/scheduler-calls.ts';
 import { findMissingProgram, KubeApiserver } from '../oracle/kube-apiserver.ts';
 import type { Server } from '../oracle/server.ts';
@@ -26,7 +26,7 @@ describe.skipIf(missing)('the requests of the fence, on a real apiserver', () =>
 
   const create = (path: string, body: object) => send({ method: 'POST', path, body });
   const remove = (url: string) => server.send({ method: 'DELETE', url, headers: {}, body: '' });
-  const fence = new Fence({ namespace: 'course', read, now: Date.now });
+  const fence = new RequestFilter({ namespace: 'course', read, now: Date.now });
   const pass = async (call: unknown) => send(await fence.admit(call));
 
   async function createPod(name: string) {

@@ -8,28 +8,38 @@ import { createPodCheck } from '../engine/workload-pods.ts';
 type Resources = NonNullable<Container['resources']>;
 type Size = Partial<Record<'millis' | 'bytes', number>>;
 
-const mebi = 2 ** 20;
+const mebibyte = 2 ** 20;
 const numberOf = (quantity: string | number = 0) => Number(toNanoValue(quantity));
 const millisOf = ({ resources }: Container) => numberOf(resources?.requests?.cpu) / 1e6;
 const bytesOf = ({ resources }: Container) => Math.round(numberOf(resources?.limits?.memory) / 1e9);
 
-/** It names all values, so that no default counts, and is as small as the LimitRanges allow in what it is not asked for. */
+/**
+ * Builds a container's resources with every value set, so that no default applies. Unspecified
+ * values are the minimum that the LimitRanges allow.
+ */
 async function sizeContainer(cluster: GoalCluster, { millis, bytes }: Size): Promise<Resources> {
   const limits = (await cluster.list('limitranges')).flatMap(({ spec }) => spec?.limits ?? []);
-  const leastOf = (resource: string) =>
+  const minOf = (resource: string) =>
     Math.max(0, ...limits.map(({ min }) => numberOf(min?.[resource])));
-  const cpu = `${millis ?? Math.max(1, leastOf('cpu') / 1e6)}m`;
-  const least = Math.max(mebi, Math.round(leastOf('memory') / 1e9));
-  return { requests: { cpu, memory: `${least}` }, limits: { cpu, memory: `${bytes ?? least}` } };
+  const cpu = `${millis ?? Math.max(1, minOf('cpu') / 1e6)}m`;
+  const minBytes = Math.max(mebibyte, Math.round(minOf('memory') / 1e9));
+  return {
+    requests: { cpu, memory: `${minBytes}` },
+    limits: { cpu, memory: `${bytes ?? minBytes}` },
+  };
 }
 
-/** The Pod as admission leaves it, or why it is refused. Nothing is stored. */
-function tryPod(
+/** Dry-runs a Pod. Returns it as admission mutated it, or the rejection message. */
+function dryRunPod(
   cluster: GoalCluster,
-  all: readonly Resources[],
+  containerResources: readonly Resources[],
   activeDeadlineSeconds?: number,
 ): Promise<Pod | string> {
-  const containers = all.map((resources, at) => ({ name: `c${at}`, image: 'web:1', resources }));
+  const containers = containerResources.map((resources, index) => ({
+    name: `c${index}`,
+    image: 'web:1',
+    resources,
+  }));
   const body = {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -43,81 +53,89 @@ function tryPod(
   );
 }
 
-function tellWrongValues(who: string, { spec }: Pod): string | undefined {
-  const problem = spec?.containers.find(
-    (each) => millisOf(each) !== 100 || bytesOf(each) !== 128 * mebi,
+function checkDefaultValues(prefix: string, { spec }: Pod): string | undefined {
+  const mismatched = spec?.containers.find(
+    (each) => millisOf(each) !== 100 || bytesOf(each) !== 128 * mebibyte,
   );
-  if (!problem) return undefined;
-  const { requests, limits } = problem.resources ?? {};
+  if (!mismatched) return undefined;
+  const { requests, limits } = mismatched.resources ?? {};
   const cpu = requests?.cpu ? `a CPU request of ${requests.cpu}` : 'no CPU request';
   const memory = limits?.memory ? `a memory limit of ${limits.memory}` : 'no memory limit';
-  return `${who} ${cpu} and ${memory}.`;
+  return `${prefix} ${cpu} and ${memory}.`;
 }
 
 const checkDefaults: GoalRules['check'] = async (cluster) => {
-  const pod = await tryPod(cluster, [{}]);
+  const pod = await dryRunPod(cluster, [{}]);
   if (typeof pod === 'string') return `A Pod that specifies no resources is rejected: ${pod}`;
-  return tellWrongValues('A container that specifies no resources gets', pod);
+  return checkDefaultValues('A container that specifies no resources gets', pod);
 };
 
-const checkLargest: GoalRules['check'] = async (cluster) => {
-  // A full quota says nothing about a single container.
-  const findRefusal = async (bytes: number) => {
-    const answer = await tryPod(cluster, [await sizeContainer(cluster, { bytes })]);
-    return typeof answer === 'string' && !answer.includes('exceeded quota') && answer;
+const checkMaxMemory: GoalRules['check'] = async (cluster) => {
+  // Ignore quota errors, which say nothing about per-container limits.
+  const findRejection = async (bytes: number) => {
+    const result = await dryRunPod(cluster, [await sizeContainer(cluster, { bytes })]);
+    return typeof result === 'string' && !result.includes('exceeded quota') && result;
   };
-  const refusal = await findRefusal(512 * mebi);
-  if (refusal) return `A container with a memory limit of 512Mi is rejected: ${refusal}`;
-  if (await findRefusal(513 * mebi)) return undefined;
+  const rejection = await findRejection(512 * mebibyte);
+  if (rejection) return `A container with a memory limit of 512Mi is rejected: ${rejection}`;
+  if (await findRejection(513 * mebibyte)) return undefined;
   return 'No per-container rule rejects a memory limit of 513Mi.';
 };
 
-/** Sends one Pod that fills what the namespace has left, and one that is a step larger. */
-function checkSum(
-  what: string,
+/**
+ * Creates a check that dry-runs two Pods: one that exactly fills the remaining quota, and one
+ * that's `step` larger.
+ */
+function createQuotaCheck(
+  description: string,
   [total, step]: readonly [number, number],
   amountOf: (container: Container) => number,
   unit: keyof Size,
 ): GoalRules['check'] {
   return async (cluster) => {
-    const left = (await cluster.list('pods'))
+    const remaining = (await cluster.list('pods'))
       .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
       .flatMap(({ spec }) => spec?.containers ?? [])
       .reduce((rest, container) => rest - amountOf(container), total);
-    if (left <= 0)
-      return `The Pods already add up to ${what} or more, so the check can't test another Pod.`;
-    const fill = (sum: number) =>
-      Promise.all(spread(sum).map((part) => sizeContainer(cluster, { [unit]: part })));
-    const fitting = await tryPod(cluster, await fill(left));
+    if (remaining <= 0)
+      return `The Pods already add up to ${description} or more, so the check can't test another Pod.`;
+    const buildResources = (sum: number) =>
+      Promise.all(splitInThree(sum).map((part) => sizeContainer(cluster, { [unit]: part })));
+    const fitting = await dryRunPod(cluster, await buildResources(remaining));
     if (typeof fitting === 'string')
-      return `A Pod that brings the total to ${what} is rejected: ${fitting}`;
-    // The scope of a quota can leave out the Pods that have a deadline.
+      return `A Pod that brings the total to ${description} is rejected: ${fitting}`;
+    // A quota's scope may exclude Pods that have a deadline, so try both.
     for (const deadline of [undefined, 60]) {
-      const over = await tryPod(cluster, await fill(left + step), deadline);
+      const over = await dryRunPod(cluster, await buildResources(remaining + step), deadline);
       if (typeof over !== 'string' || !over.includes('exceeded quota'))
-        return `No quota rejects a Pod${deadline ? ' with a deadline' : ''} that brings the total above ${what}.`;
+        return `No quota rejects a Pod${deadline ? ' with a deadline' : ''} that brings the total above ${description}.`;
     }
     return undefined;
   };
 }
 
-/** In three containers, because a single one can have a maximum. */
-function spread(sum: number): number[] {
+/** Splits an amount across three containers, in case there's a per-container maximum. */
+function splitInThree(sum: number): number[] {
   const third = Math.floor(sum / 3);
   return [third, third, sum - 2 * third];
 }
 
 export const check = checkRequirements({
   'Give containers default resources': checkDefaults,
-  'Reject containers with a memory limit above 512Mi': checkLargest,
-  'Cap total CPU requests at 1 CPU': checkSum('1 CPU of requests', [1000, 1], millisOf, 'millis'),
-  'Cap total memory limits at 1Gi': checkSum(
+  'Reject containers with a memory limit above 512Mi': checkMaxMemory,
+  'Cap total CPU requests at 1 CPU': createQuotaCheck(
+    '1 CPU of requests',
+    [1000, 1],
+    millisOf,
+    'millis',
+  ),
+  'Cap total memory limits at 1Gi': createQuotaCheck(
     '1Gi of memory limits',
-    [1024 * mebi, mebi],
+    [1024 * mebibyte, mebibyte],
     bytesOf,
     'bytes',
   ),
   'Run `classroom` with the defaults': createPodCheck('classroom', 1, async (pod) =>
-    tellWrongValues('The `classroom` Pod has', pod),
+    checkDefaultValues('The `classroom` Pod has', pod),
   ),
 });

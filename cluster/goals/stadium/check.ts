@@ -6,16 +6,19 @@ import { toNanoValue } from '../engine/quantities.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 import { listOwnedPods } from '../engine/workload-pods.ts';
 
-const [fewest, most, windowSeconds] = [1, 3, 60];
+const [expectedMin, expectedMax, windowSeconds] = [1, 3, 60];
 
-function checkScaler(
-  look: (scaler: HorizontalPodAutoscaler, cluster: GoalCluster) => Promise<string | undefined>,
+function createAutoscalerCheck(
+  checkAutoscaler: (
+    autoscaler: HorizontalPodAutoscaler,
+    cluster: GoalCluster,
+  ) => Promise<string | undefined>,
 ): GoalRules['check'] {
   return async (cluster) => {
-    const scaler = await cluster.get('horizontalpodautoscalers', 'stadium');
-    if (!scaler) return 'There is no HorizontalPodAutoscaler `stadium`.';
-    const { kind, name } = scaler.spec?.scaleTargetRef ?? {};
-    if (kind === 'Deployment' && name === 'stadium') return look(scaler, cluster);
+    const autoscaler = await cluster.get('horizontalpodautoscalers', 'stadium');
+    if (!autoscaler) return 'There is no HorizontalPodAutoscaler `stadium`.';
+    const { kind, name } = autoscaler.spec?.scaleTargetRef ?? {};
+    if (kind === 'Deployment' && name === 'stadium') return checkAutoscaler(autoscaler, cluster);
     return `The autoscaler scales the ${kind} \`${name}\` instead of the Deployment \`stadium\`.`;
   };
 }
@@ -23,29 +26,32 @@ function checkScaler(
 const checkRequest: GoalRules['check'] = async (cluster) => {
   const pods = await listOwnedPods(cluster, await cluster.get('deployments', 'stadium'));
   if (pods.length === 0) return 'No Pod belongs to a Deployment `stadium`.';
-  const areRight = pods.every(({ spec }) => {
+  const allMatch = pods.every(({ spec }) => {
     const gate = spec?.containers.find(({ name }) => name === 'gate');
     return toNanoValue(gate?.resources?.requests?.cpu) === toNanoValue('20m');
   });
-  return areRight ? undefined : "In one of the `stadium` Pods, `gate` doesn't request 20m of CPU.";
+  return allMatch ? undefined : "In one of the `stadium` Pods, `gate` doesn't request 20m of CPU.";
 };
 
-async function tellWrongAim({ spec }: HorizontalPodAutoscaler): Promise<string | undefined> {
+async function checkTarget({ spec }: HorizontalPodAutoscaler): Promise<string | undefined> {
   const { minReplicas = 1, maxReplicas, metrics = [] } = spec ?? {};
-  if (minReplicas !== fewest || maxReplicas !== most)
+  if (minReplicas !== expectedMin || maxReplicas !== expectedMax)
     return `The autoscaler keeps between ${minReplicas} and ${maxReplicas} Pods.`;
-  const aimsAtHalf = metrics.map(({ resource, containerResource }) => {
+  const targetsHalf = metrics.map(({ resource, containerResource }) => {
     const { name, target } = resource ?? containerResource ?? {};
     const isHalf =
       target?.averageUtilization === 50 || toNanoValue(target?.averageValue) === toNanoValue('10m');
     return name === 'cpu' && isHalf;
   });
-  if (!aimsAtHalf.includes(true)) return "The autoscaler doesn't target 50% of the CPU request.";
-  return aimsAtHalf.includes(false) ? 'The autoscaler also has another target.' : undefined;
+  if (!targetsHalf.includes(true)) return "The autoscaler doesn't target 50% of the CPU request.";
+  return targetsHalf.includes(false) ? 'The autoscaler also has another target.' : undefined;
 }
 
-/** Pods that were added by hand do not count: the autoscaler's own measurement must ask for them. */
-async function tellUngrown(
+/**
+ * Checks that the autoscaler's own metrics call for the maximum. Pods added by scaling manually
+ * don't count.
+ */
+async function checkScaledUp(
   { status }: HorizontalPodAutoscaler,
   cluster: GoalCluster,
 ): Promise<string | undefined> {
@@ -58,20 +64,20 @@ async function tellUngrown(
     return "The autoscaler doesn't know the load. It checks every 15 seconds.";
   const isNeeded = toNanoValue(used) * BigInt(status?.currentReplicas ?? 1) > toNanoValue('20m');
   const { spec } = (await cluster.get('deployments', 'stadium')) ?? {};
-  if (!isNeeded || status?.desiredReplicas !== most || spec?.replicas !== most)
-    return `The load hasn't made the autoscaler scale to ${most} Pods. It checks every 15 seconds.`;
-  return checkReplicas(cluster, 'stadium', most);
+  if (!isNeeded || status?.desiredReplicas !== expectedMax || spec?.replicas !== expectedMax)
+    return `The load hasn't made the autoscaler scale to ${expectedMax} Pods. It checks every 15 seconds.`;
+  return checkReplicas(cluster, 'stadium', expectedMax);
 }
 
 export const check = checkRequirements({
   'Request 20m of CPU for each gate': checkRequest,
-  'Autoscale from 1 to 3 Pods at 50% of the request': checkScaler(tellWrongAim),
-  'Wait 60 seconds before scaling down': checkScaler(async ({ spec }) => {
+  'Autoscale from 1 to 3 Pods at 50% of the request': createAutoscalerCheck(checkTarget),
+  'Wait 60 seconds before scaling down': createAutoscalerCheck(async ({ spec }) => {
     const { stabilizationWindowSeconds: seconds = 300, selectPolicy } =
       spec?.behavior?.scaleDown ?? {};
     if (selectPolicy === 'Disabled') return 'The autoscaler would never remove a Pod.';
     if (seconds === windowSeconds) return undefined;
     return `The autoscaler would wait ${seconds} seconds before removing Pods.`;
   }),
-  'Let the load scale it to 3 ready Pods': checkScaler(tellUngrown),
+  'Let the load scale it to 3 ready Pods': createAutoscalerCheck(checkScaledUp),
 });

@@ -6,18 +6,21 @@ import { checkRequirements } from '../engine/requirements.ts';
 import { cacheTrial } from '../engine/trials/cache-trial.ts';
 import { runConfined } from '../engine/trials/container-exec.ts';
 
-/** A container, with what it has said of itself: `user=1000`, and `writes=/tmp` for each folder where it can. */
-interface Seen {
+/**
+ * A container and the properties that `script` printed in it: `user=1000`, and `writes=/tmp` for
+ * each writable directory.
+ */
+interface InspectedContainer {
   readonly pod: Stored<Pod>;
   readonly container: Container;
-  readonly facts: readonly string[];
+  readonly properties: readonly string[];
 }
 
 const script =
   'echo "user=$(id -u)"; for at in / /tmp /canvas; do [ -w $at ] && echo "writes=$at"; done; :';
 
-const ofEach =
-  (tell: (seen: Seen) => string | false): GoalRules['check'] =>
+const checkEachContainer =
+  (findViolation: (inspected: InspectedContainer) => string | false): GoalRules['check'] =>
   async (cluster) => {
     const problem = await checkAppsRunning(cluster, 'studio');
     if (problem) return problem;
@@ -26,44 +29,55 @@ const ofEach =
         ...(pod.spec?.containers ?? []),
         ...(pod.spec?.initContainers ?? []),
       ]) {
-        const facts =
-          readEnded(pod, container) ?? (await askContainer(cluster, pod, container.name));
-        const fault = facts ? tell({ pod, container, facts }) : "can't run a shell right now";
-        if (fault) return `The container \`${container.name}\` ${fault}.`;
+        const properties =
+          inferFromSpec(pod, container) ?? (await inspectContainer(cluster, pod, container.name));
+        const violation = properties
+          ? findViolation({ pod, container, properties })
+          : "can't run a shell right now";
+        if (violation) return `The container \`${container.name}\` ${violation}.`;
       }
     return undefined;
   };
 
-/** A helper beside the painter needs no place to write. */
-const cannotWrite = ({ pod, container, facts }: Seen, path: string) => {
-  const all = pod.spec?.containers ?? [];
-  const painter = all.find(({ name }) => name === 'painter') ?? all[0];
-  return container === painter && !facts.includes(`writes=${path}`) && `can't write to \`${path}\``;
+/** Only the `painter` container needs writable directories. Sidecars don't. */
+const checkWritable = ({ pod, container, properties }: InspectedContainer, path: string) => {
+  const containers = pod.spec?.containers ?? [];
+  const painter = containers.find(({ name }) => name === 'painter') ?? containers[0];
+  return (
+    container === painter && !properties.includes(`writes=${path}`) && `can't write to \`${path}\``
+  );
 };
 
 export const check = checkRequirements({
-  'Run every container as user 1000': ofEach(
-    ({ facts }) => facts[0] !== 'user=1000' && `runs as ${facts[0]?.replace('=', ' ')}`,
+  'Run every container as user 1000': checkEachContainer(
+    ({ properties }) =>
+      properties[0] !== 'user=1000' && `runs as ${properties[0]?.replace('=', ' ')}`,
   ),
-  // With one group for each container, `runAsGroup` looks the same from inside. In a real cluster, it leaves the volumes to root.
-  'Make group 2000 own the volumes': ofEach((seen) =>
-    seen.pod.spec?.securityContext?.fsGroup === 2000
-      ? cannotWrite(seen, '/canvas')
+  // Check the spec, because containers here have a single group, so `runAsGroup` looks the same
+  // from inside. In a real cluster, it would leave the volumes owned by root.
+  'Make group 2000 own the volumes': checkEachContainer((inspected) =>
+    inspected.pod.spec?.securityContext?.fsGroup === 2000
+      ? checkWritable(inspected, '/canvas')
       : "is in a Pod that doesn't assign its volumes to group 2000",
   ),
-  'Make the root filesystem read-only': ofEach(
-    ({ facts }) => facts.includes('writes=/') && 'can write to its root filesystem',
+  'Make the root filesystem read-only': checkEachContainer(
+    ({ properties }) => properties.includes('writes=/') && 'can write to its root filesystem',
   ),
-  'Prevent privilege escalation': ofEach(
+  'Prevent privilege escalation': checkEachContainer(
     ({ container }) =>
       container.securityContext?.allowPrivilegeEscalation !== false &&
       'is allowed to gain more privileges',
   ),
-  'Keep `/tmp` writable for the painter': ofEach((seen) => cannotWrite(seen, '/tmp')),
+  'Keep `/tmp` writable for the painter': checkEachContainer((inspected) =>
+    checkWritable(inspected, '/tmp'),
+  ),
 });
 
-/** An init container that has ended cannot answer, so its fields do. Undefined for each other container. */
-function readEnded({ spec }: Pod, container: Container): string[] | undefined {
+/**
+ * Derives the properties of a finished init container from its spec, because it can't run the
+ * script. Returns undefined for any other container.
+ */
+function inferFromSpec({ spec }: Pod, container: Container): string[] | undefined {
   if (!spec?.initContainers?.includes(container) || container.restartPolicy === 'Always')
     return undefined;
   const { runAsUser = spec.securityContext?.runAsUser, readOnlyRootFilesystem } =
@@ -74,14 +88,14 @@ function readEnded({ spec }: Pod, container: Container): string[] | undefined {
   ];
 }
 
-function askContainer(
+function inspectContainer(
   cluster: GoalCluster,
   pod: Stored<Pod>,
   container: string,
 ): Promise<string[] | undefined> {
   return cacheTrial(cluster, [pod.metadata.uid, container], async () => {
-    const what = "a container's privileges";
-    const { exitCode, output } = await runConfined(cluster, { pod, container }, script, what);
+    const subject = "a container's privileges";
+    const { exitCode, output } = await runConfined(cluster, { pod, container }, script, subject);
     return exitCode === 0 ? output.split('\n') : undefined;
   });
 }

@@ -7,8 +7,8 @@ import { checkRequirements } from '../engine/requirements.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
 const name = 'wedding-fitting';
-/** Kustomize writes its hashes with these signs. */
-const generated = /^wedding-cloth-[24-9bcdfghkmt]{10}$/;
+/** Kustomize's hash suffixes use only these characters. */
+const generatedNamePattern = /^wedding-cloth-[24-9bcdfghkmt]{10}$/;
 
 export const check = checkRequirements({
   'Build `wedding-fitting` from the base with an overlay': async (cluster) => {
@@ -22,7 +22,8 @@ export const check = checkRequirements({
   'Give it 2 Pods running `web:2`': async (cluster) => {
     const problem = await checkDeployment(cluster, name, { replicas: 2, image: 'web:2' });
     if (problem) return problem;
-    const { replicas, template } = readApplied(await cluster.get('deployments', name))?.spec ?? {};
+    const { replicas, template } =
+      readLastApplied(await cluster.get('deployments', name))?.spec ?? {};
     if (
       replicas === 2 &&
       template?.spec?.containers.some(({ image }) => `/${image}`.endsWith('/web:2'))
@@ -31,46 +32,49 @@ export const check = checkRequirements({
     return "The overlay you applied doesn't specify 2 Pods with `web:2`.";
   },
   'Set `CLOTH=silk` in the generated ConfigMap': async (cluster) => {
-    const problem = await tellWrongCloth(cluster, name, 'silk');
+    const problem = await checkEnvVars(cluster, name, 'silk');
     if (problem) return problem;
     const [pod] = await listReadyPods(cluster, name);
     const used = (pod?.spec?.containers ?? [])
       .flatMap(({ envFrom = [] }) => envFrom)
       .map(({ configMapRef }) => configMapRef?.name ?? '')
-      .find((each) => generated.test(each));
-    const map = used ? readApplied(await cluster.get('configmaps', used)) : undefined;
-    if (!map)
+      .find((each) => generatedNamePattern.test(each));
+    const configMap = used ? readLastApplied(await cluster.get('configmaps', used)) : undefined;
+    if (!configMap)
       return "The silk doesn't come from a ConfigMap `wedding-cloth` with a hash in its name.";
-    if (map.data?.CLOTH === 'silk') return undefined;
+    if (configMap.data?.CLOTH === 'silk') return undefined;
     return `The overlay generated \`${used}\` without \`CLOTH=silk\`.`;
   },
   'Make the Service select them by `line=wedding`': async (cluster) => {
-    const stray = await checkServiceRouting(cluster, name, 8080, name);
-    if (stray || (await cluster.get('services', name))?.spec?.selector?.line === 'wedding')
-      return stray;
+    const routingProblem = await checkServiceRouting(cluster, name, 8080, name);
+    if (routingProblem || (await cluster.get('services', name))?.spec?.selector?.line === 'wedding')
+      return routingProblem;
     return `The Service \`${name}\` doesn't select by \`line=wedding\`.`;
   },
   'Leave `fitting` unchanged': async (cluster) =>
     (await checkDeployment(cluster, 'fitting', { replicas: 1, image: 'web:1' })) ??
-    (await tellWrongCloth(cluster, 'fitting', 'wool')) ??
+    (await checkEnvVars(cluster, 'fitting', 'wool')) ??
     checkServiceRouting(cluster, 'fitting', 8080, 'fitting'),
 });
 
-async function tellWrongCloth(
+async function checkEnvVars(
   cluster: GoalCluster,
   deployment: string,
   cloth: string,
 ): Promise<string | undefined> {
   const pods = await listReadyPods(cluster, deployment);
   for (const pod of pods)
-    for (const [variable, wanted] of Object.entries({ CLOTH: cloth, BUTTONS: 'horn' }))
-      if ((await readEnvVar(cluster, pod, variable)) !== wanted)
-        return `The Pod \`${pod.metadata.name}\` doesn't have \`${variable}=${wanted}\`.`;
+    for (const [variable, expected] of Object.entries({ CLOTH: cloth, BUTTONS: 'horn' }))
+      if ((await readEnvVar(cluster, pod, variable)) !== expected)
+        return `The Pod \`${pod.metadata.name}\` doesn't have \`${variable}=${expected}\`.`;
   return pods.length > 0 ? undefined : `No Pod of \`${deployment}\` is ready.`;
 }
 
-/** The object as the overlay has it, without later changes by hand. Only a plain `kubectl apply` notes this. */
-function readApplied<T extends Pick<Stored, 'metadata'>>(object: T | undefined): T | undefined {
+/**
+ * Returns the object as it was last applied, without later manual edits. Only client-side
+ * `kubectl apply` records this.
+ */
+function readLastApplied<T extends Pick<Stored, 'metadata'>>(object: T | undefined): T | undefined {
   const text = object?.metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'];
   return text ? JSON.parse(text) : object;
 }

@@ -1,6 +1,6 @@
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-const allowNames =
+const allowDns =
   (...protocols: readonly ('TCP' | 'UDP')[]): GoalAttempt =>
   (cluster) =>
     cluster.create('networkpolicies', {
@@ -19,7 +19,7 @@ const allowNames =
       },
     });
 
-export const solution = allowNames('UDP', 'TCP');
+export const solution = allowDns('UDP', 'TCP');
 
-/** A port without a protocol is TCP, but names are looked up over UDP. */
-export const nearMiss = allowNames('TCP');
+/** A port without a protocol defaults to TCP, but DNS lookups use UDP. */
+export const nearMiss = allowDns('TCP');

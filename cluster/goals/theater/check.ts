@@ -5,7 +5,7 @@ import { readPodSpec } from '../engine/pod-template.ts';
 import { fetchPage } from '../engine/trials/app-checks.ts';
 import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
-/** The new version comes when the old one is complete. */
+/** Waits for the first rollout to finish, then rolls out a broken image. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.waitFor(async () => !(await checkReplicas(cluster, 'theater', 3)));
   await cluster.patch('deployments', 'theater', {
@@ -17,10 +17,10 @@ export const check: GoalRules['check'] = async (cluster) => {
   const spec = await readPodSpec(cluster, 'theater');
   if (spec && !spec.containers.some(isFirstVersion))
     return "The Deployment `theater` isn't set to version 1.";
-  return checkDeploymentPods(cluster, 'theater', 3, showsFirstVersion);
+  return checkDeploymentPods(cluster, 'theater', 3, checkServesFirstVersion);
 };
 
-const showsFirstVersion: PodCheck = async (pod, cluster) =>
+const checkServesFirstVersion: PodCheck = async (pod, cluster) =>
   isFirstVersion((await fetchPage(cluster, pod))?.server)
     ? undefined
     : `The Pod \`${pod.metadata.name}\` isn't showing version 1.`;

@@ -1,13 +1,13 @@
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-const show =
+const setImage =
   (image: string): GoalAttempt =>
   (cluster) =>
     cluster.patch('deployments', 'theater', {
       spec: { template: { spec: { containers: [{ name: 'stage', image }] } } },
     });
 
-export const solution = show('web:1');
+export const solution = setImage('web:1');
 
-/** A version that works, but not the one that people want back. */
-export const nearMiss = show('web:2');
+/** This version works, but the task asks for a rollback to version 1. */
+export const nearMiss = setImage('web:2');

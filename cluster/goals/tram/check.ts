@@ -17,11 +17,11 @@ export const check: GoalRules['check'] = async (cluster) => {
   for (const [app, paths] of Object.entries(pages)) {
     const pods = await listReadyPods(cluster, app);
     for (const path of paths) {
-      const to = await cluster.queryComponent<RouteResult>({
+      const route = await cluster.queryComponent<RouteResult>({
         to: 'ingress router',
         about: { host, path },
       });
-      if ('status' in to || !(await canReachTarget(cluster, hostClient.ip, to, pods)))
+      if ('status' in route || !(await canReachTarget(cluster, hostClient.ip, route, pods)))
         return `A request for \`${host}${path}\` gets no response from \`${app}\`.`;
     }
   }

@@ -6,19 +6,19 @@ const rule = (path: string, pathType: string, name: string) => ({
   backend: { service: { name, port: { number: 8080 } } },
 });
 
-const setLines =
-  (...lines: readonly object[]): GoalAttempt =>
+const setTimetableRules =
+  (...rules: readonly object[]): GoalAttempt =>
   (cluster) => {
-    const paths = [...lines, rule('/tickets', 'Prefix', 'tickets')];
+    const paths = [...rules, rule('/tickets', 'Prefix', 'tickets')];
     return cluster.patch('ingresses', 'tram', {
       spec: { rules: [{ host: 'tram.localhost', http: { paths } }] },
     });
   };
 
-export const solution = setLines(rule('/lines', 'Prefix', 'timetable'));
+export const solution = setTimetableRules(rule('/lines', 'Prefix', 'timetable'));
 
-/** Only the line of the example gets its page. */
-export const nearMiss = setLines(
+/** Only routes the exact path from the task's example. */
+export const nearMiss = setTimetableRules(
   rule('/lines', 'Exact', 'timetable'),
   rule('/lines/4', 'Exact', 'timetable'),
 );

@@ -6,7 +6,10 @@ import type { GoalCluster } from '../engine/goal-cluster.ts';
 
 const name = 'warehouse';
 
-/** Only the scope keeps it away from nodes and other objects without a namespace. The selector does not. */
+/**
+ * `scope` is what exempts nodes and other cluster-scoped objects from the webhook. The namespace
+ * selector doesn't.
+ */
 const inspector: Webhook = {
   name: 'inspector.warehouse.example',
   admissionReviewVersions: ['v1'],
@@ -25,13 +28,13 @@ const inspector: Webhook = {
   ],
 };
 
-/** The Pods go when the webhook is there, as if their nodes were replaced. */
+/** Installs the webhook and then deletes the Pods, as if their nodes had been replaced. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.waitFor(async () => !(await checkReplicas(cluster, name, 2)));
   await cluster.patch('validatingwebhookconfigurations', 'warehouse-inspector', {
     webhooks: [inspector],
   });
-  await cluster.waitFor(async () => Boolean(await findRefusal(cluster, 'configmaps')));
+  await cluster.waitFor(async () => Boolean(await findRejection(cluster, 'configmaps')));
   for (const { metadata } of await cluster.list('pods'))
     await cluster.delete('pods', metadata.name);
   await cluster.waitFor(async () => (await cluster.list('pods')).length === 0);
@@ -41,23 +44,26 @@ const defaultBackend = { service: { name, port: { number: 80 } } };
 const inspected = { services: { ports: [{ port: 80 }] }, ingresses: { defaultBackend } };
 
 export const check: GoalRules['check'] = async (cluster) => {
-  if (await findRefusal(cluster, 'configmaps')) return 'The warehouse rejects new ConfigMaps.';
+  if (await findRejection(cluster, 'configmaps')) return 'The warehouse rejects new ConfigMaps.';
   for (const resource of ['services', 'ingresses'] as const) {
     const { kind } = apiResources[resource];
-    const refusal = await findRefusal(cluster, resource, inspected[resource]);
-    if (!refusal) return `A new ${kind} is accepted without an inspection.`;
-    if (!refusal.includes('webhook'))
+    const rejection = await findRejection(cluster, resource, inspected[resource]);
+    if (!rejection) return `A new ${kind} is accepted without an inspection.`;
+    if (!rejection.includes('webhook'))
       return `A new ${kind} is rejected, but the inspector is never asked.`;
-    if (!(await findRefusal(cluster, resource, inspected[resource], { app: name })))
+    if (!(await findRejection(cluster, resource, inspected[resource], { app: name })))
       return `A new ${kind} with the label \`app=${name}\` is accepted without an inspection.`;
   }
-  if (await findRefusal(cluster, 'pods', { containers: [{ name: 'packer', image: 'web:1' }] }))
+  if (await findRejection(cluster, 'pods', { containers: [{ name: 'packer', image: 'web:1' }] }))
     return 'The warehouse rejects new Pods.';
   return checkReplicas(cluster, name, 2);
 };
 
-/** Why the apiserver would not create such an object. Nothing is stored. */
-function findRefusal(
+/**
+ * Dry-runs the creation of an object. Returns the apiserver's error message, or undefined if it's
+ * accepted.
+ */
+function findRejection(
   cluster: GoalCluster,
   resource: ResourceName,
   spec?: object,

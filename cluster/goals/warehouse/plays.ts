@@ -1,14 +1,14 @@
 import type { GoalAttempt } from '../engine/testing/goal-attempt.ts';
 
-const change =
-  (settings: object): GoalAttempt =>
+const patchWebhook =
+  (fields: object): GoalAttempt =>
   async (cluster) => {
     const [resource, name] = ['validatingwebhookconfigurations', 'warehouse-inspector'] as const;
     const { webhooks = [] } = (await cluster.get(resource, name)) ?? {};
-    await cluster.patch(resource, name, { webhooks: [{ ...webhooks[0], ...settings }] });
+    await cluster.patch(resource, name, { webhooks: [{ ...webhooks[0], ...fields }] });
   };
 
-export const solution = change({
+export const solution = patchWebhook({
   rules: [
     {
       operations: ['CREATE', 'UPDATE'],
@@ -19,5 +19,5 @@ export const solution = change({
   ],
 });
 
-/** The Pods come back, but everything else gets in, too. */
-export const nearMiss = change({ failurePolicy: 'Ignore' });
+/** The Pods come back, but everything else is admitted too. */
+export const nearMiss = patchWebhook({ failurePolicy: 'Ignore' });

@@ -7,22 +7,25 @@ import { checkPods, listReadyPods } from '../engine/workload-pods.ts';
 
 type Conditions = readonly { readonly type: string; readonly status: string }[];
 
-const silent = 'node-2';
-const unknown = {
+const stoppedNode = 'node-2';
+const unknownStatus = {
   status: 'Unknown',
   reason: 'NodeStatusUnknown',
   message: 'Kubelet stopped posting node status.',
 };
 
-/** The node lifecycle controller would notice the silence only after 50 seconds. This writes at once what it would write. */
+/**
+ * Stops the kubelet. The node lifecycle controller would take 50 seconds to notice, so this writes
+ * the resulting status right away.
+ */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
-  if (!(await cluster.waitFor(async () => (await tellMissingGuard(cluster)) === undefined)))
+  if (!(await cluster.waitFor(async () => (await checkGuardPods(cluster)) === undefined)))
     throw new Error("the Pods of guard didn't become ready");
-  await cluster.interfere({ do: 'stop-component', component: silent });
-  const node = await cluster.get('nodes', silent);
-  const conditions = node?.status?.conditions?.map((each) => ({ ...each, ...unknown }));
-  await setConditions(cluster, `nodes/${silent}`, conditions);
-  const pod = (await cluster.list('pods')).find(({ spec }) => spec?.nodeName === silent);
+  await cluster.interfere({ do: 'stop-component', component: stoppedNode });
+  const node = await cluster.get('nodes', stoppedNode);
+  const conditions = node?.status?.conditions?.map((each) => ({ ...each, ...unknownStatus }));
+  await setConditions(cluster, `nodes/${stoppedNode}`, conditions);
+  const pod = (await cluster.list('pods')).find(({ spec }) => spec?.nodeName === stoppedNode);
   const unready = pod?.status?.conditions?.map((each) =>
     each.type === 'Ready' ? { ...each, status: 'False' } : each,
   );
@@ -33,13 +36,13 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   );
 };
 
-/** Anybody can write a status, but only a kubelet can start a Pod. */
+/** Anyone can fake a status, so also require that a Pod really starts on the node. */
 export const check: GoalRules['check'] = async (cluster) =>
-  (await tellMissingGuard(cluster)) ??
+  (await checkGuardPods(cluster)) ??
   (await checkPods(cluster, await listReadyPods(cluster, 'guard', 'daemonsets'), servesPage)) ??
-  requirePodStarts(cluster, silent);
+  requirePodStarts(cluster, stoppedNode);
 
-async function tellMissingGuard(cluster: GoalCluster): Promise<string | undefined> {
+async function checkGuardPods(cluster: GoalCluster): Promise<string | undefined> {
   if (!(await cluster.get('daemonsets', 'guard'))) return 'There is no DaemonSet `guard`.';
   const guards = await listReadyPods(cluster, 'guard', 'daemonsets');
   for (const name of ['node-1', 'node-2']) {

@@ -14,24 +14,27 @@ import type { GoalRules } from '../engine/goal.ts';
 import { findContainerByCommand } from '../engine/trials/app-checks.ts';
 
 const name = 'sample';
-const minute = 60_000;
-const mostJobs = 3;
-const program = 'echo "The water is clean"';
+const minuteMs = 60_000;
+const maxJobs = 3;
+const expectedCommand = 'echo "The water is clean"';
 
-/** Makes the past: three Jobs have run, and the next one is due. */
+/** Fakes a history in which three Jobs have run and the next one is due. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const cronJob = (await cluster.get('cronjobs', name))!;
-  const last = Math.floor(parseTime(cronJob.metadata.creationTimestamp) / minute) - 1;
-  for (let ago = mostJobs - 1; ago >= 0; ago--)
+  const lastMinute = Math.floor(parseTime(cronJob.metadata.creationTimestamp) / minuteMs) - 1;
+  for (let minutesAgo = maxJobs - 1; minutesAgo >= 0; minutesAgo--)
     await cluster.create('jobs', {
-      metadata: { name: `${name}-${last - ago}`, ownerReferences: [newControllerRef(cronJob)] },
+      metadata: {
+        name: `${name}-${lastMinute - minutesAgo}`,
+        ownerReferences: [newControllerRef(cronJob)],
+      },
       spec: cronJob.spec!.jobTemplate.spec!,
     });
   await cluster.waitFor(async () => (await cluster.list('jobs')).every(isComplete));
   await cluster.request({
     method: 'PATCH',
     url: `${resourceUrl(apiResources.cronjobs, cluster.namespace, name)}/status`,
-    body: { status: { lastScheduleTime: formatTime(last * minute) } },
+    body: { status: { lastScheduleTime: formatTime(lastMinute * minuteMs) } },
   });
   await cluster.patch('cronjobs', name, { spec: { suspend: false } });
 };
@@ -40,13 +43,13 @@ export const check: GoalRules['check'] = async (cluster) => {
   const cronJob = await cluster.get('cronjobs', name);
   if (!cronJob?.spec) return `There is no CronJob \`${name}\`.`;
   const { suspend, schedule, jobTemplate } = cronJob.spec;
-  if (suspend || !isEachMinute(schedule))
+  if (suspend || !runsEveryMinute(schedule))
     return "The CronJob isn't set to start a Job every minute.";
-  if (!findContainerByCommand(jobTemplate.spec?.template ?? {}, program))
+  if (!findContainerByCommand(jobTemplate.spec?.template ?? {}, expectedCommand))
     return 'The Jobs no longer run the same program.';
   const isLimited = (await cluster.list('resourcequotas')).some(
     ({ spec }) =>
-      !spec?.scopes && !spec?.scopeSelector && Number(spec?.hard?.['count/jobs.batch']) <= mostJobs,
+      !spec?.scopes && !spec?.scopeSelector && Number(spec?.hard?.['count/jobs.batch']) <= maxJobs,
   );
   if (!isLimited) return 'The namespace can now hold more Jobs than the administrators allow.';
   if (cronJob.spec.successfulJobsHistoryLimit === 0 || ttlOf(jobTemplate) < 60)
@@ -54,17 +57,27 @@ export const check: GoalRules['check'] = async (cluster) => {
   const jobs = await cluster.list('jobs');
   if (!jobs.some((job) => isScheduled(job) && isComplete(job)))
     return "The CronJob hasn't completed a new Job.";
-  return countKept(cronJob, jobs) < mostJobs
+  return countRetainedJobs(cronJob, jobs) < maxJobs
     ? undefined
     : 'A new Job has run, but in a few minutes the Jobs will stop again.';
 };
 
-/** How many Jobs there are in the long run, at the moment when the next one is due. A trial would take minutes. */
-function countKept({ metadata, spec }: Stored<CronJob>, jobs: readonly Stored<Job>[]): number {
-  const lasting = jobs.filter((job) => ttlOf(job) === Infinity);
-  const own = lasting.filter((job) => controllerOf(job)?.uid === metadata.uid).length;
-  const passing = Math.ceil(ttlOf(spec!.jobTemplate) / 60) - 1;
-  return lasting.length - own + Math.min(spec!.successfulJobsHistoryLimit ?? 3, own + passing);
+/**
+ * Calculates how many Jobs will exist in the steady state when the next one is due. Waiting to see
+ * would take minutes.
+ */
+function countRetainedJobs(
+  { metadata, spec }: Stored<CronJob>,
+  jobs: readonly Stored<Job>[],
+): number {
+  const withoutTtl = jobs.filter((job) => ttlOf(job) === Infinity);
+  const ownedCount = withoutTtl.filter((job) => controllerOf(job)?.uid === metadata.uid).length;
+  const expiringCount = Math.ceil(ttlOf(spec!.jobTemplate) / 60) - 1;
+  return (
+    withoutTtl.length -
+    ownedCount +
+    Math.min(spec!.successfulJobsHistoryLimit ?? 3, ownedCount + expiringCount)
+  );
 }
 
 function ttlOf({ spec }: Pick<Job, 'spec'>): number {
@@ -79,8 +92,8 @@ function isScheduled({ metadata }: Job): boolean {
   return metadata?.annotations?.['batch.kubernetes.io/cronjob-scheduled-timestamp'] !== undefined;
 }
 
-/** Tries each minute of an hour, on days and at hours that differ. */
-function isEachMinute(schedule: string): boolean {
-  const times = Array.from({ length: 60 }, (_, at) => at * (8 * 24 * 60 + 61) * minute);
-  return times.every((time) => findNextTime(schedule, time, 'UTC') === time + minute);
+/** Tests every minute of the hour, each on a different day and at a different hour. */
+function runsEveryMinute(schedule: string): boolean {
+  const times = Array.from({ length: 60 }, (_, index) => index * (8 * 24 * 60 + 61) * minuteMs);
+  return times.every((time) => findNextTime(schedule, time, 'UTC') === time + minuteMs);
 }

@@ -7,22 +7,28 @@ import { withTrialPod } from '../engine/trials/trial-pod.ts';
 import { findMountAt } from '../engine/volume-claims.ts';
 import { listOwnedPods } from '../engine/workload-pods.ts';
 
-const wind = 'north-west, 90 km/h';
-const stormy = 'node-2';
-const storm = { key: 'course/storm', effect: 'NoSchedule' } as const;
+const windReading = 'north-west, 90 km/h';
+const taintedNode = 'node-2';
+const stormTaint = { key: 'course/storm', effect: 'NoSchedule' } as const;
 
-const isStorm = ({ key }: { readonly key: string }) => key === storm.key;
+const isStormTaint = ({ key }: { readonly key: string }) => key === stormTaint.key;
 const taintsOf = (node: Node | undefined) => node?.spec?.taints ?? [];
 
-async function setStorm(cluster: GoalCluster, storms: readonly object[]): Promise<void> {
-  const others = taintsOf(await cluster.get('nodes', stormy)).filter((each) => !isStorm(each));
-  const taints = [...others, ...storms];
-  await cluster.patch('nodes', stormy, { spec: { taints: taints.length > 0 ? taints : null } });
+async function setStormTaints(cluster: GoalCluster, stormTaints: readonly object[]): Promise<void> {
+  const others = taintsOf(await cluster.get('nodes', taintedNode)).filter(
+    (each) => !isStormTaint(each),
+  );
+  const taints = [...others, ...stormTaints];
+  await cluster.patch('nodes', taintedNode, {
+    spec: { taints: taints.length > 0 ? taints : null },
+  });
 }
 
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
-  const isThere = async () => Boolean(await cluster.get('nodes', stormy));
-  return (await cluster.waitFor(isThere, 20)) ? undefined : `the cluster has no node ${stormy}.`;
+  const nodeExists = async () => Boolean(await cluster.get('nodes', taintedNode));
+  return (await cluster.waitFor(nodeExists, 20))
+    ? undefined
+    : `the cluster has no node ${taintedNode}.`;
 };
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
@@ -32,22 +38,23 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     { name: 'logs', hostPath: { path: '/goals/weather', type: 'DirectoryOrCreate' } },
   ];
   const { exitCode } = await withTrialPod(cluster, { containers, volumes }, (pod) =>
-    runInContainer(cluster, { pod }, `echo '${wind}' > "$POD_FILES/logs/wind.log"`),
+    runInContainer(cluster, { pod }, `echo '${windReading}' > "$POD_FILES/logs/wind.log"`),
   );
   if (exitCode !== 0) throw new Error("a Pod can't write to its node's directory.");
-  await setStorm(cluster, [storm]);
+  await setStormTaints(cluster, [stormTaint]);
 };
 
-export const leave: GoalRules['leave'] = (cluster) => setStorm(cluster, []);
+export const leave: GoalRules['leave'] = (cluster) => setStormTaints(cluster, []);
 
 const checkNodes: GoalRules['check'] = async (cluster) => {
   const set = await cluster.get('daemonsets', 'sensor');
   if (!set) return 'There is no DaemonSet `sensor`.';
   const ready = (await listOwnedPods(cluster, set)).filter(isPodReady);
   const nodes = (await cluster.list('nodes')).map(({ metadata }) => metadata.name);
-  const bare = nodes.find((node) => !ready.some(({ spec }) => spec?.nodeName === node));
-  if (bare) return `There is no ready sensor on \`${bare}\`.`;
-  // A Pod that came while the taint was away keeps running.
+  const uncoveredNode = nodes.find((node) => !ready.some(({ spec }) => spec?.nodeName === node));
+  if (uncoveredNode) return `There is no ready sensor on \`${uncoveredNode}\`.`;
+  // A Pod that was scheduled while the taint was removed keeps running, so check the DaemonSet's
+  // status too.
   const { desiredNumberScheduled = 0, updatedNumberScheduled = 0 } = set.status ?? {};
   if (desiredNumberScheduled < nodes.length)
     return `The DaemonSet would start a new sensor on only ${desiredNumberScheduled} of ${nodes.length} nodes.`;
@@ -57,15 +64,15 @@ const checkNodes: GoalRules['check'] = async (cluster) => {
 };
 
 function checkSensors(
-  look: (pod: Stored<Pod>, cluster: GoalCluster) => Promise<string | undefined>,
+  checkSensor: (pod: Stored<Pod>, cluster: GoalCluster) => Promise<string | undefined>,
 ): GoalRules['check'] {
   return async (cluster) => {
     const pods = await listOwnedPods(cluster, await cluster.get('daemonsets', 'sensor'));
     const ready = pods.filter(isPodReady);
     if (ready.length === 0) return 'No sensor is ready.';
     for (const pod of ready) {
-      const lack = await look(pod, cluster);
-      if (lack) return `The sensor on \`${pod.spec?.nodeName}\` ${lack}.`;
+      const problem = await checkSensor(pod, cluster);
+      if (problem) return `The sensor on \`${pod.spec?.nodeName}\` ${problem}.`;
     }
     return undefined;
   };
@@ -74,16 +81,19 @@ function checkSensors(
 export const check = checkRequirements({
   'Run a ready sensor on every node': checkNodes,
   'Keep the taint on the node in the storm': async (cluster) => {
-    const taints = taintsOf(await cluster.get('nodes', stormy));
-    if (taints.some((each) => isStorm(each) && each.effect === storm.effect)) return undefined;
-    return `\`${stormy}\` no longer has the taint \`${storm.key}:${storm.effect}\`.`;
+    const taints = taintsOf(await cluster.get('nodes', taintedNode));
+    if (taints.some((each) => isStormTaint(each) && each.effect === stormTaint.effect))
+      return undefined;
+    return `\`${taintedNode}\` no longer has the taint \`${stormTaint.key}:${stormTaint.effect}\`.`;
   },
   "Let each sensor read its node's `wind.log`": checkSensors(async (pod, cluster) => {
     const mounted = findMountAt(pod, '/logs')?.name;
     if (!pod.spec?.volumes?.some(({ name, hostPath }) => name === mounted && hostPath))
       return "doesn't mount a directory from its node at `/logs`";
     const file = await readContainerFile(cluster, { pod }, '/logs/wind.log');
-    return file?.includes(wind) ? undefined : "can't find the wind reading in `/logs/wind.log`";
+    return file?.includes(windReading)
+      ? undefined
+      : "can't find the wind reading in `/logs/wind.log`";
   }),
   'Mount the directory read-only': checkSensors(async (pod) =>
     findMountAt(pod, '/logs')?.readOnly ? undefined : "doesn't mount `/logs` read-only",

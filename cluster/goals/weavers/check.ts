@@ -6,15 +6,15 @@ import { probeFailsInIsolation } from '../engine/trials/trial-pod.ts';
 import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 export const check: GoalRules['check'] = (cluster) =>
-  checkDeploymentPods(cluster, 'weavers', 1, sellsCloth);
+  checkDeploymentPods(cluster, 'weavers', 1, checkGeneratedPage);
 
-const sellsCloth: PodCheck = async (pod, cluster) => {
+const checkGeneratedPage: PodCheck = async (pod, cluster) => {
   const loom = pod.spec?.initContainers?.find(({ name }) => name === 'loom');
   if (!loom) return 'The container `loom` no longer runs before the shop opens.';
   const page = await fetchPage(cluster, pod, '/cloth.html');
   if (!page) return "The Pod is ready, but it doesn't serve the page `/cloth.html`.";
   const patterns = Object.values((await cluster.get('configmaps', 'patterns'))?.data ?? {});
-  if (!getsPatterns(loom, pod.spec!) || !patterns.some((text) => page.body.includes(text.trim())))
+  if (!usesPatterns(loom, pod.spec!) || !patterns.some((text) => page.body.includes(text.trim())))
     return "The loom doesn't generate the page from the ConfigMap `patterns`.";
   const probe = page.server.readinessProbe;
   const tryWithoutLoom = async () =>
@@ -23,8 +23,11 @@ const sellsCloth: PodCheck = async (pod, cluster) => {
   return 'The Pod would be ready even if the loom generated no page.';
 };
 
-/** As files or as variables. */
-function getsPatterns(loom: Container, { volumes = [] }: PodSpec): boolean {
+/**
+ * Returns whether the container uses the `patterns` ConfigMap, as files or as environment
+ * variables.
+ */
+function usesPatterns(loom: Container, { volumes = [] }: PodSpec): boolean {
   const { volumeMounts = [], env = [], envFrom = [] } = loom;
   const mounted = volumes.filter(({ name }) => volumeMounts.some((mount) => mount.name === name));
   const projected = mounted.flatMap((volume) => volume.projected?.sources ?? []);

@@ -7,5 +7,5 @@ export const solution: GoalAttempt = editPods(({ initContainers: [loom] = [] }) 
   initContainers: [{ ...loom, volumeMounts }],
 }));
 
-/** The web server starts, and has no page. */
+/** The web server starts, but has no page to serve. */
 export const nearMiss: GoalAttempt = editPods(() => ({ initContainers: null }));

@@ -11,16 +11,17 @@ import {
 } from '../engine/trials/trial-pod.ts';
 import { createPodCheck } from '../engine/workload-pods.ts';
 
-type Look = (
+type MillerCheck = (
   pod: Stored<Pod>,
   miller: Container,
   cluster: GoalCluster,
 ) => Promise<string | undefined>;
 
-function checkMiller(look: Look): GoalRules['check'] {
+function checkMiller(checkContainer: MillerCheck): GoalRules['check'] {
   return createPodCheck('windmill', 1, async (pod, cluster) => {
     const miller = pod.spec?.containers.find(({ name }) => name === 'miller');
-    if (miller?.image === 'web:1' && !commandLineOf(miller)) return look(pod, miller, cluster);
+    if (miller?.image === 'web:1' && !commandLineOf(miller))
+      return checkContainer(pod, miller, cluster);
     return 'The Pod has no container `miller` running the program from the image `web:1`.';
   });
 }
@@ -29,9 +30,10 @@ function checkProbe(kind: 'readiness' | 'liveness', period: number, failures: nu
   return checkMiller(async (pod, miller, cluster) => {
     const probe = miller[`${kind}Probe`];
     const outcome = kind === 'readiness' ? 'stay ready' : 'not be restarted';
-    const unnoticed = `An unresponsive miller would ${outcome}.`;
-    if (!probe) return unnoticed;
-    // The trial cannot show this, because its copy of the miller does not listen.
+    const unnoticedMessage = `An unresponsive miller would ${outcome}.`;
+    if (!probe) return unnoticedMessage;
+    // The trial Pod can't detect this, because its copy of the container doesn't listen on the
+    // port.
     if (probe.tcpSocket || /\bnc\b.* -\w*z/.test(probe.exec?.command?.join(' ') ?? ''))
       return `An unresponsive miller that keeps its port open would ${outcome}.`;
     const { periodSeconds = 10, failureThreshold = 3 } = probe;
@@ -43,11 +45,14 @@ function checkProbe(kind: 'readiness' | 'liveness', period: number, failures: nu
       return `The ${kind} probe's failure threshold is ${failureThreshold} instead of ${failures}.`;
     return (await probeDetectsFailure(cluster, pod, miller, `${kind}Probe`))
       ? undefined
-      : unnoticed;
+      : unnoticedMessage;
   });
 }
 
-/** The real Pod would show a wrong liveness probe only after half a minute. So a copy has it as its readiness probe. */
+/**
+ * Tests the liveness probe by running it as the readiness probe of a copy, because the real Pod
+ * would take 30 seconds to reveal a bad one. Returns undefined if there's no result yet.
+ */
 function passesLiveness(
   cluster: GoalCluster,
   pod: Pod,
