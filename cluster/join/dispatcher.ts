@@ -1,13 +1,13 @@
 import { ApiError, keyOf, type Pod } from 'course/kit';
 import * as v from 'valibot';
 import type { CallReply, Change } from '../kubernetes/joined/turn.ts';
-import { schedulerName } from './fence.ts';
-import { blockedError, parseCall } from './fence-calls.ts';
-import type { FilteredClient } from './fenced-client.ts';
+import { blockedError, parseCall } from './allowed-calls.ts';
+import type { FilteredClient } from './filtered-client.ts';
 import type { Mirror } from './mirror.ts';
 import { Outbox } from './outbox.ts';
 import { findUnsupported, simplifyPod } from './pod-demands.ts';
 import { Reporter } from './reporter.ts';
+import { schedulerName } from './request-filter.ts';
 import { says } from './wording.ts';
 
 /** Validates a Decision from the sandbox, which is untrusted. */

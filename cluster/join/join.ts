@@ -5,13 +5,13 @@ import { component } from '../kubernetes/components/scheduler/component.ts';
 import { LearnerFileCache } from '../supervisor/learner-file-cache.ts';
 import { watchParts } from '../supervisor/saves/watch-parts.ts';
 import { backOffMs, sleepUnlessAborted } from './back-off.ts';
-import { SandboxedScheduler } from './boxed-scheduler.ts';
 import { Dispatcher } from './dispatcher.ts';
-import { NoConsentError, schedulerName } from './fence.ts';
-import { FilteredClient } from './fenced-client.ts';
+import { FilteredClient } from './filtered-client.ts';
 import { Mirror } from './mirror.ts';
 import { type Connection, KubeconfigError, readKubeconfig } from './read-kubeconfig.ts';
 import { Reflector } from './reflector.ts';
+import { NoConsentError, schedulerName } from './request-filter.ts';
+import { SandboxedScheduler } from './sandboxed-scheduler.ts';
 import { fixes, says } from './wording.ts';
 
 /** Whose scheduler joins which cluster. */

@@ -1,7 +1,7 @@
 import { ApiError } from 'course/kit';
 import { backOffMs } from './back-off.ts';
-import { NoConsentError } from './fence.ts';
-import type { FilteredClient } from './fenced-client.ts';
+import type { FilteredClient } from './filtered-client.ts';
+import { NoConsentError } from './request-filter.ts';
 import { says } from './wording.ts';
 
 /** An event or a condition of a Pod, as a call for the fence. */

@@ -3,7 +3,6 @@ import * as http from 'node:http';
 import * as https from 'node:https';
 import { dirname, resolve } from 'node:path';
 import { createSecureContext } from 'node:tls';
-import type { ApiRequest } from './fence.ts';
 import {
   type Context,
   KubeconfigError,
@@ -11,6 +10,7 @@ import {
   readNamedFile,
   writeAgain,
 } from './read-kubeconfig-file.ts';
+import type { ApiRequest } from './request-filter.ts';
 
 export { KubeconfigError };
 

@@ -1,8 +1,8 @@
 import type { Change } from '../kubernetes/joined/turn.ts';
 import { backOffMs, sleepUnlessAborted } from './back-off.ts';
-import { NoConsentError } from './fence.ts';
-import type { FilteredClient } from './fenced-client.ts';
+import type { FilteredClient } from './filtered-client.ts';
 import type { Mirror } from './mirror.ts';
+import { NoConsentError } from './request-filter.ts';
 import { says } from './wording.ts';
 
 const resources = ['nodes', 'pods'] as const;

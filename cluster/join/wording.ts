@@ -1,5 +1,5 @@
 import { quoteWord } from '../../platform/index.ts';
-import { consentLabel } from './fence.ts';
+import { consentLabel } from './request-filter.ts';
 
 /** What `cluster join` says while it runs. */
 export const says = {

@@ -1,5 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type ApiRequest, NoConsentError, RequestFilter } from '../../cluster/join/fence.ts';
+import {
+  type ApiRequest,
+  NoConsentError,
+  RequestFilter,
+} from '../../cluster/join/request-filter.ts';
 import { callsAbout } from '../../cluster/join/testing/scheduler-calls.ts';
 import { findMissingProgram, KubeApiserver } from '../oracle/kube-apiserver.ts';
 import type { Server } from '../oracle/server.ts';

@@ -8,8 +8,8 @@ import {
   type Pod,
   type Stored,
 } from 'course/kit';
-import { WriteRateLimiter } from './fence-budget.ts';
-import { blockedError, type CallOf, parseCall, pathOf } from './fence-calls.ts';
+import { blockedError, type CallOf, parseCall, pathOf } from './allowed-calls.ts';
+import { WriteRateLimiter } from './write-rate-limiter.ts';
 
 /** The `spec.schedulerName` of Pods that should use the learner's scheduler. */
 export const schedulerName = 'course-scheduler';

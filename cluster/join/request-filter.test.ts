@@ -1,7 +1,7 @@
 import { ApiError, apiResources } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type ApiRequest, NoConsentError, RequestFilter } from './fence.ts';
+import { type ApiRequest, NoConsentError, RequestFilter } from './request-filter.ts';
 import { callsAbout, countAgain } from './testing/scheduler-calls.ts';
 
 const namespacePath = '/api/v1/namespaces/course';

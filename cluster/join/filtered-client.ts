@@ -1,9 +1,9 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { ApiError, apiResources, type KubernetesObject, type WatchEvent } from 'course/kit';
-import { type ApiRequest, RequestFilter } from './fence.ts';
 import type { Mirrored } from './mirror.ts';
 import type { Connection } from './read-kubeconfig.ts';
+import { type ApiRequest, RequestFilter } from './request-filter.ts';
 
 type WatchedResource = 'nodes' | 'pods';
 
