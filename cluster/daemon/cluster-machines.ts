@@ -123,7 +123,7 @@ export class ClusterMachines {
   /** Asks kube-proxy's rules for the Pod behind a Service's address. Rejects with NoPodError if there is none. */
   async #route(door: PeerPort, fromPodUid?: string): Promise<PeerPort> {
     const source = this.#findAddress(fromPodUid);
-    const answer = await this.#core().ask({ dial: { ...door, ...(source && { source }) } });
+    const answer = await this.#core().send({ dial: { ...door, ...(source && { source }) } });
     const end = 'dial' in answer ? answer.dial : 'dropped';
     if (typeof end !== 'string') return end;
     throw new NoPodError(`${door.address}:${door.port}: the connection was ${end}`);

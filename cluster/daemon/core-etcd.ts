@@ -7,7 +7,7 @@ import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 /** The etcd of a live cluster, for its door. */
 export function coreEtcd(core: CoreSupervisor): EtcdBackend {
   return {
-    call: async (etcd) => readAnswer(await core.ask({ etcd })),
+    call: async (etcd) => readAnswer(await core.send({ etcd })),
     async watch(etcd, signal) {
       const { response, pieces } = await core.sendStreaming({ etcd });
       const end = () => void pieces.return?.();

@@ -124,7 +124,7 @@ it(
     copyFileSync(join(answerKeyFolder, 'reference.ts'), learnerFile());
     await open([part, hub]);
     await cluster.core.sendStreaming({ etcd: { call: 'watch', key: 'endless' } });
-    await cluster.core.ask({ etcd: { call: 'put', key: 'endless', value: 'x' } });
+    await cluster.core.send({ etcd: { call: 'put', key: 'endless', value: 'x' } });
     await expect
       .poll(() => [...cluster.core.excluded], { ...pollOptions, timeout: 60_000 })
       .toEqual([hub]);

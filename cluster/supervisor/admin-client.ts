@@ -27,14 +27,14 @@ export class AdminClient {
   }
 
   /** Forwards a client's request to the core with the admin's credentials. */
-  ask(request: NewRequest): Promise<CoreResponse> {
-    if (!('web' in request)) return this.#core.ask(request);
-    return this.#core.ask({ web: { ...request.web, clientCertificate: this.#certificate } });
+  send(request: NewRequest): Promise<CoreResponse> {
+    if (!('web' in request)) return this.#core.send(request);
+    return this.#core.send({ web: { ...request.web, clientCertificate: this.#certificate } });
   }
 
   /** Returns the response's JSON. Rejects with the apiserver's message on an error status. */
   async get<T>(url: string, accept = 'application/json'): Promise<T> {
-    const response = await this.#core.ask({ web: this.#request(url, accept) });
+    const response = await this.#core.send({ web: this.#request(url, accept) });
     if (!('web' in response))
       throw new Error('failed' in response ? response.failed : 'no response');
     const body = JSON.parse(response.web.body) as T & { message?: string };
@@ -51,7 +51,7 @@ export class AdminClient {
       headers: { ...headers, 'content-type': ['application/json'] },
       body: JSON.stringify(object),
     };
-    return this.#core.ask({ web });
+    return this.#core.send({ web });
   }
 
   /** Yields watch events until `isClosed`, reopening the watch whenever it ends. */

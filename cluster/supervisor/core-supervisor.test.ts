@@ -64,7 +64,7 @@ async function send(
   const headers = { accept: ['application/json'], 'content-type': ['application/json'] };
   const text = body ? JSON.stringify(body) : '';
   const web = { method, url, headers, body: text, clientCertificate: admin.certificate };
-  const response = await core.ask({ web });
+  const response = await core.send({ web });
   if ('web' in response) return response.web;
   throw new Error(JSON.stringify(response));
 }
@@ -193,7 +193,7 @@ it('keeps running a part that prints to the console', async () => {
   core = await start(new StateFiles(folder), [id]);
   const { pid } = core;
   const about = { name: 'default.svc.cluster.local', type: 'A' };
-  const send = () => core.ask({ question: { to: 'cluster DNS', about } });
+  const send = () => core.send({ question: { to: 'cluster DNS', about } });
   // It returns SERVFAIL until its caches have synced.
   await expect.poll(send).toMatchObject({ told: { status: 'NOERROR' } });
   expect({ pid: core.pid, ids: core.learnerIds }).toEqual({ pid, ids: [id] });
@@ -242,7 +242,7 @@ function sendAs(users: readonly string[], order: string[] = []): Promise<number>
   return users.map(async (user) => {
     const headers = { 'impersonate-user': [user] };
     const web = { method: 'GET', url: '/api', headers, body: '' };
-    const response = await core.ask({ web: { ...web, clientCertificate: admin.certificate } });
+    const response = await core.send({ web: { ...web, clientCertificate: admin.certificate } });
     order.push(user);
     return 'web' in response ? response.web.status : 0;
   });

@@ -129,7 +129,7 @@ export class CoreSupervisor {
   async interfere(interference: Interference): Promise<void> {
     const { do: _, ...target } = interference;
     this.#interferences.set(JSON.stringify(target), interference);
-    await this.#requests.ask({ deed: interference });
+    await this.#requests.send({ deed: interference });
   }
 
   waitingUntil(component: string): number | undefined {
@@ -141,10 +141,10 @@ export class CoreSupervisor {
     return this.#process.bundle.locate(stack);
   }
 
-  ask(request: NewRequest): ReturnType<RequestQueue['ask']> {
+  send(request: NewRequest): ReturnType<RequestQueue['send']> {
     const { callExternal } = this.#options;
     return sendWithExternalCalls(request, callExternal, async (attempt) => {
-      const response = await this.#requests.ask(attempt);
+      const response = await this.#requests.send(attempt);
       return { response, result: response };
     });
   }
@@ -194,7 +194,7 @@ export class CoreSupervisor {
   #adopt(process: CoreProcess): void {
     this.#process = process;
     process.acceptDebuggers();
-    for (const interference of this.interferences) void this.#requests.ask({ deed: interference });
+    for (const interference of this.interferences) void this.#requests.send({ deed: interference });
   }
 
   async #runLoop(): Promise<void> {
@@ -292,7 +292,7 @@ export class CoreSupervisor {
   /** Makes an external call for a component, which does its own retries. */
   async #makeExternalCall(call: ExternalCall): Promise<void> {
     const externalResponse = await this.#options.callExternal?.(call);
-    if (externalResponse) await this.#requests.ask({ externalResponse });
+    if (externalResponse) await this.#requests.send({ externalResponse });
   }
 
   /**

@@ -3,7 +3,7 @@ import { queryComponent } from './query-component.ts';
 
 it("returns a component's result, or rejects with its error message", async () => {
   const core = {
-    ask: async (request: object) =>
+    send: async (request: object) =>
       'question' in request && (request.question as { to: string }).to === 'names'
         ? { id: 1, told: ['127.96.0.1'] }
         : { id: 2, failed: 'a part of the cluster failed: no such name' },

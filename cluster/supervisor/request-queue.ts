@@ -65,7 +65,7 @@ export class RequestQueue {
   }
 
   /** Queues a request and resolves with the core's response. */
-  ask(body: NewRequest): Promise<CoreResponse> {
+  send(body: NewRequest): Promise<CoreResponse> {
     return new Promise((settle) => {
       const request = { ...body, id: ++this.#lastId } as CoreRequest;
       if (this.#closeReason !== undefined)
@@ -82,7 +82,7 @@ export class RequestQueue {
     const id = this.#lastId + 1;
     const request = { ...body, id } as CoreRequest;
     this.#readers.set(id, { request, pieces, lastLine: '' });
-    const response = await this.ask(body);
+    const response = await this.send(body);
     if (!isStreaming(response)) this.#finish(id);
     return { response, pieces };
   }
@@ -176,7 +176,7 @@ export class RequestQueue {
 
   #cancel(id: number): void {
     this.#readers.delete(id);
-    void this.ask({ hangUp: id });
+    void this.send({ hangUp: id });
   }
 }
 

@@ -78,7 +78,7 @@ export class ControlServer {
       case 'request':
         return 'deed' in request.request
           ? this.#interfere(request.request.deed)
-          : admin.ask(request.request);
+          : admin.send(request.request);
       case 'inside':
         return accessContainer(machines, request.request);
       case 'use':

@@ -49,7 +49,7 @@ async function observeCluster(cluster: OpenCluster): Promise<ClusterView> {
       apiError = error.message;
       return [];
     }),
-    core.ask({ etcd: { call: 'status' } }),
+    core.send({ etcd: { call: 'status' } }),
   ]);
   const runningMembers = 'etcd' in status && 'value' in status.etcd ? status.etcd.value : [];
   return {
