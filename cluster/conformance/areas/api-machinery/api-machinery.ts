@@ -15,13 +15,13 @@ import { serverResponseChecks } from './server-responses.ts';
 import { watcherChecks } from './watchers.ts';
 import { webhookConfigurationChecks } from './webhooks/configurations.ts';
 import { denyingWebhookChecks } from './webhooks/deny.ts';
-import { mutatingChecks } from './webhooks/mutate.ts';
+import { mutatingWebhookChecks } from './webhooks/mutate.ts';
 
 export const apiMachinery: ConformanceArea = {
   name: 'sig-api-machinery',
   checks: [
     ...denyingWebhookChecks,
-    ...mutatingChecks,
+    ...mutatingWebhookChecks,
     ...webhookConfigurationChecks,
     ...serverResponseChecks,
     ...chunkingChecks,

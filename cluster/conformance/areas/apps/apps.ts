@@ -11,7 +11,7 @@ import { statefulSetChecks } from './stateful-sets.ts';
 
 export const apps: ConformanceArea = {
   name: 'sig-apps',
-  // Those that wait for the next minute come first.
+  // The CronJob checks go first because they have to wait for the next minute.
   checks: [
     ...cronJobChecks,
     ...controllerRevisionChecks,

@@ -6,7 +6,7 @@ import { makeTemplate } from './workloads.ts';
 
 const minuteMs = 60_000;
 
-/** Starts a Job each minute that does not end. */
+/** Builds a CronJob that starts a never-ending Job every minute. */
 function makeCronJob(spec: object = {}) {
   const template = makeTemplate('long', undefined, { restartPolicy: 'OnFailure' });
   return {
@@ -15,7 +15,10 @@ function makeCronJob(spec: object = {}) {
   };
 }
 
-/** Makes a CronJob, and lets it believe that it has missed the last minute. So nothing needs to wait for the next one. */
+/**
+ * Creates a CronJob and backdates its last run, so that it starts a Job immediately instead of at
+ * the next minute.
+ */
 async function startCronJob(cluster: ConformanceClient, spec: object = {}): Promise<void> {
   await cluster.create('cronjobs', makeCronJob(spec));
   const lastScheduleTime = new Date(Date.now() - 2 * minuteMs).toISOString().replace(/\.\d+/, '');
@@ -24,8 +27,8 @@ async function startCronJob(cluster: ConformanceClient, spec: object = {}): Prom
   });
 }
 
-/** The names of the Jobs that have not been deleted. */
-async function listJobs(cluster: ConformanceClient): Promise<string[]> {
+/** Lists the names of the Jobs that aren't being deleted. */
+async function listJobNames(cluster: ConformanceClient): Promise<string[]> {
   const jobs: Stored[] = (await cluster.get(cluster.url('jobs'))).items;
   return jobs
     .filter(({ metadata }) => !metadata.deletionTimestamp)
@@ -38,20 +41,20 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
     name: 'CronJob should schedule multiple jobs concurrently',
     async run(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Allow' });
-      await cluster.eventually(async () => (await listJobs(cluster)).length > 0, true, 10);
-      const active = async () =>
+      await cluster.eventually(async () => (await listJobNames(cluster)).length > 0, true, 10);
+      const countActive = async () =>
         (await cluster.get(cluster.url('cronjobs', 'each-minute'))).status.active?.length;
-      await cluster.eventually(active, 2, 90);
+      await cluster.eventually(countActive, 2, 90);
     },
   },
   {
     name: 'CronJob should replace jobs when ReplaceConcurrent',
     async run(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Replace' });
-      await cluster.eventually(async () => (await listJobs(cluster)).length > 0, true, 10);
-      const [first] = await listJobs(cluster);
+      await cluster.eventually(async () => (await listJobNames(cluster)).length > 0, true, 10);
+      const [first] = await listJobNames(cluster);
       const isReplaced = async () => {
-        const names = await listJobs(cluster);
+        const names = await listJobNames(cluster);
         return names.length === 1 && names[0] !== first;
       };
       await cluster.eventually(isReplaced, true, 90);
@@ -61,22 +64,27 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
     name: 'CronJob should not schedule new jobs when ForbidConcurrent',
     async run(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Forbid' });
-      await cluster.eventually(async () => (await listJobs(cluster)).length > 0, true, 10);
-      const events = `${cluster.url('events')}?fieldSelector=reason%3DJobAlreadyActive`;
-      await cluster.eventually(async () => (await cluster.get(events)).items.length > 0, true, 90);
-      cluster.expect((await listJobs(cluster)).length, 1);
+      await cluster.eventually(async () => (await listJobNames(cluster)).length > 0, true, 10);
+      const eventsUrl = `${cluster.url('events')}?fieldSelector=reason%3DJobAlreadyActive`;
+      await cluster.eventually(
+        async () => (await cluster.get(eventsUrl)).items.length > 0,
+        true,
+        90,
+      );
+      cluster.expect((await listJobNames(cluster)).length, 1);
     },
   },
   {
     name: 'CronJob should not schedule jobs when suspended',
     async run(cluster) {
-      // Without Forbid, the next minute could bring one more Job before the first one is counted.
+      // Without Forbid, the next minute could start a second Job before the first one is counted.
       await startCronJob(cluster, { suspend: true, concurrencyPolicy: 'Forbid' });
       const { metadata } = await cluster.get(cluster.url('jobs'));
-      const changes = await cluster.watch(
+      const jobEvents = await cluster.watch(
         `${cluster.url('jobs')}?resourceVersion=${metadata.resourceVersion}`,
       );
-      // What is due would begin at once, as it does when the CronJob goes on.
+      // Wait for an unrelated Job to start. By then, an overdue Job would have started too, as it
+      // does below once the CronJob is resumed.
       await cluster.create('jobs', {
         metadata: { name: 'other' },
         spec: { template: makeTemplate('other', undefined, { restartPolicy: 'Never' }) },
@@ -85,11 +93,15 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
         async () => (await cluster.get(cluster.url('jobs', 'other'))).status?.active,
         1,
       );
-      cluster.expect(await listJobs(cluster), ['other']);
+      cluster.expect(await listJobNames(cluster), ['other']);
       await cluster.request('PATCH', cluster.url('cronjobs', 'each-minute'), {
         spec: { suspend: false },
       });
-      await cluster.eventually(() => changes.filter(({ type }) => type === 'ADDED').length, 2, 10);
+      await cluster.eventually(
+        () => jobEvents.filter(({ type }) => type === 'ADDED').length,
+        2,
+        10,
+      );
     },
   },
   {

@@ -2,7 +2,7 @@ import { formatTime, type Pod, type Stored } from 'course/kit';
 import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
-import { awaitPods, change, listPods, makeWorkload } from './workloads.ts';
+import { listPods, makeWorkload, updateWithRetry, waitForReadyPods } from './workloads.ts';
 
 const selector = { matchLabels: { name: 'web' } };
 
@@ -16,10 +16,10 @@ async function createBudget(cluster: ConformanceClient, minAvailable: number | s
 
 async function startPods(cluster: ConformanceClient, replicas: number): Promise<void> {
   await cluster.create('replicasets', makeWorkload('web', { replicas }));
-  await awaitPods(cluster, 'web', replicas);
+  await waitForReadyPods(cluster, 'web', replicas);
 }
 
-/** Asks a Pod to leave. Gives the cause if it must stay. */
+/** Evicts a Pod. Returns the cause if the eviction is denied. */
 async function evict(cluster: ConformanceClient, pod: Stored<Pod>): Promise<string | undefined> {
   const { name } = pod.metadata;
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } };
@@ -35,7 +35,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const url = await createBudget(cluster, '1%');
       await cluster.eventually(async () => (await cluster.get(url)).status?.observedGeneration, 1);
-      const updated = await change(cluster, url, ({ spec }) => {
+      const updated = await updateWithRetry(cluster, url, ({ spec }) => {
         spec.minAvailable = '2%';
       });
       cluster.expect(updated.spec.minAvailable, '2%');
@@ -59,8 +59,8 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       await startPods(cluster, 3);
       const url = await createBudget(cluster, 1);
-      const allowed = async () => (await cluster.get(url)).status?.disruptionsAllowed;
-      await cluster.eventually(allowed, 2);
+      const getDisruptionsAllowed = async () => (await cluster.get(url)).status?.disruptionsAllowed;
+      await cluster.eventually(getDisruptionsAllowed, 2);
     },
   },
   {
@@ -70,9 +70,9 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
       const [pod] = await listPods(cluster, 'web');
       const url = await createBudget(cluster, 1);
       await cluster.eventually(async () => (await cluster.get(url)).status?.currentHealthy, 1);
-      // The controller forgets Pods that are gone, and those that are still there after two minutes.
+      // The controller drops entries whose Pod is gone, or still exists after two minutes.
       const disrupted = { [pod!.metadata.name]: formatTime(Date.now()) };
-      await change(cluster, `${url}/status`, ({ status }) => {
+      await updateWithRetry(cluster, `${url}/status`, ({ status }) => {
         status.disruptedPods = disrupted;
       });
       cluster.expect((await cluster.get(`${url}/status`)).status.disruptedPods, disrupted);
@@ -88,18 +88,18 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
       await startPods(cluster, 3);
       const url = await createBudget(cluster, 3);
       await cluster.eventually(async () => (await cluster.get(url)).status?.currentHealthy, 3);
-      const [first] = await awaitPods(cluster, 'web', 3);
+      const [first] = await waitForReadyPods(cluster, 'web', 3);
       cluster.expect(await evict(cluster, first!), 'DisruptionBudget');
-      await change(cluster, url, ({ spec }) => {
+      await updateWithRetry(cluster, url, ({ spec }) => {
         spec.minAvailable = 2;
       });
       await cluster.eventually(() => evict(cluster, first!), undefined);
 
-      const [second] = await awaitPods(cluster, 'web', 3);
+      const [second] = await waitForReadyPods(cluster, 'web', 3);
       await cluster.request('PATCH', url, { spec: { minAvailable: null, maxUnavailable: 0 } });
       cluster.expect(await evict(cluster, second!), 'DisruptionBudget');
       await cluster.request('DELETE', url);
-      await awaitPods(cluster, 'web', 3);
+      await waitForReadyPods(cluster, 'web', 3);
       cluster.expect(await evict(cluster, second!), undefined);
     },
   },

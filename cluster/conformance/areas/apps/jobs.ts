@@ -2,18 +2,21 @@ import { controllerOf, type Job, type Pod, type Stored } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { busybox, shellCommand } from '../../pods.ts';
-import { awaitPods, change, listPods, makeTemplate } from './workloads.ts';
+import { listPods, makeTemplate, updateWithRetry, waitForReadyPods } from './workloads.ts';
 
 const suspect = 'controllers/job';
 
-/** Fails at first, and succeeds when it finds what the first run has left behind. */
+/** Fails on the first run, and succeeds once it finds the file that the first run left behind. */
 const failOnce = shellCommand(
   'if [[ -r /data/foo ]]; then exit 0; else touch /data/foo; exit 1; fi',
 );
-/** What is kept for the next run: in the Pod, or for all Pods of a node. */
-const data = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
+/**
+ * Mounts the volume that carries state to the next run: an emptyDir within a Pod, or a hostPath
+ * across a node's Pods.
+ */
+const dataMount = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
 
-/** Makes a Job of four Pods, two at a time, that do not end by themselves. */
+/** Creates a Job with four completions, two at a time. By default, its Pods never exit. */
 async function createJob(
   cluster: ConformanceClient,
   spec: Partial<Job['spec']> = {},
@@ -30,23 +33,24 @@ async function createJob(
   return cluster.url('jobs', 'work');
 }
 
-/** Waits until a Job has ended, and gives it. */
-async function awaitEnd(
+/** Waits until a Job has finished with this condition, and returns the Job. */
+async function waitForJobFinished(
   cluster: ConformanceClient,
   url: string,
-  end: 'Complete' | 'Failed',
+  expectedCondition: 'Complete' | 'Failed',
 ): Promise<Stored<Job>> {
-  const ends = async () => {
+  const getFinishedCondition = async () => {
     const { status } = (await cluster.get(url)) as Job;
-    const isEnd = (type: string) => type === 'Complete' || type === 'Failed';
-    return status?.conditions?.find(({ type, status }) => isEnd(type) && status === 'True')?.type;
+    const isFinished = (type: string) => type === 'Complete' || type === 'Failed';
+    return status?.conditions?.find(({ type, status }) => isFinished(type) && status === 'True')
+      ?.type;
   };
-  await cluster.eventually(ends, end);
+  await cluster.eventually(getFinishedCondition, expectedCondition);
   return cluster.get(url);
 }
 
-/** A node on which Pods find the same folder again. */
-async function findNode(cluster: ConformanceClient): Promise<string> {
+/** Picks a node to pin the Pods to, so that they all see the same hostPath directory. */
+async function getFirstNodeName(cluster: ConformanceClient): Promise<string> {
   return (await cluster.get(cluster.url('nodes'))).items[0].metadata.name;
 }
 
@@ -57,11 +61,11 @@ export const jobChecks: readonly ConformanceCheck[] = [
     needs: ['walls'],
     suspect,
     async run(cluster) {
-      const container = { image: busybox, command: failOnce, ...data };
+      const container = { image: busybox, command: failOnce, ...dataMount };
       const volumes = [{ name: 'data', emptyDir: {} }];
       const template = makeTemplate('work', container, { restartPolicy: 'OnFailure', volumes });
       const url = await createJob(cluster, { template });
-      const { status } = await awaitEnd(cluster, url, 'Complete');
+      const { status } = await waitForJobFinished(cluster, url, 'Complete');
       cluster.expect(status?.succeeded, 4);
     },
   },
@@ -70,7 +74,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     suspect,
     async run(cluster) {
       const url = await createJob(cluster);
-      await awaitPods(cluster, 'work', 2);
+      await waitForReadyPods(cluster, 'work', 2);
       await cluster.request('DELETE', url, { propagationPolicy: 'Foreground' });
       await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
       cluster.expect(await listPods(cluster, 'work'), []);
@@ -80,17 +84,17 @@ export const jobChecks: readonly ConformanceCheck[] = [
     name: 'Job should adopt matching orphans and release non-matching pods',
     async run(cluster) {
       const job = await cluster.get(await createJob(cluster));
-      const [pod] = (await awaitPods(cluster, 'work', 2)) as [Stored<Pod>];
+      const [pod] = (await waitForReadyPods(cluster, 'work', 2)) as [Stored<Pod>];
       const url = cluster.url('pods', pod.metadata.name);
-      const owner = async () => controllerOf(await cluster.get(url))?.uid;
-      await change(cluster, url, ({ metadata }) => {
+      const getOwnerUid = async () => controllerOf(await cluster.get(url))?.uid;
+      await updateWithRetry(cluster, url, ({ metadata }) => {
         delete metadata.ownerReferences;
       });
-      await cluster.eventually(owner, job.metadata.uid);
-      await change(cluster, url, ({ metadata }) => {
+      await cluster.eventually(getOwnerUid, job.metadata.uid);
+      await updateWithRetry(cluster, url, ({ metadata }) => {
         delete metadata.labels;
       });
-      await cluster.eventually(owner, undefined);
+      await cluster.eventually(getOwnerUid, undefined);
     },
   },
   {
@@ -100,17 +104,19 @@ export const jobChecks: readonly ConformanceCheck[] = [
       const container = { image: busybox, command };
       const template = makeTemplate('work', container, { restartPolicy: 'Never' });
       const url = await createJob(cluster, { completionMode: 'Indexed', template });
-      const { status } = await awaitEnd(cluster, url, 'Complete');
+      const { status } = await waitForJobFinished(cluster, url, 'Complete');
       cluster.expect(status?.completedIndexes, '0-3');
       const pods = await listPods(cluster, 'work');
-      const index = 'batch.kubernetes.io/job-completion-index';
-      cluster.expect(pods.map(({ metadata }) => metadata.annotations?.[index]).sort(), [...'0123']);
+      const indexAnnotation = 'batch.kubernetes.io/job-completion-index';
+      cluster.expect(pods.map(({ metadata }) => metadata.annotations?.[indexAnnotation]).sort(), [
+        ...'0123',
+      ]);
       for (const { metadata, spec } of pods) {
-        const own = metadata.annotations?.[index];
-        cluster.expect(spec?.hostname, `work-${own}`);
-        const log = `${cluster.url('pods', metadata.name)}/log`;
-        const { text } = await cluster.send('GET', log, { accept: '*/*' });
-        cluster.expect(text, `I am ${own} of work-${own}\n`);
+        const completionIndex = metadata.annotations?.[indexAnnotation];
+        cluster.expect(spec?.hostname, `work-${completionIndex}`);
+        const logUrl = `${cluster.url('pods', metadata.name)}/log`;
+        const { text } = await cluster.send('GET', logUrl, { accept: '*/*' });
+        cluster.expect(text, `I am ${completionIndex} of work-${completionIndex}\n`);
       }
     },
   },
@@ -122,7 +128,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
       const onExitCodes = { operator: 'In', values: [1] };
       const podFailurePolicy = { rules: [{ action: 'FailJob', onExitCodes }] };
       const url = await createJob(cluster, { template, podFailurePolicy });
-      const { status } = await awaitEnd(cluster, url, 'Failed');
+      const { status } = await waitForJobFinished(cluster, url, 'Failed');
       cluster.expect(status?.conditions?.at(-1)?.reason, 'PodFailurePolicy');
     },
   },
@@ -134,15 +140,16 @@ export const jobChecks: readonly ConformanceCheck[] = [
       const command = shellCommand(
         `if [[ -r ${marker} ]]; then exit 0; else touch ${marker}; sleep 1000000; fi`,
       );
-      // A Pod that is evicted before it has left its marker would have a successor that never ends.
+      // Wait for the marker. If a Pod were evicted before writing it, its replacement would never
+      // exit.
       const exec = { command: shellCommand(`test -r ${marker}`) };
       const readinessProbe = { exec, periodSeconds: 1, timeoutSeconds: 10 };
       const template = makeTemplate(
         'work',
-        { image: busybox, command, readinessProbe, ...data },
+        { image: busybox, command, readinessProbe, ...dataMount },
         {
           restartPolicy: 'Never',
-          nodeName: await findNode(cluster),
+          nodeName: await getFirstNodeName(cluster),
           terminationGracePeriodSeconds: 1,
           volumes: [
             {
@@ -167,7 +174,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
         const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } };
         await cluster.request('POST', `${cluster.url('pods', name)}/eviction`, eviction);
       }
-      const { status } = await awaitEnd(cluster, url, 'Complete');
+      const { status } = await waitForJobFinished(cluster, url, 'Complete');
       cluster.expect(status?.succeeded, 3);
       cluster.expect(status?.failed ?? 0, 0);
     },
@@ -177,7 +184,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     async run(cluster) {
       const url = await createJob(cluster);
-      await awaitPods(cluster, 'work', 2);
+      await waitForReadyPods(cluster, 'work', 2);
       const condition = { type: 'CustomConditionType', status: 'True' };
       const patched = await cluster.request('PATCH', `${url}/status`, {
         metadata: { annotations: { patchedstatus: 'true' } },
@@ -186,7 +193,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
       cluster.expect(patched.metadata.annotations?.patchedstatus, 'true');
       cluster.expect(patched.status.conditions?.length, 1);
       const lastTransitionTime = '2026-12-24T12:00:00Z';
-      const updated = await change(cluster, `${url}/status`, ({ status }) => {
+      const updated = await updateWithRetry(cluster, `${url}/status`, ({ status }) => {
         status.conditions = [{ ...condition, lastTransitionTime }];
       });
       cluster.expect(updated.status.conditions[0].lastTransitionTime, lastTransitionTime);
@@ -202,12 +209,12 @@ export const jobChecks: readonly ConformanceCheck[] = [
         metadata: { labels: { life: 'patched' } },
       });
       cluster.expect(patched.metadata.labels.life, 'patched');
-      const updated = await change(cluster, url, ({ metadata, spec }) => {
+      const updated = await updateWithRetry(cluster, url, ({ metadata, spec }) => {
         spec.suspend = false;
         metadata.annotations = { ...metadata.annotations, updated: 'true' };
       });
       cluster.expect(updated.metadata.annotations.updated, 'true');
-      await awaitPods(cluster, 'work', 2);
+      await waitForReadyPods(cluster, 'work', 2);
       const selector = `labelSelector=check%3D${cluster.namespace}`;
       cluster.expect((await cluster.get(`/apis/batch/v1/jobs?${selector}`)).items.length, 1);
       await cluster.request('DELETE', `${cluster.url('jobs')}?${selector}`, {

@@ -1,14 +1,14 @@
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { tryAdoption, tryRelease, tryServing } from './replicas.ts';
+import { verifyAdoption, verifyRelease, verifyServing } from './replicas.ts';
 import {
-  awaitPods,
-  change,
   httpd,
   listPods,
   makeWorkload,
-  tryCollection,
-  tryConditions,
-  tryScale,
+  updateWithRetry,
+  verifyListAndDeleteCollection,
+  verifyScale,
+  verifyStatusUpdates,
+  waitForReadyPods,
 } from './workloads.ts';
 
 const suspect = 'controllers/replicaset';
@@ -18,14 +18,14 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicaSet should serve a basic image on each replica with a public image',
     suspect,
-    run: (cluster) => tryServing(cluster, 'replicasets'),
+    run: (cluster) => verifyServing(cluster, 'replicasets'),
   },
   {
     name: 'ReplicaSet should adopt matching pods on creation and release no longer matching pods',
     suspect,
     async run(cluster) {
-      await tryAdoption(cluster, 'replicasets');
-      await tryRelease(cluster);
+      await verifyAdoption(cluster, 'replicasets');
+      await verifyRelease(cluster);
     },
   },
   {
@@ -33,9 +33,9 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     async run(cluster) {
       await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
-      await awaitPods(cluster, 'web', 1);
-      await tryScale(cluster, cluster.url('replicasets', 'web'));
-      await awaitPods(cluster, 'web', 3);
+      await waitForReadyPods(cluster, 'web', 1);
+      await verifyScale(cluster, cluster.url('replicasets', 'web'));
+      await waitForReadyPods(cluster, 'web', 3);
     },
   },
   {
@@ -44,11 +44,11 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const url = cluster.url('replicasets', 'web');
       await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
-      await awaitPods(cluster, 'web', 1);
-      await change(cluster, url, ({ spec }) => {
+      await waitForReadyPods(cluster, 'web', 1);
+      await updateWithRetry(cluster, url, ({ spec }) => {
         spec.replicas = 2;
       });
-      await awaitPods(cluster, 'web', 2);
+      await waitForReadyPods(cluster, 'web', 2);
       const spec = {
         terminationGracePeriodSeconds: 0,
         containers: [{ name: 'main', image: httpd }],
@@ -62,8 +62,8 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
       );
       cluster.expect(patched.metadata.labels['test-rs'], 'patched');
       cluster.expect(patched.spec.template.spec.terminationGracePeriodSeconds, 0);
-      const ready = async () => (await cluster.get(url)).status.readyReplicas;
-      await cluster.eventually(ready, 3);
+      const getReadyReplicas = async () => (await cluster.get(url)).status.readyReplicas;
+      await cluster.eventually(getReadyReplicas, 3);
       const images = (await listPods(cluster, 'web')).map((pod) => pod.spec!.containers[0]!.image);
       cluster.expect(images.filter((image) => image === httpd).length, 1);
     },
@@ -72,7 +72,9 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
     name: 'ReplicaSet should list and delete a collection of ReplicaSets',
     suspect: 'apiserver/registry',
     async run(cluster) {
-      await tryCollection(cluster, 'replicasets', [makeWorkload('web', { replicas: 3 })]);
+      await verifyListAndDeleteCollection(cluster, 'replicasets', [
+        makeWorkload('web', { replicas: 3 }),
+      ]);
       await cluster.eventually(async () => (await listPods(cluster, 'web')).length, 0);
     },
   },
@@ -81,8 +83,8 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     async run(cluster) {
       await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
-      await awaitPods(cluster, 'web', 1);
-      await tryConditions(cluster, cluster.url('replicasets', 'web'));
+      await waitForReadyPods(cluster, 'web', 1);
+      await verifyStatusUpdates(cluster, cluster.url('replicasets', 'web'));
     },
   },
 ];

@@ -1,6 +1,6 @@
 import type { ConformanceCheck } from '../../conformance-check.ts';
-import { makeReplicas, tryAdoption, tryRelease, tryServing } from './replicas.ts';
-import { awaitPods, tryScale } from './workloads.ts';
+import { makeReplicaController, verifyAdoption, verifyRelease, verifyServing } from './replicas.ts';
+import { verifyScale, waitForReadyPods } from './workloads.ts';
 
 const resource = 'replicationcontrollers';
 
@@ -8,27 +8,27 @@ const resource = 'replicationcontrollers';
 export const replicationControllerChecks: readonly ConformanceCheck[] = [
   {
     name: 'ReplicationController should serve a basic image on each replica with a public image',
-    run: (cluster) => tryServing(cluster, resource),
+    run: (cluster) => verifyServing(cluster, resource),
   },
   {
     name: 'ReplicationController should adopt matching pods on creation',
-    run: (cluster) => tryAdoption(cluster, resource),
+    run: (cluster) => verifyAdoption(cluster, resource),
   },
   {
     name: 'ReplicationController should release no longer matching pods',
     async run(cluster) {
-      await cluster.create(resource, makeReplicas(resource, 1));
-      await awaitPods(cluster, 'web', 1);
-      await tryRelease(cluster);
+      await cluster.create(resource, makeReplicaController(resource, 1));
+      await waitForReadyPods(cluster, 'web', 1);
+      await verifyRelease(cluster);
     },
   },
   {
     name: 'ReplicationController should get and update a ReplicationController scale',
     async run(cluster) {
-      await cluster.create(resource, makeReplicas(resource, 1));
-      await awaitPods(cluster, 'web', 1);
-      await tryScale(cluster, cluster.url(resource, 'web'));
-      await awaitPods(cluster, 'web', 3);
+      await cluster.create(resource, makeReplicaController(resource, 1));
+      await waitForReadyPods(cluster, 'web', 1);
+      await verifyScale(cluster, cluster.url(resource, 'web'));
+      await waitForReadyPods(cluster, 'web', 3);
     },
   },
   {
@@ -38,27 +38,27 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
         metadata: { name: 'two' },
         spec: { hard: { pods: '2' } },
       });
-      const quota = cluster.url('resourcequotas', 'two');
-      await cluster.eventually(async () => (await cluster.get(quota)).status?.hard?.pods, '2');
-      await cluster.create(resource, makeReplicas(resource, 3));
+      const quotaUrl = cluster.url('resourcequotas', 'two');
+      await cluster.eventually(async () => (await cluster.get(quotaUrl)).status?.hard?.pods, '2');
+      await cluster.create(resource, makeReplicaController(resource, 3));
       const url = cluster.url(resource, 'web');
-      const failures = async () => {
+      const countFailures = async () => {
         const { conditions = [] } = (await cluster.get(url)).status ?? {};
         return conditions.filter(({ type }: { type: string }) => type === 'ReplicaFailure').length;
       };
-      await cluster.eventually(failures, 1);
+      await cluster.eventually(countFailures, 1);
       await cluster.update(url, ({ spec }) => {
         spec.replicas = 2;
       });
-      await cluster.eventually(failures, 0);
+      await cluster.eventually(countFailures, 0);
     },
   },
   {
     name: 'ReplicationController should test the lifecycle of a ReplicationController',
     async run(cluster) {
       const url = cluster.url(resource, 'web');
-      const changes = await cluster.watch(cluster.url(resource));
-      const { metadata, spec } = makeReplicas(resource, 1);
+      const events = await cluster.watch(cluster.url(resource));
+      const { metadata, spec } = makeReplicaController(resource, 1);
       const labels = { life: cluster.namespace };
       await cluster.create(resource, { metadata: { ...metadata, labels }, spec });
       await cluster.eventually(async () => (await cluster.get(url)).status.readyReplicas, 1);
@@ -66,8 +66,8 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
         metadata: { labels: { rc: 'patched' } },
       });
       cluster.expect(patched.metadata.labels, { ...labels, rc: 'patched' });
-      const none = { status: { readyReplicas: 0, availableReplicas: 0 } };
-      const { status } = await cluster.request('PATCH', `${url}/status`, none);
+      const noneReady = { status: { readyReplicas: 0, availableReplicas: 0 } };
+      const { status } = await cluster.request('PATCH', `${url}/status`, noneReady);
       cluster.expect(status.readyReplicas ?? 0, 0);
       await cluster.eventually(async () => (await cluster.get(url)).status.readyReplicas, 1);
       await cluster.request('PATCH', `${url}/scale`, { spec: { replicas: 2 } });
@@ -75,8 +75,8 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
       const selector = `labelSelector=life%3D${cluster.namespace}`;
       cluster.expect((await cluster.get(`/api/v1/${resource}?${selector}`)).items.length, 1);
       await cluster.request('DELETE', `${cluster.url(resource)}?${selector}`);
-      await cluster.eventually(() => changes.at(-1)?.type, 'DELETED');
-      cluster.expect(changes[0]?.type, 'ADDED');
+      await cluster.eventually(() => events.at(-1)?.type, 'DELETED');
+      cluster.expect(events[0]?.type, 'ADDED');
     },
   },
 ];

@@ -5,7 +5,7 @@ import { makePod, pause } from '../../pods.ts';
 
 export const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
 
-/** The template of Pods with the label `name=<name>`. */
+/** Builds a Pod template with the label `name=<name>`. */
 export function makeTemplate(
   name: string,
   container: Partial<Container> = { image: pause },
@@ -15,7 +15,7 @@ export function makeTemplate(
   return { metadata: { labels: pod.metadata!.labels! }, spec: pod.spec! };
 }
 
-/** A workload of the group `apps` that controls the Pods with the label `name=<name>`. */
+/** Builds an `apps` workload that selects the Pods labeled `name=<name>`. */
 export function makeWorkload(
   name: string,
   spec: object = {},
@@ -31,54 +31,60 @@ export function makeWorkload(
   };
 }
 
-/** A patch after which the Pods of a workload have another image. */
+/** Builds a patch that changes a workload's image. */
 export const withImage = (image: string): object => ({
   spec: { template: { spec: { containers: [{ name: 'main', image }] } } },
 });
 
-/** The Pods with the label `name=<name>`, without those that are leaving. */
+/** Lists the Pods labeled `name=<name>`, except terminating ones. */
 export async function listPods(cluster: ConformanceClient, name: string): Promise<Stored<Pod>[]> {
   const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3D${name}`);
   return items.filter(({ metadata }: Stored<Pod>) => !metadata.deletionTimestamp);
 }
 
-/** Waits until exactly so many Pods with this label are there, all of them ready. Gives them. */
-export async function awaitPods(
+/** Waits until exactly `count` Pods have this label and all are ready. Returns the Pods. */
+export async function waitForReadyPods(
   cluster: ConformanceClient,
   name: string,
   count: number,
 ): Promise<Stored<Pod>[]> {
-  const seen = async () => {
+  const getCounts = async () => {
     const pods = await listPods(cluster, name);
     return [pods.length, pods.filter(isReady).length];
   };
-  await cluster.eventually(seen, [count, count]);
+  await cluster.eventually(getCounts, [count, count]);
   return listPods(cluster, name);
 }
 
-/** Sends an object again and again, as it is then, until nobody else has changed it in between. Gives what came. */
-export async function change(
+/**
+ * Reads, edits and writes an object, retrying until there is no conflict. Returns the stored
+ * object.
+ */
+export async function updateWithRetry(
   cluster: ConformanceClient,
   url: string,
   // biome-ignore lint/suspicious/noExplicitAny: objects of any kind.
   edit: (object: any) => void,
 ) {
-  let answer: Awaited<ReturnType<ConformanceClient['send']>>;
+  let response: Awaited<ReturnType<ConformanceClient['send']>>;
   const send = async () => {
     const body = await cluster.get(url);
     edit(body);
-    answer = await cluster.send('PUT', url, { body });
-    return answer.status;
+    response = await cluster.send('PUT', url, { body });
+    return response.status;
   };
   await cluster.eventually(send, 200, 10);
-  return answer!.body;
+  return response!.body;
 }
 
-/** `scale` tells how many Pods a workload with one Pod wants, and changes it. */
-export async function tryScale(cluster: ConformanceClient, url: string): Promise<void> {
+/**
+ * Verifies that the `scale` subresource of a single-replica workload can be read, replaced and
+ * patched.
+ */
+export async function verifyScale(cluster: ConformanceClient, url: string): Promise<void> {
   const scale = await cluster.get(`${url}/scale`);
   cluster.expect(scale.spec.replicas, 1);
-  const wanted = async () => (await cluster.get(url)).spec.replicas;
+  const getDesiredReplicas = async () => (await cluster.get(url)).spec.replicas;
   const { resourceVersion: _, ...metadata } = scale.metadata;
   const updated = await cluster.request('PUT', `${url}/scale`, {
     ...scale,
@@ -86,8 +92,8 @@ export async function tryScale(cluster: ConformanceClient, url: string): Promise
     spec: { replicas: 2 },
   });
   cluster.expect(updated.spec.replicas, 2);
-  cluster.expect(await wanted(), 2);
-  // As a client in Go writes it, with all that says nothing.
+  cluster.expect(await getDesiredReplicas(), 2);
+  // Include the zero values that a Go client would send.
   const patch = {
     metadata: { creationTimestamp: null },
     spec: { replicas: 3 },
@@ -96,29 +102,34 @@ export async function tryScale(cluster: ConformanceClient, url: string): Promise
   await cluster.request('PATCH', `${url}/scale`, patch, {
     contentType: 'application/strategic-merge-patch+json',
   });
-  cluster.expect(await wanted(), 3);
+  cluster.expect(await getDesiredReplicas(), 3);
 }
 
-/** A client can read, replace and patch the status of a workload, and a watch shows it. */
-export async function tryConditions(cluster: ConformanceClient, url: string): Promise<void> {
-  const place = url.slice(0, url.lastIndexOf('/'));
-  const changes = await cluster.watch(place);
-  const told = (type: string) =>
-    changes.some(({ object }) =>
+/**
+ * Verifies that a workload's status can be read, replaced and patched, and that a watch reports the
+ * changes.
+ */
+export async function verifyStatusUpdates(cluster: ConformanceClient, url: string): Promise<void> {
+  const collectionUrl = url.slice(0, url.lastIndexOf('/'));
+  const events = await cluster.watch(collectionUrl);
+  const sawCondition = (type: string) =>
+    events.some(({ object }) =>
       object.status?.conditions?.some((each: { type: string }) => each.type === type),
     );
   const condition = { type: 'StatusUpdate', status: 'True', reason: 'E2E', message: 'from a test' };
-  await change(cluster, `${url}/status`, ({ status }) => {
+  await updateWithRetry(cluster, `${url}/status`, ({ status }) => {
     status.conditions = [...(status.conditions ?? []), condition];
   });
-  await cluster.eventually(() => told('StatusUpdate'), true, 10);
-  const patched = { status: { conditions: [{ type: 'StatusPatched', status: 'True' }] } };
-  await cluster.request('PATCH', `${url}/status`, patched);
-  await cluster.eventually(() => told('StatusPatched'), true, 10);
+  await cluster.eventually(() => sawCondition('StatusUpdate'), true, 10);
+  const statusPatch = { status: { conditions: [{ type: 'StatusPatched', status: 'True' }] } };
+  await cluster.request('PATCH', `${url}/status`, statusPatch);
+  await cluster.eventually(() => sawCondition('StatusPatched'), true, 10);
 }
 
-/** Objects are found by a label in all namespaces, and deleted together. */
-export async function tryCollection(
+/**
+ * Verifies that objects can be listed by label across all namespaces and deleted as a collection.
+ */
+export async function verifyListAndDeleteCollection(
   cluster: ConformanceClient,
   resource: ResourceName,
   objects: readonly { readonly metadata: { readonly name: string } }[],
@@ -129,8 +140,8 @@ export async function tryCollection(
     await cluster.create(resource, { ...object, metadata: { ...object.metadata, labels } });
   }
   const query = `?labelSelector=${encodeURIComponent(label)}`;
-  const everywhere = cluster.url(resource).replace(`/namespaces/${cluster.namespace}`, '');
-  const count = async () => (await cluster.get(`${everywhere}${query}`)).items.length;
+  const allNamespacesUrl = cluster.url(resource).replace(`/namespaces/${cluster.namespace}`, '');
+  const count = async () => (await cluster.get(`${allNamespacesUrl}${query}`)).items.length;
   cluster.expect(await count(), objects.length);
   await cluster.request('DELETE', `${cluster.url(resource)}${query}`);
   await cluster.eventually(count, 0);

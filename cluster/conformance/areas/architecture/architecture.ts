@@ -9,21 +9,21 @@ export const architecture: ConformanceArea = {
       name: 'Conformance Tests should have at least two untainted nodes',
       suspect: 'kubelet/node-registration-heartbeat',
       async run(cluster) {
-        const hasTwo = async () => {
+        const hasTwoSchedulableNodes = async () => {
           const { items } = await cluster.get(cluster.url('nodes'));
-          return items.filter(isOpen).length >= 2;
+          return items.filter(isSchedulable).length >= 2;
         };
-        await cluster.eventually(hasTwo, true);
+        await cluster.eventually(hasTwoSchedulableNodes, true);
       },
     },
   ],
   leftOut: [],
 };
 
-/** Whether Pods can come. */
-function isOpen({ spec, status }: Node): boolean {
+/** Checks whether a node is ready, untainted and not cordoned. */
+function isSchedulable({ spec, status }: Node): boolean {
   const isReady = status?.conditions?.some(
-    ({ type, status: is }) => type === 'Ready' && is === 'True',
+    ({ type, status: conditionStatus }) => type === 'Ready' && conditionStatus === 'True',
   );
   return Boolean(isReady) && !spec?.unschedulable && !spec?.taints?.length;
 }

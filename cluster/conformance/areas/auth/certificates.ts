@@ -1,11 +1,11 @@
 import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 
-/** `openssl req -new -subj /CN=checked.example.com` wrote this, in base64. */
+/** The base64-encoded output of `openssl req -new -subj /CN=checked.example.com`. */
 const request =
   'LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIWU1JR0FBZ0VBTUI0eEhEQWFCZ05WQkFNTUUyTm9aV05yWldRdVpYaGhiWEJzWlM1amIyMHdXVEFUQmdjcQpoa2pPUFFJQkJnZ3Foa2pPUFFNQkJ3TkNBQVJnMjFoZEN5WnVZSmtXeSs5UWU4enRkRzJQaG04eHdCVWZ3N3kwCmtqcGlZRlJSeWdFZndqcmRROU85eHovd1JPM2ZKRzFNdFhFQkFLYWo5TW1jQU52bm9BQXdDZ1lJS29aSXpqMEUKQXdJRFJ3QXdSQUlnRGFjZUZUZ3lQemQ4R0NHYVI3bFJ0VjBiYW8vTGZINEptU2pWcDBoY3RyVUNJRG5nVWhQWQo2dTdNQzVKRktDV1ZDY2h4M213Vk9LWDhPcWlGQzZoa0VMRnYKLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==';
 
-const conditionOf = (type: string) => ({ type, status: 'True', reason: 'Check', message: '' });
+const makeCondition = (type: string) => ({ type, status: 'True', reason: 'Check', message: '' });
 
 /** Upstream: test/e2e/auth/certificates.go. */
 export const certificateChecks: readonly ConformanceCheck[] = [
@@ -19,32 +19,32 @@ export const certificateChecks: readonly ConformanceCheck[] = [
       const spec = { request, signerName, expirationSeconds: 3600, usages };
       await verifyApiOperations(cluster, { url, build: () => ({ spec }) });
       await cluster.request('POST', url, { metadata: { name }, spec });
-      const selected = `${url}?fieldSelector=spec.signerName%3D${encodeURIComponent(signerName)}`;
-      cluster.expect((await cluster.get(selected)).items.length, 1);
+      const selectorUrl = `${url}?fieldSelector=spec.signerName%3D${encodeURIComponent(signerName)}`;
+      cluster.expect((await cluster.get(selectorUrl)).items.length, 1);
 
-      const approval = `${url}/${name}/approval`;
-      cluster.expect((await cluster.get(approval)).kind, 'CertificateSigningRequest');
-      const conditions = [conditionOf('ApprovalPatch')];
-      const patched = await cluster.request('PATCH', approval, { status: { conditions } });
+      const approvalUrl = `${url}/${name}/approval`;
+      cluster.expect((await cluster.get(approvalUrl)).kind, 'CertificateSigningRequest');
+      const conditions = [makeCondition('ApprovalPatch')];
+      const patched = await cluster.request('PATCH', approvalUrl, { status: { conditions } });
       const typesOf = ({ status }: { status: { conditions: { type: string }[] } }) =>
         status.conditions.map(({ type }) => type);
       cluster.expect(typesOf(patched), ['ApprovalPatch']);
-      patched.status.conditions.push(conditionOf('Approved'));
-      const approved = await cluster.request('PUT', approval, patched);
+      patched.status.conditions.push(makeCondition('Approved'));
+      const approved = await cluster.request('PUT', approvalUrl, patched);
       cluster.expect(typesOf(approved), ['ApprovalPatch', 'Approved']);
 
       const status = `${url}/${name}/status`;
-      const root = await cluster.get(cluster.url('configmaps', 'kube-root-ca.crt'));
-      const certificate = Buffer.from(root.data['ca.crt']).toString('base64');
+      const rootCa = await cluster.get(cluster.url('configmaps', 'kube-root-ca.crt'));
+      const certificate = Buffer.from(rootCa.data['ca.crt']).toString('base64');
       const metadata = { annotations: { signed: 'yes' } };
       const signed = await cluster.request('PATCH', status, { metadata, status: { certificate } });
       cluster.expect(signed.metadata.annotations?.signed, 'yes');
       cluster.expect(signed.status.certificate, certificate);
-      signed.status.conditions.push(conditionOf('StatusUpdate'));
+      signed.status.conditions.push(makeCondition('StatusUpdate'));
       const updated = await cluster.request('PUT', status, signed);
       cluster.expect(typesOf(updated), ['ApprovalPatch', 'Approved', 'StatusUpdate']);
-      await cluster.request('DELETE', selected);
-      cluster.expect((await cluster.get(selected)).items, []);
+      await cluster.request('DELETE', selectorUrl);
+      cluster.expect((await cluster.get(selectorUrl)).items, []);
     },
   },
 ];

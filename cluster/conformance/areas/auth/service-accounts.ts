@@ -4,11 +4,18 @@ import type { ConformanceClient } from '../../conformance-client.ts';
 import { agnhost, busybox, makePod, pause, runPod, startPod } from '../../pods.ts';
 
 const suspect = 'apiserver/authentication';
-const accountFolder = '/var/run/secrets/kubernetes.io/serviceaccount';
-const rootCertificate = 'kube-root-ca.crt';
+const tokenMountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
+const rootCaConfigMap = 'kube-root-ca.crt';
 
-/** Whether a Pod gets a token: what it says itself, what its account says, and what follows. */
-const wishes: readonly (readonly [pod: boolean | undefined, account: string, has: boolean])[] = [
+/**
+ * Each case has the Pod's `automountServiceAccountToken`, its ServiceAccount, and whether a token
+ * is mounted.
+ */
+const automountCases: readonly (readonly [
+  pod: boolean | undefined,
+  account: string,
+  has: boolean,
+])[] = [
   [undefined, 'default', true],
   [undefined, 'mounted', true],
   [undefined, 'unmounted', false],
@@ -32,8 +39,8 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
       const spec = { serviceAccountName: 'shop', terminationGracePeriodSeconds: 0 };
       const pod = await startPod(cluster, makePod('web', container, spec));
       const read = async (file: string) =>
-        (await cluster.exec('web', ['cat', `${accountFolder}/${file}`])).stdout;
-      const { data } = await cluster.get(cluster.url('configmaps', rootCertificate));
+        (await cluster.exec('web', ['cat', `${tokenMountPath}/${file}`])).stdout;
+      const { data } = await cluster.get(cluster.url('configmaps', rootCaConfigMap));
       cluster.expect(await read('ca.crt'), data['ca.crt']);
       cluster.expect(await read('namespace'), cluster.namespace);
       const { user } = await reviewToken(cluster, await read('token'));
@@ -60,12 +67,18 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
           metadata: { name },
           automountServiceAccountToken,
         });
-      for (const [i, [automountServiceAccountToken, serviceAccountName, has]] of wishes.entries()) {
-        const wish = { automountServiceAccountToken, serviceAccountName };
-        const made = await cluster.create('pods', makePod(`pod-${i}`, { image: pause }, wish));
-        const { volumeMounts = [] } = made.spec.containers[0];
+      for (const [
+        i,
+        [automountServiceAccountToken, serviceAccountName, isMounted],
+      ] of automountCases.entries()) {
+        const podSpec = { automountServiceAccountToken, serviceAccountName };
+        const created = await cluster.create(
+          'pods',
+          makePod(`pod-${i}`, { image: pause }, podSpec),
+        );
+        const { volumeMounts = [] } = created.spec.containers[0];
         const paths = volumeMounts.map(({ mountPath }: { mountPath: string }) => mountPath);
-        cluster.expect(paths, has ? [accountFolder] : []);
+        cluster.expect(paths, isMounted ? [tokenMountPath] : []);
       }
     },
   },
@@ -109,15 +122,15 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
   {
     name: 'ServiceAccounts should guarantee kube-root-ca.crt exist in any namespace',
     async run(cluster) {
-      const url = cluster.url('configmaps', rootCertificate);
+      const url = cluster.url('configmaps', rootCaConfigMap);
       const read = async () => (await cluster.send('GET', url)).body.data?.['ca.crt'];
-      const isThere = async () => Boolean(await read());
-      await cluster.eventually(isThere, true);
+      const exists = async () => Boolean(await read());
+      await cluster.eventually(exists, true);
       const certificate = await read();
       await cluster.request('DELETE', url, { gracePeriodSeconds: 0 });
       await cluster.eventually(read, certificate);
       await cluster.request('PUT', url, {
-        metadata: { name: rootCertificate },
+        metadata: { name: rootCaConfigMap },
         data: { 'ca.crt': '' },
       });
       await cluster.eventually(read, certificate);
@@ -128,12 +141,12 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     async run(cluster) {
       const metadata = { name: 'shop' };
-      const made = await cluster.create('serviceaccounts', {
+      const created = await cluster.create('serviceaccounts', {
         metadata,
         automountServiceAccountToken: false,
       });
-      cluster.expect(made.automountServiceAccountToken, false);
-      const changed = { ...made, automountServiceAccountToken: true };
+      cluster.expect(created.automountServiceAccountToken, false);
+      const changed = { ...created, automountServiceAccountToken: true };
       const url = cluster.url('serviceaccounts', 'shop');
       cluster.expect(
         (await cluster.request('PUT', url, changed)).automountServiceAccountToken,

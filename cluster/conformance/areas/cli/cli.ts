@@ -1,9 +1,9 @@
 import type { ConformanceArea } from '../../conformance-check.ts';
-import { commandChecks } from './commands.ts';
-import { workloadChecks } from './workloads.ts';
+import { kubectlCommandChecks } from './commands.ts';
+import { kubectlWorkloadChecks } from './workloads.ts';
 
 export const cli: ConformanceArea = {
   name: 'sig-cli',
-  checks: [...commandChecks, ...workloadChecks],
+  checks: [...kubectlCommandChecks, ...kubectlWorkloadChecks],
   leftOut: [],
 };

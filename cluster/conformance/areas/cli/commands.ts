@@ -5,14 +5,17 @@ import {
   startReplicationController,
 } from '../../replication-controllers.ts';
 
-const strategic = { contentType: 'application/strategic-merge-patch+json' };
-const idle = { containers: [{ name: 'main', image: pause }] };
+const strategicMerge = { contentType: 'application/strategic-merge-patch+json' };
+const pausePodSpec = { containers: [{ name: 'main', image: pause }] };
 
-/** The tests of test/e2e/kubectl/kubectl.go and logs.go about single commands, by the requests that kubectl sends for them. */
-export const commandChecks: readonly ConformanceCheck[] = [
+/**
+ * Checks for individual kubectl commands. They send the requests that kubectl would, instead of
+ * running it. Upstream: test/e2e/kubectl/kubectl.go and logs.go.
+ */
+export const kubectlCommandChecks: readonly ConformanceCheck[] = [
   ...[
     'Kubectl api-versions should check if v1 is in available api versions',
-    // It hands on what the apiserver answers.
+    // `kubectl proxy` only relays the apiserver's responses.
     'Proxy server should support --unix-socket=/path',
     'Proxy server should support proxy with --port 0',
   ].map(
@@ -44,14 +47,14 @@ export const commandChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const { metadata } = await startReplicationController(
         cluster,
-        makeReplicationController('web', 1, idle),
+        makeReplicationController('web', 1, pausePodSpec),
       );
       const [pod] = (await cluster.get(cluster.url('pods'))).items;
       cluster.expect(pod.metadata.ownerReferences[0].uid, metadata!.uid);
       const fields = `involvedObject.name=web,involvedObject.uid=${metadata!.uid}`;
-      const events = `${cluster.url('events')}?fieldSelector=${encodeURIComponent(fields)}`;
+      const eventsUrl = `${cluster.url('events')}?fieldSelector=${encodeURIComponent(fields)}`;
       const readReasons = async () =>
-        (await cluster.get(events)).items.map((event: { reason: string }) => event.reason);
+        (await cluster.get(eventsUrl)).items.map((event: { reason: string }) => event.reason);
       await cluster.eventually(readReasons, ['SuccessfulCreate']);
     },
   },
@@ -59,16 +62,21 @@ export const commandChecks: readonly ConformanceCheck[] = [
     name: 'Kubectl client Kubectl diff should check if kubectl diff finds a difference for Deployments',
     suspect: 'apiserver/patch',
     async run(cluster) {
-      const { metadata, spec } = makeReplicationController('web', 1, idle);
+      const { metadata, spec } = makeReplicationController('web', 1, pausePodSpec);
       const selector = { matchLabels: spec!.selector };
       await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
       const containers = [{ name: 'main', image: busybox }];
       const patch = { spec: { template: { spec: { containers } } } };
       const url = cluster.url('deployments', 'web');
-      const imageOf = (deployment: { spec: { template: { spec: typeof idle } } }) =>
+      const imageOf = (deployment: { spec: { template: { spec: typeof pausePodSpec } } }) =>
         deployment.spec.template.spec.containers[0]!.image;
-      const planned = await cluster.request('PATCH', `${url}?dryRun=All`, patch, strategic);
-      cluster.expect([imageOf(planned), imageOf(await cluster.get(url))], [busybox, pause]);
+      const dryRunResult = await cluster.request(
+        'PATCH',
+        `${url}?dryRun=All`,
+        patch,
+        strategicMerge,
+      );
+      cluster.expect([imageOf(dryRunResult), imageOf(await cluster.get(url))], [busybox, pause]);
     },
   },
   {
@@ -94,7 +102,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
         const readPorts = async () => {
           const { subsets = [] } = (await cluster.send('GET', cluster.url('endpoints', name))).body;
           const ready = subsets.filter(({ addresses }: { addresses?: unknown }) => addresses);
-          return ready.map((each: { ports: { port: number }[] }) => each.ports[0]!.port);
+          return ready.map((subset: { ports: { port: number }[] }) => subset.ports[0]!.port);
         };
         await cluster.eventually(readPorts, [6379]);
       }
@@ -106,27 +114,32 @@ export const commandChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       await cluster.create('pods', makePod('web', { image: pause }));
       const url = cluster.url('pods', 'web');
-      const write = (value: string | null) =>
+      const setLabel = (value: string | null) =>
         cluster.request('PATCH', url, { metadata: { labels: { 'testing-label': value } } });
-      await write('testing-label-value');
-      const readSelected = async () => {
+      await setLabel('testing-label-value');
+      const countSelected = async () => {
         const selector = 'labelSelector=testing-label%3Dtesting-label-value';
         return (await cluster.get(`${cluster.url('pods')}?${selector}`)).items.length;
       };
-      cluster.expect(await readSelected(), 1);
-      await write(null);
-      cluster.expect(await readSelected(), 0);
+      cluster.expect(await countSelected(), 1);
+      await setLabel(null);
+      cluster.expect(await countSelected(), 0);
     },
   },
   {
     name: 'Kubectl client Kubectl patch should add annotations for pods in rc',
     suspect: 'apiserver/patch',
     async run(cluster) {
-      await startReplicationController(cluster, makeReplicationController('web', 2, idle));
+      await startReplicationController(cluster, makeReplicationController('web', 2, pausePodSpec));
       const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
       for (const { metadata } of items) {
         const url = cluster.url('pods', metadata.name);
-        await cluster.request('PATCH', url, { metadata: { annotations: { x: 'y' } } }, strategic);
+        await cluster.request(
+          'PATCH',
+          url,
+          { metadata: { annotations: { x: 'y' } } },
+          strategicMerge,
+        );
         cluster.expect((await cluster.get(url)).metadata.annotations?.x, 'y');
       }
       cluster.expect(items.length, 2);
@@ -143,7 +156,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
         pod.spec.containers[0].image = busybox;
         return (await cluster.send('PUT', url, { body: pod })).status;
       };
-      // Its kubelet can write in between.
+      // Retry, because the kubelet may update the Pod between the read and the write.
       await cluster.eventually(replace, 200);
       cluster.expect((await cluster.get(url)).spec.containers[0].image, busybox);
     },
@@ -164,8 +177,13 @@ export const commandChecks: readonly ConformanceCheck[] = [
       await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
       const patch = { spec: { containers: [{ name: 'main', image: busybox }] } };
       const url = cluster.url('pods', 'web');
-      const planned = await cluster.request('PATCH', `${url}?dryRun=All`, patch, strategic);
-      cluster.expect(planned.spec.containers[0].image, busybox);
+      const dryRunResult = await cluster.request(
+        'PATCH',
+        `${url}?dryRun=All`,
+        patch,
+        strategicMerge,
+      );
+      cluster.expect(dryRunResult.spec.containers[0].image, busybox);
       cluster.expect((await cluster.get(url)).spec.containers[0].image, 'httpd:2.4');
     },
   },
@@ -182,10 +200,11 @@ export const commandChecks: readonly ConformanceCheck[] = [
       cluster.expect((await read('limitBytes=1')).length, 1);
       const [time = ''] = (await read('tailLines=1&timestamps=true')).split(' ');
       cluster.expect(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/.test(time), true);
-      // A line gets its time when it is read, so on a busy computer all lines can be new.
-      const leavesOutOld = async () =>
+      // Lines are timestamped when they're read, so on a busy machine they may all be recent at
+      // first.
+      const omitsOldLines = async () =>
         (await countLines('sinceSeconds=1')) < (await countLines('sinceSeconds=86400'));
-      await cluster.eventually(leavesOutOld, true, 10);
+      await cluster.eventually(omitsOldLines, true, 10);
     },
   },
 ];

@@ -21,15 +21,15 @@ const nautilus: PodSpec = {
   ],
 };
 
-/** The parts of the guestbook: what their containers do, and on which port. */
+/** The guestbook's components, each with its port and container arguments. */
 const guestbook: readonly (readonly [name: string, port: number, ...args: string[]])[] = [
   ['agnhost-primary', 6379, 'guestbook', '--http-port', '6379'],
   ['agnhost-replica', 6379, 'guestbook', '--replicaof', 'agnhost-primary', '--http-port', '6379'],
   ['frontend', 80, 'guestbook', '--backend-port', '6379'],
 ];
 
-/** The tests of test/e2e/kubectl/kubectl.go that start applications. */
-export const workloadChecks: readonly ConformanceCheck[] = [
+/** Checks for the kubectl tests that deploy applications. Upstream: test/e2e/kubectl/kubectl.go. */
+export const kubectlWorkloadChecks: readonly ConformanceCheck[] = [
   {
     name: 'Kubectl client Guestbook application should create and stop a working application',
     suspect: 'controllers/deployment-rollout',
@@ -40,16 +40,19 @@ export const workloadChecks: readonly ConformanceCheck[] = [
         await cluster.create('services', { metadata: { name }, spec: { selector, ports } });
         const containers = [{ name, image: agnhost, args, ports: [{ containerPort: port }] }];
         const { metadata, spec } = makeReplicationController(name, 1, { containers });
-        const whole = { ...spec, selector: { matchLabels: selector } };
-        await cluster.create('deployments', { metadata, spec: whole });
+        const deploymentSpec = { ...spec, selector: { matchLabels: selector } };
+        await cluster.create('deployments', { metadata, spec: deploymentSpec });
       }
-      const ask = async (query: string) => {
+      const queryGuestbook = async (query: string) => {
         const url = `${cluster.url('services', 'frontend')}/proxy/guestbook?${query}`;
         return (await cluster.send('GET', url)).text;
       };
-      await cluster.eventually(() => ask('cmd=get&key=messages'), '{"data":""}');
-      cluster.expect(await ask('cmd=set&key=messages&value=hello'), '{"message":"Updated"}');
-      await cluster.eventually(() => ask('cmd=get&key=messages'), '{"data":"hello"}');
+      await cluster.eventually(() => queryGuestbook('cmd=get&key=messages'), '{"data":""}');
+      cluster.expect(
+        await queryGuestbook('cmd=set&key=messages&value=hello'),
+        '{"message":"Updated"}',
+      );
+      await cluster.eventually(() => queryGuestbook('cmd=get&key=messages'), '{"data":"hello"}');
     },
   },
   {
@@ -60,7 +63,7 @@ export const workloadChecks: readonly ConformanceCheck[] = [
         cluster,
         makeReplicationController('update-demo', 2, nautilus),
       );
-      await awaitPictures(cluster, 2);
+      await waitForDemoPods(cluster, 2);
       const url = cluster.url('replicationcontrollers', 'update-demo');
       await cluster.request('DELETE', url, { propagationPolicy: 'Background' });
       await cluster.eventually(
@@ -77,30 +80,30 @@ export const workloadChecks: readonly ConformanceCheck[] = [
         cluster,
         makeReplicationController('update-demo', 2, nautilus),
       );
-      await awaitPictures(cluster, 2);
+      await waitForDemoPods(cluster, 2);
       const url = `${cluster.url('replicationcontrollers', 'update-demo')}/scale`;
       for (const replicas of [1, 2]) {
         await cluster.update(url, ({ spec }) => {
           spec.replicas = replicas;
         });
-        await awaitPictures(cluster, replicas);
+        await waitForDemoPods(cluster, replicas);
       }
     },
   },
 ];
 
-/** Waits until so many Pods run, and each tells what it shows. */
-async function awaitPictures(cluster: ConformanceClient, count: number): Promise<void> {
-  const list = async (): Promise<Pod[]> =>
+/** Waits until exactly `count` Pods are ready and each one serves the name of its picture. */
+async function waitForDemoPods(cluster: ConformanceClient, count: number): Promise<void> {
+  const listDemoPods = async (): Promise<Pod[]> =>
     (await cluster.get(`${cluster.url('pods')}?labelSelector=name%3Dupdate-demo`)).items;
   const areReady = async () => {
-    const pods = await list();
+    const pods = await listDemoPods();
     return pods.length === count && pods.every(isReady);
   };
   await cluster.eventually(areReady, true);
-  for (const { metadata } of await list()) {
+  for (const { metadata } of await listDemoPods()) {
     const url = `${cluster.url('pods', metadata!.name!)}/proxy/data.json`;
-    // A container runs before its server listens.
+    // A container can be running before its server is listening.
     await cluster.eventually(
       async () => (await cluster.send('GET', url)).body.image,
       'nautilus.jpg',

@@ -1,7 +1,7 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient, WatchEvent } from '../../../conformance-client.ts';
 import { createCrd, type TestCrd } from '../crds.ts';
-import { startHookServer } from '../webhooks/hook-server.ts';
+import { startWebhookServer } from '../webhooks/hook-server.ts';
 
 const prefix = 'CustomResourceConversionWebhook [Privileged:ClusterAdmin]';
 const fieldSelectorPrefix = 'CustomResourceFieldSelectors [Privileged:ClusterAdmin]';
@@ -82,7 +82,7 @@ const v1Fields = { hostPort: 'localhost:8080' };
  * `stable.example.com`, so each check uses its own kind.
  */
 async function createConvertibleCrd(cluster: ConformanceClient, kind: string): Promise<TestCrd> {
-  const server = await startHookServer(cluster, 'crd-conversion-webhook');
+  const server = await startWebhookServer(cluster, 'crd-conversion-webhook');
   const clientConfig = server.clientConfig('/crdconvert');
   const webhook = { clientConfig, conversionReviewVersions: ['v1', 'v1beta1'] };
   const makeVersion = (name: string, storage: boolean, fields: readonly string[]) => {

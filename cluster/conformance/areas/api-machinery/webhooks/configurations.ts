@@ -1,6 +1,6 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
-import { startHookServer } from './hook-server.ts';
+import { startWebhookServer } from './hook-server.ts';
 import {
   makeWebhook,
   registerWebhooks,
@@ -179,7 +179,7 @@ async function startWebhook(
   cluster: ConformanceClient,
   { path }: WebhookType,
 ): Promise<WebhookOptions> {
-  const { clientConfig } = await startHookServer(cluster, 'webhook');
+  const { clientConfig } = await startWebhookServer(cluster, 'webhook');
   return { clientConfig: clientConfig(path), resources: ['configmaps'] };
 }
 

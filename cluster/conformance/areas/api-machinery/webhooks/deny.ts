@@ -4,7 +4,7 @@ import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
 import { createCrd, makeCrd, permissiveSchema } from '../crds.ts';
-import { startHookServer } from './hook-server.ts';
+import { startWebhookServer } from './hook-server.ts';
 import { registerWebhooks, type WebhookOptions } from './register-webhooks.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
@@ -33,7 +33,7 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
     name: `${prefix} should be able to deny pod and configmap creation`,
     suspect,
     async run(cluster) {
-      const { clientConfig } = await startHookServer(cluster, 'webhook');
+      const { clientConfig } = await startWebhookServer(cluster, 'webhook');
       const { namespace } = cluster;
       const skipped = `${namespace}-skipped`;
       const namespaceSelector = {
@@ -98,7 +98,7 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
     name: `${prefix} should be able to deny attaching pod`,
     suspect,
     async run(cluster) {
-      const { clientConfig } = await startHookServer(cluster, 'webhook');
+      const { clientConfig } = await startWebhookServer(cluster, 'webhook');
       await registerWebhooks(cluster, 'validatingwebhookconfigurations', [
         {
           clientConfig: clientConfig('/pods/attach'),
@@ -118,7 +118,7 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
     name: `${prefix} should be able to deny custom resource creation, update and deletion`,
     suspect,
     async run(cluster) {
-      const { clientConfig } = await startHookServer(cluster, 'webhook');
+      const { clientConfig } = await startWebhookServer(cluster, 'webhook');
       const { objectUrl, makeObject, group, plural } = await createCrd(cluster, {
         versions: { v1: permissiveSchema },
       });
@@ -154,7 +154,7 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
     name: `${prefix} should deny crd creation`,
     suspect,
     async run(cluster) {
-      const { clientConfig } = await startHookServer(cluster, 'webhook');
+      const { clientConfig } = await startWebhookServer(cluster, 'webhook');
       const labels = { [cluster.namespace]: 'true', ...testMarker('webhook-disallow') };
       await registerWebhooks(cluster, 'validatingwebhookconfigurations', [
         {
@@ -201,7 +201,7 @@ export const denyingWebhookChecks: readonly ConformanceCheck[] = [
     name: `${prefix} should honor timeout`,
     suspect,
     async run(cluster) {
-      const { clientConfig } = await startHookServer(cluster, 'webhook');
+      const { clientConfig } = await startWebhookServer(cluster, 'webhook');
       const makeSlowWebhook = (overrides: object): WebhookOptions => ({
         clientConfig: clientConfig('/always-allow-delay-5s'),
         resources: ['configmaps'],

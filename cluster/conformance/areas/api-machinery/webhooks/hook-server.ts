@@ -2,30 +2,33 @@ import { createAuthority } from '../../../../servers/certificates/authority.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, startPod } from '../../../pods.ts';
 
-/** A webhook that runs in a Pod behind a Service, with a certificate of its own. */
-export interface HookServer {
-  /** How a configuration names one of its paths. */
+/** A webhook server that runs in a Pod behind a Service, with its own certificate. */
+export interface WebhookServer {
+  /** Returns the `clientConfig` that points a webhook at one of the server's paths. */
   clientConfig(path: string): object;
 }
 
 const [name, port, containerPort] = ['hooks', 8443, 8444];
-const day = 86_400_000;
+const dayMs = 86_400_000;
 
-/** Starts a program of agnhost that answers reviews: `webhook`, `crd-conversion-webhook`. */
-export async function startHookServer(
+/**
+ * Starts one of agnhost's webhook servers (`webhook` or `crd-conversion-webhook`) and waits until
+ * it's reachable.
+ */
+export async function startWebhookServer(
   cluster: ConformanceClient,
-  program: string,
-): Promise<HookServer> {
+  subcommand: string,
+): Promise<WebhookServer> {
   const { authority, certificate, key } = makeCertificate(`${name}.${cluster.namespace}.svc`);
   const stringData = { 'tls.crt': certificate, 'tls.key': key };
   await cluster.create('secrets', { metadata: { name }, stringData });
   const selector = { name };
   const ports = [{ port, targetPort: containerPort }];
   await cluster.create('services', { metadata: { name }, spec: { selector, ports } });
-  await startPod(cluster, makeServer(program));
-  const slices = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3D${name}`;
+  await startPod(cluster, makeServerPod(subcommand));
+  const slicesUrl = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3D${name}`;
   await cluster.eventually(async () => {
-    const { items } = await cluster.get(slices);
+    const { items } = await cluster.get(slicesUrl);
     return items.some((slice: { endpoints?: unknown[] }) => (slice.endpoints ?? []).length > 0);
   }, true);
   const caBundle = Buffer.from(authority).toString('base64');
@@ -33,20 +36,20 @@ export async function startHookServer(
   return { clientConfig: (path) => ({ caBundle, service: { ...service, path } }) };
 }
 
-function makeServer(program: string) {
-  const folder = '/webhook.local.config/certificates';
+function makeServerPod(subcommand: string) {
+  const certDir = '/webhook.local.config/certificates';
   const httpGet = { scheme: 'HTTPS', port: containerPort, path: '/readyz' };
   const container = {
     image: agnhost,
     args: [
-      program,
-      `--tls-cert-file=${folder}/tls.crt`,
-      `--tls-private-key-file=${folder}/tls.key`,
+      subcommand,
+      `--tls-cert-file=${certDir}/tls.crt`,
+      `--tls-private-key-file=${certDir}/tls.key`,
       '-v=4',
       `--port=${containerPort}`,
     ],
     ports: [{ containerPort }],
-    volumeMounts: [{ name: 'certificates', mountPath: folder, readOnly: true }],
+    volumeMounts: [{ name: 'certificates', mountPath: certDir, readOnly: true }],
     readinessProbe: { httpGet, periodSeconds: 1, failureThreshold: 30 },
   };
   const volumes = [{ name: 'certificates', secret: { secretName: name } }];
@@ -54,7 +57,7 @@ function makeServer(program: string) {
 }
 
 function makeCertificate(host: string) {
-  const valid = { notBefore: Date.now() - day, notAfter: Date.now() + day };
-  const { certificate: authority, issue } = createAuthority('hooks-ca', valid);
+  const validity = { notBefore: Date.now() - dayMs, notAfter: Date.now() + dayMs };
+  const { certificate: authority, issue } = createAuthority('hooks-ca', validity);
   return { authority, ...issue({ commonName: host, hosts: [host], use: 'server' }) };
 }
