@@ -1,7 +1,7 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient, WatchEvent } from '../../../conformance-client.ts';
 import { createCrd, type TestCrd } from '../crds.ts';
-import { startWebhookServer } from '../webhooks/hook-server.ts';
+import { startWebhookServer } from '../webhooks/webhook-server.ts';
 
 const prefix = 'CustomResourceConversionWebhook [Privileged:ClusterAdmin]';
 const fieldSelectorPrefix = 'CustomResourceFieldSelectors [Privileged:ClusterAdmin]';

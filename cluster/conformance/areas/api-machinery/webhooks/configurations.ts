@@ -1,12 +1,12 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
-import { startWebhookServer } from './hook-server.ts';
 import {
   makeWebhook,
   registerWebhooks,
   type WebhookConfigurationResource,
   type WebhookOptions,
 } from './register-webhooks.ts';
+import { startWebhookServer } from './webhook-server.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';

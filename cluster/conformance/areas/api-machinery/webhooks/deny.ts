@@ -4,8 +4,8 @@ import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
 import { createCrd, makeCrd, permissiveSchema } from '../crds.ts';
-import { startWebhookServer } from './hook-server.ts';
 import { registerWebhooks, type WebhookOptions } from './register-webhooks.ts';
+import { startWebhookServer } from './webhook-server.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';

@@ -2,8 +2,8 @@ import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod } from '../../../pods.ts';
 import { createCrd, permissiveSchema, type TestCrd } from '../crds.ts';
-import { startWebhookServer } from './hook-server.ts';
 import { registerWebhooks } from './register-webhooks.ts';
+import { startWebhookServer } from './webhook-server.ts';
 
 const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
 const suspect = 'apiserver/admission';
