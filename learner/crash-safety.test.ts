@@ -5,7 +5,7 @@ import { canUndo, redo, undo } from './backups/backups.ts';
 import { type CourseContents, createWorkspace, refreshWorkspace } from './create-workspace.ts';
 import { openProgress } from './progress/progress.ts';
 import { exerciseProgress, recordGrading, revealHint } from './progress/progress-state.ts';
-import { allTexts, edit, reset, textIn } from './testing/learner-texts.ts';
+import { edit, readAllVersions, readExerciseFile, reset } from './testing/learner-texts.ts';
 import { diesBeforeCall } from './testing/power-cut.ts';
 import { prepareWorker, runWorker } from './testing/run-worker.ts';
 import { smallCourse, smallWorkspace, stub, temporaryFolder } from './testing/temporary-course.ts';
@@ -105,33 +105,33 @@ describe('a crash before any disk write', () => {
 
   it("during a reset leaves the learner's text recoverable by undo", () => {
     crashAtEveryWrite(workspaceAfter(edit('one'), reset, edit('two')), reset, (workspace) => {
-      expect(allTexts(workspace)).toEqual(expect.arrayContaining(['one', 'two']));
-      if (textIn(workspace) === stub) undo(workspace);
-      expect(textIn(workspace)).toBe('two');
+      expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two']));
+      if (readExerciseFile(workspace) === stub) undo(workspace);
+      expect(readExerciseFile(workspace)).toBe('two');
       undo(workspace);
-      expect(textIn(workspace)).toBe('one');
+      expect(readExerciseFile(workspace)).toBe('one');
     });
   });
 
   it('during an undo leaves every version reachable by undo and redo', () => {
     const start = workspaceAfter(edit('one'), reset, edit('two'), reset, edit('three'));
     crashAtEveryWrite(start, undo, (workspace) => {
-      expect(allTexts(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
-      if (textIn(workspace) === 'three') undo(workspace);
-      expect(textIn(workspace)).toBe('two');
+      expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
+      if (readExerciseFile(workspace) === 'three') undo(workspace);
+      expect(readExerciseFile(workspace)).toBe('two');
       undo(workspace);
-      expect(textIn(workspace)).toBe('one');
+      expect(readExerciseFile(workspace)).toBe('one');
       redo(workspace);
-      expect(textIn(workspace)).toBe('two');
+      expect(readExerciseFile(workspace)).toBe('two');
     });
   });
 
   it("during a redo leaves the learner's text recoverable by undo", () => {
     const start = workspaceAfter(edit('one'), reset, edit('two'), undo, edit('three'));
     crashAtEveryWrite(start, redo, (workspace) => {
-      expect(allTexts(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
-      if (textIn(workspace) === 'two') undo(workspace);
-      expect(textIn(workspace)).toBe('three');
+      expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
+      if (readExerciseFile(workspace) === 'two') undo(workspace);
+      expect(readExerciseFile(workspace)).toBe('three');
       expect(canUndo(workspace)).toBe(false);
     });
   });
@@ -169,9 +169,9 @@ describe('kill -9', () => {
         killAfterTurn,
       } as const;
       const turns = (await runWorker(work)).trim().split('\n');
-      const texts = allTexts(workspace);
+      const texts = readAllVersions(workspace);
       expect(texts).toEqual(expect.arrayContaining(turns.map((turn) => `work ${turn}`)));
-      while (undo(workspace)) expect(texts).toContain(textIn(workspace));
+      while (undo(workspace)) expect(texts).toContain(readExerciseFile(workspace));
     }
   });
 

@@ -64,31 +64,32 @@ export {
 } from './outline/outline.ts';
 export {
   assignmentLines,
-  dueText,
+  describeRemainingWork,
   findAssignmentOf,
+  formatDeadline,
+  formatEarnedPoints,
   isReadyToHandIn,
-  leftText,
   type Scores,
   scoreAssignment,
   scoreRecord,
-  scoreText,
-  type VerdictOf,
+  type VerdictLookup,
 } from './plan/assignment-standing.ts';
 export { listDueDays } from './plan/due-days.ts';
-export { followAssignment, usualAssignment } from './plan/follow-assignment.ts';
+export { assignmentFileName, followAssignment } from './plan/follow-assignment.ts';
 export { readPlan, type Week } from './plan/plan.ts';
-export { planText } from './plan/plan-text.ts';
+export { formatTermPlan } from './plan/plan-text.ts';
 export { formatAssignment } from './plan/week-assignment.ts';
-export { words } from './plan/wording.ts';
+export { assignmentMessages } from './plan/wording.ts';
 export { openProgress, type ProgressFile, peekProgress } from './progress/progress.ts';
 export { parseProgress } from './progress/progress-format.ts';
 export {
   answerQuestion,
   exerciseProgress,
   findOpenStep,
+  getPassedSteps,
   goalProgress,
   hasPassed,
-  isNew,
+  isNewLearner,
   isReached,
   isRead,
   type LessonProgress,
@@ -109,9 +110,8 @@ export {
   setPlace,
   setPosition,
   setShowsAll,
-  workedSteps,
 } from './progress/progress-state.ts';
-export { lastVerdict } from './progress/verdicts.ts';
+export { readLastVerdict } from './progress/verdicts.ts';
 export { isUntouched } from './saved-stub.ts';
 export {
   completeClone,

@@ -4,8 +4,8 @@ import type { Exercise } from '../../exercises/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import {
   createFile,
-  lastVerdict,
   learnerFile,
+  readLastVerdict,
   statePath,
   unlessMissing,
   type Workspace,
@@ -56,7 +56,7 @@ function hasText(path: string, text: string): boolean {
 
 function measureFile(workspace: Workspace, exercise: Exercise): FileStats {
   const text = unlessMissing(() => readFileSync(learnerFile(workspace, exercise), 'utf8'), null);
-  const tests = lastVerdict(workspace, exercise.id)?.tests ?? [];
+  const tests = readLastVerdict(workspace, exercise.id)?.tests ?? [];
   const passed = tests.filter(({ status }) => status === 'passed').length;
   return {
     lines: text === null ? null : text.split('\n').filter((line) => line.trim() !== '').length,

@@ -6,12 +6,12 @@ import type { LearnerSession } from '../../learner/index.ts';
 import {
   announceMilestone,
   assignmentLines,
+  assignmentMessages,
+  formatEarnedPoints,
   isReadyToHandIn,
-  lastVerdict,
   nextItem,
+  readLastVerdict,
   scoreAssignment,
-  scoreText,
-  words,
 } from '../../learner/index.ts';
 import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
@@ -49,12 +49,12 @@ export function formatAssignmentStatus(
   options: { readonly workspace?: string },
 ): string {
   const progress = file.read();
-  const getVerdict = (id: string) => lastVerdict(workspace, id);
+  const getVerdict = (id: string) => readLastVerdict(workspace, id);
   const { assignment } = outline;
   const scores = assignment && scoreAssignment(assignment, getVerdict).exercises;
   const scoreLines = records.flatMap(({ exercise }) => {
     const score = scores?.get(exercise);
-    return score ? [words.counted(exercise, scoreText(score))] : [];
+    return score ? [assignmentMessages.counted(exercise, formatEarnedPoints(score))] : [];
   });
   if (assignment && !assignment.isActive && scoreLines.length === 0) return '';
   const shouldSuggestNext =
@@ -65,7 +65,7 @@ export function formatAssignmentStatus(
   const lines = [
     ...scoreLines,
     ...assignmentLines(outline, progress, getVerdict),
-    ...(next ? [words.next(next)] : []),
+    ...(next ? [assignmentMessages.next(next)] : []),
   ];
   return lines.length > 0 ? addWorkspaceFlag(`\n${lines.join('\n')}\n`, options) : '';
 }

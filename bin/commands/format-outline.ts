@@ -1,7 +1,9 @@
 import type { Paint } from '../../grader/index.ts';
 import {
   assignmentLines,
+  assignmentMessages,
   exerciseProgress,
+  formatEarnedPoints,
   formatPathProgress,
   getCorePath,
   isDone,
@@ -12,9 +14,7 @@ import {
   type OutlineItem,
   type Progress,
   scoreAssignment,
-  scoreText,
-  type VerdictOf,
-  words,
+  type VerdictLookup,
 } from '../../learner/index.ts';
 import { cutLine, makeVisible, plainText, span } from '../../text/index.ts';
 import { findDueEnding } from '../built/built.ts';
@@ -29,7 +29,7 @@ export function formatOutline(
   progress: Progress,
   showAll: boolean,
   paint: Paint,
-  getVerdict: VerdictOf = () => null,
+  getVerdict: VerdictLookup = () => null,
 ): string {
   const dueEnding = findDueEnding(outline, progress);
   const next = dueEnding ? undefined : nextItem(outline, progress);
@@ -79,7 +79,7 @@ function formatAssignment(
   outline: Outline,
   progress: Progress,
   mark: (item: OutlineItem) => string,
-  getVerdict: VerdictOf,
+  getVerdict: VerdictLookup,
 ): string[] {
   const { assignment } = outline;
   const [head, ...statusLines] = assignmentLines(outline, progress, getVerdict).map((text) =>
@@ -88,8 +88,8 @@ function formatAssignment(
   if (!assignment?.isActive) return head ? [head, ...statusLines] : [];
   const { exercises } = scoreAssignment(assignment, getVerdict);
   const note = ({ kind, id }: OutlineItem) =>
-    kind === 'exercise' ? scoreText(exercises.get(id)!) : undefined;
-  const goals = (assignment.goals ?? []).map((name) => makeVisible(words.goal(name)));
+    kind === 'exercise' ? formatEarnedPoints(exercises.get(id)!) : undefined;
+  const goals = (assignment.goals ?? []).map((name) => makeVisible(assignmentMessages.goal(name)));
   return [head!, ...formatCompactRows(assignment.items, mark, note), ...goals, '', ...statusLines];
 }
 

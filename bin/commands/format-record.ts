@@ -13,7 +13,7 @@ import {
   redactForClass,
   translateRules,
 } from '../../grader/index.ts';
-import { type Progress, workedSteps } from '../../learner/index.ts';
+import { getPassedSteps, type Progress } from '../../learner/index.ts';
 import { line, plainText, wrapLine } from '../../text/index.ts';
 import { chooseLanguage } from '../choose-language.ts';
 import { shouldUseColor } from '../terminal.ts';
@@ -67,7 +67,7 @@ export function formatRecord(
   progress: Progress,
 ): string {
   const steps = getExerciseSteps(exercise);
-  const passedBefore = workedSteps(progress, exercise.id, steps);
+  const passedBefore = getPassedSteps(progress, exercise.id, steps);
   const rules = listRules(exercise, chooseLanguage(progress.language).language);
   const reportOptions = { paint: getVerdictPaint(), unfold: options.unfold, rules };
   if (options.view === 'practice' && record.tests.length > 0)

@@ -9,6 +9,7 @@ import {
 import type { Exercise } from '../../exercises/index.ts';
 import { courseVersion, openGrader, type ResultRecord } from '../../grader/index.ts';
 import {
+  assignmentFileName,
   describeHandIn,
   findImports,
   type HandInPart,
@@ -16,7 +17,6 @@ import {
   type LearnerSession,
   learnerFile,
   resolveSubmitterName,
-  usualAssignment,
   type Workspace,
   writeZip,
 } from '../../learner/index.ts';
@@ -76,7 +76,7 @@ async function findAssignment(
   { workspace, catalog }: LearnerSession,
   explicitPath: string | undefined,
 ): Promise<Assignment | null> {
-  const defaultPath = join(workspace.dir, usualAssignment);
+  const defaultPath = join(workspace.dir, assignmentFileName);
   const path = explicitPath ?? (existsSync(defaultPath) ? defaultPath : undefined);
   return path === undefined ? null : readAssignment(readAssignmentFile(path), catalog);
 }

@@ -11,7 +11,7 @@ import { isGroupPassed } from '../../grader/index.ts';
 import {
   exerciseProgress,
   type LearnerSession,
-  lastVerdict,
+  readLastVerdict,
   revealHint,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
@@ -65,7 +65,7 @@ function chooseGroupHints(
   const allHints = readHints(exercise, language);
   if (requestedGroup !== undefined)
     return findGroupHints(allHints, resolveGroup(exercise.id, requestedGroup));
-  const tests = lastVerdict(workspace, exercise.id)?.tests ?? [];
+  const tests = readLastVerdict(workspace, exercise.id)?.tests ?? [];
   const failing = allHints.find(({ group }) => !isGroupPassed(tests, group));
   if (failing) return failing;
   throw new UsageError(

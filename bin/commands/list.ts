@@ -4,7 +4,6 @@ import {
   exerciseProgress,
   followAssignment,
   isDone,
-  lastVerdict,
   listUnfinished,
   maxPoints,
   nextItem,
@@ -13,10 +12,11 @@ import {
   type OutlineItem,
   openProgress,
   type Progress,
+  readLastVerdict,
   scoreAssignment,
   showsAll,
   tryFindWorkspace,
-  type VerdictOf,
+  type VerdictLookup,
 } from '../../learner/index.ts';
 import { getCurrentLanguage } from '../choose-language.ts';
 import { printColored, printJson, shouldUseColor } from '../terminal.ts';
@@ -38,8 +38,8 @@ export async function list({ all, json, workspace }: ListOptions): Promise<void>
   const { outline } = existingWorkspace
     ? await followAssignment(course, existingWorkspace.dir)
     : course;
-  const getVerdict: VerdictOf = (id) =>
-    existingWorkspace ? lastVerdict(existingWorkspace, id) : null;
+  const getVerdict: VerdictLookup = (id) =>
+    existingWorkspace ? readLastVerdict(existingWorkspace, id) : null;
   const progress = existingWorkspace ? openProgress(existingWorkspace).read() : noProgress;
   if (json)
     return printJson({
@@ -77,7 +77,7 @@ function outlineToJson(outline: Outline, progress: Progress): object {
 function assignmentToJson(
   { assignment }: Outline,
   progress: Progress,
-  getVerdict: VerdictOf,
+  getVerdict: VerdictLookup,
 ): object {
   if (!assignment) return {};
   const { title, dueMs, goals = [] } = assignment;

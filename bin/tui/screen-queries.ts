@@ -1,6 +1,6 @@
 // Queries that let the web page around the terminal inspect the UI. Every result is derived from
 // the screens themselves.
-import { scoreRecord, scoreText } from '../../learner/index.ts';
+import { formatEarnedPoints, scoreRecord } from '../../learner/index.ts';
 import { plainText } from '../../text/index.ts';
 import { drawFrame } from './app-frame.ts';
 import {
@@ -54,7 +54,7 @@ export function describeVerdict(state: AppState): string {
   if (!isExercise(screen) || !screen.record) return '';
   const { record } = screen;
   const failure = record.problem ?? firstFailure(record);
-  const points = `${verdictHeadline(record)}: ${scoreText(scoreRecord(state.context.outline, record))}.`;
+  const points = `${verdictHeadline(record)}: ${formatEarnedPoints(scoreRecord(state.context.outline, record))}.`;
   if (!failure) return points;
   const line = failure.at ? ` on line ${failure.at.line}` : '';
   const test = 'name' in failure ? `“${failure.name}”. ` : '';

@@ -99,7 +99,7 @@ export function canUndo(workspace: Workspace, exercise?: string): boolean {
   );
 }
 
-function restoreStep(workspace: Workspace, { replacement, text }: JournalStep): Backup {
+function restoreStep(workspace: Workspace, { replacement, backupName: text }: JournalStep): Backup {
   const { exercise, file } = replacement;
   const backupName = createJournalFiles(workspace).backUp(replacement);
   writeLearnerFile(learnerFile(workspace, replacement), readBackup(workspace, text)!);

@@ -30,7 +30,7 @@ export interface JournalFiles {
 /** The plan for one undo or redo: the backup to restore and the updated journal. */
 export interface JournalStep {
   readonly replacement: Replacement;
-  readonly text: string;
+  readonly backupName: string;
   readonly journal: readonly Replacement[];
 }
 
@@ -55,7 +55,7 @@ export function planUndo(
     const backupName = replacement.saved;
     updated[index] = { ...replacement, undone: files.backUp(replacement) };
     if (files.wouldChange(replacement, backupName))
-      return { replacement, text: backupName, journal: updated };
+      return { replacement, backupName, journal: updated };
   }
   return null;
 }
@@ -70,7 +70,7 @@ export function planRedo(journal: readonly Replacement[], files: JournalFiles): 
     // The next undo must restore any edits made since this one.
     updated[index] = { ...replacement, saved: files.backUp(replacement) ?? replacement.saved };
     if (undone !== null && files.wouldChange(replacement, undone))
-      return { replacement, text: undone, journal: updated };
+      return { replacement, backupName: undone, journal: updated };
   }
   return null;
 }

@@ -1,6 +1,6 @@
 import { evaluateSteps, type ResultRecord, type Step } from '../../grader/index.ts';
 import { recordGrading, setCurrent } from '../progress/progress-state.ts';
-import { keepVerdict, lastVerdict } from '../progress/verdicts.ts';
+import { readLastVerdict, saveVerdict } from '../progress/verdicts.ts';
 import { isUntouched } from '../saved-stub.ts';
 import type { LearnerSession } from '../session.ts';
 
@@ -19,8 +19,8 @@ export function saveGrading(
   { requested, now }: { readonly requested: boolean; readonly now: number },
 ): void {
   const { exercise, submission } = record;
-  const last = lastVerdict(workspace, exercise);
-  keepVerdict(workspace, record);
+  const last = readLastVerdict(workspace, exercise);
+  saveVerdict(workspace, record);
   const isEdited = !isUntouched(workspace, submission);
   const losesPass = last?.status === 'passed' && record.status !== 'passed';
   const isAttempt = losesPass || (isEdited && !(last && isSameGrading(last, record)));

@@ -1,8 +1,8 @@
 import { type Assignment, formatSignature } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
-import { type Score, scoreAssignment, scoreText } from '../plan/assignment-standing.ts';
-import { words } from '../plan/wording.ts';
+import { formatEarnedPoints, type Score, scoreAssignment } from '../plan/assignment-standing.ts';
+import { assignmentMessages } from '../plan/wording.ts';
 
 /** An exercise to submit. `record` is null if the learner hasn't started it. */
 export interface HandInPart {
@@ -42,7 +42,9 @@ export function describeHandIn({
         `  ${exercise.file.padEnd(width)}  ${formatPartStatus(record, scores?.exercises.get(exercise.id))}`,
     ),
     '',
-    ...(scores ? [`You have ${scoreText(scores)}. ${words.counts[assignment.count]}`] : []),
+    ...(scores
+      ? [`You have ${formatEarnedPoints(scores)}. ${assignmentMessages.counts[assignment.count]}`]
+      : []),
     ...(due === null
       ? []
       : [`Due ${formatLocalTime(new Date(due))}.${formatLateWarning(due, now)}`]),
@@ -54,7 +56,7 @@ export function describeHandIn({
 function formatPartStatus(record: ResultRecord | null, score: Score | undefined): string {
   if (!record) return 'missing: not started';
   if (record.problem) return `included, but doesn't run: ${record.problem.message.split('\n')[0]}`;
-  return scoreText(score ?? { earned: record.points, worth: record.maxPoints });
+  return formatEarnedPoints(score ?? { earned: record.points, worth: record.maxPoints });
 }
 
 function formatLateWarning(dueMs: number, now: Date): string {

@@ -48,7 +48,7 @@ const pass = (progress: Progress, id: string) =>
   recordGrading(progress, { exercise: id, status: 'passed', points: 1, maxPoints: 1 }, 1);
 
 describe('the outline', () => {
-  it('has each lesson before the exercises that name it', () => {
+  it('puts each lesson before its exercises', () => {
     expect(itemsOf(outline).map(describeItem)).toEqual(inOrder);
     expect(outline.components.map(({ id, title }) => [id, title])).toEqual([
       ['etcd', 'etcd'],
@@ -56,24 +56,24 @@ describe('the outline', () => {
     ]);
   });
 
-  it('puts an exercise without its lesson at the end of its component, and tells authors', () => {
-    const stray = exercise('etcd/lease', 'etcd/lease', 5);
-    const all = [...exercises, stray];
+  it('puts an exercise with an unknown lesson at the end of its component, and reports it', () => {
+    const orphan = exercise('etcd/lease', 'etcd/lease', 5);
+    const all = [...exercises, orphan];
     expect(itemsOf(buildOutline(lessons, all)).map(describeItem)[4]).toBe('exercise etcd/lease');
-    expect(findOrphanedExercises(lessons, all)).toEqual([stray]);
+    expect(findOrphanedExercises(lessons, all)).toEqual([orphan]);
   });
 
-  it('tells authors of a simulation that no exercise has', () => {
+  it('reports a simulation that no exercise provides', () => {
     const makeLesson = (...names: string[]) =>
       ({ blocks: names.map((name) => ({ type: 'simulation', name })) }) as unknown as Lesson;
-    const halves = [
+    const withSimulations = [
       { ...exercises[0]!, simulation: null },
       { ...exercises[1]!, simulation: 'etcd/watch' },
     ];
-    const wrong = makeLesson('etcd/watch', 'proxy/rules');
-    expect(findUnknownSimulations([makeLesson('etcd/watch'), wrong], halves)).toEqual([
-      { lesson: wrong, name: 'proxy/rules' },
-    ]);
+    const invalidLesson = makeLesson('etcd/watch', 'proxy/rules');
+    expect(
+      findUnknownSimulations([makeLesson('etcd/watch'), invalidLesson], withSimulations),
+    ).toEqual([{ lesson: invalidLesson, name: 'proxy/rules' }]);
   });
 
   it('is empty for an empty course', () => {
@@ -82,13 +82,13 @@ describe('the outline', () => {
   });
 });
 
-describe('what is next', () => {
-  it('is the start at first', () => {
+describe('the next item', () => {
+  it('is the first item for a new learner', () => {
     expect(describeItem(nextItem(outline, noProgress))).toBe('lesson etcd/overview');
     expect(currentExercise(outline, noProgress)?.id).toBe('etcd/watch');
   });
 
-  it('is what one was at, and what follows once it is done', () => {
+  it('is the current item, or the following one once that is done', () => {
     const at = setCurrent(noProgress, { kind: 'lesson', id: 'etcd/watch' });
     expect(describeItem(nextItem(outline, at))).toBe('lesson etcd/watch');
     expect(describeItem(nextItem(outline, markRead(at, 'etcd/watch')))).toBe('exercise etcd/watch');
@@ -97,13 +97,13 @@ describe('what is next', () => {
     );
   });
 
-  it('tells a lesson from an exercise of the same name', () => {
+  it('distinguishes a lesson from an exercise with the same id', () => {
     const at = setCurrent(noProgress, { kind: 'exercise', id: 'etcd/watch' });
     expect(describeItem(nextItem(outline, at))).toBe('exercise etcd/watch');
     expect(currentExercise(outline, at)?.id).toBe('etcd/watch');
   });
 
-  it('goes back to what was left out, and ends when all is done', () => {
+  it('wraps around to skipped items, and is undefined when all are done', () => {
     const skipped = pass(
       markRead(setCurrent(noProgress, { kind: 'lesson', id: 'proxy/rules' }), 'proxy/rules'),
       'proxy/rules',
@@ -116,18 +116,18 @@ describe('what is next', () => {
     expect(currentExercise(outline, all)).toBeUndefined();
   });
 
-  it('does not stumble over a place that the course no longer has', () => {
-    const gone = setCurrent(noProgress, { kind: 'lesson', id: 'etcd/gone' });
-    expect(describeItem(nextItem(outline, gone))).toBe('lesson etcd/overview');
+  it('ignores a current item that the course no longer has', () => {
+    const stale = setCurrent(noProgress, { kind: 'lesson', id: 'etcd/gone' });
+    expect(describeItem(nextItem(outline, stale))).toBe('lesson etcd/overview');
   });
 });
 
 describe('the core path', () => {
-  const heart = { ...exercise('proxy/rules', 'proxy/rules', 300), heart: true };
-  const course = buildOutline(lessons, [heart, ...exercises.slice(1)]);
+  const starredItems = { ...exercise('proxy/rules', 'proxy/rules', 300), heart: true };
+  const course = buildOutline(lessons, [starredItems, ...exercises.slice(1)]);
   const next = (progress: Progress) => describeItem(nextItem(course, progress));
 
-  it('has the lessons of its exercises, and comes before the rest', () => {
+  it("includes its exercises' lessons, and comes before the rest", () => {
     expect(getRecommendedOrder(course).map(describeItem)).toEqual([
       ...inOrder.slice(4),
       ...inOrder.slice(0, 4),
@@ -138,29 +138,29 @@ describe('the core path', () => {
     expect(next(pass(read, 'proxy/rules'))).toBe('lesson etcd/overview');
   });
 
-  it('has an order of its own, with exercises that name no place at its end', () => {
+  it('is sorted by heartOrder, with unordered exercises last', () => {
     const [rules, cache, watch] = exercises as [Exercise, Exercise, Exercise];
-    const own = buildOutline(lessons, [
+    const reordered = buildOutline(lessons, [
       { ...rules, heart: true, heartOrder: 10 },
       { ...cache, heart: true, heartOrder: 20 },
       { ...watch, heart: true },
     ]);
-    expect(getCorePath(own).map(describeItem)).toEqual([
+    expect(getCorePath(reordered).map(describeItem)).toEqual([
       'lesson proxy/rules',
       'exercise proxy/rules',
       'lesson etcd/watch',
       'exercise etcd/watch-cache',
       'exercise etcd/watch',
     ]);
-    expect(itemsOf(own).map(describeItem)).toEqual(inOrder);
+    expect(itemsOf(reordered).map(describeItem)).toEqual(inOrder);
   });
 
-  it('has the order of the whole course if no exercise names a place', () => {
+  it('follows the course order if no exercise has a heartOrder', () => {
     const starred = exercises.map((each) => ({ ...each, heart: true }));
     expect(getCorePath(buildOutline(lessons, starred)).map(describeItem)).toEqual(inOrder.slice(1));
   });
 
-  it('waits for something else that was begun, and then goes on', () => {
+  it('resumes after work in progress outside it is finished', () => {
     const read = markRead(noProgress, 'etcd/watch');
     expect(next(read)).toBe('exercise etcd/watch');
     expect(currentExercise(course, read)?.id).toBe('etcd/watch');
@@ -169,11 +169,11 @@ describe('the core path', () => {
 });
 
 describe('the real course', async () => {
-  const { outline: real } = await courseOutline(courseRoot);
+  const { outline: realOutline } = await courseOutline(courseRoot);
 
-  it('begins with the warm-up, and then says what the parts are', () => {
-    expect(describeItem(nextItem(real, noProgress))).toBe('exercise start/warm-up');
-    expect(describeItem(nextItem(real, pass(noProgress, 'start/warm-up')))).toBe(
+  it('starts with the warm-up, followed by the overview lesson', () => {
+    expect(describeItem(nextItem(realOutline, noProgress))).toBe('exercise start/warm-up');
+    expect(describeItem(nextItem(realOutline, pass(noProgress, 'start/warm-up')))).toBe(
       'lesson course/the-whole',
     );
   });
@@ -181,13 +181,13 @@ describe('the real course', async () => {
   const finish = (progress: Progress, { kind, id }: OutlineItem): Progress =>
     setCurrent((kind === 'lesson' ? markRead : pass)(progress, id), { kind, id });
 
-  /** What "Next" offers, one after the other, until it leaves the core path. */
+  /** Follows "Next" until it leaves the core path, and returns the items it offered. */
   function followNext(progress: Progress): OutlineItem[] {
-    const item = nextItem(real, progress);
+    const item = nextItem(realOutline, progress);
     return item?.heart ? [item, ...followNext(finish(progress, item))] : [];
   }
 
-  it('follows one Pod on the core path, from the outside in', () => {
+  it("orders the core path along one Pod's journey, from the outside in", () => {
     const offered = followNext(noProgress).filter(({ kind }) => kind === 'exercise');
     expect(offered.map(({ id }) => id)).toEqual([
       'start/warm-up',
@@ -202,9 +202,9 @@ describe('the real course', async () => {
     ]);
   });
 
-  const starred = itemsOf(real).filter(({ heart }) => heart);
+  const starred = itemsOf(realOutline).filter(({ heart: starredItems }) => starredItems);
   it.each(starred.map((item, at) => [describeItem(item), at + 1] as const))(
-    'offers each missing ★ once, lesson first, to one who took them in the long order up to the %s',
+    'offers each remaining ★ item once, lesson first, after following the full course order up to %s',
     (_, count) => {
       const offered = followNext(starred.slice(0, count).reduce(finish, noProgress));
       const missing = starred.slice(count);
@@ -216,11 +216,11 @@ describe('the real course', async () => {
   );
 
   it('has a core path of about ten hours, as the README says', () => {
-    const heart = itemsOf(real).filter((item) => item.heart);
-    const minutes = heart.map((item) =>
+    const starredItems = itemsOf(realOutline).filter((item) => item.heart);
+    const minutes = starredItems.map((item) =>
       item.kind === 'lesson' ? item.lesson.minutes : item.exercise.minutes,
     );
-    expect(heart.filter(({ kind }) => kind === 'exercise')).toHaveLength(9);
+    expect(starredItems.filter(({ kind }) => kind === 'exercise')).toHaveLength(9);
     expect(Math.round(minutes.reduce((sum, each) => sum + each, 0) / 60)).toBe(10);
   });
 });

@@ -19,7 +19,7 @@ it.each([
   ['tests', 9],
   ['steps', 8],
   ['exercises', 0],
-] as const)('at home, one wrong test counts as in the class: by %s', (count, earned) => {
+] as const)('scores one failing test as the class would when counting %s', (count, earned) => {
   const assignment = { count, exercises: [{ exercise, points: 10 }] };
   expect(scoreAssignment(assignment, () => record)).toMatchObject({ earned, worth: 10 });
 });

@@ -4,44 +4,50 @@ import { sum } from '../../platform/index.ts';
 import { formatMinutes, minutesLeft } from '../outline/active-path.ts';
 import { listUnfinished, type Outline, type ResolvedAssignment } from '../outline/outline.ts';
 import type { Progress } from '../progress/progress-state.ts';
-import { words } from './wording.ts';
+import { assignmentMessages } from './wording.ts';
 
-/** The last result of an exercise; null if it has none. */
-export type VerdictOf = (exercise: string) => ResultRecord | null;
+/** Looks up an exercise's latest result, or null if it has none. */
+export type VerdictLookup = (exercise: string) => ResultRecord | null;
 
-/** Points as the class gives them, before lateness. */
+/** Points as the class awards them, before any late penalty. */
 export interface Score {
   readonly earned: number;
   readonly worth: number;
 }
 
-/** The score of an assignment, and of each of its exercises by id. */
+/** An assignment's total score, plus each exercise's score by id. */
 export interface Scores extends Score {
   readonly exercises: ReadonlyMap<string, Score>;
 }
 
-/** What these results earn in the class. */
+/** Scores the learner's results the way the class will. */
 export function scoreAssignment(
   { count, exercises }: Pick<Assignment, 'count' | 'exercises'>,
-  verdictOf: VerdictOf,
+  getVerdict: VerdictLookup,
 ): Scores {
   const scores = exercises.map(({ exercise, points }): [string, Score] => {
-    const share = scoreFraction(count, exercise, verdictOf(exercise.id));
-    return [exercise.id, { earned: roundPoints(share * points), worth: points }];
+    const fraction = scoreFraction(count, exercise, getVerdict(exercise.id));
+    return [exercise.id, { earned: roundPoints(fraction * points), worth: points }];
   });
   const total = (part: keyof Score) => roundPoints(sum(scores.map(([, score]) => score[part])));
   return { earned: total('earned'), worth: total('worth'), exercises: new Map(scores) };
 }
 
-/** What a result earns: in the assignment that leads the way if its exercise is assigned, else by its tests. */
+/**
+ * Scores a result by the active assignment's rules if it includes the exercise, and otherwise by
+ * its tests.
+ */
 export function scoreRecord(outline: Outline, record: ResultRecord): Score {
   const assignment = findAssignmentOf(outline, record.exercise);
   if (!assignment) return { earned: record.points, worth: record.maxPoints };
-  const verdictOf = (id: string) => (id === record.exercise ? record : null);
-  return scoreAssignment(assignment, verdictOf).exercises.get(record.exercise)!;
+  const getVerdict = (id: string) => (id === record.exercise ? record : null);
+  return scoreAssignment(assignment, getVerdict).exercises.get(record.exercise)!;
 }
 
-/** The assignment that leads the way, if it has this exercise. Its points then replace those of the tests. */
+/**
+ * Returns the active assignment if it includes this exercise. Its points then replace those of the
+ * tests.
+ */
 export function findAssignmentOf(
   { assignment }: Outline,
   id: string,
@@ -51,45 +57,62 @@ export function findAssignmentOf(
   return isAssigned ? assignment : undefined;
 }
 
-export function scoreText({ earned, worth }: Score): string {
-  return words.points(earned, worth);
+export function formatEarnedPoints({ earned, worth }: Score): string {
+  return assignmentMessages.points(earned, worth);
 }
 
-/** `due Sun 17 Jan, 23:59 CET`, in the time of this computer; empty without a deadline. A past one has its year. */
-export function dueText({ dueMs, isPastDue }: ResolvedAssignment): string {
+/**
+ * Formats the deadline in local time, such as `due Sun 17 Jan, 23:59 CET`, adding the year if it
+ * has passed. Returns an empty string if there is no deadline.
+ */
+export function formatDeadline({ dueMs, isPastDue }: ResolvedAssignment): string {
   if (dueMs === null) return '';
-  const day = { weekday: 'short', day: 'numeric', month: 'short' } as const;
-  const clock = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short' } as const;
+  const dateOptions = { weekday: 'short', day: 'numeric', month: 'short' } as const;
+  const timeOptions = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short' } as const;
   const year = isPastDue ? 'numeric' : undefined;
-  return words.due(new Date(dueMs).toLocaleString('en-GB', { ...day, ...clock, year }), isPastDue);
+  return assignmentMessages.due(
+    new Date(dueMs).toLocaleString('en-GB', { ...dateOptions, ...timeOptions, year }),
+    isPastDue,
+  );
 }
 
-/** Do all exercises of an assignment pass that can still be handed in? Lessons that are not read do not hold it up. */
+/**
+ * Returns whether the assignment is still open and all its exercises pass. Unread lessons don't
+ * matter.
+ */
 export function isReadyToHandIn({ assignment }: Outline, progress: Progress): boolean {
   if (!assignment?.isActive) return false;
   return listUnfinished(assignment, progress).every(({ kind }) => kind !== 'exercise');
 }
 
-/** What is left of the assignment, or what to do with it, as a sentence. */
-export function leftText(assignment: ResolvedAssignment, progress: Progress): string {
-  if (!assignment.isActive) return words.over;
-  const left = listUnfinished(assignment, progress);
-  const exercises = left.filter(({ kind }) => kind === 'exercise').length;
-  if (exercises === 0) return words.handIn;
-  return words.left(exercises, formatMinutes(Math.max(1, minutesLeft(left, progress))));
+/** Returns a sentence that says how much work is left, or what to do next. */
+export function describeRemainingWork(assignment: ResolvedAssignment, progress: Progress): string {
+  if (!assignment.isActive) return assignmentMessages.expired;
+  const unfinished = listUnfinished(assignment, progress);
+  const exercises = unfinished.filter(({ kind }) => kind === 'exercise').length;
+  if (exercises === 0) return assignmentMessages.handIn;
+  return assignmentMessages.left(
+    exercises,
+    formatMinutes(Math.max(1, minutesLeft(unfinished, progress))),
+  );
 }
 
-/** The assignment with its deadline, its points and what is left; or why it is not used. Empty without one. */
+/**
+ * Returns lines with the assignment's deadline, score and remaining work, or the reason it's
+ * invalid. Returns none if there is no assignment.
+ */
 export function assignmentLines(
   { assignment, assignmentError }: Outline,
   progress: Progress,
-  verdictOf: VerdictOf,
+  getVerdict: VerdictLookup,
 ): string[] {
   if (!assignment) return assignmentError ? [assignmentError] : [];
-  const score = scoreText(scoreAssignment(assignment, verdictOf));
+  const score = formatEarnedPoints(scoreAssignment(assignment, getVerdict));
   return [
-    [words.title(assignment.title), dueText(assignment)].filter(Boolean).join(', '),
-    `You have ${score}. ${words.counts[assignment.count]}`,
-    leftText(assignment, progress),
+    [assignmentMessages.title(assignment.title), formatDeadline(assignment)]
+      .filter(Boolean)
+      .join(', '),
+    `You have ${score}. ${assignmentMessages.counts[assignment.count]}`,
+    describeRemainingWork(assignment, progress),
   ];
 }

@@ -4,20 +4,23 @@ const dayMs = 24 * 3_600_000;
 const weekMs = 7 * dayMs;
 
 /**
- * The last day of each week of a term, such as `2027-01-17`. A week with one of the `holidays` is left out. These are days of
- * the calendar, so summer time cannot move them. Throws UsageError.
+ * Lists the last day of each week of a term, such as `2027-01-17`, skipping weeks that contain one
+ * of the `holidays`. These are calendar dates, so daylight saving time doesn't affect them. Throws
+ * UsageError for an invalid date or a holiday outside the term.
  */
 export function listDueDays(start: string, weeks: number, holidays: readonly string[]): string[] {
   const startMs = parseDay(start, '--start');
-  const free = holidays.map((day) => Math.floor((parseDay(day, '--skip') - startMs) / weekMs));
-  const taught = Array.from({ length: weeks + free.length }, (_, week) => week)
-    .filter((week) => !free.includes(week))
+  const holidayWeeks = holidays.map((day) =>
+    Math.floor((parseDay(day, '--skip') - startMs) / weekMs),
+  );
+  const teachingWeeks = Array.from({ length: weeks + holidayWeeks.length }, (_, week) => week)
+    .filter((week) => !holidayWeeks.includes(week))
     .slice(0, weeks);
-  const days = taught.map((week) => formatDay(startMs + (week + 1) * weekMs - dayMs));
-  const outside = free.findIndex((week) => week < 0 || week > taught.at(-1)!);
-  if (outside < 0) return days;
+  const days = teachingWeeks.map((week) => formatDay(startMs + (week + 1) * weekMs - dayMs));
+  const outOfTermIndex = holidayWeeks.findIndex((week) => week < 0 || week > teachingWeeks.at(-1)!);
+  if (outOfTermIndex < 0) return days;
   throw new UsageError(
-    `--skip ${holidays[outside]} is outside the term, which runs from ${start} to ${days.at(-1)}.`,
+    `--skip ${holidays[outOfTermIndex]} is outside the term, which runs from ${start} to ${days.at(-1)}.`,
     'Pass a date in the week that you want to skip.',
   );
 }

@@ -18,23 +18,23 @@ const catalog = readCatalog(courseRoot);
 const taints = catalog.find(({ id }) => id === 'scheduler/taints-tolerations')!;
 const folder = mkdtempSync(join(tmpdir(), 'course-plan-'));
 const workspace = join(folder, 'my-cluster');
-const course = (command: string) => runCourseInProcess(folder, command.split(' '));
-const home = (command: string) => runCourseInProcess(workspace, command.split(' '));
-const listed = async () => JSON.parse((await home('list --json')).out);
-const give = (assignment: object) =>
+const runAsTeacher = (command: string) => runCourseInProcess(folder, command.split(' '));
+const runAsLearner = (command: string) => runCourseInProcess(workspace, command.split(' '));
+const listAsJson = async () => JSON.parse((await runAsLearner('list --json')).out);
+const writeAssignment = (assignment: object) =>
   writeFileSync(join(workspace, 'assignment.json'), JSON.stringify(assignment));
-const week = (name: string) => join(folder, 'assignments', `week-${name}.json`);
-const plan = 'class plan --start 2027-03-15 --time-zone Europe/Berlin';
+const weekPath = (name: string) => join(folder, 'assignments', `week-${name}.json`);
+const planCommand = 'class plan --start 2027-03-15 --time-zone Europe/Berlin';
 
-beforeAll(async () => void (await course('init')));
+beforeAll(async () => void (await runAsTeacher('init')));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-it('the plan writes twelve assignments, whose deadline stays at midnight in summer time', async () => {
-  await course(plan);
+it('writes twelve assignments whose deadlines stay at midnight across daylight saving time', async () => {
+  await runAsTeacher(planCommand);
   expect(readdirSync(join(folder, 'assignments'))).toHaveLength(12);
   const [first, second] = await Promise.all(
     ['01', '02']
-      .map(week)
+      .map(weekPath)
       .map((path) => readAssignment({ text: readFileSync(path, 'utf8'), path }, catalog)),
   );
   expect([first!.dueMs, second!.dueMs, first!.count]).toEqual([
@@ -44,47 +44,58 @@ it('the plan writes twelve assignments, whose deadline stays at midnight in summ
   ]);
 });
 
-it('a file that the teacher has changed is replaced only with --force', async () => {
-  expect((await course(plan)).code).toBe(0);
-  writeFileSync(week('03'), '{}');
-  expect(await course(plan)).toMatchObject({
+it('overwrites a file that the teacher edited only with --force', async () => {
+  expect((await runAsTeacher(planCommand)).code).toBe(0);
+  writeFileSync(weekPath('03'), '{}');
+  expect(await runAsTeacher(planCommand)).toMatchObject({
     code: 2,
     err: expect.stringContaining('week-03.json'),
   });
-  expect(readFileSync(week('03'), 'utf8')).toBe('{}');
-  expect((await course(`${plan} --force`)).out).toMatch(/week-03.*\(replaced\)/);
+  expect(readFileSync(weekPath('03'), 'utf8')).toBe('{}');
+  expect((await runAsTeacher(`${planCommand} --force`)).out).toMatch(/week-03.*\(replaced\)/);
 });
 
-it('a teacher hears of a lesson that the course does not have', async () => {
-  writeFileSync(week('04'), '{"lessons": ["etcd/wach"]}');
-  expect((await course(`class assignment ${week('04')}`)).err).toContain('no lesson "etcd/wach"');
+it('reports an unknown lesson to the teacher', async () => {
+  writeFileSync(weekPath('04'), '{"lessons": ["etcd/wach"]}');
+  expect((await runAsTeacher(`class assignment ${weekPath('04')}`)).err).toContain(
+    'no lesson "etcd/wach"',
+  );
 });
 
-it('next follows the assignment, and the next file replaces it', async () => {
-  give({ exercises: [taints.id] });
-  expect((await listed()).next).toBe(taints.lesson);
-  give({ lessons: ['gone/lesson', 'proxy/overview'], exercises: ['proxy/ipvs-balancer'] });
-  expect((await listed()).next).toBe('proxy/overview');
+it('makes the next item follow the current assignment file', async () => {
+  writeAssignment({ exercises: [taints.id] });
+  expect((await listAsJson()).next).toBe(taints.lesson);
+  writeAssignment({
+    lessons: ['gone/lesson', 'proxy/overview'],
+    exercises: ['proxy/ipvs-balancer'],
+  });
+  expect((await listAsJson()).next).toBe('proxy/overview');
 });
 
 it.each([
   [{ exercises: [taints.id], due: '2001-01-01T00:00Z' }, 'Its deadline has passed'],
   [{ exercises: ['no/such'] }, "Can't use assignment.json"],
   [{ exercises: [] }, 'The whole picture'],
-])('a past, broken or empty assignment does not stop the course: %j', async (assignment, told) => {
-  give(assignment);
-  expect(await home('list')).toMatchObject({ code: 0, out: expect.stringContaining(told) });
-  expect((await listed()).next).toBe('start/warm-up');
-});
+])(
+  'keeps the course usable with an expired, invalid or empty assignment: %j',
+  async (assignment, message) => {
+    writeAssignment(assignment);
+    expect(await runAsLearner('list')).toMatchObject({
+      code: 0,
+      out: expect.stringContaining(message),
+    });
+    expect((await listAsJson()).next).toBe('start/warm-up');
+  },
+);
 
-it('a pass leads on in the assignment, and the last one to hand-in, as long as the file passes', async () => {
+it('points to the next assigned item after a pass, and to hand-in while everything passes', async () => {
   copyFileSync(join(taints.answerKey, 'reference.ts'), join(workspace, taints.file));
-  give({ exercises: { [taints.id]: 9, 'etcd/watch': 3 }, count: 'steps' });
-  const { out } = await home('grade');
+  writeAssignment({ exercises: { [taints.id]: 9, 'etcd/watch': 3 }, count: 'steps' });
+  const { out } = await runAsLearner('grade');
   expect(out).toContain('You have 9 of 12 points.');
   expect(out).toContain('Next: npx course read etcd/watch');
-  give({ exercises: { [taints.id]: 9 } });
-  expect((await home('list')).out).toContain('npx course hand-in');
+  writeAssignment({ exercises: { [taints.id]: 9 } });
+  expect((await runAsLearner('list')).out).toContain('npx course hand-in');
   copyFileSync(join(taints.dir, 'stub.ts'), join(workspace, taints.file));
-  expect((await home(`grade ${taints.id}`)).out).toContain('1 exercise left');
+  expect((await runAsLearner(`grade ${taints.id}`)).out).toContain('1 exercise left');
 });

@@ -9,35 +9,38 @@ import {
 import { listAssignedItems } from '../outline/assigned-items.ts';
 import type { CourseOutline } from '../outline/course-outline.ts';
 import type { Outline } from '../outline/outline.ts';
-import { words } from './wording.ts';
+import { assignmentMessages } from './wording.ts';
 
-/** Name of the assignment that a learner has put into the workspace. */
-export const usualAssignment = 'assignment.json';
+/** The name of the assignment file in a learner's workspace. */
+export const assignmentFileName = 'assignment.json';
 
-/** For so long after its deadline, an assignment that names no closing day still leads the way. */
-const daysForLateWork = 7;
+/** How long an assignment stays active after its deadline if it doesn't set `closesAfterDays`. */
+const defaultLateDays = 7;
 const dayMs = 24 * 3_600_000;
 
-/** The course with the assignment of the workspace in `dir`. If that cannot be read, the outline only tells so. */
+/**
+ * Adds the assignment of the workspace in `dir` to the outline. If the file is invalid, sets
+ * `assignmentError` instead.
+ */
 export async function followAssignment(course: CourseOutline, dir: string): Promise<CourseOutline> {
-  const path = join(dir, usualAssignment);
+  const path = join(dir, assignmentFileName);
   if (!existsSync(path)) return course;
   try {
     const assignment = await readAssignment(readAssignmentFile(path), course.catalog);
-    return { ...course, outline: assign(course.outline, assignment, Date.now()) };
+    return { ...course, outline: withAssignment(course.outline, assignment, Date.now()) };
   } catch (error) {
     if (!(error instanceof ClassInputError)) throw error;
-    const assignmentError = words.broken(error.message.replace(`${path}: `, ''));
+    const assignmentError = assignmentMessages.invalidFile(error.message.replace(`${path}: `, ''));
     return { ...course, outline: { ...course.outline, assignmentError } };
   }
 }
 
-/** An outline that has this assignment, as it stands at this time. */
-export function assign(outline: Outline, assignment: Assignment, nowMs: number): Outline {
+/** Returns the outline with the assignment resolved as of `nowMs`. */
+export function withAssignment(outline: Outline, assignment: Assignment, nowMs: number): Outline {
   const { lessons = [], dueMs, late } = assignment;
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const items = listAssignedItems(outline, { lessons, exercises });
   const lateDays = dueMs === null ? 0 : (nowMs - dueMs) / dayMs;
-  const isActive = items.length > 0 && lateDays <= (late?.closesAfterDays ?? daysForLateWork);
+  const isActive = items.length > 0 && lateDays <= (late?.closesAfterDays ?? defaultLateDays);
   return { ...outline, assignment: { ...assignment, items, isActive, isPastDue: lateDays > 0 } };
 }

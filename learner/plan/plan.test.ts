@@ -16,31 +16,34 @@ import { formatAssignment } from './week-assignment.ts';
 const lessons = readLessons(courseRoot);
 const goals = readGoals(courseRoot);
 const weeks = readPlan(courseRoot, buildOutline(lessons, readCatalog(courseRoot)), goals);
-const way = weeks.flatMap(({ items }) => items);
+const plannedItems = weeks.flatMap(({ items }) => items);
 
-it('the plan has twelve weeks, and names only what the course has, each once', () => {
-  const idsOf = (wanted: string) => way.filter(({ kind }) => kind === wanted).map(({ id }) => id);
+it('has twelve weeks and lists only existing items, each once', () => {
+  const idsOf = (wantedKind: string) =>
+    plannedItems.filter(({ kind }) => kind === wantedKind).map(({ id }) => id);
   expect(weeks).toHaveLength(12);
   expect(idsOf('lesson')).toEqual(weeks.flatMap((week) => week.lessons));
   expect(idsOf('exercise')).toEqual(weeks.flatMap((week) => week.exercises));
-  expect(new Set(way).size).toBe(way.length);
+  expect(new Set(plannedItems).size).toBe(plannedItems.length);
 });
 
-it('no exercise and no term is needed before it was taught', () => {
-  const exercises = way.filter((item) => item.kind === 'exercise');
-  for (const [at, { exercise }] of exercises.entries())
-    expect(exercises.slice(0, at).map(({ id }) => id)).toEqual(
+it('never needs an exercise or a term before it is taught', () => {
+  const exercises = plannedItems.filter((item) => item.kind === 'exercise');
+  for (const [index, { exercise }] of exercises.entries())
+    expect(exercises.slice(0, index).map(({ id }) => id)).toEqual(
       expect.arrayContaining([...exercise.needs]),
     );
-  expect(findEarlyTerms(listPathTexts(way, lessons), readGlossary(courseRoot))).toEqual([]);
+  expect(findEarlyTerms(listPathTexts(plannedItems, lessons), readGlossary(courseRoot))).toEqual(
+    [],
+  );
 });
 
-it('each goal has one week: that of the last lesson that it needs', () => {
+it('puts each goal in the week of the last lesson it needs', () => {
   expect(weeks.flatMap((week) => week.goals).sort()).toEqual(goals.map(({ name }) => name).sort());
   expect(weeks[10]!.goals).toContain('library');
 });
 
-it('the manual has the weeks and the hours of the plan', () => {
+it('matches the weeks and hours in docs/plan.md', () => {
   const path = join(courseRoot, 'docs', 'plan.md');
   const rows = weeks.map(({ number, title, lessons, exercises, items }) => {
     const cells = [number, title, lessons.length, exercises.map((id) => `\`${id}\``).join(', ')];
@@ -58,12 +61,12 @@ it('the manual has the weeks and the hours of the plan', () => {
 it.each([
   [undefined, 'tests'],
   ['steps', 'steps'],
-] as const)('with the count %s, an assignment counts %s', (count, written) => {
+] as const)('writes the count option %s to the assignment as %s', (count, written) => {
   const text = formatAssignment(weeks[0]!, { dueDay: '2027-01-17', timeZone: 'UTC', count });
   expect(JSON.parse(text).count).toBe(written);
 });
 
-it('free weeks move the later weeks back, also where two days name the same week', () => {
+it('postpones later weeks for holidays, skipping each week only once', () => {
   expect(listDueDays('2026-12-14', 3, ['2026-12-21', '2026-12-27', '2027-01-01'])).toEqual([
     '2026-12-20',
     '2027-01-10',
@@ -76,6 +79,6 @@ it.each([
   ['11.1.2027', [], 'is not a date'],
   ['2027-01-11', ['2027-01-10'], 'outside the term'],
   ['2027-01-11', ['2027-02-01'], 'outside the term'],
-])('a wrong day is refused: %s %s', (start, holidays, told) => {
-  expect(() => listDueDays(start, 3, holidays)).toThrow(told);
+])('rejects an invalid date: %s %s', (start, holidays, message) => {
+  expect(() => listDueDays(start, 3, holidays)).toThrow(message);
 });

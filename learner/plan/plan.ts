@@ -13,17 +13,20 @@ const PlanSchema = v.strictObject({
   weeks: v.array(v.strictObject({ title: v.string(), lessons: ids, exercises: ids })),
 });
 
-/** One week of the plan for a term. */
+/** One week of the term plan. */
 export interface Week extends AssignedIds {
-  /** From 1. */
+  /** 1-based. */
   readonly number: number;
   readonly title: string;
-  /** Its lessons and exercises in the order of work. */
+  /** Its lessons and exercises in working order. */
   readonly items: readonly OutlineItem[];
   readonly goals: readonly string[];
 }
 
-/** Reads the plan of the course in `root`. A goal joins the week that teaches the last of its exercises. Throws AuthorError. */
+/**
+ * Reads the term plan of the course in `root`. Each goal goes in the week that teaches the last
+ * exercise it needs. Throws AuthorError.
+ */
 export function readPlan(root: string, outline: Outline, goals: readonly Goal[]): Week[] {
   const path = join(root, 'lessons', 'plan.json');
   const { weeks } = parseContentJson(PlanSchema, readFileSync(path, 'utf8'), path);
@@ -38,11 +41,11 @@ export function readPlan(root: string, outline: Outline, goals: readonly Goal[])
     ...week,
     number: index + 1,
     items: listAssignedItems(outline, week),
-    goals: goals.filter((_, at) => goalWeeks[at] === index).map(({ name }) => name),
+    goals: goals.filter((_, goalIndex) => goalWeeks[goalIndex] === index).map(({ name }) => name),
   }));
 }
 
-/** The minutes of these lessons and exercises as hours, rounded up to a half. */
+/** Returns the estimated time for the items in hours, rounded up to the next half hour. */
 export function estimateHours(items: readonly OutlineItem[]): number {
   return Math.ceil(minutesLeft(items, noProgress) / 30) / 2;
 }

@@ -1,20 +1,26 @@
 import type { ScoringMode } from '../../grader/index.ts';
 import type { Week } from './plan.ts';
 
-/** What the teacher chooses for a week. */
+/** The teacher's settings for a week's assignment. */
 export interface WeekRules {
   /** Such as `2027-01-17`. */
   readonly dueDay: string;
   readonly timeZone: string;
-  /** What a day of lateness costs; absent: nothing. */
+  /** The penalty per late day. Defaults to none. */
   readonly percentPerDay?: number;
-  /** Absent: each test, because by steps one mistake often costs several of them. docs/term.md has the figures. */
+  /**
+   * Defaults to `tests`, because with `steps` one mistake often costs several steps. See
+   * docs/term.md for the figures.
+   */
   readonly count?: ScoringMode | undefined;
 }
 
 const minutesPerPoint = 5;
 
-/** The text of a week's assignment.json. It has nothing secret, so learners can have it as it is. */
+/**
+ * Returns the contents of a week's assignment.json. It has no secrets, so it can be given to
+ * learners as is.
+ */
 export function formatAssignment(week: Week, rules: WeekRules): string {
   const { dueDay, timeZone, percentPerDay, count = 'tests' } = rules;
   const points = week.items

@@ -2,12 +2,12 @@ import type { ScoringMode } from '../../grader/index.ts';
 import { countNoun } from '../../text/words.ts';
 import type { OutlineItem } from '../outline/outline.ts';
 
-/** What the course says to a learner who has an assignment. */
-export const words = {
-  broken: (problem: string) =>
+/** Messages for a learner who has an assignment. */
+export const assignmentMessages = {
+  invalidFile: (problem: string) =>
     `Can't use assignment.json. Ask your teacher for a new copy. The problem: ${problem}`,
-  brokenInShort: "Can't use assignment.json. Run npx course list to see why.",
-  yours: (due: string) => `Assignment ${due}. `,
+  invalidFileShort: "Can't use assignment.json. Run npx course list to see why.",
+  duePrefix: (due: string) => `Assignment ${due}. `,
   title: (title: string) => `Assignment "${title}"`,
   due: (time: string, isPast: boolean) => `${isPast ? 'was due' : 'due'} ${time}`,
   points: (earned: number, worth: number) => `${earned} of ${worth} points`,
@@ -18,7 +18,7 @@ export const words = {
   next: ({ kind, id }: OutlineItem) =>
     `Next: npx course ${kind === 'lesson' ? 'read' : 'open'} ${id}`,
   handIn: 'Your assignment is done. To submit it: npx course hand-in',
-  over: 'Its deadline has passed, so the course continues without it.',
+  expired: 'Its deadline has passed, so the course continues without it.',
   goal: (name: string) => `  goal      npx course cluster goal ${name}  (no points)`,
   goals: 'Goals for this assignment (no points)',
   counts: {

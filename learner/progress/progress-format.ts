@@ -6,12 +6,13 @@ import type { Progress } from './progress-state.ts';
 const format = 'course/progress/v1';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
-const start = { block: 0, line: 0 };
+const startPosition = { block: 0, line: 0 };
 
-// Loose objects keep the fields that a later course adds; whatever is missing counts as not yet happened.
+// Loose objects preserve fields added by newer course versions. Missing fields default to "not done
+// yet".
 const LessonSchema = v.looseObject({
   readAt: v.exactOptional(v.number()),
-  position: v.optional(v.looseObject({ block: count, line: count }), start),
+  position: v.optional(v.looseObject({ block: count, line: count }), startPosition),
   answers: v.optional(v.record(v.string(), v.looseObject({ first: count, last: count })), {}),
 });
 
@@ -58,12 +59,14 @@ const ProgressSchema = v.looseObject({
   seenEnd: v.exactOptional(v.string()),
 });
 
-/** The text of a progress.json. */
-export function progressText(progress: Progress): string {
+export function serializeProgress(progress: Progress): string {
   return `${JSON.stringify({ ...progress, format }, null, 2)}\n`;
 }
 
-/** Reads the text of a progress.json; says what is wrong when it is broken. Throws UsageError for a later format. */
+/**
+ * Parses a progress.json. Returns `{ broken }` with the reason if it's corrupt. Throws UsageError
+ * if it has a newer format.
+ */
 export function parseProgress(text: string, path: string): Progress | { readonly broken: string } {
   const json = v.safeParse(
     v.pipe(v.string(), v.parseJson(), v.looseObject({ format: v.string() })),
@@ -75,8 +78,8 @@ export function parseProgress(text: string, path: string): Progress | { readonly
       `${path} uses the format ${json.output.format}, but this version of the course uses ${format}.`,
       'Use the newer version of the course that wrote it.',
     );
-  const { format: found, ...rest } = json.output;
-  if (found !== format) return { broken: `its format is "${found}"` };
+  const { format: fileFormat, ...rest } = json.output;
+  if (fileFormat !== format) return { broken: `its format is "${fileFormat}"` };
   const result = v.safeParse(ProgressSchema, rest);
   if (result.success) return withCurrentGroups(result.output);
   const [issue] = result.issues;

@@ -28,7 +28,7 @@ const verdict = (status: Verdict['status'], points: number): Verdict => ({
 });
 
 describe('gradings', () => {
-  it('keep the last points and the best', () => {
+  it('record the latest and the best points', () => {
     const better = recordGrading(noProgress, verdict('failed', 60), 1);
     const worse = recordGrading(better, verdict('timed-out', 20), 2);
     expect(exerciseProgress(worse, exercise)).toMatchObject({
@@ -40,7 +40,7 @@ describe('gradings', () => {
     });
   });
 
-  it('remember when the exercise passed first, whatever comes later', () => {
+  it('keep the time of the first pass, whatever happens later', () => {
     const passed = recordGrading(noProgress, verdict('passed', 100), 10);
     const again = recordGrading(passed, verdict('passed', 100), 20);
     const broken = recordGrading(again, verdict('failed', 0), 30);
@@ -48,7 +48,7 @@ describe('gradings', () => {
     expect(hasPassed(broken, exercise)).toBe(true);
   });
 
-  it('are no attempt when the trouble was ours', () => {
+  it('do not count as attempts if the grader itself failed', () => {
     expect(recordGrading(noProgress, verdict('error', 0), 1)).toBe(noProgress);
     expect(recordGrading(noProgress, verdict('not-gradable', 0), 1)).toBe(noProgress);
   });
@@ -60,7 +60,7 @@ describe('gradings', () => {
 });
 
 describe('lessons', () => {
-  it('are read once, at the first time', () => {
+  it('keep the time they were first read', () => {
     expect(isRead(noProgress, lesson)).toBe(false);
     const read = markLessonRead(noProgress, lesson, 5);
     expect(markLessonRead(read, lesson, 9)).toBe(read);
@@ -74,12 +74,12 @@ describe('lessons', () => {
     expect(markLessonRead(other, lesson, 7).current?.id).toBe('etcd/watch');
   });
 
-  it('remember where the reader was', () => {
+  it('remember the scroll position', () => {
     const moved = setPosition(noProgress, lesson, { block: 3, line: 2 });
     expect(lessonProgress(moved, lesson).position).toEqual({ block: 3, line: 2 });
   });
 
-  it('keep the first answer beside the last', () => {
+  it('keep both the first and the last answer', () => {
     const answers = [2, 0, 1].reduce(
       (p, choice) => answerQuestion(p, lesson, 'why', choice),
       noProgress,
@@ -88,8 +88,8 @@ describe('lessons', () => {
   });
 });
 
-describe('hints and solution', () => {
-  it('are remembered, and a hint once seen stays seen', () => {
+describe('revealed hints and solutions', () => {
+  it('are remembered, and the hint level never decreases', () => {
     const seen = revealHint(revealHint(noProgress, exercise, 'Ranges', 2), exercise, 'Ranges', 1);
     const all = markSolutionSeen(seen, exercise);
     expect(exerciseProgress(all, exercise)).toMatchObject({
@@ -100,16 +100,16 @@ describe('hints and solution', () => {
   });
 });
 
-describe('the place', () => {
-  it('changes when something is opened, and what is worked on does not', () => {
+describe('the open screen', () => {
+  it('changes without affecting the current item', () => {
     const read = markLessonRead(noProgress, lesson, 1);
-    const looking = setPlace(read, { screen: 'exercise', id: exercise });
-    expect(looking.place).toEqual({ screen: 'exercise', id: exercise });
-    expect(looking.current).toEqual({ kind: 'lesson', id: lesson });
+    const browsing = setPlace(read, { screen: 'exercise', id: exercise });
+    expect(browsing.place).toEqual({ screen: 'exercise', id: exercise });
+    expect(browsing.current).toEqual({ kind: 'lesson', id: lesson });
   });
 });
 
-it('is not confused by ids that every object has', () => {
+it('handles ids that match Object.prototype members', () => {
   expect(exerciseProgress(noProgress, 'constructor').attempts).toBe(0);
   expect(lessonProgress(noProgress, 'toString').answers).toEqual({});
   expect(
@@ -117,13 +117,13 @@ it('is not confused by ids that every object has', () => {
   ).toBe(1);
 });
 
-it('keeps fields that it does not know', () => {
-  const older = {
+it('preserves unknown fields', () => {
+  const withUnknownFields = {
     ...noProgress,
     streak: 4,
     exercises: { [exercise]: { ...exerciseProgress(noProgress, exercise), mood: 'good' } },
   };
-  const after = recordGrading(older, verdict('failed', 0), 1);
+  const after = recordGrading(withUnknownFields, verdict('failed', 0), 1);
   expect(after).toMatchObject({
     streak: 4,
     exercises: { [exercise]: { mood: 'good', attempts: 1 } },
@@ -131,7 +131,7 @@ it('keeps fields that it does not know', () => {
 });
 
 describe('goals', () => {
-  it('are reached once, and keep the time of it when their hints begin anew', () => {
+  it('keep the time they were first reached, even when their hints are reset', () => {
     const reached = markGoalReached(revealGoalHint(noProgress, 'bakery', 2), 'bakery', 5);
     expect(goalProgress(reached, 'bakery')).toEqual({ hints: 2, reachedAt: 5 });
     expect(markGoalReached(reached, 'bakery', 9)).toBe(reached);

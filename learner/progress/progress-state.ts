@@ -1,92 +1,101 @@
-/** Where a reader stands in a text: the block at the top of the screen, and its line. */
+/** A scroll position: the block at the top of the screen, and the line within it. */
 export interface Position {
   readonly block: number;
   readonly line: number;
 }
 
-/** What was open when the learner left. */
+/** The screen that was open when the learner left. */
 export interface Place {
   readonly screen: 'home' | 'lesson' | 'exercise';
-  /** The lesson or the exercise; on home, the selected item. Null before the first start. */
+  /**
+   * The lesson or exercise, or on the home screen the selected item. Null before the first launch.
+   */
   readonly id: string | null;
-  /** On home: what the selected item is, because a lesson and an exercise may have the same id. */
+  /**
+   * The kind of the item selected on the home screen, since a lesson and an exercise can share an
+   * id.
+   */
   readonly kind?: 'lesson' | 'exercise';
-  /** Of an exercise: which half was read. */
+  /** The active pane of an exercise screen. */
   readonly pane?: 'brief' | 'verdict';
 }
 
-/** The learner's answers to one question: numbers of choices, from 0. */
+/** The learner's answers to one quiz question, as 0-based choice indexes. */
 export interface Answer {
-  /** The first one ever, for the score. */
+  /** The first answer ever given, which is the one that's scored. */
   readonly first: number;
   readonly last: number;
 }
 
-/** How far a lesson was read. Times are milliseconds since 1970. */
+/** Progress in one lesson. Times are in milliseconds since the epoch. */
 export interface LessonProgress {
   readonly readAt?: number;
   readonly position: Position;
-  /** Question id -> answers. */
+  /** Answers by question id. */
   readonly answers: Readonly<Record<string, Answer>>;
 }
 
-/** How an exercise stands. */
+/** Progress in one exercise. */
 export interface ExerciseProgress {
-  /** Of the last grading; `none` before the first. */
+  /** The status of the last grading, or `none` before the first. */
   readonly status: Verdict['status'] | 'none';
   readonly points: number;
   readonly maxPoints: number;
   readonly bestPoints: number;
   readonly attempts: number;
-  /** Titles of the steps that have worked. */
+  /** The titles of the steps that have ever passed. */
   readonly steps: readonly string[];
   readonly firstPassedAt?: number;
-  /** Group -> how many rungs of its hint ladder were shown. */
+  /** The number of hint levels revealed, by group. */
   readonly hints: Readonly<Record<string, number>>;
   readonly solutionSeen: boolean;
-  /** How far its brief is read. */
+  /** The scroll position in the brief. */
   readonly brief?: Position;
 }
 
-/** How a goal on the live cluster stands. */
+/** Progress on a live cluster goal. */
 export interface GoalProgress {
-  /** Absent until it was reached for the first time. */
+  /** When the goal was first reached, if it has been. */
   readonly reachedAt?: number;
-  /** How many hints were shown. */
+  /** The number of hints revealed. */
   readonly hints: number;
 }
 
-/** All that is known about a learner. Ids of lessons and exercises that the course no longer has stay. */
+/**
+ * A learner's saved progress. Entries for lessons and exercises that the course no longer has are
+ * preserved.
+ */
 export interface Progress {
   readonly place: Place;
   /**
-   * What was worked on last: a lesson that was read to its end, or an exercise whose file was edited or graded. Opening
-   * something does not change it. "Next" and commands without a name start from here.
+   * The item that the learner last worked on: a lesson that was read to the end, or an exercise
+   * whose file was edited or graded. Merely opening an item doesn't change it. "Next" and commands
+   * without a name start from here.
    */
   readonly current: { readonly kind: 'lesson' | 'exercise'; readonly id: string } | null;
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
-  /** Absent in a course without goals, and before the first one. */
+  /** Absent until the learner starts a goal. */
   readonly goals?: Readonly<Record<string, GoalProgress>>;
-  /** Has the learner chosen to see the whole course on the map? Absent before the first choice. */
+  /** Whether the learner chose to see the whole course on the map. Absent until they choose. */
   readonly showsAll?: boolean;
-  /** The end whose page was shown last. Absent before the first. */
+  /** The ending whose completion page was last shown, if any. */
   readonly seenEnd?: string;
-  /** The language that the learner chose for the texts. Absent where the locale decides. */
+  /** The language that the learner chose. If absent, the locale decides. */
   readonly language?: string;
 }
 
-/** What progress keeps of a result record; a record can be given as it is. */
+/** The fields of a result record that progress needs. */
 export interface Verdict {
   readonly exercise: string;
   readonly status: 'passed' | 'failed' | 'timed-out' | 'error' | 'not-gradable';
   readonly points: number;
   readonly maxPoints: number;
-  /** Titles of the steps that work in it; absent: none is known. */
+  /** The titles of the passing steps, if known. */
   readonly steps?: readonly string[];
 }
 
-/** Before the first step. */
+/** The progress of a new learner. */
 export const noProgress: Progress = {
   place: { screen: 'home', id: null },
   current: null,
@@ -94,28 +103,31 @@ export const noProgress: Progress = {
   exercises: {},
 };
 
-/** How far a lesson was read; an untouched one included. */
+/** Returns a lesson's progress, with defaults if it hasn't been started. */
 export function lessonProgress(progress: Progress, id: string): LessonProgress {
-  return own(progress.lessons, id) ?? { position: { block: 0, line: 0 }, answers: {} };
+  return getOwn(progress.lessons, id) ?? { position: { block: 0, line: 0 }, answers: {} };
 }
 
-/** How an exercise stands; an untouched one included. */
+/** Returns an exercise's progress, with defaults if it hasn't been started. */
 export function exerciseProgress(progress: Progress, id: string): ExerciseProgress {
-  return own(progress.exercises, id) ?? untouched;
+  return getOwn(progress.exercises, id) ?? initialExerciseProgress;
 }
 
-/** Was the lesson read to its end? */
+/** Returns whether the lesson was read to the end. */
 export function isRead(progress: Progress, lesson: string): boolean {
   return lessonProgress(progress, lesson).readAt !== undefined;
 }
 
-/** Has the exercise passed, now or ever? */
+/** Returns whether the exercise has ever passed. */
 export function hasPassed(progress: Progress, exercise: string): boolean {
   return exerciseProgress(progress, exercise).firstPassedAt !== undefined;
 }
 
-/** Titles of the steps that have worked. Who has passed an exercise has had them all, in an older course, too. */
-export function workedSteps(
+/**
+ * Returns the titles of the steps that have ever passed. Passing the exercise counts for all steps,
+ * even in an older course version.
+ */
+export function getPassedSteps(
   progress: Progress,
   exercise: string,
   steps: readonly { readonly title: string }[],
@@ -124,17 +136,20 @@ export function workedSteps(
   return exerciseProgress(progress, exercise).steps;
 }
 
-/** The first of these steps that has never worked; undefined after a pass. */
+/** Returns the first step that has never passed, or undefined if the exercise has passed. */
 export function findOpenStep<Step extends { readonly title: string }>(
   progress: Progress,
   exercise: string,
   steps: readonly Step[],
 ): Step | undefined {
-  const worked = workedSteps(progress, exercise, steps);
-  return steps.find(({ title }) => !worked.includes(title));
+  const passed = getPassedSteps(progress, exercise, steps);
+  return steps.find(({ title }) => !passed.includes(title));
 }
 
-/** A grading happened. Our own trouble (`error`, `not-gradable`) is no attempt and changes nothing. */
+/**
+ * Records a grading as an attempt. Failures on our side (`error`, `not-gradable`) don't count and
+ * change nothing.
+ */
 export function recordGrading(progress: Progress, verdict: Verdict, now: number): Progress {
   if (verdict.status === 'error' || verdict.status === 'not-gradable') return progress;
   const before = exerciseProgress(progress, verdict.exercise);
@@ -155,7 +170,7 @@ export function recordGrading(progress: Progress, verdict: Verdict, now: number)
   );
 }
 
-/** The lesson was read to its end; the first time counts, and makes it the current one. */
+/** Marks a lesson as read and makes it the current item. Only the first call has an effect. */
 export function markLessonRead(progress: Progress, lesson: string, now: number): Progress {
   const before = lessonProgress(progress, lesson);
   if (before.readAt !== undefined) return progress;
@@ -163,12 +178,12 @@ export function markLessonRead(progress: Progress, lesson: string, now: number):
   return withLesson(setCurrent(progress, current), lesson, { ...before, readAt: now });
 }
 
-/** The reader scrolled. */
+/** Saves the scroll position in a lesson. */
 export function setPosition(progress: Progress, lesson: string, position: Position): Progress {
   return withLesson(progress, lesson, { ...lessonProgress(progress, lesson), position });
 }
 
-/** A quiz question was answered with the choice of this number, from 0. */
+/** Records the answer to a quiz question. `choice` is 0-based. */
 export function answerQuestion(
   progress: Progress,
   lesson: string,
@@ -176,73 +191,76 @@ export function answerQuestion(
   choice: number,
 ): Progress {
   const before = lessonProgress(progress, lesson);
-  const first = own(before.answers, question)?.first ?? choice;
+  const first = getOwn(before.answers, question)?.first ?? choice;
   const answers = { ...before.answers, [question]: { first, last: choice } };
   return withLesson(progress, lesson, { ...before, answers });
 }
 
-/** The first `rungs` rungs of a group's hint ladder were shown. It never goes back. */
+/** Records that a group's first `levels` hint levels were revealed. The count never decreases. */
 export function revealHint(
   progress: Progress,
   exercise: string,
   group: string,
-  rungs: number,
+  levels: number,
 ): Progress {
   const before = exerciseProgress(progress, exercise);
-  const hints = { ...before.hints, [group]: Math.max(own(before.hints, group) ?? 0, rungs) };
+  const hints = { ...before.hints, [group]: Math.max(getOwn(before.hints, group) ?? 0, levels) };
   return withExercise(progress, exercise, { ...before, hints });
 }
 
-/** The reader scrolled in an exercise's brief. */
+/** Saves the scroll position in an exercise's brief. */
 export function setBriefPosition(progress: Progress, exercise: string, brief: Position): Progress {
   const before = exerciseProgress(progress, exercise);
   return withExercise(progress, exercise, { ...before, brief });
 }
 
-/** The reference was shown. */
+/** Records that the learner viewed the reference solution. */
 export function markSolutionSeen(progress: Progress, exercise: string): Progress {
   const before = exerciseProgress(progress, exercise);
   return withExercise(progress, exercise, { ...before, solutionSeen: true });
 }
 
-/** How a goal stands; an untouched one included. */
+/** Returns a goal's progress, with defaults if it hasn't been started. */
 export function goalProgress({ goals = {} }: Progress, name: string): GoalProgress {
-  return own(goals, name) ?? { hints: 0 };
+  return getOwn(goals, name) ?? { hints: 0 };
 }
 
-/** Was the goal ever reached? */
+/** Returns whether the goal has ever been reached. */
 export function isReached({ name }: { readonly name: string }, progress: Progress): boolean {
   return goalProgress(progress, name).reachedAt !== undefined;
 }
 
-/** A goal was reached; the first time counts. */
+/** Marks a goal as reached. Only the first call has an effect. */
 export function markGoalReached(progress: Progress, name: string, now: number): Progress {
   const before = goalProgress(progress, name);
   if (before.reachedAt !== undefined) return progress;
   return withGoal(progress, name, { ...before, reachedAt: now });
 }
 
-/** The first `hints` hints of a goal were shown. */
+/** Sets the number of hints revealed for a goal. */
 export function revealGoalHint(progress: Progress, name: string, hints: number): Progress {
   return withGoal(progress, name, { ...goalProgress(progress, name), hints });
 }
 
-/** A lesson or an exercise is worked on now. */
+/** Sets the lesson or exercise that the learner is working on. */
 export function setCurrent(progress: Progress, current: Progress['current']): Progress {
   return { ...progress, current };
 }
 
-/** Another screen was opened, or another item selected on home. The current item stays: who looks something up does not work on it. */
+/**
+ * Saves the open screen or the home screen's selection. The current item doesn't change, because
+ * looking something up isn't working on it.
+ */
 export function setPlace(progress: Progress, place: Place): Progress {
   return { ...progress, place };
 }
 
-/** The learner chose between the whole course and the core path on the map. */
+/** Saves whether the map shows the whole course or only the core path. */
 export function setShowsAll(progress: Progress, showsAll: boolean): Progress {
   return { ...progress, showsAll };
 }
 
-/** The learner chose a language, or none. */
+/** Saves the learner's language, or clears it if undefined. */
 export function setLanguage(
   { language: _, ...progress }: Progress,
   language: string | undefined,
@@ -250,17 +268,17 @@ export function setLanguage(
   return language ? { ...progress, language } : progress;
 }
 
-/** The page of an end was shown. */
+/** Records that the completion page for an ending was shown. */
 export function markEndSeen(progress: Progress, seenEnd: string): Progress {
   return { ...progress, seenEnd };
 }
 
-/** Has the learner neither opened nor done anything yet? */
-export function isNew({ place, current }: Progress): boolean {
+/** Returns whether the learner has yet to open or do anything. */
+export function isNewLearner({ place, current }: Progress): boolean {
   return place.id === null && current === null;
 }
 
-const untouched: ExerciseProgress = {
+const initialExerciseProgress: ExerciseProgress = {
   status: 'none',
   points: 0,
   maxPoints: 0,
@@ -283,7 +301,10 @@ function withGoal(progress: Progress, name: string, goal: GoalProgress): Progres
   return { ...progress, goals: { ...progress.goals, [name]: goal } };
 }
 
-/** Ids come from files: `constructor` must not find what every object has. */
-function own<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
+/**
+ * Reads only own properties. Ids come from files, so `constructor` must not resolve to the
+ * prototype's.
+ */
+function getOwn<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
   return Object.hasOwn(record, key) ? record[key] : undefined;
 }

@@ -15,32 +15,32 @@ import {
   setPlace,
 } from './progress-state.ts';
 
-const state = (workspace: Workspace, name = 'progress.json') =>
+const stateFile = (workspace: Workspace, name = 'progress.json') =>
   join(workspace.dir, '.course', name);
-const textOf = (workspace: Workspace, name?: string) =>
-  readFileSync(state(workspace, name), 'utf8');
+const readStateFile = (workspace: Workspace, name?: string) =>
+  readFileSync(stateFile(workspace, name), 'utf8');
 
 describe('progress on disk', () => {
-  it('begins empty and writes nothing before the first step', () => {
+  it('starts empty and writes nothing until the first update', () => {
     const { workspace } = smallWorkspace();
     expect(openProgress(workspace).read()).toEqual(noProgress);
-    expect(existsSync(state(workspace))).toBe(false);
+    expect(existsSync(stateFile(workspace))).toBe(false);
   });
 
-  it('is there again the next time', () => {
+  it('persists when reopened', () => {
     const { workspace } = smallWorkspace();
     const after = openProgress(workspace).update((p) => markLessonRead(p, 'etcd/revisions', 7));
     expect(openProgress(workspace).read()).toEqual(after);
-    expect(JSON.parse(textOf(workspace)).format).toBe('course/progress/v1');
+    expect(JSON.parse(readStateFile(workspace)).format).toBe('course/progress/v1');
   });
 
   it('is not written when nothing changes', () => {
     const { workspace } = smallWorkspace();
     openProgress(workspace).update((p) => p);
-    expect(existsSync(state(workspace))).toBe(false);
+    expect(existsSync(stateFile(workspace))).toBe(false);
   });
 
-  it('sees what another process wrote in between', () => {
+  it('includes updates from another process', () => {
     const { workspace } = smallWorkspace();
     const [ui, command] = [openProgress(workspace), openProgress(workspace)];
     ui.update((p) => markLessonRead(p, 'etcd/revisions', 1));
@@ -50,7 +50,7 @@ describe('progress on disk', () => {
     expect(Object.keys(both.exercises)).toEqual(['etcd/mvcc-store']);
   });
 
-  it('keeps ids and fields that this course does not know', () => {
+  it('preserves unknown ids and fields', () => {
     const { workspace } = smallWorkspace();
     const text = {
       format: 'course/progress/v1',
@@ -58,42 +58,42 @@ describe('progress on disk', () => {
       lessons: { 'etcd/gone': { readAt: 1, stars: 5 } },
       exercises: { 'etcd/gone': { attempts: 3, mood: 'fine', hints: { A: 1 } } },
     };
-    writeFileSync(state(workspace), JSON.stringify(text));
+    writeFileSync(stateFile(workspace), JSON.stringify(text));
     openProgress(workspace).update((p) => answerQuestion(p, 'etcd/gone', 'q', 1));
-    expect(JSON.parse(textOf(workspace))).toMatchObject({
+    expect(JSON.parse(readStateFile(workspace))).toMatchObject({
       badges: ['early bird'],
       lessons: { 'etcd/gone': { readAt: 1, stars: 5, answers: { q: { first: 1, last: 1 } } } },
       exercises: { 'etcd/gone': { attempts: 3, mood: 'fine', hints: { A: 1 } } },
     });
   });
 
-  it('keeps the state before the last update as its backup', () => {
+  it('keeps the previous state as a backup', () => {
     const { workspace } = smallWorkspace();
     const file = openProgress(workspace);
     file.update((p) => revealHint(p, 'a/b', 'G', 1));
-    const first = textOf(workspace);
+    const first = readStateFile(workspace);
     file.update((p) => revealHint(p, 'a/b', 'G', 2));
-    expect(textOf(workspace, 'progress.json.bak')).toBe(first);
+    expect(readStateFile(workspace, 'progress.json.bak')).toBe(first);
   });
 });
 
-describe('a progress file that cannot be read', () => {
+describe('an unreadable progress file', () => {
   it.each([
-    ['is cut off', '{"format": "course/progress/v1", "les'],
+    ['is truncated', '{"format": "course/progress/v1", "les'],
     ['is empty', ''],
     [
-      'holds nonsense',
+      'has invalid values',
       '{"format": "course/progress/v1", "lessons": {"a/b": {"readAt": "yesterday"}}}',
     ],
-    ['is another format', '{"format": "course/result/v1"}'],
-  ])('is set aside when it %s; the backup is used and it is said once', (_, broken) => {
+    ['has another format', '{"format": "course/result/v1"}'],
+  ])('is set aside and restored from the backup, with one notice, when it %s', (_, broken) => {
     const { workspace } = smallWorkspace();
     const file = openProgress(workspace);
     file.update((p) => revealHint(p, 'a/b', 'G', 1));
     file.update((p) => revealHint(p, 'a/b', 'G', 2));
-    writeFileSync(state(workspace), broken);
+    writeFileSync(stateFile(workspace), broken);
     expect(exerciseProgress(file.read(), 'a/b').hints).toEqual({ G: 1 });
-    expect(textOf(workspace, 'progress.broken-1.json')).toBe(broken);
+    expect(readStateFile(workspace, 'progress.broken-1.json')).toBe(broken);
     expect(file.takeNotice()).toMatch(
       /Couldn't read .*progress\.broken-1\.json.*\n.*from a backup/,
     );
@@ -101,71 +101,71 @@ describe('a progress file that cannot be read', () => {
     expect(exerciseProgress(openProgress(workspace).read(), 'a/b').hints).toEqual({ G: 1 });
   });
 
-  it('is never written over, however often it happens', () => {
+  it('is never overwritten, even after repeated corruption', () => {
     const { workspace } = smallWorkspace();
     for (const text of ['one', 'two', 'three']) {
-      writeFileSync(state(workspace), text);
+      writeFileSync(stateFile(workspace), text);
       openProgress(workspace).update((p) => revealHint(p, 'a/b', 'G', 1));
     }
-    const kept = [1, 2, 3].map((n) => textOf(workspace, `progress.broken-${n}.json`));
-    expect(kept).toEqual(['one', 'two', 'three']);
+    const preserved = [1, 2, 3].map((n) => readStateFile(workspace, `progress.broken-${n}.json`));
+    expect(preserved).toEqual(['one', 'two', 'three']);
   });
 
-  it('is set aside together with a broken backup, and progress starts anew', () => {
+  it('is set aside along with a corrupt backup, and progress starts over', () => {
     const { workspace } = smallWorkspace();
-    writeFileSync(state(workspace), 'one');
-    writeFileSync(state(workspace, 'progress.json.bak'), 'two');
+    writeFileSync(stateFile(workspace), 'one');
+    writeFileSync(stateFile(workspace, 'progress.json.bak'), 'two');
     const file = openProgress(workspace);
     expect(file.read()).toEqual(noProgress);
     expect(file.takeNotice()).toContain(
       'Your progress has been reset, but your files are untouched.',
     );
-    const aside = readdirSync(state(workspace, '.')).filter((name) => name.includes('broken'));
-    expect(aside.map((name) => textOf(workspace, name)).sort()).toEqual(['one', 'two']);
+    const aside = readdirSync(stateFile(workspace, '.')).filter((name) => name.includes('broken'));
+    expect(aside.map((name) => readStateFile(workspace, name)).sort()).toEqual(['one', 'two']);
   });
 
-  it('is replaced by the backup when it was deleted', () => {
+  it('is restored from the backup if it was deleted', () => {
     const { workspace } = smallWorkspace();
     const file = openProgress(workspace);
     file.update((p) => revealHint(p, 'a/b', 'G', 1));
     file.update((p) => revealHint(p, 'a/b', 'G', 2));
-    rmSync(state(workspace));
+    rmSync(stateFile(workspace));
     expect(exerciseProgress(file.read(), 'a/b').hints).toEqual({ G: 1 });
     expect(file.takeNotice()).toContain('Restored your progress from a backup');
   });
 
-  it('is left alone when a newer course wrote it', () => {
+  it('is left alone if a newer course wrote it', () => {
     const { workspace } = smallWorkspace();
     const newer = '{"format": "course/progress/v2", "stars": 5}';
-    writeFileSync(state(workspace), newer);
+    writeFileSync(stateFile(workspace), newer);
     const file = openProgress(workspace);
     expect(() => file.read()).toThrow(
       /format course\/progress\/v2, but this version of the course uses course\/progress\/v1/,
     );
     expect(() => file.update((p) => p)).toThrow(UsageError);
-    expect(textOf(workspace)).toBe(newer);
+    expect(readStateFile(workspace)).toBe(newer);
   });
 });
 
-describe('a disk that refuses', () => {
+describe('updating progress when something fails', () => {
   const update = (workspace: Workspace) =>
     openProgress(workspace).update((p) => revealHint(p, 'a/b', 'G', 1));
 
-  it('says that a workspace was moved, and does not bring it back', () => {
+  it('reports a workspace that was moved, without recreating it', () => {
     const { workspace } = smallWorkspace();
     renameSync(workspace.dir, `${workspace.dir} moved`);
     expect(() => update(workspace)).toThrow(/not found \(ENOENT\)/);
     expect(existsSync(workspace.dir)).toBe(false);
   });
 
-  it('says that a workspace cannot be written to', () => {
+  it('reports a workspace that is not writable', () => {
     const { workspace } = smallWorkspace();
     whileReadOnly(workspace, () =>
       expect(() => update(workspace)).toThrow(/not writable \(EACCES\)/),
     );
   });
 
-  it('passes on what is no trouble of the disk', () => {
+  it('rethrows errors unrelated to the file system', () => {
     const { workspace } = smallWorkspace();
     const bug = () => {
       throw new TypeError('our bug');

@@ -5,38 +5,44 @@ import { replaceManagedFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
 import { mirrorState } from '../state-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
-import { parseProgress, progressText } from './progress-format.ts';
+import { parseProgress, serializeProgress } from './progress-format.ts';
 import { noProgress, type Progress } from './progress-state.ts';
 
-/** A learner's progress on disk. Several processes may use it at once: none loses another's updates. */
+/**
+ * A learner's progress on disk. Several processes can use it concurrently without losing updates.
+ */
 export interface ProgressFile {
-  /** The present state, from disk. */
+  /** Reads the current state from disk. */
   read(): Progress;
   /**
-   * Reads the present state, changes it, writes it: on disk when it returns. Gives the new state.
-   * Throws UsageError when the workspace is gone, the disk full or the file of a later format; nothing has changed then.
+   * Applies `change` to the current state and writes it to disk before returning the result. Throws
+   * UsageError, changing nothing, if the workspace is gone, the disk is full or the file has a
+   * newer format.
    */
   update(change: (progress: Progress) => Progress): Progress;
-  /** What the learner should be told, once: that a broken file was set aside. Null when there is nothing to tell. */
+  /**
+   * Returns and clears the pending notice for the learner, such as that a corrupt file was set
+   * aside. Returns null if there is none.
+   */
   takeNotice(): string | null;
 }
 
-/** Opens the progress of a workspace. Nothing is written before the first update. */
+/** Opens a workspace's progress. Nothing is written until the first update. */
 export function openProgress(workspace: Workspace): ProgressFile {
-  const files = {
+  const paths = {
     dir: workspace.dir,
     path: statePath(workspace.dir, 'progress.json'),
     backup: statePath(workspace.dir, 'progress.json.bak'),
     lock: statePath(workspace.dir, 'progress.lock'),
   };
   let notice: string | null = null;
-  const tell = (text: string) => {
+  const notify = (text: string) => {
     notice = notice ? `${notice}\n${text}` : text;
   };
   return {
-    read: () => withDiskErrors(files.dir, () => readProgress(files, tell)),
+    read: () => withDiskErrors(paths.dir, () => readProgress(paths, notify)),
     update: (change) =>
-      withDiskErrors(files.dir, () => withLock(files.lock, () => update(files, change, tell))),
+      withDiskErrors(paths.dir, () => withLock(paths.lock, () => update(paths, change, notify))),
     takeNotice: () => {
       const taken = notice;
       notice = null;
@@ -45,62 +51,69 @@ export function openProgress(workspace: Workspace): ProgressFile {
   };
 }
 
-/** The progress if its file is good. Nothing is repaired, because nobody would be told. Throws UsageError as `read` does. */
+/**
+ * Returns the progress if its file is valid. Never repairs it, because no one would see the notice.
+ * Throws UsageError in the same cases as `read`.
+ */
 export function peekProgress({ dir }: Workspace): Progress | undefined {
-  const found = withDiskErrors(dir, () => readState(statePath(dir, 'progress.json')));
-  return found === 'missing' || 'broken' in found ? undefined : found;
+  const state = withDiskErrors(dir, () => readState(statePath(dir, 'progress.json')));
+  return state === 'missing' || 'broken' in state ? undefined : state;
 }
 
-interface Files {
+interface ProgressPaths {
   readonly dir: string;
   readonly path: string;
   readonly backup: string;
   readonly lock: string;
 }
 
-type Tell = (text: string) => void;
+type Notify = (text: string) => void;
 
-/** A rename is all or nothing, so a reader needs no lock unless there is something to repair. */
-function readProgress(files: Files, tell: Tell): Progress {
-  const found = readState(files.path);
-  if (found === 'missing' && readState(files.backup) === 'missing') return noProgress;
-  if (found !== 'missing' && !('broken' in found)) return found;
-  return withLock(files.lock, () => readOrRepair(files, tell));
+/** Writes are atomic renames, so a reader only needs the lock to make a repair. */
+function readProgress(paths: ProgressPaths, notify: Notify): Progress {
+  const state = readState(paths.path);
+  if (state === 'missing' && readState(paths.backup) === 'missing') return noProgress;
+  if (state !== 'missing' && !('broken' in state)) return state;
+  return withLock(paths.lock, () => readOrRepair(paths, notify));
 }
 
-function update(files: Files, change: (progress: Progress) => Progress, tell: Tell): Progress {
-  const before = readOrRepair(files, tell);
+function update(
+  paths: ProgressPaths,
+  change: (progress: Progress) => Progress,
+  notify: Notify,
+): Progress {
+  const before = readOrRepair(paths, notify);
   const after = change(before);
   if (after === before) return before;
-  keepBackup(files);
-  replaceManagedFile(files.path, progressText(after));
-  mirrorState(files.dir, 'progress.json');
+  writeBackup(paths);
+  replaceManagedFile(paths.path, serializeProgress(after));
+  mirrorState(paths.dir, 'progress.json');
   return after;
 }
 
-/** Call it under the lock. */
-function readOrRepair(files: Files, tell: Tell): Progress {
-  const found = readState(files.path);
-  if (found === 'missing') return fromBackup(files, tell);
-  if (!('broken' in found)) return found;
-  const aside = setAside(files.path);
-  tell(`Couldn't read your progress file (${found.broken}). It was moved to ${aside}.`);
-  return fromBackup(files, tell);
+/** The caller must hold the lock. */
+function readOrRepair(paths: ProgressPaths, notify: Notify): Progress {
+  const state = readState(paths.path);
+  if (state === 'missing') return restoreFromBackup(paths, notify);
+  if (!('broken' in state)) return state;
+  const movedTo = setAside(paths.path);
+  notify(`Couldn't read your progress file (${state.broken}). It was moved to ${movedTo}.`);
+  return restoreFromBackup(paths, notify);
 }
 
-/** The backup becomes the file; without one this is a beginning. */
-function fromBackup({ path, backup }: Files, tell: Tell): Progress {
-  const found = readState(backup);
-  if (found === 'missing') return noProgress;
-  if ('broken' in found) {
-    tell(
+/** Restores the progress file from its backup, or starts over if there is no valid one. */
+function restoreFromBackup({ path, backup }: ProgressPaths, notify: Notify): Progress {
+  const state = readState(backup);
+  if (state === 'missing') return noProgress;
+  if ('broken' in state) {
+    notify(
       `Couldn't read its backup either. It was moved to ${setAside(backup)}. Your progress has been reset, but your files are untouched.`,
     );
     return noProgress;
   }
-  tell('Restored your progress from a backup. Your most recent step may be missing.');
-  replaceManagedFile(path, progressText(found));
-  return found;
+  notify('Restored your progress from a backup. Your most recent step may be missing.');
+  replaceManagedFile(path, serializeProgress(state));
+  return state;
 }
 
 function readState(path: string): Progress | { readonly broken: string } | 'missing' {
@@ -108,11 +121,14 @@ function readState(path: string): Progress | { readonly broken: string } | 'miss
   return text === null ? 'missing' : parseProgress(text, path);
 }
 
-/** The file has just been read and is good, if there is one; it becomes the backup in one step. */
-function keepBackup({ path, backup }: Files): void {
-  const fresh = `${backup}.new`;
+/**
+ * Atomically replaces the backup with the current file, if there is one. The caller has just
+ * validated it.
+ */
+function writeBackup({ path, backup }: ProgressPaths): void {
+  const tempPath = `${backup}.new`;
   unlessMissing(() => {
-    copyFileSync(path, fresh);
-    renameSync(fresh, backup);
+    copyFileSync(path, tempPath);
+    renameSync(tempPath, backup);
   }, undefined);
 }

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { ResultRecord } from '../../grader/index.ts';
 import { UsageError } from '../../platform/usage-error.ts';
 import { smallWorkspace } from '../testing/temporary-course.ts';
-import { keepVerdict, lastVerdict } from './verdicts.ts';
+import { readLastVerdict, saveVerdict } from './verdicts.ts';
 
 const record = (points: number) =>
   ({
@@ -14,27 +14,27 @@ const record = (points: number) =>
     tests: [],
   }) as unknown as ResultRecord;
 
-it('shows the last verdict again', () => {
+it('returns the most recently saved verdict', () => {
   const { workspace } = smallWorkspace();
-  expect(lastVerdict(workspace, 'etcd/mvcc-store')).toBeNull();
-  keepVerdict(workspace, record(20));
-  keepVerdict(workspace, record(40));
-  expect(lastVerdict(workspace, 'etcd/mvcc-store')).toEqual(record(40));
-  expect(lastVerdict(workspace, 'etcd/watch')).toBeNull();
+  expect(readLastVerdict(workspace, 'etcd/mvcc-store')).toBeNull();
+  saveVerdict(workspace, record(20));
+  saveVerdict(workspace, record(40));
+  expect(readLastVerdict(workspace, 'etcd/mvcc-store')).toEqual(record(40));
+  expect(readLastVerdict(workspace, 'etcd/watch')).toBeNull();
 });
 
-it('does without one that cannot be read', () => {
+it('returns null for an unreadable verdict', () => {
   const { workspace } = smallWorkspace();
-  keepVerdict(workspace, record(20));
+  saveVerdict(workspace, record(20));
   const path = join(workspace.dir, '.course/verdicts/etcd/mvcc-store.json');
   for (const text of ['{"format": "cou', 'null', '{"format": "course/result/v2"}']) {
     writeFileSync(path, text);
-    expect(lastVerdict(workspace, 'etcd/mvcc-store')).toBeNull();
+    expect(readLastVerdict(workspace, 'etcd/mvcc-store')).toBeNull();
   }
 });
 
-it('does not bring back a workspace that was moved away', () => {
+it('does not recreate a workspace that was moved', () => {
   const { workspace } = smallWorkspace();
   renameSync(workspace.dir, `${workspace.dir} moved`);
-  expect(() => keepVerdict(workspace, record(1))).toThrow(UsageError);
+  expect(() => saveVerdict(workspace, record(1))).toThrow(UsageError);
 });

@@ -6,8 +6,11 @@ import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { ensureOwnedDir, getOwnerForNewFile } from '../disk/owner.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 
-/** Keeps an exercise's last result record, so that its screen can show it when the learner comes back. */
-export function keepVerdict(workspace: Workspace, record: ResultRecord): void {
+/**
+ * Saves an exercise's latest result record, so that its screen can show it when the learner
+ * returns.
+ */
+export function saveVerdict(workspace: Workspace, record: ResultRecord): void {
   const path = verdictPath(workspace, record.exercise);
   withDiskErrors(workspace.dir, () => {
     accessSync(statePath(workspace.dir));
@@ -18,8 +21,8 @@ export function keepVerdict(workspace: Workspace, record: ResultRecord): void {
   });
 }
 
-/** The exercise's last result record; null when there is none that this course can read. */
-export function lastVerdict(workspace: Workspace, exercise: string): ResultRecord | null {
+/** Returns an exercise's latest result record, or null if it's missing or unreadable. */
+export function readLastVerdict(workspace: Workspace, exercise: string): ResultRecord | null {
   const text = unlessMissing(() => readFileSync(verdictPath(workspace, exercise), 'utf8'), '');
   try {
     const record = JSON.parse(text) as ResultRecord;

@@ -5,26 +5,26 @@ import type { Workspace } from '../workspace.ts';
 
 const exercise = { id: 'etcd/mvcc-store', file: 'etcd/mvcc-store.ts' };
 
-/** What the learner's file holds. */
-export function textIn({ dir }: Workspace): string {
+/** Reads the learner's file for the test exercise. */
+export function readExerciseFile({ dir }: Workspace): string {
   return readFileSync(join(dir, exercise.file), 'utf8');
 }
 
-/** Every text that is anywhere: in the learner's file or kept. */
-export function allTexts(workspace: Workspace): string[] {
+/** Returns the contents of the learner's file and all backups. */
+export function readAllVersions(workspace: Workspace): string[] {
   const backups = join(workspace.dir, '.course', 'backups');
-  const kept = readdirSync(backups, { recursive: true, encoding: 'utf8' })
+  const backupTexts = readdirSync(backups, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
     .map((name) => readFileSync(join(backups, name), 'utf8'));
-  return [textIn(workspace), ...kept];
+  return [readExerciseFile(workspace), ...backupTexts];
 }
 
-/** The learner saves a text. */
+/** Returns a step that overwrites the learner's file with `text`. */
 export function edit(text: string): (workspace: Workspace) => void {
   return ({ dir }) => writeFileSync(join(dir, exercise.file), text);
 }
 
-/** Puts the stub back. */
+/** Resets the test exercise to its stub. */
 export function reset(workspace: Workspace): void {
   resetExercise(workspace, exercise);
 }

@@ -1,40 +1,49 @@
 import { diffArrays } from 'diff';
 import { type CodeToken, listCodeTokens } from '../../text/index.ts';
 
-/** How many lines stand before the same place in two texts. */
+/** Corresponding line boundaries in two texts, as the number of preceding lines in each. */
 type Cut = readonly [number, number];
 
-/** The places at which the same code begins or ends a line in both texts, however each is formatted, from their start to their end. */
+/**
+ * Returns, in order, the points where the same code starts or ends a line in both texts, regardless
+ * of formatting. The start and end of the texts are included.
+ */
 export function alignLines(before: readonly string[], after: readonly string[]): Cut[] {
-  const [all, allFresh] = [listCodeTokens(before.join('\n')), listCodeTokens(after.join('\n'))];
-  const [old, fresh] = [all.filter(isCode), allFresh.filter(isCode)];
+  const [oldTokens, newTokens] = [
+    listCodeTokens(before.join('\n')),
+    listCodeTokens(after.join('\n')),
+  ];
+  const [oldCode, newCode] = [oldTokens.filter(isCode), newTokens.filter(isCode)];
   const cuts: Cut[] = [[0, 0]];
-  let [at, to] = [0, 0];
-  for (const { added, removed, count } of diffArrays(textsOf(old), textsOf(fresh))) {
+  let [oldOffset, newOffset] = [0, 0];
+  for (const { added, removed, count } of diffArrays(textsOf(oldCode), textsOf(newCode))) {
     for (let step = 0; step < count && !added && !removed; step++) {
-      const [one, other] = [at + step, to + step];
+      const [oldIndex, newIndex] = [oldOffset + step, newOffset + step];
       const isAtEdge = (side: number) =>
-        old[one + side]?.line !== old[one]!.line &&
-        fresh[other + side]?.line !== fresh[other]!.line;
-      if (isAtEdge(-1)) cuts.push([old[one]!.line, fresh[other]!.line]);
-      if (isAtEdge(1)) cuts.push([old[one]!.line + 1, fresh[other]!.line + 1]);
+        oldCode[oldIndex + side]?.line !== oldCode[oldIndex]!.line &&
+        newCode[newIndex + side]?.line !== newCode[newIndex]!.line;
+      if (isAtEdge(-1)) cuts.push([oldCode[oldIndex]!.line, newCode[newIndex]!.line]);
+      if (isAtEdge(1)) cuts.push([oldCode[oldIndex]!.line + 1, newCode[newIndex]!.line + 1]);
     }
-    if (!added) at += count;
-    if (!removed) to += count;
+    if (!added) oldOffset += count;
+    if (!removed) newOffset += count;
   }
-  // A formatter can add parentheses around several lines: these belong together.
-  const whole = cuts.filter(([one, other]) => countOpen(all, one) === countOpen(allFresh, other));
-  return [...whole, [before.length, after.length]];
+  // A formatter may wrap several lines in parentheses, so don't cut inside those.
+  const balanced = cuts.filter(
+    ([oldIndex, newIndex]) =>
+      countOpenParens(oldTokens, oldIndex) === countOpenParens(newTokens, newIndex),
+  );
+  return [...balanced, [before.length, after.length]];
 }
 
 function isCode({ isStyle }: CodeToken): boolean {
   return !isStyle;
 }
 
-/** How many parentheses are open where a line begins. */
-function countOpen(tokens: readonly CodeToken[], line: number): number {
-  const count = (sign: string) =>
-    tokens.filter((one) => one.line < line && one.text === sign).length;
+/** Counts the parentheses that are open at the start of a line. */
+function countOpenParens(tokens: readonly CodeToken[], line: number): number {
+  const count = (paren: string) =>
+    tokens.filter((token) => token.line < line && token.text === paren).length;
   return count('(') - count(')');
 }
 

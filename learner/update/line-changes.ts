@@ -1,47 +1,50 @@
 import { diffArrays } from 'diff';
 
-/** A run of base lines, `start` to before `end`, that became other lines. */
-export interface Change {
+/** Replaces the base lines from `start` up to, but not including, `end`. */
+export interface LineChange {
   readonly start: number;
   readonly end: number;
   readonly lines: readonly string[];
-  /** The lines are only formatted otherwise. */
+  /** Whether only the formatting changed. */
   readonly isFormatting?: boolean;
 }
 
-export function linesOf(text: string): string[] {
+export function splitLines(text: string): string[] {
   return text.split(/\r?\n/);
 }
 
-/** The changes that turn `before` into `after`, in order. */
-export function changesOf(before: readonly string[], after: readonly string[]): Change[] {
-  const changes: Change[] = [];
-  let at = 0;
-  let open: { start: number; end: number; lines: string[] } | null = null;
+/** Returns the changes that turn `before` into `after`, in order. */
+export function computeLineChanges(
+  before: readonly string[],
+  after: readonly string[],
+): LineChange[] {
+  const changes: LineChange[] = [];
+  let position = 0;
+  let current: { start: number; end: number; lines: string[] } | null = null;
   for (const part of diffArrays([...before], [...after])) {
     if (!part.added && !part.removed) {
-      at += part.count;
-      open = null;
+      position += part.count;
+      current = null;
       continue;
     }
-    if (!open) {
-      open = { start: at, end: at, lines: [] };
-      changes.push(open);
+    if (!current) {
+      current = { start: position, end: position, lines: [] };
+      changes.push(current);
     }
-    if (part.added) open.lines.push(...part.value);
-    else at += part.count;
-    open.end = at;
+    if (part.added) current.lines.push(...part.value);
+    else position += part.count;
+    current.end = position;
   }
   return changes;
 }
 
 /** Applies changes that are in order and don't overlap. */
-export function applyChanges(base: readonly string[], changes: readonly Change[]): string[] {
-  let at = 0;
+export function applyChanges(base: readonly string[], changes: readonly LineChange[]): string[] {
+  let position = 0;
   const lines: string[] = [];
   for (const change of changes) {
-    lines.push(...base.slice(at, change.start), ...change.lines);
-    at = change.end;
+    lines.push(...base.slice(position, change.start), ...change.lines);
+    position = change.end;
   }
-  return [...lines, ...base.slice(at)];
+  return [...lines, ...base.slice(position)];
 }

@@ -51,6 +51,6 @@ it('still reports a conflict over code', () => {
 it('leaves the file alone if a partly reworded comment would swallow code', () => {
   const before = '// one\n// two\n// three\nconst a = 1;\n/** Four. */\nconst b = 2;\n';
   const after = before.replace('// one', '/* one').replace('// three', 'three */');
-  const mine = before.replace('// three', '// mine');
-  expect(mergeStub(before, mine, after)).toEqual({ kind: 'merged', text: mine });
+  const ours = before.replace('// three', '// mine');
+  expect(mergeStub(before, ours, after)).toEqual({ kind: 'merged', text: ours });
 });

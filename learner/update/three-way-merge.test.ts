@@ -8,8 +8,8 @@ const mergeWithBase = (mine: string, theirs: string) => {
   return merge.kind === 'merged' ? merge.text : merge;
 };
 
-describe('a stub and the file made from it', () => {
-  it('come together when they change different places', () => {
+describe("merging a new stub into the learner's file", () => {
+  it('combines changes to different lines', () => {
     const mine = base.replace('one() { todo }', 'one() {\n  return 1;\n}');
     const theirs = base
       .replace('// step 2', '// step 2: the second')
@@ -19,7 +19,7 @@ describe('a stub and the file made from it', () => {
     );
   });
 
-  it('do not when both change one place, and the place is named in the lines of the learner', () => {
+  it("reports a conflict on the same lines, using the learner's line numbers", () => {
     const mine = `// mine\n${base.replace('one() { todo }', 'one() {\n  return 1;\n}')}`;
     const theirs = base.replace('one() { todo }', 'one(key) { todo }');
     expect(mergeWithBase(mine, theirs)).toEqual({
@@ -28,13 +28,13 @@ describe('a stub and the file made from it', () => {
     });
   });
 
-  it('do not when they change neighboring lines: they may belong together', () => {
+  it('reports a conflict on adjacent lines, since they may be related', () => {
     const mine = base.replace('one() { todo }', 'one() { return 1; }');
     const theirs = base.replace('// step 1', '// step 1: the first');
     expect(mergeWithBase(mine, theirs)).toMatchObject({ kind: 'conflict' });
   });
 
-  it('do when both made the same change, which also makes a second update harmless', () => {
+  it('accepts identical changes, so merging twice changes nothing', () => {
     const theirs = base.replace('// step 1', '// step 1: the first');
     expect(mergeWithBase(theirs, theirs)).toBe(theirs);
     const mine = base.replace('two() { todo }', 'two() { return 2; }');
@@ -42,7 +42,7 @@ describe('a stub and the file made from it', () => {
     expect(mergeWithBase(once, theirs)).toBe(once);
   });
 
-  it('keep the line ends that the learner has', () => {
+  it("keeps the learner's line endings", () => {
     const mine = base.replace('two() { todo }', 'two() { return 2; }').replaceAll('\n', '\r\n');
     expect(mergeWithBase(mine, base.replace('import a', 'import b'))).toBe(
       mine.replace('import a', 'import b'),
@@ -54,17 +54,23 @@ describe('for any three texts', () => {
   const line = fc.constantFrom('a', 'b', 'c', 'd', '');
   const text = fc.array(line, { maxLength: 12 }).map((lines) => lines.join('\n'));
 
-  it('an unchanged side gives the other one', () => {
+  it('returns the other side if one side is unchanged', () => {
     fc.assert(
-      fc.property(text, text, (one, other) => {
-        expect(mergeThreeWay(one, one, other)).toEqual({ kind: 'merged', text: other });
-        expect(mergeThreeWay(one, other, one)).toEqual({ kind: 'merged', text: other });
+      fc.property(text, text, (original, changed) => {
+        expect(mergeThreeWay(original, original, changed)).toEqual({
+          kind: 'merged',
+          text: changed,
+        });
+        expect(mergeThreeWay(original, changed, original)).toEqual({
+          kind: 'merged',
+          text: changed,
+        });
       }),
       { seed: 11 },
     );
   });
 
-  it('a merge that succeeds is the same from both sides', () => {
+  it('is symmetric', () => {
     fc.assert(
       fc.property(text, text, text, (old, mine, theirs) => {
         const merge = mergeThreeWay(old, mine, theirs);
@@ -76,7 +82,7 @@ describe('for any three texts', () => {
   });
 });
 
-describe('after a formatter', () => {
+describe('after the learner ran a formatter', () => {
   const lines = (...all: string[]) => `${all.join('\n')}\n`;
   const old = lines(
     "import { a } from 'kit';",
@@ -98,7 +104,7 @@ describe('after a formatter', () => {
     'done()',
   );
 
-  it('a change of the stub beside formatted lines is merged', () => {
+  it('merges a stub change next to reformatted lines', () => {
     expect(mergeThreeWay(old, mine, old.replace('Hint', 'Better'))).toEqual({
       kind: 'merged',
       text: lines(
@@ -112,7 +118,7 @@ describe('after a formatter', () => {
     });
   });
 
-  it('an edit of the same line is still a conflict', () => {
+  it('still reports a conflict for edits to the same line', () => {
     expect(mergeThreeWay(old, mine, old.replace('todo', 'later'))).toEqual({
       kind: 'conflict',
       lines: [{ first: 9, last: 9 }],

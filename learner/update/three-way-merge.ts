@@ -1,70 +1,84 @@
 import { isSameCode } from '../../text/index.ts';
 import { alignLines } from './align-lines.ts';
-import { applyChanges, type Change, changesOf, linesOf } from './line-changes.ts';
+import { applyChanges, computeLineChanges, type LineChange, splitLines } from './line-changes.ts';
 
-/** The text that holds both sides' changes, or where in the learner's text both change the same lines. */
-export type Merge =
+/** The merged text, or the conflicting line ranges in the learner's text. */
+export type MergeResult =
   | { readonly kind: 'merged'; readonly text: string }
   | { readonly kind: 'conflict'; readonly lines: readonly LineRange[] };
 
-/** Lines of a file, both ends included, counted from 1. */
+/** An inclusive, 1-based range of lines. */
 export interface LineRange {
   readonly first: number;
   readonly last: number;
 }
 
 /**
- * Brings what changed from `base` to `theirs` into `mine`. Changes that touch the same or neighboring lines are a
- * conflict, unless both sides made the same one. A line that was only formatted is no change beside another.
- * Line ends are as in `mine`.
+ * Merges the changes from `base` to `theirs` into `mine`, keeping the line endings of `mine`.
+ * Changes to the same or adjacent lines conflict unless they're identical. Formatting-only changes
+ * never conflict, and yield to real edits.
  */
-export function mergeThreeWay(base: string, mine: string, theirs: string): Merge {
-  const [old, own, fresh] = [base, mine, theirs].map(linesOf) as [string[], string[], string[]];
-  let [ours, news] = [changesOf(old, own), changesOf(old, fresh)];
-  if (ours.some((change) => news.some((other) => doCollide(change, other))))
-    [ours, news] = [splitChanges(old, own), splitChanges(old, fresh).filter(isEdit)];
-  const conflicts = ours.filter(
-    (change) => isEdit(change) && news.some((other) => doCollide(change, other)),
+export function mergeThreeWay(base: string, mine: string, theirs: string): MergeResult {
+  const [baseLines, myLines, theirLines] = [base, mine, theirs].map(splitLines) as [
+    string[],
+    string[],
+    string[],
+  ];
+  let [myChanges, theirChanges] = [
+    computeLineChanges(baseLines, myLines),
+    computeLineChanges(baseLines, theirLines),
+  ];
+  if (myChanges.some((change) => theirChanges.some((other) => collides(change, other))))
+    [myChanges, theirChanges] = [
+      splitChanges(baseLines, myLines),
+      splitChanges(baseLines, theirLines).filter(isEdit),
+    ];
+  const conflicts = myChanges.filter(
+    (change) => isEdit(change) && theirChanges.some((other) => collides(change, other)),
   );
   if (conflicts.length > 0)
-    return { kind: 'conflict', lines: conflicts.map((change) => placeIn(change, ours)) };
-  const kept = ours.filter(
-    (change) => isEdit(change) || !news.some((other) => doTouch(change, other)),
+    return { kind: 'conflict', lines: conflicts.map((change) => getLineRange(change, myChanges)) };
+  const retained = myChanges.filter(
+    (change) => isEdit(change) || !theirChanges.some((other) => touches(change, other)),
   );
-  const merged = applyChanges(old, orderChanges([...kept, ...news]));
+  const merged = applyChanges(baseLines, orderChanges([...retained, ...theirChanges]));
   return { kind: 'merged', text: merged.join(mine.includes('\r\n') ? '\r\n' : '\n') };
 }
 
-/** The same changes in smaller pieces, so that an edit stands apart from the formatted lines around it. */
-function splitChanges(before: readonly string[], after: readonly string[]): Change[] {
+/** Computes finer-grained changes, separating real edits from the reformatted lines around them. */
+function splitChanges(before: readonly string[], after: readonly string[]): LineChange[] {
   const cuts = alignLines(before, after);
-  return cuts.slice(1).flatMap(([end, to], index): Change[] => {
+  return cuts.slice(1).flatMap(([end, to], index): LineChange[] => {
     const [start, from] = cuts[index]!;
-    const [old, lines] = [before.slice(start, end), after.slice(from, to)];
-    if (old.length === lines.length && old.every((line, at) => line === lines[at])) return [];
-    if (old.join('').trim() !== '' && isSameCode(old.join('\n'), lines.join('\n')))
+    const [oldLines, lines] = [before.slice(start, end), after.slice(from, to)];
+    if (
+      oldLines.length === lines.length &&
+      oldLines.every((line, offset) => line === lines[offset])
+    )
+      return [];
+    if (oldLines.join('').trim() !== '' && isSameCode(oldLines.join('\n'), lines.join('\n')))
       return [{ start, end, lines, isFormatting: true }];
-    return changesOf(old, lines).map((one) => ({
-      ...one,
-      start: start + one.start,
-      end: start + one.end,
+    return computeLineChanges(oldLines, lines).map((change) => ({
+      ...change,
+      start: start + change.start,
+      end: start + change.end,
     }));
   });
 }
 
-function isEdit({ isFormatting }: Change): boolean {
+function isEdit({ isFormatting }: LineChange): boolean {
   return !isFormatting;
 }
 
-function doTouch(a: Change, b: Change): boolean {
+function touches(a: LineChange, b: LineChange): boolean {
   return a.start <= b.end && b.start <= a.end;
 }
 
-function doCollide(a: Change, b: Change): boolean {
-  return doTouch(a, b) && !isSame(a, b);
+function collides(a: LineChange, b: LineChange): boolean {
+  return touches(a, b) && !isSameChange(a, b);
 }
 
-function isSame(a: Change, b: Change): boolean {
+function isSameChange(a: LineChange, b: LineChange): boolean {
   return (
     a.start === b.start &&
     a.end === b.end &&
@@ -73,18 +87,18 @@ function isSame(a: Change, b: Change): boolean {
   );
 }
 
-/** In the base's order, what both sides made only once. */
-function orderChanges(changes: readonly Change[]): Change[] {
+/** Sorts changes by position, dropping duplicates that both sides made. */
+function orderChanges(changes: readonly LineChange[]): LineChange[] {
   const sorted = [...changes].sort((a, b) => a.start - b.start || a.end - b.end);
   return sorted.filter((change, index) => {
     const before = sorted[index - 1];
-    return !before || !isSame(before, change);
+    return !before || !isSameChange(before, change);
   });
 }
 
-/** Where a change of the learner's stands in the learner's text. */
-function placeIn(change: Change, ours: readonly Change[]): LineRange {
-  const before = ours.slice(0, ours.indexOf(change));
+/** Returns the line range that one of the learner's changes occupies in their text. */
+function getLineRange(change: LineChange, myChanges: readonly LineChange[]): LineRange {
+  const before = myChanges.slice(0, myChanges.indexOf(change));
   const shift = before.reduce(
     (sum, { start, end, lines }) => sum + lines.length - (end - start),
     0,

@@ -2,37 +2,48 @@ import { isSameCode } from '../../text/index.ts';
 import { mergeStub } from './merge-stub.ts';
 import type { LineRange } from './three-way-merge.ts';
 
-/** The texts of one exercise: the stub that was given, the learner's file, the stub that the course has now. */
+/**
+ * The three versions of an exercise's file: the saved stub, the learner's file and the course's
+ * current stub.
+ */
 export interface StubTexts {
-  /** Null where none was ever given: a new exercise. */
-  readonly given: string | null;
-  /** Null where the learner has no such file. */
-  readonly mine: string | null;
-  readonly fresh: string;
+  /** Null for a new exercise. */
+  readonly oldStub: string | null;
+  /** Null if the file doesn't exist. */
+  readonly learnerText: string | null;
+  readonly newStub: string;
 }
 
-/** What an update does with one exercise. */
+/** The action that an update takes for one exercise. */
 export type UpdateStep =
-  /** Nothing changed in the course. */
+  /** The stub hasn't changed. */
   | { readonly kind: 'current' }
-  /** A new exercise: its stub comes. */
+  /** The exercise is new, so its stub is installed. */
   | { readonly kind: 'new' }
-  /** The learner's file was still the old stub, or is the new one already. */
+  /** The learner's file equals the old or the new stub, so it becomes the new stub. */
   | { readonly kind: 'updated' }
-  /** The learner's edits and the changes of the stub together. */
+  /** The learner's edits were merged with the stub's changes. */
   | { readonly kind: 'merged'; readonly text: string }
-  /** Both change the same lines, which are named as they stand in the learner's file: it stays as it is. */
+  /**
+   * The changes conflict, so the file is left as is. `lines` locates the conflicts in the learner's
+   * file.
+   */
   | { readonly kind: 'left'; readonly lines: readonly LineRange[] }
-  /** The learner deleted the file: it stays away, `course reset` gives the new stub. */
+  /**
+   * The learner deleted the file, so it isn't restored. `course reset` creates it from the new
+   * stub.
+   */
   | { readonly kind: 'deleted' };
 
-/** Decides what an update does with one exercise. */
-export function updateStep({ given, mine, fresh }: StubTexts): UpdateStep {
-  if (given === null) return { kind: 'new' };
-  // A formatter that runs over the workspace changes the kept stubs, too.
-  if (isSameCode(given, fresh)) return { kind: 'current' };
-  if (mine === null) return { kind: 'deleted' };
-  if (isSameCode(mine, given) || isSameCode(mine, fresh)) return { kind: 'updated' };
-  const merge = mergeStub(given, mine, fresh);
+/** Decides how to update one exercise. */
+export function chooseUpdateStep({ oldStub, learnerText, newStub }: StubTexts): UpdateStep {
+  if (oldStub === null) return { kind: 'new' };
+  // Ignore formatting, because a formatter run on the whole workspace also rewrites the saved
+  // stubs.
+  if (isSameCode(oldStub, newStub)) return { kind: 'current' };
+  if (learnerText === null) return { kind: 'deleted' };
+  if (isSameCode(learnerText, oldStub) || isSameCode(learnerText, newStub))
+    return { kind: 'updated' };
+  const merge = mergeStub(oldStub, learnerText, newStub);
   return merge.kind === 'merged' ? merge : { kind: 'left', lines: merge.lines };
 }

@@ -9,64 +9,70 @@ import { smallCourse, temporaryFolder, write } from '../testing/temporary-course
 import type { Workspace } from '../workspace.ts';
 import { planUpdate, updateWorkspace } from './update-workspace.ts';
 
-const old = '// step 1\none() { todo }\n\n// step 2\ntwo() { todo }\n';
-const fresh = '// step 1\none() { todo }\n\n// step 2: of two\ntwo(x) { todo }\n';
-const edited = old.replace('one() { todo }', 'one() { return 1; }');
-const mergedText = fresh.replace('one() { todo }', 'one() { return 1; }');
-const clash = old.replace('two() { todo }', 'two() { return 2; }');
+const oldStub = '// step 1\none() { todo }\n\n// step 2\ntwo() { todo }\n';
+const newStub = '// step 1\none() { todo }\n\n// step 2: of two\ntwo(x) { todo }\n';
+const edited = oldStub.replace('one() { todo }', 'one() { return 1; }');
+const mergedText = newStub.replace('one() { todo }', 'one() { return 1; }');
+const conflicting = oldStub.replace('two() { todo }', 'two() { return 2; }');
 const id = 'etcd/mvcc-store';
 
-/** A workspace that an older course made, with what the learner wrote since; the course has a newer stub now. */
-function oldWorkspace(mine: string | null = old) {
+/**
+ * Creates a workspace with an old stub and the learner's text (null if deleted), and a course with
+ * a newer stub.
+ */
+function createOldWorkspace(learnerText: string | null = oldStub) {
   const dir = temporaryFolder();
   const before = smallCourse(dir);
   const stub = join(before.exercises[0]!.dir, 'stub.ts');
-  write(stub, old);
+  write(stub, oldStub);
   const { workspace } = createWorkspace(join(dir, 'my cluster'), before);
   const path = join(workspace.dir, `${id}.ts`);
-  if (mine === null) rmSync(path);
-  else write(path, mine);
+  if (learnerText === null) rmSync(path);
+  else write(path, learnerText);
   const contents = smallCourse(dir, '1.1.0', [id, 'proxy/proxy-rules', 'kubelet/probe-worker']);
-  write(stub, fresh);
+  write(stub, newStub);
   const text = () => readFileSync(path, 'utf8');
   return { workspace, contents, path, text };
 }
 
-const kinds = (workspace: Workspace, contents: CourseContents) =>
+const updateAndSummarize = (workspace: Workspace, contents: CourseContents) =>
   updateWorkspace(workspace, contents).map(({ exercise, step }) => `${step.kind} ${exercise.id}`);
 
-it('an untouched file becomes the new stub, and a new exercise comes', () => {
-  const { workspace, contents, text } = oldWorkspace();
-  expect(kinds(workspace, contents)).toEqual([`updated ${id}`, 'new kubelet/probe-worker']);
-  expect(text()).toBe(fresh);
+it('replaces an untouched file with the new stub, and adds a new exercise', () => {
+  const { workspace, contents, text } = createOldWorkspace();
+  expect(updateAndSummarize(workspace, contents)).toEqual([
+    `updated ${id}`,
+    'new kubelet/probe-worker',
+  ]);
+  expect(text()).toBe(newStub);
   expect(isUntouched(workspace, contents.exercises[0]!)).toBe(true);
   expect(existsSync(join(workspace.dir, 'kubelet/probe-worker.ts'))).toBe(true);
   expect(readFileSync(join(workspace.dir, '.course/types/index.d.ts'), 'utf8')).toContain('1.1.0');
 });
 
-it('edits and the new stub are merged, and undo brings the file back as it was', () => {
-  const { workspace, contents, text } = oldWorkspace(edited);
-  expect(kinds(workspace, contents)[0]).toBe(`merged ${id}`);
+it('merges edits with the new stub, and undo restores the file', () => {
+  const { workspace, contents, text } = createOldWorkspace(edited);
+  expect(updateAndSummarize(workspace, contents)[0]).toBe(`merged ${id}`);
   expect(text()).toBe(mergedText);
   undo(workspace);
   expect(text()).toBe(edited);
 });
 
-it('where both change the same lines the file stays as it is, and the lines are named', () => {
-  const { workspace, contents, text } = oldWorkspace(clash);
+it('leaves a conflicting file unchanged and reports the lines', () => {
+  const { workspace, contents, text } = createOldWorkspace(conflicting);
   const [update] = updateWorkspace(workspace, contents);
   expect(update!.step).toEqual({ kind: 'left', lines: [{ first: 5, last: 5 }] });
-  expect(text()).toBe(clash);
+  expect(text()).toBe(conflicting);
 });
 
-it('a file that the learner deleted stays away', () => {
-  const { workspace, contents, path } = oldWorkspace(null);
-  expect(kinds(workspace, contents)[0]).toBe(`deleted ${id}`);
+it('does not restore a file that the learner deleted', () => {
+  const { workspace, contents, path } = createOldWorkspace(null);
+  expect(updateAndSummarize(workspace, contents)[0]).toBe(`deleted ${id}`);
   expect(existsSync(path)).toBe(false);
 });
 
-it('a second update finds nothing to do, and a plan changes nothing', () => {
-  const { workspace, contents, text } = oldWorkspace(edited);
+it('changes nothing when planning, and has nothing to do after an update', () => {
+  const { workspace, contents, text } = createOldWorkspace(edited);
   expect(planUpdate(workspace, contents)).toHaveLength(2);
   expect(text()).toBe(edited);
   updateWorkspace(workspace, contents);
@@ -74,22 +80,22 @@ it('a second update finds nothing to do, and a plan changes nothing', () => {
 });
 
 it.each([
-  ['an untouched file', old, fresh],
+  ['an untouched file', oldStub, newStub],
   ['an edited file', edited, mergedText],
-  ['a file that cannot be merged', clash, clash],
+  ['a file that cannot be merged', conflicting, conflicting],
 ])(
-  'a power cut at any moment loses nothing of %s, and the next update completes it',
-  (_, mine, after) => {
-    for (let moment = 1, died = true; died; moment++) {
-      const { workspace, contents, text } = oldWorkspace(mine);
-      died = diesBeforeCall(moment, () => updateWorkspace(workspace, contents));
-      expect([mine, after]).toContain(text());
+  'loses nothing from %s in a crash at any point, and finishes on the next update',
+  (_, learnerText, after) => {
+    for (let crashPoint = 1, crashed = true; crashed; crashPoint++) {
+      const { workspace, contents, text } = createOldWorkspace(learnerText);
+      crashed = diesBeforeCall(crashPoint, () => updateWorkspace(workspace, contents));
+      expect([learnerText, after]).toContain(text());
       updateWorkspace(workspace, contents);
       expect(text()).toBe(after);
       expect(planUpdate(workspace, contents)).toEqual([]);
-      if (mine !== after) {
+      if (learnerText !== after) {
         undo(workspace);
-        expect(text()).toBe(mine);
+        expect(text()).toBe(learnerText);
       }
     }
   },

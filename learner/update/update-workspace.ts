@@ -12,15 +12,15 @@ import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { withLock } from '../disk/lock.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { learnerFile, savedStubPath, statePath, type Workspace } from '../workspace.ts';
-import { type UpdateStep, updateStep } from './update-plan.ts';
+import { chooseUpdateStep, type UpdateStep } from './update-plan.ts';
 
-/** What an update does, or did, with one exercise. */
+/** The planned or applied update of one exercise. */
 export interface ExerciseUpdate {
   readonly exercise: WorkspaceExercise;
   readonly step: UpdateStep;
 }
 
-/** What an update would do, exercise by exercise; those that are current are left out. */
+/** Returns what an update would do to each exercise, omitting those that are up to date. */
 export function planUpdate(workspace: Workspace, contents: CourseContents): ExerciseUpdate[] {
   return contents.exercises
     .map((exercise) => ({ exercise, step: planStep(workspace, exercise) }))
@@ -28,13 +28,14 @@ export function planUpdate(workspace: Workspace, contents: CourseContents): Exer
 }
 
 /**
- * Brings the course's present stubs and types into a workspace that an older course made. The learner's file is kept
- * before it is replaced, and the stub is remembered last: an update that was interrupted is completed by the next one.
+ * Updates an older workspace to the current stubs and types. Each learner's file is backed up
+ * before it's replaced, and the saved stub is written last, so the next update completes an
+ * interrupted one.
  */
 export function updateWorkspace(workspace: Workspace, contents: CourseContents): ExerciseUpdate[] {
   const updates = planUpdate(workspace, contents);
   refreshWorkspace(workspace, contents);
-  for (const update of updates) if (update.step.kind !== 'new') bring(workspace, update);
+  for (const update of updates) if (update.step.kind !== 'new') applyUpdate(workspace, update);
   withDiskErrors(workspace.dir, () =>
     withLock(statePath(workspace.dir, 'workspace.lock'), () =>
       installKitTypes(workspace.dir, contents.kitTypesDir),
@@ -44,28 +45,29 @@ export function updateWorkspace(workspace: Workspace, contents: CourseContents):
 }
 
 function planStep(workspace: Workspace, exercise: WorkspaceExercise): UpdateStep {
-  const given = textOf(savedStubPath(workspace, exercise));
-  const fresh = freshStub(exercise);
-  // Each start of the course asks this, and nearly always no learner's file has to be read for it.
-  const mine = given === fresh ? null : textOf(learnerFile(workspace, exercise));
-  return updateStep({ given, mine, fresh });
+  const oldStub = readIfExists(savedStubPath(workspace, exercise));
+  const newStub = readCurrentStub(exercise);
+  // This runs on every startup, so skip reading the learner's file in the usual case of an
+  // unchanged stub.
+  const learnerText = oldStub === newStub ? null : readIfExists(learnerFile(workspace, exercise));
+  return chooseUpdateStep({ oldStub, learnerText, newStub });
 }
 
-function bring(workspace: Workspace, { exercise, step }: ExerciseUpdate): void {
-  const fresh = freshStub(exercise);
-  const text = step.kind === 'merged' ? step.text : step.kind === 'updated' ? fresh : null;
+function applyUpdate(workspace: Workspace, { exercise, step }: ExerciseUpdate): void {
+  const newStub = readCurrentStub(exercise);
+  const text = step.kind === 'merged' ? step.text : step.kind === 'updated' ? newStub : null;
   if (text !== null) replaceLearnerFile(workspace, exercise, text, 'update');
   withDiskErrors(workspace.dir, () =>
     withLock(statePath(workspace.dir, 'workspace.lock'), () =>
-      replaceManagedFile(savedStubPath(workspace, exercise), fresh),
+      replaceManagedFile(savedStubPath(workspace, exercise), newStub),
     ),
   );
 }
 
-function freshStub({ dir }: WorkspaceExercise): string {
+function readCurrentStub({ dir }: WorkspaceExercise): string {
   return readFileSync(join(dir, publicFiles.stub), 'utf8');
 }
 
-function textOf(path: string): string | null {
+function readIfExists(path: string): string | null {
   return unlessMissing(() => readFileSync(path, 'utf8'), null);
 }

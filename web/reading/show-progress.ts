@@ -1,5 +1,11 @@
 /// <reference lib="dom" />
-import { isDone, isMilestoneReached, isNew, nextItem, type Progress } from '../../learner/index.ts';
+import {
+  isDone,
+  isMilestoneReached,
+  isNewLearner,
+  nextItem,
+  type Progress,
+} from '../../learner/index.ts';
 import { say } from '../frame/say.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { itemAddress } from './item-address.ts';
@@ -17,7 +23,7 @@ export function showProgress(goOn: (title: string, address: string) => void): vo
     tickItems(progress);
     showMilestones(progress);
     const next = nextItem({ components: [{ id: '', title: '', items }] }, progress);
-    if (next && !isNew(progress)) goOn(titles[items.indexOf(next)]!, itemAddress(next));
+    if (next && !isNewLearner(progress)) goOn(titles[items.indexOf(next)]!, itemAddress(next));
   });
 }
 

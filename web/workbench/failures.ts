@@ -7,7 +7,7 @@ import {
   maskLaterFailures,
   type ResultRecord,
 } from '../../grader/index.ts';
-import { workedSteps } from '../../learner/index.ts';
+import { getPassedSteps } from '../../learner/index.ts';
 
 /** Something that went wrong on a line of a file. */
 export interface Failure {
@@ -19,7 +19,7 @@ export interface Failure {
 /** The failures of a verdict that have a place, the first for each line. Those of later steps are left out, as on the screen. */
 export function listFailures(record: ResultRecord, desk: LearnerContext): Failure[] {
   const steps = getExerciseSteps(desk.exercise(record.exercise));
-  const worked = workedSteps(desk.requiredSession.progress.read(), record.exercise, steps);
+  const worked = getPassedSteps(desk.requiredSession.progress.read(), record.exercise, steps);
   const judged = evaluateSteps(steps, record.tests, worked);
   const tests = maskLaterFailures(judged, record.tests).filter(isFailure);
   const placed = [...(record.problem ? [record.problem] : []), ...tests].flatMap(

@@ -6,8 +6,8 @@ import { courseRoot, type ScoringMode } from '../../../grader/index.ts';
 import {
   courseOutline,
   formatAssignment,
+  formatTermPlan,
   listDueDays,
-  planText,
   readPlan,
   type Week,
 } from '../../../learner/index.ts';
@@ -40,7 +40,7 @@ export async function classPlan({ start, ...options }: PlanOptions): Promise<voi
       'To write the assignments, the command needs the first day of the term.',
       'Add it like this: --start 2027-01-11',
     );
-  printText(planText(weeks));
+  printText(formatTermPlan(weeks));
 }
 
 function writeAssignments(weeks: readonly Week[], start: string, options: PlanOptions): void {

@@ -4,12 +4,12 @@ import type { ResultRecord } from '../../../grader/index.ts';
 import type { Outline, Progress } from '../../../learner/index.ts';
 import {
   assignmentLines,
+  formatEarnedPoints,
   formatPathProgress,
   isReadyToHandIn,
-  lastVerdict as keptVerdict,
+  readLastVerdict as keptVerdict,
   nextFromLastScreen,
   scoreRecord,
-  scoreText,
   titleOf,
 } from '../../../learner/index.ts';
 import { line, printLines, wrapLine } from '../../../text/index.ts';
@@ -82,7 +82,7 @@ export function formatExitMessage(
   next: string | null,
   outline: Outline,
 ): string {
-  const score = verdict && scoreText(scoreRecord(outline, verdict));
+  const score = verdict && formatEarnedPoints(scoreRecord(outline, verdict));
   const passedPrefix = verdict?.status === 'passed' ? '✓ passed, ' : '';
   return [
     ...(verdict

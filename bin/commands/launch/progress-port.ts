@@ -1,13 +1,13 @@
 import { getExerciseSteps } from '../../../grader/index.ts';
 import {
   answerQuestion,
-  lastVerdict,
   markEndSeen,
   markGoalReached,
   markLessonRead,
   markSolutionSeen,
   noProgress,
   type Progress,
+  readLastVerdict,
   revealGoalHint,
   revealHint,
   saveGrading,
@@ -47,9 +47,12 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
       const { session } = context;
       const exercise = session?.catalog.find(({ id }) => id === record.exercise);
       if (session && exercise)
-        saveGrading(session, record, getExerciseSteps(exercise), { requested: asked, now: Date.now() });
+        saveGrading(session, record, getExerciseSteps(exercise), {
+          requested: asked,
+          now: Date.now(),
+        });
     },
     lastVerdict: (exercise) =>
-      context.session ? lastVerdict(context.session.workspace, exercise) : null,
+      context.session ? readLastVerdict(context.session.workspace, exercise) : null,
   };
 }

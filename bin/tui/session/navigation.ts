@@ -1,4 +1,4 @@
-import { isJustFinished, isNew } from '../../../learner/index.ts';
+import { isJustFinished, isNewLearner } from '../../../learner/index.ts';
 import type { ItemRef, Place } from '../ports.ts';
 import { revealSelection } from '../screens/home/home-actions.ts';
 import { createHomeState, type HomeState } from '../screens/home/home-state.ts';
@@ -24,7 +24,8 @@ export function restoreScreens(context: ScreenContext): NavigationResult {
   const { place } = context.progress;
   const { screen, id } = place;
   const next = nextItem(context.outline, context.progress);
-  if (isNew(context.progress) && next) return openItem([createHomeState(next)], next, context);
+  if (isNewLearner(context.progress) && next)
+    return openItem([createHomeState(next)], next, context);
   const selected = findSavedSelection(place, context) ?? next ?? null;
   if (screen === 'home' || id === null)
     return activateTopScreen([createHomeState(selected)], context);

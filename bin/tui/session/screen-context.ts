@@ -2,11 +2,12 @@ import { storyId } from '../../../cluster/index.ts';
 import type { TypesetOptions } from '../../../content/index.ts';
 import { warmUpId } from '../../../content/index.ts';
 import { getExerciseSteps } from '../../../grader/index.ts';
-import type { VerdictOf } from '../../../learner/index.ts';
+import type { VerdictLookup } from '../../../learner/index.ts';
 import {
   clusterItems,
   exerciseProgress,
   formatMinutes,
+  getPassedSteps,
   getRecommendedOrder,
   hasPassed,
   isDone,
@@ -17,7 +18,6 @@ import {
   maxPoints,
   minutesLeft,
   nextItem,
-  workedSteps,
 } from '../../../learner/index.ts';
 import { sum } from '../../../platform/index.ts';
 import type { KitTypes } from '../../kit-types/kit-type.ts';
@@ -51,7 +51,7 @@ export interface ScreenContext {
   /** Empty until after the first frame. */
   readonly goals: readonly Goal[];
   readonly progress: Progress;
-  readonly verdictOf: VerdictOf;
+  readonly verdictOf: VerdictLookup;
   /** The simulation runs that the learner left in this session, by simulation id. */
   readonly savedRuns: Readonly<Record<string, SavedRun>>;
   /** What a pass in this session completed, until its summary has been seen. */
@@ -177,7 +177,7 @@ export function getTotals(items: readonly OutlineItem[], progress: Progress) {
 /** Counts an exercise's steps, and those that have passed at some point. */
 export function countSteps(exercise: ExerciseItem['exercise'], progress: Progress) {
   const steps = getExerciseSteps(exercise);
-  const worked = workedSteps(progress, exercise.id, steps);
+  const worked = getPassedSteps(progress, exercise.id, steps);
   return { worked: steps.filter(({ title }) => worked.includes(title)).length, all: steps.length };
 }
 

@@ -4,7 +4,7 @@ import {
   getExerciseSteps,
   maskLaterFailures,
 } from '../../../../grader/index.ts';
-import { workedSteps } from '../../../../learner/index.ts';
+import { getPassedSteps } from '../../../../learner/index.ts';
 import type { ResultRecord } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 
@@ -25,7 +25,11 @@ export function evaluateBySteps(
   const steps = getExerciseSteps(exercise);
   // Don't mention steps if there is only one.
   if (steps.length < 2) return { record, steps: [] };
-  const evaluated = evaluateSteps(steps, record.tests, workedSteps(progress, exercise.id, steps));
+  const evaluated = evaluateSteps(
+    steps,
+    record.tests,
+    getPassedSteps(progress, exercise.id, steps),
+  );
   return {
     record: { ...record, tests: maskLaterFailures(evaluated, record.tests) },
     steps: evaluated,

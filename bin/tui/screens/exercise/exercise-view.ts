@@ -1,10 +1,10 @@
 import {
-  words as assignmentWords,
+  assignmentMessages as assignmentWords,
   findAssignmentOf,
+  formatEarnedPoints,
   getAssignedPath,
   isReadyToHandIn,
   scoreRecord,
-  scoreText,
   titleOf,
 } from '../../../../learner/index.ts';
 import {
@@ -114,7 +114,7 @@ function unseenVerdictLine(record: ResultRecord, { outline }: ScreenContext): Li
   const [symbol, style] = verdictSymbol(record);
   return [
     span(`${symbol} `, style),
-    span(messages.gradedInBackground(scoreText(scoreRecord(outline, record)))),
+    span(messages.gradedInBackground(formatEarnedPoints(scoreRecord(outline, record)))),
   ];
 }
 

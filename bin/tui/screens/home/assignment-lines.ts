@@ -1,11 +1,11 @@
 import {
-  dueText,
+  assignmentMessages,
+  describeRemainingWork,
+  formatDeadline,
   isReadyToHandIn,
-  leftText,
   listUnfinished,
   type Scores,
   scoreAssignment,
-  words,
 } from '../../../../learner/index.ts';
 import { type Line, span } from '../../../../text/index.ts';
 import { minutesLeft, type ScreenContext } from '../../session/screen-context.ts';
@@ -40,9 +40,15 @@ export function assignedMinutes({ outline: { assignment }, progress }: ScreenCon
  */
 export function assignmentLine({ outline, progress }: ScreenContext): Line {
   const { assignment, assignmentError } = outline;
-  if (!assignment) return assignmentError ? [span(words.brokenInShort, 'note')] : [];
-  if (isReadyToHandIn(outline, progress)) return [span(words.handIn, 'pass')];
-  const due = dueText(assignment);
-  const remaining = assignment.isActive ? leftText(assignment, progress) : '';
-  return [span(`${due && words.yours(due)}${remaining}`, assignment.isActive ? 'note' : 'muted')];
+  if (!assignment)
+    return assignmentError ? [span(assignmentMessages.invalidFileShort, 'note')] : [];
+  if (isReadyToHandIn(outline, progress)) return [span(assignmentMessages.handIn, 'pass')];
+  const due = formatDeadline(assignment);
+  const remaining = assignment.isActive ? describeRemainingWork(assignment, progress) : '';
+  return [
+    span(
+      `${due && assignmentMessages.duePrefix(due)}${remaining}`,
+      assignment.isActive ? 'note' : 'muted',
+    ),
+  ];
 }

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { readAssignment } from '../../../../classroom/index.ts';
 import { itemsOf } from '../../../../learner/outline/outline.ts';
-import { assign } from '../../../../learner/plan/follow-assignment.ts';
+import { withAssignment } from '../../../../learner/plan/follow-assignment.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { begunRecord } from '../../fixture/records.ts';
@@ -17,7 +17,7 @@ const catalog = itemsOf(fixtureOutline).flatMap((item) =>
 async function renderWithAssignment(exercise: string, now: string): Promise<TestApp> {
   const definition = { title: 'Week 4', exercises: { [exercise]: 12 }, due: '2027-01-15T12:00Z' };
   const assignment = await readAssignment({ text: JSON.stringify(definition), path: '' }, catalog);
-  const outline = assign(fixtureOutline, assignment, Date.parse(now));
+  const outline = withAssignment(fixtureOutline, assignment, Date.parse(now));
   return renderApp({ outline, progress: begunProgress }, small);
 }
 
@@ -50,7 +50,11 @@ it.each([
   async (count, earned) => {
     const id = 'etcd/mvcc-store';
     const text = JSON.stringify({ exercises: { [id]: 12 }, count });
-    const outline = assign(fixtureOutline, await readAssignment({ text, path: '' }, catalog), 0);
+    const outline = withAssignment(
+      fixtureOutline,
+      await readAssignment({ text, path: '' }, catalog),
+      0,
+    );
     const progress = {
       ...begunProgress,
       exercises: {},

@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { courseRoot } from '../../../../grader/index.ts';
 import { courseOutline } from '../../../../learner/outline/course-outline.ts';
 import { getCorePath, titleOf } from '../../../../learner/outline/outline.ts';
-import { parseProgress, progressText } from '../../../../learner/progress/progress-format.ts';
+import { parseProgress, serializeProgress } from '../../../../learner/progress/progress-format.ts';
 import {
   markGoalReached,
   markLessonRead,
@@ -32,7 +32,7 @@ it('a lists the full course and persists, while the progress bar still measures 
   app.press('a');
   expectGolden(import.meta.dirname, 'all-80x24', await app.lastFrame());
   const progress = app.ports.progress.read();
-  expect(parseProgress(progressText(progress), '')).toMatchObject({ showsAll: true });
+  expect(parseProgress(serializeProgress(progress), '')).toMatchObject({ showsAll: true });
   app.unmount();
   app = renderApp({ progress }, large);
   expect(await app.lastFrame()).toContain(nonCoreLesson);

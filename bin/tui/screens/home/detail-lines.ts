@@ -1,5 +1,5 @@
 import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
-import { scoreText, titleOf } from '../../../../learner/index.ts';
+import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
 import {
   cutAtWord,
   cutLine,
@@ -129,7 +129,7 @@ function formatStatus({ exercise }: ExerciseItem, context: ScreenContext): strin
   const { attempts } = exerciseProgress(context.progress, exercise.id);
   if (attempts === 0) return 'not started';
   const score = getAssignmentScores(context)?.exercises.get(exercise.id);
-  return score ? scoreText(score) : formatExerciseProgress(exercise, context.progress);
+  return score ? formatEarnedPoints(score) : formatExerciseProgress(exercise, context.progress);
 }
 
 const labelWidth = 11;

@@ -1,4 +1,4 @@
-import { isMilestoneReached, minutesOf, scoreText } from '../../../../learner/index.ts';
+import { formatEarnedPoints, isMilestoneReached, minutesOf } from '../../../../learner/index.ts';
 import {
   cutLine,
   fillLine,
@@ -168,7 +168,7 @@ function componentSuffix(entry: Entry, { showsAll, width }: RowOptions): Line {
 function noteOf(entry: Entry, { context, width }: RowOptions): string {
   if (entry.kind === 'goal') return entry.goal.level;
   const score = entry.kind === 'exercise' && getAssignmentScores(context)?.exercises.get(entry.id);
-  if (score) return scoreText(score);
+  if (score) return formatEarnedPoints(score);
   if (entry.kind === 'lesson' || entryStatus(entry, context) === 'open')
     return width >= wideListWidth ? `${minutesOf(entry)} min` : '';
   return formatExerciseProgress(entry.exercise, context.progress);

@@ -1,10 +1,10 @@
 import {
+  assignmentMessages,
   getCorePath,
   listMilestones,
   type Milestone,
   showsAll,
   titleOf,
-  words,
 } from '../../../../learner/index.ts';
 import { makeVisible } from '../../../../text/index.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
@@ -63,7 +63,10 @@ export function getSections(
   if (!includeAll && assignment?.isActive)
     return [
       { title: makeVisible(assignment.title), entries: assignment.items },
-      { title: words.goals, entries: entries.filter(({ id }) => assignment.goals?.includes(id)) },
+      {
+        title: assignmentMessages.goals,
+        entries: entries.filter(({ id }) => assignment.goals?.includes(id)),
+      },
     ].filter((section) => section.entries.length > 0);
   if (!includeAll) return corePathSections(outline);
   return [

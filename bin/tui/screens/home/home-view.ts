@@ -1,4 +1,5 @@
 import {
+  formatEarnedPoints,
   isDone,
   isOnCorePath,
   isReadyToHandIn,
@@ -6,7 +7,6 @@ import {
   measurePathProgress,
   minutesLeft,
   nextMilestone,
-  scoreText,
 } from '../../../../learner/index.ts';
 import {
   centerLine,
@@ -75,7 +75,7 @@ function measureProgress(state: HomeState, context: ScreenContext) {
       name: 'assignment',
       reached,
       total,
-      text: scoreText(scores),
+      text: formatEarnedPoints(scores),
       minutes: assignedMinutes(context),
     };
   }

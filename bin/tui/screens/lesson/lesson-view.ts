@@ -1,4 +1,4 @@
-import { scoreText, titleOf } from '../../../../learner/index.ts';
+import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
 import {
   clickable,
   fillBlock,
@@ -170,7 +170,7 @@ function exerciseLines(state: LessonState, context: ScreenContext): Line[] {
       earned: bestPoints,
       worth: maxPoints(exercise),
     };
-    return [span('  '), span(exercise.title), span(`  ${scoreText(score)}`, 'muted')];
+    return [span('  '), span(exercise.title), span(`  ${formatEarnedPoints(score)}`, 'muted')];
   });
   return [[], [span('Exercise', 'muted')], [], ...lines];
 }
