@@ -73,11 +73,11 @@ export {
   scoreAssignment,
   scoreRecord,
   type VerdictLookup,
-} from './plan/assignment-standing.ts';
+} from './plan/assignment-status.ts';
 export { listDueDays } from './plan/due-days.ts';
 export { assignmentFileName, followAssignment } from './plan/follow-assignment.ts';
+export { formatTermPlan } from './plan/format-term-plan.ts';
 export { readPlan, type Week } from './plan/plan.ts';
-export { formatTermPlan } from './plan/plan-text.ts';
 export { formatAssignment } from './plan/week-assignment.ts';
 export { assignmentMessages } from './plan/wording.ts';
 export { openProgress, type ProgressFile, peekProgress } from './progress/progress.ts';

@@ -1,7 +1,7 @@
 import { type Assignment, formatSignature } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
-import { formatEarnedPoints, type Score, scoreAssignment } from '../plan/assignment-standing.ts';
+import { formatEarnedPoints, type Score, scoreAssignment } from '../plan/assignment-status.ts';
 import { assignmentMessages } from '../plan/wording.ts';
 
 /** An exercise to submit. `record` is null if the learner hasn't started it. */

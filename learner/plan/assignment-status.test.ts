@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot, type ResultRecord } from '../../grader/index.ts';
-import { scoreAssignment } from './assignment-standing.ts';
+import { scoreAssignment } from './assignment-status.ts';
 
 const exercise = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/taints-tolerations')!;
 const tests = Object.keys(exercise.points).flatMap((group) => [
