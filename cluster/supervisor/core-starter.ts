@@ -91,10 +91,10 @@ export class CoreStarter {
    * saves them again.
    */
   exclude(exercises: readonly string[]): void {
-    const learnerIds = exercises.filter((id) => this.#learnerIds.includes(id));
-    if (learnerIds.length === 0) return;
-    for (const id of learnerIds) this.excluded.add(id);
-    this.#learnerIds = this.#learnerIds.filter((id) => !learnerIds.includes(id));
+    const toExclude = exercises.filter((id) => this.#learnerIds.includes(id));
+    if (toExclude.length === 0) return;
+    for (const id of toExclude) this.excluded.add(id);
+    this.#learnerIds = this.#learnerIds.filter((id) => !toExclude.includes(id));
     this.#bundle = undefined;
   }
 

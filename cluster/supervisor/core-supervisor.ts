@@ -63,7 +63,7 @@ export class CoreSupervisor {
   readonly #runtimeStates: Record<string, string>;
   readonly #starter: CoreStarter;
   /**
-   * The latest intervention for each component, etcd member and node. They're replayed to every new
+   * The latest interference with each component, etcd member and node. They're replayed to every new
    * core.
    */
   readonly #interferences = new Map<string, Interference>();

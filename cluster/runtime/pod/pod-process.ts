@@ -53,7 +53,7 @@ interface ShimResponse extends Partial<Record<StreamName, Socket>> {
 
 interface PendingRequest {
   readonly streams: ShimResponse;
-  resolve(handleResponse: ShimEvent, stream?: Socket): void;
+  resolve(event: ShimEvent, stream?: Socket): void;
   reject(error: Error): void;
 }
 

@@ -111,7 +111,7 @@ class Download {
       rejectUnauthorized: !this.#options.has('no-check-certificate'),
       ...(authority && { ca: readFileSync(authority) }),
     };
-    const connection = connecting.then((normalized) => upgradeIfHttps(normalized, url, tls));
+    const connection = connecting.then((tcp) => upgradeIfHttps(tcp, url, tls));
     const socket = await withDeadline(connection, this.#timeoutMs);
     socket.setTimeout(this.#timeoutMs, () => socket.destroy(createTimeoutError()));
     return sendRequest(socket, request).catch((error: NodeJS.ErrnoException) => {

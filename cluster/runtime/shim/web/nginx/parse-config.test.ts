@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseConfig } from './parse-config.ts';
 
 it('parses blocks, quotes and comments', () => {
-  const text = `# mine
+  const config = `# mine
   server { listen 80; location ~ \\.php$ { return 200 "a;\\n"; } }`;
   const position = 'my.conf:2';
   const location = {
@@ -11,7 +11,7 @@ it('parses blocks, quotes and comments', () => {
     position,
     block: [{ name: 'return', args: ['200', 'a;\n'], position }],
   };
-  expect(parseConfig(text, 'my.conf')).toEqual([
+  expect(parseConfig(config, 'my.conf')).toEqual([
     {
       name: 'server',
       args: [],
@@ -26,6 +26,6 @@ it.each([
   ['server { listen 80 }', 'unexpected "}"'],
   ['listen 80; }', 'unexpected "}"'],
   ['listen 80', 'unexpected end of file'],
-])('rejects %s as nginx does', (text, message) => {
-  expect(() => parseConfig(text, 'my.conf')).toThrow(message);
+])('rejects %s as nginx does', (config, message) => {
+  expect(() => parseConfig(config, 'my.conf')).toThrow(message);
 });
