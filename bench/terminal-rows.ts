@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { build } from 'esbuild';
 import type { Exercise } from '../exercises/catalog.ts';
 import { quoteWord } from '../platform/shell-quote.ts';
-import { leaveFromHome } from '../test/e2e/terminal/leave-from-home.ts';
+import { saveHomeSelection } from '../test/e2e/terminal/leave-from-home.ts';
 import { median, runSync, timeInterleaved } from './measure.ts';
 import { PseudoTerminal } from './pseudo-terminal.ts';
 import type { Row } from './row.ts';
@@ -34,7 +34,7 @@ export async function* benchTerminal(
   idleSeconds: number,
 ): AsyncGenerator<Row> {
   runSync(process.execPath, [program, 'init', join(folder, 'my-cluster')]);
-  leaveFromHome(folder, lesson);
+  saveHomeSelection(folder, lesson);
   yield await benchFirstFrame(program, folder);
   yield* await benchKeyLatency(program, folder);
   yield* await benchIdle(program, folder, idleSeconds);

@@ -4,7 +4,7 @@ import { externalIP, serviceAddresses } from './services.ts';
 
 /** A batch of connections, along with every outcome that the packet tracer should allow. */
 export interface CallCase extends Call {
-  readonly about: string;
+  readonly title: string;
   readonly outcomes: readonly string[];
 }
 
@@ -20,35 +20,35 @@ const allSaw = (address: string) => pods.map((pod) => `${pod} saw ${address}`);
 
 export const calls: readonly CallCase[] = [
   {
-    about: 'external client to a cluster IP: reaches any Pod, with the node as the source',
+    title: 'external client to a cluster IP: reaches any Pod, with the node as the source',
     from: 'client',
     ...clusterIP(web),
     times: 1000,
     outcomes: allSaw(podGateway),
   },
   {
-    about: 'Pod to a cluster IP: keeps its source IP, except for hairpin traffic',
+    title: 'Pod to a cluster IP: keeps its source IP, except for hairpin traffic',
     from: 'pod-1',
     ...clusterIP(web),
     times: 300,
     outcomes: [`pod-1 saw ${podGateway}`, 'pod-2 saw 10.244.0.1', 'pod-3 saw 10.244.0.1'],
   },
   {
-    about: 'node to a cluster IP',
+    title: 'node to a cluster IP',
     from: 'node',
     ...clusterIP(web),
     times: 60,
     outcomes: allSaw(podGateway),
   },
   {
-    about: 'external client to a node port',
+    title: 'external client to a node port',
     from: 'client',
     ...nodePort(web),
     times: 60,
     outcomes: allSaw(podGateway),
   },
   {
-    about: 'external client to an external IP',
+    title: 'external client to an external IP',
     from: 'client',
     to: externalIP,
     port: 80,
@@ -56,42 +56,42 @@ export const calls: readonly CallCase[] = [
     outcomes: allSaw(podGateway),
   },
   {
-    about: 'node to its own node port',
+    title: 'node to its own node port',
     from: 'node',
     ...nodePort(web),
     times: 60,
     outcomes: allSaw(podGateway),
   },
   {
-    about: 'external client to a cluster IP without endpoints',
+    title: 'external client to a cluster IP without endpoints',
     from: 'client',
     ...clusterIP(empty),
     times: 10,
     outcomes: ['refused'],
   },
   {
-    about: 'Pod to a cluster IP without endpoints',
+    title: 'Pod to a cluster IP without endpoints',
     from: 'pod-1',
     ...clusterIP(empty),
     times: 10,
     outcomes: ['refused'],
   },
   {
-    about: 'node to a cluster IP without endpoints',
+    title: 'node to a cluster IP without endpoints',
     from: 'node',
     ...clusterIP(empty),
     times: 10,
     outcomes: ['refused'],
   },
   {
-    about: 'external client to a node port without endpoints',
+    title: 'external client to a node port without endpoints',
     from: 'client',
     ...nodePort(empty),
     times: 10,
     outcomes: ['refused'],
   },
   {
-    about:
+    title:
       'external policy Local: an external client reaches the local Pod and keeps its source IP',
     from: 'client',
     ...nodePort(here),
@@ -99,63 +99,63 @@ export const calls: readonly CallCase[] = [
     outcomes: ['pod-1 saw 192.0.2.2'],
   },
   {
-    about: 'external policy Local: a Pod reaches all endpoints, as with the cluster IP',
+    title: 'external policy Local: a Pod reaches all endpoints, as with the cluster IP',
     from: 'pod-3',
     ...nodePort(here),
     times: 60,
     outcomes: ['pod-1 saw 10.244.0.3', 'pod-2 saw 10.244.0.3'],
   },
   {
-    about: 'external policy Local, no local Pod: an external client times out',
+    title: 'external policy Local, no local Pod: an external client times out',
     from: 'client',
     ...nodePort(elsewhere),
     times: 1,
     outcomes: ['silence'],
   },
   {
-    about: 'external policy Local, no local Pod: the cluster IP works',
+    title: 'external policy Local, no local Pod: the cluster IP works',
     from: 'client',
     ...clusterIP(elsewhere),
     times: 10,
     outcomes: [`pod-2 saw ${podGateway}`],
   },
   {
-    about: 'external policy Local: the node reaches all endpoints',
+    title: 'external policy Local: the node reaches all endpoints',
     from: 'node',
     ...nodePort(here),
     times: 60,
     outcomes: [`pod-1 saw ${podGateway}`, `pod-2 saw ${podGateway}`],
   },
   {
-    about: 'internal policy Local, no local Pod: a Pod times out',
+    title: 'internal policy Local, no local Pod: a Pod times out',
     from: 'pod-1',
     ...clusterIP(inside),
     times: 1,
     outcomes: ['silence'],
   },
   {
-    about: 'internal policy Local, no local Pod: the node times out',
+    title: 'internal policy Local, no local Pod: the node times out',
     from: 'node',
     ...clusterIP(inside),
     times: 1,
     outcomes: ['silence'],
   },
   {
-    about: 'internal policy Local, no local Pod: the node port works',
+    title: 'internal policy Local, no local Pod: the node port works',
     from: 'client',
     ...nodePort(inside),
     times: 10,
     outcomes: [`pod-2 saw ${podGateway}`],
   },
   {
-    about: 'session affinity: external client to a cluster IP',
+    title: 'session affinity: external client to a cluster IP',
     from: 'client',
     ...clusterIP(sticky),
     times: 30,
     outcomes: allSaw(podGateway),
   },
   {
-    about: 'session affinity: Pod to a node port',
+    title: 'session affinity: Pod to a node port',
     from: 'pod-2',
     ...nodePort(sticky),
     times: 30,

@@ -27,18 +27,17 @@ describe.skipIf(missingSupport)("real connections match the packet tracer's pred
   });
 
   for (const call of calls)
-    it(call.about, () => {
+    it(call.title, () => {
       const possible = getPossibleOutcomes(rules, call);
-      expect(
-        possible.map(({ end: outcome }) => outcome).toSorted(),
-        'What the tracer allows',
-      ).toEqual(call.outcomes);
+      expect(possible.map(({ outcome }) => outcome).toSorted(), 'What the tracer allows').toEqual(
+        call.outcomes,
+      );
       const actual = outcomesByCall.get(call)!;
       expect(actual).toHaveLength(call.times);
       expect(findUnexpectedOutcome(rules, call, actual)).toBeUndefined();
       // With session affinity, only the first connection is random.
       if (possible.some(({ remembered }) => remembered.length > 0)) return;
-      for (const { end: outcome, probability } of possible) {
+      for (const { outcome, probability } of possible) {
         const count = actual.filter((each) => each === outcome).length;
         const message = `${count} of ${call.times}: ${outcome}, for which the tracer gives ${probability}`;
         if (probability < 1)

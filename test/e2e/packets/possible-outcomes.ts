@@ -19,7 +19,7 @@ export interface Call {
  * `silence` (a timeout).
  */
 export interface PossibleOutcome {
-  readonly end: string;
+  readonly outcome: string;
   readonly probability: number;
   readonly remembered: readonly string[];
 }
@@ -33,7 +33,7 @@ export function getPossibleOutcomes(
   const packet = { source: addresses[from], destination: to, protocol: 'tcp', port } as const;
   const host = { addresses: [addresses.node, podGateway], recent };
   return tracePacket(rules, packet, host).map((traced) => ({
-    end: formatOutcome(traced),
+    outcome: formatOutcome(traced),
     probability: traced.probability,
     remembered: traced.remembered,
   }));
@@ -62,9 +62,9 @@ export function findUnexpectedOutcome(
   const recent: Record<string, Record<string, number>> = {};
   let possible = getPossibleOutcomes(rules, call);
   for (const [i, actual] of outcomes.entries()) {
-    const match = possible.find((each) => each.end === actual);
+    const match = possible.find((each) => each.outcome === actual);
     if (!match)
-      return `connection ${i + 1}: ${actual}; the tracer allows ${possible.map((each) => each.end).join(', ')}`;
+      return `connection ${i + 1}: ${actual}; the tracer allows ${possible.map((each) => each.outcome).join(', ')}`;
     if (match.remembered.length === 0) continue;
     for (const list of match.remembered) recent[list] = { [addresses[call.from]]: 0 };
     possible = getPossibleOutcomes(rules, call, recent);

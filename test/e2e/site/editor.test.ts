@@ -9,7 +9,7 @@ const solution =
 
 function expectText({ tab }: Visitor, selector: string) {
   const text = `[...document.querySelectorAll('${selector}')].map((each) => each.textContent).join('')`;
-  return expect.poll(() => tab.read(text), { timeout: 60_000 });
+  return expect.poll(() => tab.evaluate(text), { timeout: 60_000 });
 }
 
 async function pressKeys({ tab }: Visitor, ...keys: string[]): Promise<void> {
@@ -34,13 +34,13 @@ describeInBrowsers((context) => {
     await expectText(visitor, '.cm-typeError').toBe('pod');
     await expectText(visitor, '.cm-lintRange-error').toContain('nodes[0].pod.x;');
     await visitor.waitFor(/Type error on line \d+/);
-    await visitor.tab.point(...(await locate(visitor, '.cm-typeError', 'pod')));
+    await visitor.tab.moveMouse(...(await locate(visitor, '.cm-typeError', 'pod')));
     await expectText(visitor, '.cm-tooltip').toContain("Did you mean 'pods'?");
-    await visitor.tab.point(1, 1);
+    await visitor.tab.moveMouse(1, 1);
     await expectText(visitor, '.cm-tooltip').toBe('');
-    await visitor.tab.point(...(await locate(visitor, '.cm-line span', 'chooseNode')));
+    await visitor.tab.moveMouse(...(await locate(visitor, '.cm-line span', 'chooseNode')));
     await expectText(visitor, '.cm-description').toMatch(/^function chooseNode.*Picks the node/);
-    expect(await visitor.listBarriers()).toEqual([]);
+    expect(await visitor.listA11yViolations()).toEqual([]);
   });
 
   it('completion consumes only its own keys, and no shortcut swallows a symbol', async () => {
@@ -57,11 +57,11 @@ describeInBrowsers((context) => {
     await expectText(visitor, completionLabels).toBe('namepodsready');
     await expectText(visitor, '.cm-line').toMatch(/\.ready;nodes\[0\]\.po +;nodes\[0\]\.name;/);
 
-    const isInEditor = () => visitor.tab.read("document.activeElement.matches('.cm-content')");
+    const isInEditor = () => visitor.tab.evaluate("document.activeElement.matches('.cm-content')");
     await pressKeys(visitor, 'Escape');
     await expectText(visitor, completionLabels).toBe('');
     expect(await isInEditor()).toBe(true);
-    expect(await visitor.tab.read(listSwallowedSymbols)).toEqual([]);
+    expect(await visitor.tab.evaluate(listSwallowedSymbols)).toEqual([]);
     await pressKeys(visitor, 'Escape');
     await expect.poll(isInEditor).toBe(false);
   });
@@ -73,7 +73,8 @@ describeInBrowsers((context) => {
     it(`a file passes even if the type checker's ${file} can't be loaded`, nightly, async () => {
       const isTypeCheckerAsset = (text: string) =>
         text.startsWith(start) && text.includes('/library');
-      context.host.edit = (content) => (isTypeCheckerAsset(`${content}`) ? '<p>Gone' : content);
+      context.host.transform = (content) =>
+        isTypeCheckerAsset(`${content}`) ? '<p>Gone' : content;
       const visitor = await open(file);
       await visitor.waitFor('Type checking is off');
       await visitor.writeBeforeReturn(solution);
@@ -82,7 +83,7 @@ describeInBrowsers((context) => {
 });
 
 function locate({ tab }: Visitor, selector: string, text: string): Promise<[number, number]> {
-  return tab.read(`(() => {
+  return tab.evaluate(`(() => {
     const box = [...document.querySelectorAll('${selector}')].find((each) => each.textContent === '${text}').getBoundingClientRect();
     return [box.x + box.width / 2, box.y + box.height / 2];
   })()`) as Promise<[number, number]>;

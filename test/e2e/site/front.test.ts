@@ -7,7 +7,7 @@ import type { Visitor } from './visitor.ts';
 const expectRunningPods = (visitor: Visitor) =>
   expect.poll(
     () =>
-      visitor.tab.read(
+      visitor.tab.evaluate(
         "[...document.querySelectorAll('.node')].map((node) => node.querySelectorAll('.running').length).join(' ')",
       ),
     { timeout: 90_000 },
@@ -26,7 +26,7 @@ describeInBrowsers((context) => {
     await visitor.click('.cm-line', 'const index');
     for (const key of ['End', ...'null.x']) await visitor.tab.press(key);
     await visitor.waitFor('Your function failed');
-    expect(await visitor.listBarriers()).toEqual([]);
+    expect(await visitor.listA11yViolations()).toEqual([]);
     await visitor.click('#start');
     await visitor.waitFor('Schedule your first Pod');
   });
@@ -41,11 +41,11 @@ describeInBrowsers((context) => {
     await visitor.click('[role=switch]');
     await visitor.waitFor('marks node-1 as not ready');
     await expectRunningPods(visitor).toBe('0 6 0');
-    expect(await visitor.listBarriers()).toEqual([]);
+    expect(await visitor.listA11yViolations()).toEqual([]);
   });
 
   it('shows an error if the cluster fails to start', async () => {
-    context.host.edit = (content) =>
+    context.host.transform = (content) =>
       content.includes('Nothing has noticed yet') ? 'throw new Error()' : content;
     await (await context.visit('broken')).waitFor('The cluster failed to start');
   });
@@ -55,17 +55,20 @@ describeInBrowsers((context) => {
     async () => {
       const visitor = await context.visit('still', 'THIRD-PARTY-LICENSES.txt');
       const { tab } = visitor;
-      await tab.prefer!({ 'prefers-reduced-motion': 'reduce', 'prefers-color-scheme': 'dark' });
+      await tab.emulateMedia!({
+        'prefers-reduced-motion': 'reduce',
+        'prefers-color-scheme': 'dark',
+      });
       await tab.resize(390, 844);
-      await tab.goTo(context.host.addressOf('still'));
+      await tab.goTo(context.host.urlOf('still'));
       await visitor.waitFor('All is well');
-      await tab.read('void (Element.prototype.animate = () => (window.hasMoved = true))');
+      await tab.evaluate('void (Element.prototype.animate = () => (window.hasMoved = true))');
       await visitor.click('button', '+');
       await visitor.waitFor(/5 replicas.*The kubelet/s);
       expect(
-        await tab.read('[window.hasMoved, document.documentElement.scrollWidth <= 390]'),
+        await tab.evaluate('[window.hasMoved, document.documentElement.scrollWidth <= 390]'),
       ).toEqual([null, true]);
-      expect(await visitor.listBarriers()).toEqual([]);
+      expect(await visitor.listA11yViolations()).toEqual([]);
     },
   );
 });

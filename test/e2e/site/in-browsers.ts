@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, inject } from 'vitest';
 import { nightly } from '../../support/nightly.ts';
-import { type Browser, findProgram } from './browsers/browser.ts';
+import { type Browser, findBrowserBinary } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
 import { firefox } from './browsers/firefox.ts';
-import { SiteHost } from './site-host.ts';
+import { SiteServer } from './site-host.ts';
 import { Visitor } from './visitor.ts';
 
 /** The built site served on loopback, and a browser with an empty profile. */
@@ -16,7 +16,7 @@ export interface SiteTestContext {
   readonly site: string;
   /** The download directory. */
   readonly folder: string;
-  readonly host: SiteHost;
+  readonly host: SiteServer;
   /**
    * Opens a tab that closes when the test ends. Each `path` serves its own copy of the site, with
    * separate storage.
@@ -37,22 +37,22 @@ export function describeInBrowsers(declare: (context: SiteTestContext) => void):
     [chromium, {}],
     [firefox, nightly],
   ] as const) {
-    const binary = findProgram(kind);
+    const binary = findBrowserBinary(kind);
     describe.runIf(binary)(`in ${kind.name}`, options, () => {
       const folder = join(scratch, kind.name);
       const visitors: Visitor[] = [];
-      let host: SiteHost;
+      let host: SiteServer;
       let browser: Browser;
 
       beforeAll(async () => {
-        host = await SiteHost.start(site);
+        host = await SiteServer.start(site);
         browser = await kind.start(binary!, { folder, proxyPort: host.port });
       });
       afterEach(async () => {
-        for (const visitor of visitors.splice(0)) await visitor.leave();
-        host.edit = (content) => content;
+        for (const visitor of visitors.splice(0)) await visitor.close();
+        host.transform = (content) => content;
         host.loaded.clear();
-        expect(host.strays.splice(0)).toEqual([]);
+        expect(host.unexpectedRequests.splice(0)).toEqual([]);
       });
       afterAll(async () => {
         await browser?.close();
@@ -67,7 +67,7 @@ export function describeInBrowsers(declare: (context: SiteTestContext) => void):
           return host;
         },
         async visit(path, address = '') {
-          visitors.push(await Visitor.open(browser, host.addressOf(path) + address));
+          visitors.push(await Visitor.open(browser, host.urlOf(path) + address));
           return visitors.at(-1)!;
         },
       });

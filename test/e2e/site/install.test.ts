@@ -25,7 +25,7 @@ async function runShell(cwd: string, commands: string): Promise<string> {
 }
 
 function readCommands({ tab }: Visitor): Promise<[install: string, start: string]> {
-  return tab.read(
+  return tab.evaluate(
     "[...document.querySelectorAll('.install-commands code')].map((each) => each.textContent)",
   ) as Promise<[string, string]>;
 }
@@ -42,7 +42,7 @@ describeInBrowsers((context) => {
       await visitor.click('button', 'Install');
       await visitor.click('.install button', 'Copy');
       await visitor.waitFor('Copied');
-      expect(await visitor.listBarriers()).toEqual([]);
+      expect(await visitor.listA11yViolations()).toEqual([]);
       await visitor.click('dialog button', 'Download workspace');
 
       // The parent directory is another project, which must not be modified.
@@ -50,7 +50,7 @@ describeInBrowsers((context) => {
       writeFileSync(join(home, 'package.json'), '{}');
       mkdirSync(join(home, 'empty'));
       const [install, start] = await readCommands(visitor);
-      expect(install).toContain(context.host.addressOf('a&b'));
+      expect(install).toContain(context.host.urlOf('a&b'));
       await runShell(join(home, 'empty'), install);
       expect(readdirSync(home)).toEqual(['empty', 'package.json']);
 
@@ -67,10 +67,12 @@ describeInBrowsers((context) => {
     nightly,
     async () => {
       const visitor = await context.visit('plain', 'workbench.html');
-      await visitor.tab.forbidScripts!();
+      await visitor.tab.disableJavaScript!();
       await visitor.reload();
       await expect.poll(async () => (await readCommands(visitor)).join()).toContain('../');
-      const address = await visitor.tab.read("document.querySelector('.install [download]').href");
+      const address = await visitor.tab.evaluate(
+        "document.querySelector('.install [download]').href",
+      );
       const home = mkdtempSync(join(context.folder, 'home-'));
       const file = await (await fetch(String(address))).arrayBuffer();
       writeFileSync(join(home, String(address).split('/').at(-1)!), Buffer.from(file));

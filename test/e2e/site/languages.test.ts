@@ -1,69 +1,78 @@
-// The site in another language than English.
+// Tests the site in languages other than English.
 import { expect, it } from 'vitest';
 import { describeInBrowsers } from './in-browsers.ts';
 import type { Visitor } from './visitor.ts';
 
 const lesson = 'lessons/etcd/revisions/';
 
-describeInBrowsers((stage) => {
-  const inChromium = it.runIf(stage.name === 'Chromium');
+describeInBrowsers((context) => {
+  const inChromium = it.runIf(context.name === 'Chromium');
 
-  async function arrive(path: string, languages: string, address: string): Promise<Visitor> {
-    const visitor = await stage.visit(path, 'THIRD-PARTY-LICENSES.txt');
-    await visitor.tab.speak!(languages);
-    await visitor.tab.goTo(stage.host.addressOf(path) + address);
+  async function visitWithLanguages(
+    path: string,
+    languages: string,
+    address: string,
+  ): Promise<Visitor> {
+    const visitor = await context.visit(path, 'THIRD-PARTY-LICENSES.txt');
+    await visitor.tab.setLanguages!(languages);
+    await visitor.tab.goTo(context.host.urlOf(path) + address);
     return visitor;
   }
 
   const expectAddress = ({ tab }: Visitor, path: string, address: string) =>
-    expect.poll(() => tab.read('location.href')).toBe(stage.host.addressOf(path) + address);
+    expect.poll(() => tab.evaluate('location.href')).toBe(context.host.urlOf(path) + address);
 
   inChromium(
-    "the browser's language leads to the same place, until the link changes it",
+    "redirects to the same page in the browser's language until the language link is clicked",
     async () => {
-      const place = `${lesson}#compaction`;
-      const visitor = await arrive('follows', 'fr,zh-CN,en', place);
+      const page = `${lesson}#compaction`;
+      const visitor = await visitWithLanguages('follows', 'fr,zh-CN,en', page);
       await visitor.waitFor('共 4 题，答对 0 题');
-      await expectAddress(visitor, 'follows', `zh-CN/${place}`);
-      expect(await visitor.listBarriers()).toEqual([]);
+      await expectAddress(visitor, 'follows', `zh-CN/${page}`);
+      expect(await visitor.listA11yViolations()).toEqual([]);
       await visitor.click('a', 'English');
       await visitor.waitFor('0 of 4 correct');
-      await expectAddress(visitor, 'follows', place);
+      await expectAddress(visitor, 'follows', page);
       await visitor.click('a', 'Search');
       await visitor.waitFor('Search the lessons');
-      await visitor.tab.goTo(`${stage.host.addressOf('follows')}zh-CN/search/?q=修订版本`);
+      await visitor.tab.goTo(`${context.host.urlOf('follows')}zh-CN/search/?q=修订版本`);
       await visitor.waitFor('条结果');
-      expect(await visitor.tab.read("document.querySelector('mark').textContent")).toBe('修订版本');
+      expect(await visitor.tab.evaluate("document.querySelector('mark').textContent")).toBe(
+        '修订版本',
+      );
     },
   );
 
-  inChromium("the browser's language is not kept as a choice", async () => {
-    const visitor = await arrive('detects', 'zh-CN', lesson);
+  inChromium("doesn't save the browser's language as a preference", async () => {
+    const visitor = await visitWithLanguages('detects', 'zh-CN', lesson);
     await visitor.waitFor('答对 0 题');
-    await visitor.tab.speak!('en');
-    await visitor.tab.goTo(stage.host.addressOf('detects') + lesson);
+    await visitor.tab.setLanguages!('en');
+    await visitor.tab.goTo(context.host.urlOf('detects') + lesson);
     await visitor.waitFor('0 of 4 correct');
   });
 
-  inChromium("the search marks an exercise's title as English", async () => {
-    const visitor = await stage.visit('titles', 'zh-CN/search/?q=mvcc-store');
+  inChromium("search results mark an exercise's title as English", async () => {
+    const visitor = await context.visit('titles', 'zh-CN/search/?q=mvcc-store');
     await visitor.waitFor('条结果');
     const link = `document.querySelector('.results a[href$="etcd/mvcc-store"]')`;
-    expect(await visitor.tab.read(`[${link}.lang, ${link}.nextSibling.lang].join()`)).toBe(
+    expect(await visitor.tab.evaluate(`[${link}.lang, ${link}.nextSibling.lang].join()`)).toBe(
       'en,zh-CN',
     );
   });
 
-  inChromium('Traditional Chinese stays English, and the link needs no script', async () => {
-    const visitor = await arrive('stays', 'zh-TW,zh,en', '');
-    await visitor.waitFor('6 replicas');
-    await visitor.tab.forbidScripts!();
-    await visitor.click('a', '简体中文');
-    await visitor.waitFor('亲手写一遍');
-  });
+  inChromium(
+    'Traditional Chinese gets English, and the language link works without JavaScript',
+    async () => {
+      const visitor = await visitWithLanguages('stays', 'zh-TW,zh,en', '');
+      await visitor.waitFor('6 replicas');
+      await visitor.tab.disableJavaScript!();
+      await visitor.click('a', '简体中文');
+      await visitor.waitFor('亲手写一遍');
+    },
+  );
 
-  it('both languages have one progress and one workspace', async () => {
-    const visitor = await stage.visit('shared', `zh-CN/${lesson}`);
+  it('both languages share progress and the workspace', async () => {
+    const visitor = await context.visit('shared', `zh-CN/${lesson}`);
     await visitor.waitFor('答对 0 题');
     await visitor.click('[data-question=three-revisions] .right summary');
     await visitor.click('a', 'English');
@@ -75,9 +84,9 @@ describeInBrowsers((stage) => {
     await visitor.click('a', '简体中文');
     await visitor.waitFor(/由模型译自英文.*\/\* mine \*\//s);
     await expectAddress(visitor, 'shared', 'zh-CN/workbench.html#start/warm-up');
-    expect(await visitor.listBarriers()).toEqual([]);
+    expect(await visitor.listA11yViolations()).toEqual([]);
     await visitor.click('a', '目录');
     await visitor.waitFor('6 个副本');
-    expect(await visitor.listBarriers()).toEqual([]);
+    expect(await visitor.listA11yViolations()).toEqual([]);
   });
 });

@@ -9,7 +9,7 @@ import { courseRoot } from '../../../grader/index.ts';
 const site = inject('site');
 const ids = [...readCatalog(courseRoot), getStoryOwner(courseRoot)].map(({ id }) => id);
 
-function isAlive(address: URL): boolean {
+function isValidLink(address: URL): boolean {
   if (address.protocol !== 'file:') return /^(https?|data):$/.test(address.protocol);
   const path = fileURLToPath(address).replace(/\/$/, '/index.html');
   const anchor = decodeURIComponent(address.hash.slice(1));
@@ -18,7 +18,7 @@ function isAlive(address: URL): boolean {
   return path.endsWith('workbench.html') && ids.includes(anchor.replace(/^simulation\//, ''));
 }
 
-it('each link of each page leads to a file of the site, and to its anchor', () => {
+it('every internal link points to an existing file and anchor', () => {
   const names = readdirSync(site, { recursive: true, encoding: 'utf8' });
   const links = names
     .filter((name) => name.endsWith('.html'))
@@ -28,5 +28,5 @@ it('each link of each page leads to a file of the site, and to its anchor', () =
       ),
     );
   expect(links).toContain(`${pathToFileURL(site)}/workbench.html#start/warm-up`);
-  expect([...new Set(links)].filter((link) => !isAlive(new URL(link)))).toEqual([]);
+  expect([...new Set(links)].filter((link) => !isValidLink(new URL(link)))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// The site grades, simulates and plays scenes as the command does.
+// Checks that grading, simulations and scenes on the site match the CLI.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,30 +25,33 @@ import {
   type SimulationInput,
 } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
-import { type Browser, findProgram, type Tab } from './browsers/browser.ts';
+import { type Browser, findBrowserBinary, type Tab } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
 import { firefox } from './browsers/firefox.ts';
-import { SiteHost } from './site-host.ts';
+import { SiteServer } from './site-host.ts';
 
 type Files = Readonly<Record<string, string>>;
 
 const scratch = mkdtempSync(join(tmpdir(), 'course-points-'));
 const site = join(scratch, 'site');
 const catalog = readCatalog(courseRoot);
-const find = (id: string) => catalog.find((each) => each.id === id)!;
+const findExercise = (id: string) => catalog.find((each) => each.id === id)!;
 const story = getStoryOwner(courseRoot);
-const warmUp = find('start/warm-up');
-const needsInstall = find('apiserver/authentication');
-/** These are in each run, and in Firefox. */
-const few = [warmUp.id, 'etcd/mvcc-store', 'controllers/replicaset'];
+const warmUp = findExercise('start/warm-up');
+const needsInstall = findExercise('apiserver/authentication');
+/** These exercises are tested in every run, and they're the only ones tested in Firefox. */
+const smokeTestIds = [warmUp.id, 'etcd/mvcc-store', 'controllers/replicaset'];
 const steps: SimulationInput[] = Array(5).fill({ do: 'step' });
-/** Short, but longer than the second that a browser charges at most for one pause of a busy computer. */
+/**
+ * Short, but longer than the one second that the browser grader charges at most for a single pause
+ * on a busy machine.
+ */
 const shortLimitMs = 1200;
 const grader = await openGrader();
 
 beforeAll(() => {
-  const words = ['scripts/site.mjs', site, 'web/grading/testing/main.ts'];
-  execFileSync(process.execPath, words, { cwd: courseRoot });
+  const args = ['scripts/site.mjs', site, 'web/grading/testing/main.ts'];
+  execFileSync(process.execPath, args, { cwd: courseRoot });
 });
 
 afterAll(async () => {
@@ -65,12 +68,23 @@ function writeWorkspace(files: Files): string {
   return root;
 }
 
-function verdictOf({ status, points, groups, problem, tests }: ResultRecord) {
-  const told = tests.map(({ id, status, at, output }) => ({ id, status, line: at?.line, output }));
-  return { status, points, groups, problem: problem && [problem.kind, problem.at?.line], told };
+function pickVerdict({ status, points, groups, problem, tests }: ResultRecord) {
+  const testResults = tests.map(({ id, status, at, output }) => ({
+    id,
+    status,
+    line: at?.line,
+    output,
+  }));
+  return {
+    status,
+    points,
+    groups,
+    problem: problem && [problem.kind, problem.at?.line],
+    told: testResults,
+  };
 }
 
-/** A warm-up whose body begins in line 2. */
+/** Returns a warm-up file whose function body starts on line 2. */
 function warmUpWith(...body: string[]): Files {
   const head = 'export function chooseNode(nodes: { name: string; ready: boolean }[]) {';
   return { [warmUp.file]: [head, ...body, '}'].join('\n') };
@@ -78,18 +92,18 @@ function warmUpWith(...body: string[]): Files {
 
 for (const [kind, options, ids] of [
   [chromium, {}, [...catalog.map(({ id }) => id), story.id]],
-  [firefox, nightly, few],
+  [firefox, nightly, smokeTestIds],
 ] as const) {
-  const program = findProgram(kind);
-  const tierOf = (id: string) => (few.includes(id) ? {} : nightly);
+  const binary = findBrowserBinary(kind);
+  const tierOf = (id: string) => (smokeTestIds.includes(id) ? {} : nightly);
 
-  describe.runIf(program)(`in ${kind.name}`, options, () => {
-    let host: SiteHost;
+  describe.runIf(binary)(`in ${kind.name}`, options, () => {
+    let host: SiteServer;
     let browser: Browser;
     let tab: Tab;
 
     const call = (name: string, ...args: unknown[]) =>
-      tab.read(`probe.${name}(...${JSON.stringify(args)})`);
+      tab.evaluate(`probe.${name}(...${JSON.stringify(args)})`);
     const grade = (...args: [id: string, files: Files, timeLimitMs?: number]) =>
       call('grade', ...args) as Promise<ResultRecord>;
     const play = (id: string, files: Files) =>
@@ -97,22 +111,25 @@ for (const [kind, options, ids] of [
 
     async function gradeInBoth(id: string, files: Files): Promise<ResultRecord> {
       const record = await grade(id, files);
-      const installed = await grader.grade({ exercise: find(id), root: writeWorkspace(files) });
-      expect(verdictOf(record)).toEqual(verdictOf(installed));
+      const installed = await grader.grade({
+        exercise: findExercise(id),
+        root: writeWorkspace(files),
+      });
+      expect(pickVerdict(record)).toEqual(pickVerdict(installed));
       return record;
     }
 
-    async function playInBoth(id: string, files: Files): Promise<SimulationFrame[]> {
+    async function simulateInBoth(id: string, files: Files): Promise<SimulationFrame[]> {
       const exercises = catalog.filter(({ file }) => file in files).map((each) => each.id);
       const own = { root: writeWorkspace(files), exercises };
-      const installed = await openSimulation({ owner: find(id) ?? story, catalog, own });
-      const moments = await installed.begin(1, steps).finally(() => installed.close());
-      expect(await play(id, files)).toEqual(JSON.parse(JSON.stringify(moments)));
-      return moments;
+      const installed = await openSimulation({ owner: findExercise(id) ?? story, catalog, own });
+      const frames = await installed.begin(1, steps).finally(() => installed.close());
+      expect(await play(id, files)).toEqual(JSON.parse(JSON.stringify(frames)));
+      return frames;
     }
 
-    /** The first two events of the page say what it is doing. */
-    async function watchInBoth(id: string, files: Files): Promise<SceneEvent[]> {
+    /** Skips the page's first two events, which are only status messages. */
+    async function watchSceneInBoth(id: string, files: Files): Promise<SceneEvent[]> {
       const events = ((await call('watch', id, files)) as SceneEvent[]).slice(2);
       const play = /^Your code runs/.test(Object(events[0]).text) ? playPassed : playUnfinished;
       const installed = await play(await loadScene(id), writeWorkspace(files));
@@ -121,12 +138,12 @@ for (const [kind, options, ids] of [
     }
 
     beforeAll(async () => {
-      host = await SiteHost.start(site);
+      host = await SiteServer.start(site);
       const folder = join(scratch, kind.name);
-      browser = await kind.start(program!, { folder, proxyPort: host.port });
+      browser = await kind.start(binary!, { folder, proxyPort: host.port });
       tab = await browser.openTab();
-      await tab.goTo(`${host.addressOf('points')}workbench.html`);
-      await vi.waitUntil(() => tab.read("'probe' in globalThis"), { timeout: 30_000 });
+      await tab.goTo(`${host.urlOf('points')}workbench.html`);
+      await vi.waitUntil(() => tab.evaluate("'probe' in globalThis"), { timeout: 30_000 });
     });
 
     afterAll(async () => {
@@ -139,7 +156,7 @@ for (const [kind, options, ids] of [
     )) {
       const { id, file, dir } = exercise;
 
-      it(`gives the points of the command in ${id}`, tierOf(id), async () => {
+      it(`awards the same points as the CLI for ${id}`, tierOf(id), async () => {
         const passed = await gradeInBoth(id, { [file]: readReferenceSource(exercise) });
         expect(passed).toMatchObject({ status: 'passed', sandbox: 'browser' });
         const stub = readFileSync(join(dir, publicFiles.stub), 'utf8');
@@ -150,19 +167,23 @@ for (const [kind, options, ids] of [
     }
 
     for (const id of ids.filter((each) => listSimulationParts(each).length > 0))
-      it(`plays ${id} with references and with the learner's file`, tierOf(id), async () => {
-        const part = find(listSimulationParts(id)[0]!);
-        expect((await playInBoth(id, {})).length).toBeGreaterThan(1);
-        await playInBoth(id, { [part.file]: readReferenceSource(part) });
-      });
+      it(
+        `simulates ${id} with the reference solutions and with the learner's file`,
+        tierOf(id),
+        async () => {
+          const part = findExercise(listSimulationParts(id)[0]!);
+          expect((await simulateInBoth(id, {})).length).toBeGreaterThan(1);
+          await simulateInBoth(id, { [part.file]: readReferenceSource(part) });
+        },
+      );
 
     for (const id of [...catalog.filter((each) => each.hasScene).map(({ id }) => id), finaleId])
-      it(`plays the scene ${id} with files that pass`, id === finaleId ? {} : nightly, async () => {
-        const exercises = Object.keys((await loadScene(id)).listens).map(find);
+      it(`plays the scene ${id} with passing files`, id === finaleId ? {} : nightly, async () => {
+        const exercises = Object.keys((await loadScene(id)).listens).map(findExercise);
         const files = Object.fromEntries(
           exercises.map((each) => [each.file, readReferenceSource(each)]),
         );
-        const events = await watchInBoth(id, files);
+        const events = await watchSceneInBoth(id, files);
         expect(events.at(-1)).toMatchObject({ ok: true });
         expect(JSON.stringify(events)).not.toMatch(/\breal\b/);
       });
@@ -170,17 +191,19 @@ for (const [kind, options, ids] of [
     for (const { id, name, write, ends } of unfinishedFiles.filter(({ id }) => ids.includes(id))) {
       const tier = id === 'controllers/replicaset' && name === 'step 1' ? {} : nightly;
       it(`plays the scene ${id} with ${name}`, tier, async () => {
-        const files = { [find(id).file]: await write(id) };
-        // Each compiler and each browser has words of its own for these.
+        const files = { [findExercise(id).file]: await write(id) };
+        // The messages for these errors differ between compilers and browsers.
         if (!['a syntax error', 'a throw'].includes(name))
-          return void (await watchInBoth(id, files));
+          return void (await watchSceneInBoth(id, files));
         const { text } = Object(((await call('watch', id, files)) as SceneEvent[]).at(-1));
         const line = Number(/line (\d+)/.exec(text)?.[1]);
-        expect(`${text} ${files[find(id).file]!.split('\n')[line - 1]?.trim()}`).toMatch(ends);
+        expect(`${text} ${files[findExercise(id).file]!.split('\n')[line - 1]?.trim()}`).toMatch(
+          ends,
+        );
       });
     }
 
-    it('says which exercise needs the installed course', async () => {
+    it('reports that an exercise needs the installed course', async () => {
       const record = await grade(needsInstall.id, {
         [needsInstall.file]: readReferenceSource(needsInstall),
       });
@@ -188,8 +211,8 @@ for (const [kind, options, ids] of [
       expect(record.problem?.message).toContain('installed course');
     });
 
-    it('narrows results to the types of the stub', async () => {
-      const store = find('etcd/mvcc-store');
+    it("narrows results to the stub's types", async () => {
+      const store = findExercise('etcd/mvcc-store');
       const text = readReferenceSource(store).replace('modRevision: revision,', '$& mine: 1,');
       expect(text).not.toBe(readReferenceSource(store));
       expect((await gradeInBoth(store.id, { [store.file]: text })).status).toBe('passed');
@@ -203,7 +226,7 @@ for (const [kind, options, ids] of [
       ],
       ['a syntax error', warmUpWith('', '', 'return (;'), 4],
       ['a missing file', warmUpWith('return x;', "} import { x } from './x.ts'; {"), 3],
-    ])('tells the line of %s', async (_, files, line) => {
+    ])('reports the line of %s', async (_, files, line) => {
       const { problem, tests } = await gradeInBoth(warmUp.id, files);
       expect((problem ?? tests[0]!).at?.line).toBe(line);
     });
@@ -221,16 +244,16 @@ for (const [kind, options, ids] of [
       'while (true) {}',
       'do { try { for (;;); } catch {} } while (true);',
       'again: for (;;) if (nodes) continue again; else break;',
-    ])('ends the loop %s, with its test, line and output', async (loop) => {
+    ])('stops the loop %s and reports its test, line and output', async (loop) => {
       const record = await grade(warmUp.id, warmUpWith("console.log('here');", loop), shortLimitMs);
       expect(record.status).toBe('timed-out');
-      const told = { status: 'timed-out', at: { line: 3 }, output: 'here\n' };
-      expect(record.tests[0]).toMatchObject(told);
+      const expected = { status: 'timed-out', at: { line: 3 }, output: 'here\n' };
+      expect(record.tests[0]).toMatchObject(expected);
     });
 
-    it('ends what is endless without a loop, and goes on with the other tests', async () => {
-      const endless = 'const f = (n: number): number => (n ? f(n - 1) + f(n - 1) : 1);';
-      const text = `${readReferenceSource(warmUp).replace(/^ {2}const ready/m, 'if (nodes.length === 0) f(99);\n$&')}\n${endless}`;
+    it('stops runaway recursion and continues with the other tests', async () => {
+      const slowRecursion = 'const f = (n: number): number => (n ? f(n - 1) + f(n - 1) : 1);';
+      const text = `${readReferenceSource(warmUp).replace(/^ {2}const ready/m, 'if (nodes.length === 0) f(99);\n$&')}\n${slowRecursion}`;
       const { status, tests, points } = await grade(
         warmUp.id,
         { [warmUp.file]: text },
@@ -241,8 +264,8 @@ for (const [kind, options, ids] of [
       expect(points).toBeGreaterThan(0);
     });
 
-    it('ends a simulation in which the file throws or loops', async () => {
-      const thrown = await playInBoth(warmUp.id, warmUpWith("} throw new Error('no'); {"));
+    it('stops a simulation whose file throws or loops', async () => {
+      const thrown = await simulateInBoth(warmUp.id, warmUpWith("} throw new Error('no'); {"));
       expect(thrown.at(-1)!.sentences.at(-1)).toBe(`This happened in ${warmUp.file}, line 2.`);
       const looped = await play(warmUp.id, warmUpWith('for (;;);'));
       expect(looped.at(-1)!.sentences.join()).toContain('your code timed out');

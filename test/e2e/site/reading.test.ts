@@ -1,4 +1,4 @@
-// The lessons as pages, and their way into the workbench's progress.
+// Tests the lesson pages, and how progress on them reaches the workbench.
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
@@ -9,31 +9,33 @@ import { describeInBrowsers } from './in-browsers.ts';
 import type { Visitor } from './visitor.ts';
 
 const lesson = 'lessons/etcd/revisions/';
-const [first, second] = ['three-revisions', 'compact-old-key'].map((id) => `[data-question=${id}]`);
-const some = ['lessons/course/the-whole/', 'search/?q=lease'];
-const all = readLessonHeads(join(import.meta.dirname, '../../..')).map(
+const [firstQuestion, secondQuestion] = ['three-revisions', 'compact-old-key'].map(
+  (id) => `[data-question=${id}]`,
+);
+const samplePages = ['lessons/course/the-whole/', 'search/?q=lease'];
+const lessonPages = readLessonHeads(join(import.meta.dirname, '../../..')).map(
   ({ id }) => `lessons/${id}/`,
 );
 
 const waitUntil = ({ tab }: Visitor, expression: string) =>
-  expect.poll(() => tab.read(`Boolean(${expression})`)).toBe(true);
-const waitForTick = (visitor: Visitor, id: string) =>
+  expect.poll(() => tab.evaluate(`Boolean(${expression})`)).toBe(true);
+const waitForDoneMark = (visitor: Visitor, id: string) =>
   waitUntil(visitor, `document.querySelector('[data-id="${id}"] .done-mark')`);
-const waitUntilTaken = (visitor: Visitor) =>
+const waitForProgressSync = (visitor: Visitor) =>
   waitUntil(visitor, "!Object.keys(localStorage).some((key) => key.includes(' note '))");
 
-describeInBrowsers((stage) => {
+describeInBrowsers((context) => {
   async function openLesson(path: string, score = '0 of 4 correct'): Promise<Visitor> {
-    const visitor = await stage.visit(path, lesson);
+    const visitor = await context.visit(path, lesson);
     await visitor.waitFor(score);
     return visitor;
   }
 
-  it.runIf(stage.name === 'Chromium')(
-    'a phone without scripts has terms, quiz, More and contents',
+  it.runIf(context.name === 'Chromium')(
+    'terms, quiz, More and contents work on a phone without JavaScript',
     async () => {
       const visitor = await openLesson('plain');
-      await visitor.tab.forbidScripts!();
+      await visitor.tab.disableJavaScript!();
       await visitor.tab.resize(390, 800);
       await visitor.reload();
       await visitor.click('.term', 'revision');
@@ -42,7 +44,7 @@ describeInBrowsers((stage) => {
         /of 4 correct|Not quite|is its key's modRevision/,
       );
       await visitor.click('h1');
-      await visitor.click(`${first} summary`, '5');
+      await visitor.click(`${firstQuestion} summary`, '5');
       await visitor.waitFor('Not quite. There was no b to delete');
       await visitor.click('.more h2');
       await visitor.waitFor("is its key's modRevision");
@@ -52,44 +54,44 @@ describeInBrowsers((stage) => {
     },
   );
 
-  it('a lesson loads its style and a small script', async () => {
+  it('a lesson loads only its stylesheet and one small script', async () => {
     await openLesson('small');
-    const names = [...stage.host.loaded.keys()].map((name) => name.split('/').at(-1));
+    const names = [...context.host.loaded.keys()].map((name) => name.split('/').at(-1));
     expect(names.sort()).toEqual(['index.html', 'reading.css', 'reading.js']);
-    console.info(`A lesson loaded ${stage.host.gzipBytes} bytes (gzip)`);
-    expect(stage.host.gzipBytes).toBeLessThan(25_000);
+    console.info(`A lesson loaded ${context.host.gzipBytes} bytes (gzip)`);
+    expect(context.host.gzipBytes).toBeLessThan(25_000);
   });
 
-  it('what tabs answer and read counts in the workbench, and its pass shows on the pages', async () => {
+  it('answers and reading progress from several tabs reach the workbench, and its passes show on the pages', async () => {
     const one = await openLesson('both');
-    await one.click(`${first} summary`, '5');
+    await one.click(`${firstQuestion} summary`, '5');
     await one.waitFor('Not quite. There was no b to delete');
     expect(await one.readText()).not.toContain('The store starts at 1');
     const two = await openLesson('both');
-    await two.click(`${first} summary`, '4');
+    await two.click(`${firstQuestion} summary`, '4');
     await two.waitFor('The second put counts too');
     await one.waitFor('1 of 4 correct');
 
-    const bench = await stage.visit('both', 'workbench.html');
-    await bench.openWarmUp();
-    await waitUntilTaken(bench);
-    await bench.writeBeforeReturn(
+    const workbench = await context.visit('both', 'workbench.html');
+    await workbench.openWarmUp();
+    await waitForProgressSync(workbench);
+    await workbench.writeBeforeReturn(
       'return nodes.filter(n => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null; //',
     );
-    await bench.waitFor(/100 of 100|✓ .*passed/i);
+    await workbench.waitFor(/100 of 100|✓ .*passed/i);
 
     const three = await openLesson('both', '1 of 4 correct');
-    await waitForTick(three, 'start/warm-up');
-    await three.tab.read(`document.querySelector('${second} .right summary').focus()`);
+    await waitForDoneMark(three, 'start/warm-up');
+    await three.tab.evaluate(`document.querySelector('${secondQuestion} .right summary').focus()`);
     await three.tab.press('Enter');
     await three.waitFor('2 of 4 correct');
-    await three.tab.read("document.querySelector('.more').scrollIntoView()");
-    await waitForTick(three, 'etcd/revisions');
-    await waitUntilTaken(three);
-    for (const tab of [one, two, three]) await tab.leave();
+    await three.tab.evaluate("document.querySelector('.more').scrollIntoView()");
+    await waitForDoneMark(three, 'etcd/revisions');
+    await waitForProgressSync(three);
+    for (const tab of [one, two, three]) await tab.close();
 
-    const zip = join(stage.folder, 'my-cluster.zip');
-    await bench.pressDownload();
+    const zip = join(context.folder, 'my-cluster.zip');
+    await workbench.clickDownload();
     await expect.poll(() => existsSync(zip) && statSync(zip).size > 0).toBe(true);
     const file = unzipSync(readFileSync(zip))['my-cluster/.course/progress.json']!;
     rmSync(zip);
@@ -99,8 +101,8 @@ describeInBrowsers((stage) => {
     });
   });
 
-  it('pages show the progress that the released site has stored', async () => {
-    const visitor = await stage.visit('released', 'glossary/');
+  it('pages show progress stored by the released version of the site', async () => {
+    const visitor = await context.visit('released', 'glossary/');
     const progress = JSON.stringify({
       format: 'course/progress/v1',
       current: { kind: 'lesson', id: 'etcd/revisions' },
@@ -109,7 +111,7 @@ describeInBrowsers((stage) => {
       },
     });
     await waitUntil(visitor, "document.querySelector('dl')");
-    await visitor.tab.read(`new Promise((resolve) => {
+    await visitor.tab.evaluate(`new Promise((resolve) => {
       const request = indexedDB.open('course /released/', 1);
       request.onupgradeneeded = () => request.result.createObjectStore('files');
       request.onsuccess = () => {
@@ -118,50 +120,50 @@ describeInBrowsers((stage) => {
         write.oncomplete = () => resolve(null);
       };
     })`);
-    await waitForTick(await openLesson('released', '1 of 4 correct'), 'etcd/revisions');
+    await waitForDoneMark(await openLesson('released', '1 of 4 correct'), 'etcd/revisions');
   });
 
-  it('without a storage, the quiz works and the page says that nothing is kept', async () => {
-    stage.host.edit = (content) =>
+  it("without storage, the quiz works and the page warns that progress isn't saved", async () => {
+    context.host.transform = (content) =>
       content.includes('.neighbors :is(')
         ? `for (const name of ['localStorage', 'indexedDB']) Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError') } });${content}`
         : content;
     const visitor = await openLesson('forbidden');
-    await visitor.click(`${first} summary`, '4');
+    await visitor.click(`${firstQuestion} summary`, '4');
     await visitor.waitFor('1 of 4 correct');
     await visitor.waitFor('doesn’t allow the page to save your progress');
   });
 
-  it('the search has an address, and opens a section below More', async () => {
-    const visitor = await stage.visit('search', 'search/?q=defrag');
+  it('a search has its own URL, and a result opens a section under More', async () => {
+    const visitor = await context.visit('search', 'search/?q=defrag');
     await visitor.waitFor(/\d+ results?/);
     await visitor.click('input');
     await visitor.tab.press('End');
     for (const key of ' zq') await visitor.tab.press(key);
     await visitor.waitFor('No paragraph contains every word of “defrag zq”');
-    expect(await visitor.tab.read('location.search')).toBe('?q=defrag+zq');
+    expect(await visitor.tab.evaluate('location.search')).toBe('?q=defrag+zq');
     await visitor.reload();
     await visitor.click('.results a', "Compaction doesn't shrink the file");
     await visitor.waitFor('After a compaction, etcd can reuse the freed space');
   });
 
-  it('the search finds and marks a query in full-width characters', async () => {
-    const visitor = await stage.visit(
+  it('search finds and highlights a query in full-width characters', async () => {
+    const visitor = await context.visit(
       'search',
       `search/?q=${encodeURIComponent('Ｐｏｄ　４０９')}`,
     );
     await visitor.waitFor(/\d+ results?/);
     const marks =
       "[...document.querySelectorAll('mark')].map((mark) => mark.textContent.toLowerCase())";
-    expect(await visitor.tab.read(`[...new Set(${marks})].sort().join()`)).toBe('409,pod');
+    expect(await visitor.tab.evaluate(`[...new Set(${marks})].sort().join()`)).toBe('409,pod');
   });
 
   async function checkPages(addresses: readonly string[]): Promise<void> {
-    const found: string[] = [];
+    const problems: string[] = [];
     for (const address of addresses) {
-      const visitor = await stage.visit('barriers', address);
+      const visitor = await context.visit('barriers', address);
       await waitUntil(visitor, "document.querySelector('.score:not([hidden]), dl, .results li')");
-      await visitor.tab.read(
+      await visitor.tab.evaluate(
         "document.querySelectorAll('details').forEach((each) => { each.open = true })",
       );
       for (const [width, scheme] of [
@@ -169,26 +171,27 @@ describeInBrowsers((stage) => {
         [390, 'dark'],
       ] as const) {
         await visitor.tab.resize(width, 800);
-        await visitor.tab.prefer?.({ 'prefers-color-scheme': scheme });
-        const barriers = await visitor.listBarriers();
+        await visitor.tab.emulateMedia?.({ 'prefers-color-scheme': scheme });
+        const violations = await visitor.listA11yViolations();
         if (
-          await visitor.tab.read(
+          await visitor.tab.evaluate(
             'document.documentElement.scrollWidth > document.documentElement.clientWidth',
           )
         )
-          barriers.push('scrolls sideways');
-        found.push(...barriers.map((barrier) => `${address} ${scheme}: ${barrier}`));
+          violations.push('scrolls sideways');
+        problems.push(...violations.map((violation) => `${address} ${scheme}: ${violation}`));
       }
-      await visitor.leave();
+      await visitor.close();
     }
-    expect(found).toEqual([]);
+    expect(problems).toEqual([]);
   }
 
-  it('a lesson and the search have no barrier, and fit a phone', () => checkPages(some));
+  it('a lesson and the search page are accessible and fit a phone screen', () =>
+    checkPages(samplePages));
 
-  it.runIf(stage.name === 'Chromium')(
-    'so do all lessons and the glossary',
+  it.runIf(context.name === 'Chromium')(
+    'all lessons and the glossary are accessible and fit a phone screen',
     { ...nightly, timeout: 1_200_000 },
-    () => checkPages([...all, 'glossary/']),
+    () => checkPages([...lessonPages, 'glossary/']),
   );
 });

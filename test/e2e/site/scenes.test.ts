@@ -1,4 +1,5 @@
-// Scenes as a learner watches them in the workbench. That their events are those of the installed course is in points.test.ts.
+// Tests scenes as a learner sees them in the workbench. points.test.ts checks that their events
+// match the installed course's.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,13 +12,13 @@ import { nightly } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 import type { Visitor } from './visitor.ts';
 
-const answer =
+const solution =
   'return nodes.filter(n => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null; //';
-const patience = { timeout: 90_000 };
+const pollOptions = { timeout: 90_000 };
 
 function waitForPods({ tab }: Visitor, count: number): Promise<void> {
   const pods = "document.querySelectorAll('#cluster:not(.waits) .node .pod').length";
-  return expect.poll(() => tab.read(pods), patience).toBe(count);
+  return expect.poll(() => tab.evaluate(pods), pollOptions).toBe(count);
 }
 
 async function skipToEnd(visitor: Visitor): Promise<void> {
@@ -25,8 +26,11 @@ async function skipToEnd(visitor: Visitor): Promise<void> {
   await visitor.tab.press('G');
 }
 
-/** The files of a workspace in which each ★ has passed, by their paths. */
-function finishShortWay(): [string, string][] {
+/**
+ * Passes every core path (★) exercise in a new workspace, and returns its files as [path, text]
+ * pairs.
+ */
+function finishCorePath(): [string, string][] {
   const folder = mkdtempSync(join(tmpdir(), 'course-finale-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const workspace = join(folder, 'my-cluster');
@@ -42,7 +46,7 @@ function finishShortWay(): [string, string][] {
 
 async function storeWorkspace(visitor: Visitor, files: [string, string][]): Promise<void> {
   await visitor.waitFor('6 Pods, overloaded');
-  await visitor.tab.read(`indexedDB.databases().then(([{ name }]) => new Promise((resolve) => {
+  await visitor.tab.evaluate(`indexedDB.databases().then(([{ name }]) => new Promise((resolve) => {
     indexedDB.open(name).onsuccess = ({ target }) => {
       const transaction = target.result.transaction('files', 'readwrite');
       for (const [path, text] of ${JSON.stringify(files)}) transaction.objectStore('files').put(text, path);
@@ -52,23 +56,23 @@ async function storeWorkspace(visitor: Visitor, files: [string, string][]): Prom
   await visitor.reload();
 }
 
-describeInBrowsers((stage) => {
+describeInBrowsers((context) => {
   async function watchWarmUp(path: string): Promise<Visitor> {
-    const visitor = await stage.visit(path, 'workbench.html');
+    const visitor = await context.visit(path, 'workbench.html');
     await visitor.openWarmUp();
-    expect([...stage.host.loaded.keys()].join()).not.toContain('core.json');
+    expect([...context.host.loaded.keys()].join()).not.toContain('core.json');
     await visitor.clickInTerminal('w watch');
     await skipToEnd(visitor);
     return visitor;
   }
 
-  it('a scene plays beside the terminal, before the pass and after it', async () => {
+  it('a scene plays next to the terminal, both before and after passing', async () => {
     const visitor = await watchWarmUp('scene');
     await visitor.waitFor('The scene expected each Pod on the ready node');
-    expect(await visitor.listBarriers()).toEqual([]);
+    expect(await visitor.listA11yViolations()).toEqual([]);
 
     await visitor.click('#cluster button', 'Edit your file');
-    await visitor.writeBeforeReturn(answer);
+    await visitor.writeBeforeReturn(solution);
     await visitor.waitFor('Your code runs on a simulated cluster');
     await visitor.tab.press('F2');
     await skipToEnd(visitor);
@@ -80,59 +84,63 @@ describeInBrowsers((stage) => {
 
     await visitor.clickInTerminal('Esc back');
     await expect
-      .poll(() => visitor.tab.read("!document.querySelector('#cluster')"), patience)
+      .poll(() => visitor.tab.evaluate("!document.querySelector('#cluster')"), pollOptions)
       .toBe(true);
   });
 
-  it(
-    'an exercise of the core path passes, plays its scene, and shows its guide',
-    nightly,
-    async () => {
-      const exercise = readCatalog(courseRoot).find(({ id }) => id === 'controllers/replicaset')!;
-      const visitor = await stage.visit('heart');
-      await visitor.waitFor('6 replicas');
-      await visitor.click(`a[data-id="${exercise.id}"]`);
-      await visitor.click('.cm-line', 'import');
-      await visitor.tab.press('a', 'Control');
-      await visitor.tab.read(`(() => {
+  it('a core path exercise passes, plays its scene, and shows its guide', nightly, async () => {
+    const exercise = readCatalog(courseRoot).find(({ id }) => id === 'controllers/replicaset')!;
+    const visitor = await context.visit('heart');
+    await visitor.waitFor('6 replicas');
+    await visitor.click(`a[data-id="${exercise.id}"]`);
+    await visitor.click('.cm-line', 'import');
+    await visitor.tab.press('a', 'Control');
+    await visitor.tab.evaluate(`(() => {
       const clipboardData = new DataTransfer();
       const event = new ClipboardEvent('paste', { clipboardData, bubbles: true });
       event.clipboardData.setData('text/plain', ${JSON.stringify(readReferenceSource(exercise))});
       document.activeElement.dispatchEvent(event);
     })()`);
-      await visitor.waitFor('100 of 100');
-      await visitor.clickInTerminal('w watch');
-      await visitor.waitFor('Your code runs on a simulated cluster');
-      await waitForPods(visitor, 3);
-      await visitor.clickInTerminal('Esc back');
-      await visitor.clickInTerminal('see the real code');
-      await visitor.waitFor('Upstream names');
+    await visitor.waitFor('100 of 100');
+    await visitor.clickInTerminal('w watch');
+    await visitor.waitFor('Your code runs on a simulated cluster');
+    await waitForPods(visitor, 3);
+    await visitor.clickInTerminal('Esc back');
+    await visitor.clickInTerminal('see the real code');
+    await visitor.waitFor('Upstream names');
+  });
+
+  it(
+    'the core path ends with the finale scene, followed by its summary page',
+    nightly,
+    async () => {
+      const visitor = await context.visit('finale', 'workbench.html');
+      await storeWorkspace(visitor, finishCorePath());
+      await visitor.waitFor('? keys');
+      await visitor.tab.evaluate("void (location.hash = 'finale')");
+      await skipToEnd(visitor);
+      await visitor.waitFor('One Pod just passed through eight');
+      await waitForPods(visitor, 1);
+      await visitor.clickInTerminal('Enter done');
+      await visitor.waitFor('s save');
     },
   );
-
-  it('the core path ends with its scene, and then with its page', nightly, async () => {
-    const visitor = await stage.visit('finale', 'workbench.html');
-    await storeWorkspace(visitor, finishShortWay());
-    await visitor.waitFor('? keys');
-    await visitor.tab.read("void (location.hash = 'finale')");
-    await skipToEnd(visitor);
-    await visitor.waitFor('One Pod just passed through eight');
-    await waitForPods(visitor, 1);
-    await visitor.clickInTerminal('Enter done');
-    await visitor.waitFor('s save');
-  });
 
   it.each([
     ['null.x;', /threw an error on line \d+ of start\/warm-up.ts: TypeError/],
     ['for (;;);', /The loop on line \d+ of start\/warm-up.ts never ends/],
     ['const f = (n) => n ? f(n - 1) + f(n - 1) : 1; f(99);', /never finishes, probably/],
-  ])('a scene with %s ends, and the page lives', nightly, async (code, text) => {
-    const visitor = await watchWarmUp(`stops-${code.length}`);
-    await visitor.click('#cluster button', 'Edit your file');
-    await visitor.writeBeforeReturn(code);
-    await visitor.tab.press('F2');
-    await visitor.waitFor('Preparing the scene. This takes');
-    await skipToEnd(visitor);
-    await visitor.waitFor(new RegExp(text.source.replaceAll(' ', '\\s+')));
-  });
+  ])(
+    'a scene with %s stops with a message, and the page stays responsive',
+    nightly,
+    async (code, text) => {
+      const visitor = await watchWarmUp(`stops-${code.length}`);
+      await visitor.click('#cluster button', 'Edit your file');
+      await visitor.writeBeforeReturn(code);
+      await visitor.tab.press('F2');
+      await visitor.waitFor('Preparing the scene. This takes');
+      await skipToEnd(visitor);
+      await visitor.waitFor(new RegExp(text.source.replaceAll(' ', '\\s+')));
+    },
+  );
 });

@@ -6,7 +6,7 @@ import { extname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 
-const types: Readonly<Record<string, string>> = {
+const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.css': 'text/css',
@@ -15,39 +15,49 @@ const types: Readonly<Record<string, string>> = {
   '.wasm': 'application/wasm',
 };
 
-/** Forbids nothing, but makes pages and workers report each request to another host. */
-const policy = "default-src 'self' 'unsafe-inline' 'unsafe-eval' blob: data:; report-uri /report";
+/**
+ * A report-only policy: it blocks nothing, but makes pages and workers report every request to
+ * another host.
+ */
+const contentSecurityPolicy =
+  "default-src 'self' 'unsafe-inline' 'unsafe-eval' blob: data:; report-uri /report";
 
-/** Serves a built site on loopback, below each first folder of a path. As a proxy, it refuses all. */
-export class SiteHost {
-  /** What pages asked of other hosts, or of this one outside of the site. */
-  readonly strays: string[] = [];
-  /** What was loaded, by the file's name in the site. */
+/**
+ * Serves a built site on loopback under any first path segment. It also acts as the browser's
+ * proxy, and rejects all proxied requests.
+ */
+export class SiteServer {
+  /** Requests that pages sent to other hosts, or for paths outside the site. */
+  readonly unexpectedRequests: string[] = [];
+  /** The files served so far, keyed by their path in the site. */
   readonly loaded = new Map<string, Buffer>();
-  /** Changes a file on its way, as a newer version of the site would. */
-  edit: (content: Buffer) => Buffer | string = (content) => content;
-  readonly #server = createServer((request, response) => this.#answer(request, response));
+  /** Transforms a file before it's served, for example to simulate a newer version of the site. */
+  transform: (content: Buffer) => Buffer | string = (content) => content;
+  readonly #server = createServer((request, response) => this.#handleRequest(request, response));
 
   private constructor(private readonly folder: string) {}
 
-  static async start(folder: string): Promise<SiteHost> {
-    const host = new SiteHost(folder);
-    await once(host.#server.listen(0, '127.0.0.1'), 'listening');
-    return host;
+  static async start(folder: string): Promise<SiteServer> {
+    const server = new SiteServer(folder);
+    await once(server.#server.listen(0, '127.0.0.1'), 'listening');
+    return server;
   }
 
   get port(): number {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Without the editor's types, which come after the first verdict. */
+  /**
+   * The gzipped size of the files served, excluding the editor's types, which load after the first
+   * verdict.
+   */
   get gzipBytes(): number {
     return [...this.loaded]
       .filter(([name]) => !/\/(types\.js|declarations\.json)$/.test(name))
       .reduce((sum, [, content]) => sum + gzipSync(content).length, 0);
   }
 
-  addressOf(site: string): string {
+  urlOf(site: string): string {
     return `http://127.0.0.1:${this.port}/${site}/`;
   }
 
@@ -55,25 +65,25 @@ export class SiteHost {
     this.#server.close().closeAllConnections();
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { url = '' } = request;
-    if (url === '/report') this.strays.push(await text(request));
+    if (url === '/report') this.unexpectedRequests.push(await text(request));
     else if (url.startsWith('/')) return this.#send(url, response);
     response.writeHead(403).end();
   }
 
   #send(url: string, response: ServerResponse): void {
-    const [, , ...steps] = new URL(url, 'http://host').pathname.split('/');
-    const name = steps.length > 0 ? steps.join('/').replace(/(^|\/)$/, '$1index.html') : '';
+    const [, , ...segments] = new URL(url, 'http://host').pathname.split('/');
+    const name = segments.length > 0 ? segments.join('/').replace(/(^|\/)$/, '$1index.html') : '';
     const path = join(this.folder, name);
     if (!statSync(path, { throwIfNoEntry: false })?.isFile()) {
-      this.strays.push(url);
+      this.unexpectedRequests.push(url);
       return void response.writeHead(404).end();
     }
     const content = readFileSync(path);
     this.loaded.set(name, content);
-    response.setHeader('content-type', types[extname(name)] ?? 'application/octet-stream');
-    response.setHeader('content-security-policy-report-only', policy);
-    response.end(this.edit(content));
+    response.setHeader('content-type', contentTypes[extname(name)] ?? 'application/octet-stream');
+    response.setHeader('content-security-policy-report-only', contentSecurityPolicy);
+    response.end(this.transform(content));
   }
 }

@@ -5,11 +5,11 @@ import { unzipSync } from 'fflate';
 import { expect, vi } from 'vitest';
 import type { Browser, Tab } from './browsers/browser.ts';
 
-const patience = { interval: 200, timeout: 90_000 };
+const pollOptions = { interval: 200, timeout: 90_000 };
 
-/** A learner at one tab of the site, who reads the page, clicks and presses keys. */
+/** Drives one browser tab as a learner would, by reading the page, clicking and pressing keys. */
 export class Visitor {
-  #hasLeft = false;
+  #isClosed = false;
 
   private constructor(
     readonly tab: Tab,
@@ -22,25 +22,28 @@ export class Visitor {
     return visitor;
   }
 
-  /** Opens the first address again. */
+  /** Navigates to the initial URL again. */
   async reload(): Promise<void> {
-    // A browser loads nothing if only the part behind # differs.
+    // A browser doesn't reload if only the fragment differs.
     if (this.address.includes('#')) await this.tab.goTo('about:blank');
     await this.tab.goTo(this.address);
   }
 
   async readText(): Promise<string> {
-    // The workbench has its screen a second time, for screen readers.
-    const seen = `['screen-text', 'news'].reduce(
+    // Drop the workbench's second copy of the screen, which is for screen readers.
+    const visibleText = `['screen-text', 'news'].reduce(
       (text, id) => text.replace(document.getElementById(id)?.innerText ?? '', ''), document.body?.innerText ?? '')`;
-    return String(await this.tab.read(seen)).replace(/\u00a0/g, ' ');
+    return String(await this.tab.evaluate(visibleText)).replace(/\u00a0/g, ' ');
   }
 
   waitFor(text: string | RegExp): Promise<void> {
-    return expect.poll(() => this.readText(), patience).toMatch(text);
+    return expect.poll(() => this.readText(), pollOptions).toMatch(text);
   }
 
-  /** Clicks with the mouse on the first visible element that fits the selector and has this text. Waits until there is one. */
+  /**
+   * Waits for a visible element that matches the selector and contains the text, then clicks the
+   * first one with the mouse.
+   */
   async click(selector: string, text = ''): Promise<void> {
     const find = `(() => {
       const found = [...document.querySelectorAll(${JSON.stringify(selector)})]
@@ -50,33 +53,35 @@ export class Visitor {
       return box && [box.x + box.width / 2, box.y + box.height / 2];
     })()`;
     const [x, y] = await vi.waitUntil(
-      () => this.tab.read(find) as Promise<[number, number]>,
-      patience,
+      () => this.tab.evaluate(find) as Promise<[number, number]>,
+      pollOptions,
     );
     await this.tab.clickAt(x, y);
   }
 
-  /** Clicks on these words in the terminal, in the lowest row that has them. */
-  async clickInTerminal(words: string): Promise<void> {
+  /** Clicks this text in the last terminal row that contains it. */
+  async clickInTerminal(text: string): Promise<void> {
     const find = `(() => {
       const row = [...document.querySelectorAll('.xterm-rows > div')]
-        .findLast((each) => each.textContent.replaceAll('\\u00a0', ' ').includes(${JSON.stringify(words)}));
+        .findLast((each) => each.textContent.replaceAll('\\u00a0', ' ').includes(${JSON.stringify(text)}));
       if (!row) return null;
-      const column = row.textContent.replaceAll('\\u00a0', ' ').indexOf(${JSON.stringify(words)}) + ${words.length / 2};
+      const column = row.textContent.replaceAll('\\u00a0', ' ').indexOf(${JSON.stringify(text)}) + ${text.length / 2};
       const first = row.firstChild.getBoundingClientRect();
       return [first.x + (column * first.width) / row.firstChild.textContent.length, first.y + first.height / 2];
     })()`;
     const [x, y] = await vi.waitUntil(
-      () => this.tab.read(find) as Promise<[number, number]>,
-      patience,
+      () => this.tab.evaluate(find) as Promise<[number, number]>,
+      pollOptions,
     );
     await this.tab.clickAt(x, y);
   }
 
-  /** What axe finds serious or critical in the page as it is now. */
-  async listBarriers(): Promise<string[]> {
-    await this.tab.read(`(() => { ${axe.source}; return null })()`);
-    const { violations } = (await this.tab.read(
+  /**
+   * Returns the serious and critical accessibility violations that axe finds on the current page.
+   */
+  async listA11yViolations(): Promise<string[]> {
+    await this.tab.evaluate(`(() => { ${axe.source}; return null })()`);
+    const { violations } = (await this.tab.evaluate(
       "axe.run({ resultTypes: ['violations'] })",
     )) as axe.AxeResults;
     return violations
@@ -84,36 +89,38 @@ export class Visitor {
       .flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html.slice(0, 160)}`));
   }
 
-  /** From the first screen to the verdict on the stub. */
+  /** Waits for the warm-up to open and show the stub's verdict. */
   async openWarmUp(): Promise<void> {
     await this.waitFor('Schedule your first Pod');
     await this.waitFor('6 Pods, overloaded');
   }
 
-  /** Types at the start of the warm-up's last statement, and saves. */
+  /** Types at the start of the warm-up's last statement, then saves. */
   async writeBeforeReturn(code: string): Promise<void> {
     await this.typeBeforeReturn(code);
     await this.tab.press('s', 'Control');
   }
 
-  /** The same, but leaves the saving to the editor. */
+  /**
+   * Types at the start of the warm-up's last statement, and leaves saving to the editor's autosave.
+   */
   async typeBeforeReturn(code: string): Promise<void> {
-    if (await this.tab.read("!document.activeElement.matches('.cm-content')"))
+    if (await this.tab.evaluate("!document.activeElement.matches('.cm-content')"))
       await this.tab.press('F2');
     await expect
-      .poll(() => this.tab.read('document.activeElement.className'))
+      .poll(() => this.tab.evaluate('document.activeElement.className'))
       .toMatch('cm-content');
     await this.tab.press('End', 'Control');
     for (const key of ['ArrowUp', 'ArrowUp', 'Home', ...code]) await this.tab.press(key);
   }
 
-  async pressDownload(): Promise<void> {
+  async clickDownload(): Promise<void> {
     await this.click('#download');
   }
 
-  async leave(): Promise<void> {
-    if (!this.#hasLeft) await this.tab.close();
-    this.#hasLeft = true;
+  async close(): Promise<void> {
+    if (!this.#isClosed) await this.tab.close();
+    this.#isClosed = true;
   }
 }
 

@@ -1,4 +1,4 @@
-// The fixture course with a mistake of ours in it: a lesson cannot be drawn.
+// Runs the fixture course with a deliberate bug that crashes the UI when it renders a lesson.
 import { printExitSummary } from '../../../bin/commands/launch/exit-summary.ts';
 import type { LearnerContext } from '../../../bin/commands/launch/learner-context.ts';
 import { begunProgress, fixturePorts } from '../../../bin/tui/fixture/ports.ts';
@@ -9,5 +9,5 @@ const lesson = (id: string) => ({ ...ports.content.lesson(id), blocks: null }) a
 const broken = { ...ports.content, lesson };
 const log = { path: '/home/ada/my-cluster/.course/log.txt', write: () => {} };
 const summary = await runTerminalUi({ ...ports, content: broken, log });
-// Nobody has a workspace here.
+// There's no workspace here.
 process.exitCode = printExitSummary(summary, { session: null } as unknown as LearnerContext);

@@ -9,23 +9,23 @@ import { course } from '../../../bin/testing/course-process.ts';
 import { isAlive } from '../../../cluster/daemon/is-alive.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { hasTmux, openShell, type Terminal } from '../../support/tmux.ts';
-import { leaveFromHome } from './leave-from-home.ts';
+import { saveHomeSelection } from './leave-from-home.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const program = process.env.COURSE_PROGRAM ?? builtFile('course.js');
-const launch = `'${process.execPath}' '${program}' launch`;
-const made = mkdtempSync(join(tmpdir(), 'course left '));
+const cliPath = process.env.COURSE_PROGRAM ?? builtFile('course.js');
+const launch = `'${process.execPath}' '${cliPath}' launch`;
+const templateDir = mkdtempSync(join(tmpdir(), 'course left '));
 let folder: string;
 let terminal: Terminal;
 
 beforeAll(() => {
-  course(made, ['init']);
-  leaveFromHome(made, 'course/the-whole');
+  course(templateDir, ['init']);
+  saveHomeSelection(templateDir, 'course/the-whole');
 });
-afterAll(() => rmSync(made, { recursive: true }));
+afterAll(() => rmSync(templateDir, { recursive: true }));
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'course ends '));
-  cpSync(join(made, 'my-cluster'), join(folder, 'my-cluster'), { recursive: true });
+  cpSync(join(templateDir, 'my-cluster'), join(folder, 'my-cluster'), { recursive: true });
   terminal = openShell(80, 24, folder);
 });
 afterEach(async () => {
@@ -33,15 +33,18 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Closes the terminal; what runs in it is told, and ends after its last word. */
+/** Closes the terminal and waits for the processes in it to handle the hangup and exit. */
 async function closeTerminal(): Promise<void> {
-  const left = terminal.children();
+  const children = terminal.children();
   terminal.close();
-  for (const pid of left) await expect.poll(() => isAlive(pid)).toBe(false);
+  for (const pid of children) await expect.poll(() => isAlive(pid)).toBe(false);
 }
 
-/** A program of this folder, in one file that finds the packages and the fixture course. */
-async function bundleProgram(file: string): Promise<string> {
+/**
+ * Bundles a script from this directory into one file that can resolve the packages and the fixture
+ * course.
+ */
+async function bundleScript(file: string): Promise<string> {
   const outfile = join(root, 'node_modules', '.cache', 'course', file.replace('.ts', '.mjs'));
   await build({
     entryPoints: [join(import.meta.dirname, file)],
@@ -60,7 +63,9 @@ async function bundleProgram(file: string): Promise<string> {
   return outfile;
 }
 
-/** In a lesson, a little below its beginning, which is on disk. */
+/**
+ * Opens a lesson, scrolls down a little, and waits until the position is saved. Returns the screen.
+ */
 async function openLesson(command = launch): Promise<string> {
   await terminal.waitFor('shell>');
   terminal.send(command, 'Enter');
@@ -70,16 +75,17 @@ async function openLesson(command = launch): Promise<string> {
   terminal.send('Space', 'j');
   await expect.poll(readProgress).toContain('"position"');
   await expect.poll(readProgress).not.toMatch(/"block": 0,\s*"line": 0/);
-  // Only now, because a picture arrives in pieces. The place is kept after all of them are written.
+  // Read the screen only now: a frame arrives in chunks, and the position is saved after all of
+  // them are written.
   return terminal.waitFor(/^(?![\s\S]*Three copies, around the clock)/);
 }
 
 const readProgress = () =>
   readFileSync(join(folder, 'my-cluster', '.course', 'progress.json'), 'utf8');
 
-/** The shell has its own screen and a cursor, and shows what is typed. */
-async function expectUsableShell(word: string, ended = true): Promise<void> {
-  if (ended) await expect.poll(() => terminal.children()).toEqual([]);
+/** Asserts that the shell is back on the main screen with a cursor, and echoes input. */
+async function expectUsableShell(word: string, waitForExit = true): Promise<void> {
+  if (waitForExit) await expect.poll(() => terminal.children()).toEqual([]);
   await expect
     .poll(() => terminal.modes())
     .toEqual({ secondScreen: false, cursor: true, mouse: false });
@@ -87,75 +93,81 @@ async function expectUsableShell(word: string, ended = true): Promise<void> {
   await terminal.waitFor(new RegExp(`echo ${word}\\n[\\s\\S]*${word}\\n`));
 }
 
-/** The first letter of the job's state in `ps`: T while it is stopped, and nothing once it is gone. */
+/**
+ * Returns the first letter of the job's `ps` state: T while it's stopped, and an empty string once
+ * it's gone.
+ */
 function readJobState(): string {
   const args = ['-o', 'stat=', '-p', terminal.children().join()];
   return spawnSync('ps', args, { encoding: 'utf8' }).stdout.trim().slice(0, 1);
 }
 
-/** Sends what `bg` sends, and waits until the job has stopped again. */
+/** Sends SIGCONT as `bg` does, and waits until the job has stopped again. */
 async function continueInBackground(): Promise<void> {
   for (const pid of terminal.children()) process.kill(-pid, 'SIGCONT');
   await expect.poll(readJobState).toBe('T');
 }
 
-async function expectReturnTo(place: string): Promise<void> {
+async function expectReturnTo(savedScreen: string): Promise<void> {
   terminal.send('clear', 'Enter', launch, 'Enter');
-  expect(await terminal.waitFor(bodyOf(place))).toContain(bodyOf(place));
+  expect(await terminal.waitFor(bodyOf(savedScreen))).toContain(bodyOf(savedScreen));
 }
 
-/** The text of a picture without its last lines, where messages and keys stand. */
-function bodyOf(picture: string): string {
-  return picture.split('\n').slice(2, 18).join('\n');
+/** Returns the body of a screen, without the header and the footer's messages and keys. */
+function bodyOf(screen: string): string {
+  return screen.split('\n').slice(2, 18).join('\n');
 }
 
-describe.runIf(hasTmux())('the terminal is left usable, and the next launch resumes', () => {
+describe.runIf(hasTmux())('the terminal stays usable, and the next launch resumes', () => {
   it('after Ctrl+C', async () => {
-    const place = await openLesson();
+    const savedScreen = await openLesson();
     terminal.send('C-c');
     await expectUsableShell('after');
-    await expectReturnTo(place);
+    await expectReturnTo(savedScreen);
   });
 
   it('after kill -9', async () => {
-    const place = await openLesson();
+    const savedScreen = await openLesson();
     for (const pid of terminal.children()) process.kill(pid, 'SIGKILL');
     await terminal.waitFor('The course was killed, but your work is safe.');
     await expectUsableShell('after');
-    await expectReturnTo(place);
+    await expectReturnTo(savedScreen);
   });
 
   it('after SIGTERM', async () => {
-    const place = await openLesson();
+    const savedScreen = await openLesson();
     for (const pid of terminal.children()) process.kill(pid, 'SIGTERM');
     await expectUsableShell('after');
-    await expectReturnTo(place);
+    await expectReturnTo(savedScreen);
   });
 
-  it('while Ctrl+Z lets it sleep, and fg brings the picture back', async () => {
-    const place = await openLesson();
+  it('while suspended by Ctrl+Z, and fg restores the screen', async () => {
+    const savedScreen = await openLesson();
     terminal.send('C-z');
     await terminal.waitFor('Stopped');
     await expectUsableShell('between', false);
     terminal.send('fg', 'Enter');
-    await terminal.waitFor(bodyOf(place));
+    await terminal.waitFor(bodyOf(savedScreen));
     terminal.send('Escape');
     await terminal.waitFor(/0 of \d+ done/);
     expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: true });
   });
 
-  it.each(['Ctrl+Z', 'SIGTSTP', 'SIGTTOU'])('after %s and bg, until fg', async (stop) => {
-    const place = await openLesson();
-    if (stop === 'Ctrl+Z') terminal.send('C-z');
-    else for (const pid of terminal.children()) process.kill(pid, stop);
-    await terminal.waitFor('Stopped');
-    await expectUsableShell('stopped', false);
-    await continueInBackground();
-    await expectUsableShell('between', false);
-    terminal.send('fg', 'Enter');
-    await terminal.waitFor(bodyOf(place));
-    expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: true });
-  });
+  it.each(['Ctrl+Z', 'SIGTSTP', 'SIGTTOU'])(
+    'after %s and bg, and fg restores the screen',
+    async (stop) => {
+      const savedScreen = await openLesson();
+      if (stop === 'Ctrl+Z') terminal.send('C-z');
+      else for (const pid of terminal.children()) process.kill(pid, stop);
+      await terminal.waitFor('Stopped');
+      await expectUsableShell('stopped', false);
+      await continueInBackground();
+      await expectUsableShell('between', false);
+      terminal.send('fg', 'Enter');
+      await terminal.waitFor(bodyOf(savedScreen));
+      expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: true });
+    },
+  );
 
   it('after a stopped job is killed', async () => {
     await openLesson();
@@ -167,7 +179,7 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
     await expectUsableShell('after', false);
   });
 
-  it('after Ctrl+Z in a quiz that a wrapper such as npx has started', async () => {
+  it('after Ctrl+Z in a quiz started by a wrapper such as npx', async () => {
     writeFileSync(
       join(folder, 'run'),
       `${launch.replace(/launch$/, 'quiz etcd/revisions')}\nexit\n`,
@@ -183,8 +195,8 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
     await terminal.waitFor(`"z" isn't one of the choices`);
   });
 
-  it('after a crash inside a screen, which says where the log is', async () => {
-    const crashing = await bundleProgram('crashing.ts');
+  it("after a crash in a screen, which prints the log's path", async () => {
+    const crashing = await bundleScript('crashing.ts');
     await terminal.waitFor('shell>');
     terminal.send(`'${process.execPath}' '${crashing}'; echo "ended with $?"`, 'Enter');
     await terminal.waitFor('c continue');
@@ -195,21 +207,21 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
     await expectUsableShell('after');
   });
 
-  it('after the terminal was closed: the process ends as all others do, and nothing is lost', async () => {
-    const note = join(folder, 'note');
-    // This shell outlives the terminal, and hears how the course ended.
-    writeFileSync(join(folder, 'run'), `trap : HUP\n${launch}\necho $? > '${note}'\n`);
-    const place = await openLesson('sh ./run');
+  it('after the terminal is closed, with the usual SIGHUP exit code and no lost progress', async () => {
+    const exitCodeFile = join(folder, 'note');
+    // This shell outlives the terminal and records the course's exit code.
+    writeFileSync(join(folder, 'run'), `trap : HUP\n${launch}\necho $? > '${exitCodeFile}'\n`);
+    const savedScreen = await openLesson('sh ./run');
     await closeTerminal();
-    await expect.poll(() => readFileSync(note, 'utf8')).toBe('129\n');
+    await expect.poll(() => readFileSync(exitCodeFile, 'utf8')).toBe('129\n');
     terminal = openShell(80, 24, folder);
     await terminal.waitFor('shell>');
-    await expectReturnTo(place);
+    await expectReturnTo(savedScreen);
   });
 });
 
-describe.runIf(hasTmux())('nothing disturbs the picture', () => {
-  it('not DEV=true, which people set for other programs', async () => {
+describe.runIf(hasTmux())('the UI keeps rendering correctly', () => {
+  it('with DEV=true, which users set for other tools', async () => {
     await terminal.waitFor('shell>');
     terminal.send(`DEV=true ${launch}`, 'Enter');
     await terminal.waitFor(/0 of \d+ done/);
@@ -217,26 +229,26 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
     await expectUsableShell('after');
   });
 
-  it('not a storm of resizes', async () => {
-    const place = await openLesson();
+  it('after a burst of resizes', async () => {
+    const savedScreen = await openLesson();
     for (let step = 0; step < 40; step++)
       terminal.resize(62 + ((step * 37) % 90), 17 + ((step * 13) % 40));
     terminal.resize(80, 24);
-    await terminal.waitFor(bodyOf(place));
+    await terminal.waitFor(bodyOf(savedScreen));
     terminal.send('q');
     await expectUsableShell('after');
   });
 
-  it('not a size that changes and is the old one again before the course looks', async () => {
-    const place = await openLesson();
-    // What is left of it: the picture is damaged, and one signal comes.
+  it('after a resize that is undone before the course notices', async () => {
+    const savedScreen = await openLesson();
+    // Simulate the effect: a corrupted screen and a single SIGWINCH.
     terminal.wipe();
     await terminal.waitFor(/^\s*$/);
     for (const pid of terminal.children()) process.kill(pid, 'SIGWINCH');
-    await terminal.waitFor(bodyOf(place));
+    await terminal.waitFor(bodyOf(savedScreen));
   });
 
-  it('not an editor that lives in the terminal', async () => {
+  it('after running a terminal editor', async () => {
     const editor = join(folder, 'editor');
     writeFileSync(editor, '#!/bin/sh\nprintf "EDITING %s\\n" "$*"\nread -r line\n');
     chmodSync(editor, 0o755);
@@ -257,7 +269,7 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
 });
 
 describe.runIf(hasTmux())('the mouse', () => {
-  it('opens a row and scrolls, and a paste is no key', async () => {
+  it("opens a row and scrolls, and pasted text isn't treated as keys", async () => {
     await terminal.waitFor('shell>');
     terminal.send(launch, 'Enter');
     const home = await terminal.waitFor(/0 of \d+ done[\s\S]*q quit/);
@@ -270,7 +282,7 @@ describe.runIf(hasTmux())('the mouse', () => {
     await terminal.waitFor('Paste ignored');
   });
 
-  it('stays with the terminal if COURSE_MOUSE is 0', async () => {
+  it("isn't captured if COURSE_MOUSE is 0", async () => {
     await openLesson(`COURSE_MOUSE=0 ${launch}`);
     expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: false });
   });

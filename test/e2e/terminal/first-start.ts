@@ -1,6 +1,9 @@
 import type { Terminal } from '../../support/tmux.ts';
 
-/** Makes the workspace, sees the warm-up open, and goes home from it. The warm-up stays selected there. */
+/**
+ * Creates the workspace, waits for the warm-up to open, and goes to the home screen, where the
+ * warm-up stays selected.
+ */
 export async function goHomeAtFirstStart(terminal: Terminal): Promise<void> {
   await terminal.waitFor('Enter create');
   terminal.send('Enter');

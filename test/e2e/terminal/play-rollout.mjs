@@ -1,4 +1,5 @@
-// Plays a rollout on the screen of the running cluster, without a cluster: node test/e2e/terminal/play-rollout.mjs, then K.
+// Shows a fake rollout on the live cluster screen, without a real cluster. Run
+// `node test/e2e/terminal/play-rollout.mjs`, then press K.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';

@@ -1,17 +1,18 @@
-// The fixture course with a made-up cluster that lives: K shows it. `node test/e2e/terminal/play-rollout.mjs` runs it.
+// Runs the fixture course with a fake cluster that changes over time. Press K to see it. Start it
+// with `node test/e2e/terminal/play-rollout.mjs`.
 import { fixtureCluster } from '../../../bin/tui/fixture/cluster.ts';
 import { begunProgress, fixturePorts } from '../../../bin/tui/fixture/ports.ts';
 import { runTerminalUi } from '../../../bin/tui/launch.tsx';
 
 const cluster = fixtureCluster();
 const clock = {
-  after: (ms: number, act: () => void) => {
-    const timer = setTimeout(act, ms);
+  after: (ms: number, callback: () => void) => {
+    const timer = setTimeout(callback, ms);
     return () => clearTimeout(timer);
   },
 };
-const living = setInterval(() => {
-  if (!cluster.pass()) clearInterval(living);
+const ticker = setInterval(() => {
+  if (!cluster.pass()) clearInterval(ticker);
 }, 700);
 await runTerminalUi({ ...fixturePorts({ progress: begunProgress, cluster }), clock });
-clearInterval(living);
+clearInterval(ticker);

@@ -7,7 +7,7 @@ import { hasTmux, openTerminal, type Terminal } from '../../support/tmux.ts';
 import { goHomeAtFirstStart } from './first-start.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const program = process.env.COURSE_PROGRAM ?? builtFile('course.js');
+const cliPath = process.env.COURSE_PROGRAM ?? builtFile('course.js');
 const reference = join(root, 'grader', 'answer-keys', 'etcd', 'mvcc-store', 'reference.ts');
 let folder: string;
 let terminal: Terminal | undefined;
@@ -21,8 +21,8 @@ afterEach(() => {
 });
 
 describe.runIf(hasTmux())('a simulation in a real terminal', () => {
-  it('a learner who has passed watches their own store, rewinds it, interferes, and lets it run', async () => {
-    const screen = openTerminal(80, 24, folder, `'${process.execPath}' '${program}' launch`);
+  it('a learner who has passed can step through their own store, rewind, intervene and let it run', async () => {
+    const screen = openTerminal(80, 24, folder, `'${process.execPath}' '${cliPath}' launch`);
     terminal = screen;
     await goHomeAtFirstStart(screen);
     copyFileSync(reference, join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));

@@ -6,13 +6,13 @@ import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { hasTmux, openTerminal, type Terminal } from '../../support/tmux.ts';
 import { goHomeAtFirstStart } from './first-start.ts';
 
-const program = process.env.COURSE_PROGRAM ?? builtFile('course.js');
+const cliPath = process.env.COURSE_PROGRAM ?? builtFile('course.js');
 let folder: string;
 let terminal: Terminal;
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'course spoken '));
-  const launch = `ACCESSIBLE=1 '${process.execPath}' '${program}' launch`;
+  const launch = `ACCESSIBLE=1 '${process.execPath}' '${cliPath}' launch`;
   terminal = openTerminal(80, 150, folder, launch);
 });
 afterEach(() => {
@@ -21,20 +21,20 @@ afterEach(() => {
 });
 
 describe.runIf(hasTmux())('with a screen reader', () => {
-  it('a key is answered with what is new, below what was said before, on the first screen', async () => {
+  it('each key appends only the new text, without using the alternate screen', async () => {
     await goHomeAtFirstStart(terminal);
     terminal.send('j');
     await terminal.waitFor('Selected: lesson, to do: Cluster architecture');
     terminal.send('j');
     await terminal.waitFor('Selected: lesson, to do: Resource requests and limits');
     terminal.send('j');
-    const heard = await terminal.waitFor(
+    const output = await terminal.waitFor(
       'Selected: exercise, to do: Resource requests and node fit',
     );
-    expect(heard.match(/0 of \d+ done {2}/g)).toHaveLength(1);
-    expect(heard.match(/etcd: \d+ of \d+ exercises passed\./g)).toHaveLength(1);
+    expect(output.match(/0 of \d+ done {2}/g)).toHaveLength(1);
+    expect(output.match(/etcd: \d+ of \d+ exercises passed\./g)).toHaveLength(1);
     expect(terminal.modes()).toMatchObject({ secondScreen: false, mouse: false });
-    expect(heard).not.toMatch(/[│╭╰┃▸]/);
+    expect(output).not.toMatch(/[│╭╰┃▸]/);
     terminal.send('q');
     await terminal.waitFor('ended with 0');
   });

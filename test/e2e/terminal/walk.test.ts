@@ -6,10 +6,10 @@ import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { hasTmux, openTerminal, type Terminal } from '../../support/tmux.ts';
 
 const root = join(import.meta.dirname, '../../..');
-// COURSE_PROGRAM names another build of the command, such as an installed package's.
-const program = process.env.COURSE_PROGRAM ?? builtFile('course.js');
-const launch = `'${process.execPath}' '${program}' launch`;
-const key = join(root, 'grader', 'answer-keys', 'etcd', 'mvcc-store');
+// COURSE_PROGRAM selects another build of the CLI, such as an installed package.
+const cliPath = process.env.COURSE_PROGRAM ?? builtFile('course.js');
+const launch = `'${process.execPath}' '${cliPath}' launch`;
+const answerKey = join(root, 'grader', 'answer-keys', 'etcd', 'mvcc-store');
 const warmUp = join(root, 'grader', 'answer-keys', 'start', 'warm-up');
 let folder: string;
 let terminal: Terminal | undefined;
@@ -32,7 +32,7 @@ describe.runIf(hasTmux()).each([
     return terminal;
   };
 
-  it('a learner creates the workspace, reads, answers, fails, passes, leaves and comes back to the same place', async () => {
+  it('a learner creates the workspace, reads, answers, fails, passes, quits and resumes', async () => {
     let screen = open();
     await screen.waitFor('Enter create');
     screen.send('Enter');
@@ -53,10 +53,10 @@ describe.runIf(hasTmux()).each([
     await screen.waitFor(/55 minutes/);
 
     const file = join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts');
-    const reference = readFileSync(join(key, 'reference.ts'), 'utf8');
+    const reference = readFileSync(join(answerKey, 'reference.ts'), 'utf8');
     writeFileSync(file, reference.replace('#revision = 1;', '#revision = 0;'));
     await screen.waitFor('starts at revision 1');
-    copyFileSync(join(key, 'reference.ts'), file);
+    copyFileSync(join(answerKey, 'reference.ts'), file);
     await screen.waitFor(/✓ Passed/);
     screen.send('q');
     await screen.waitFor('ended with 0');
@@ -64,7 +64,7 @@ describe.runIf(hasTmux()).each([
     screen.close();
 
     screen = open();
-    // What is done is done: the next item opens.
+    // The exercise has passed, so the next item opens.
     await screen.waitFor('Watch: every change, exactly once');
     screen.send('Escape');
     await screen.waitFor(/● exercise +The MVCC store .*100 of 100/);
@@ -72,7 +72,7 @@ describe.runIf(hasTmux()).each([
     await screen.waitFor('ended with 0');
   });
 
-  it('a resize at any moment is drawn anew, and a tiny terminal says what it needs', async () => {
+  it('redraws after a resize, and asks for more space in a tiny terminal', async () => {
     const screen = open();
     await screen.waitFor('Enter create');
     screen.resize(40, 10);

@@ -9,23 +9,25 @@ import { courseRoot } from '../../../grader/index.ts';
 import { hasTmux, openTerminal, type Terminal } from '../../support/tmux.ts';
 import { goHomeAtFirstStart } from './first-start.ts';
 
-const program = process.env.COURSE_PROGRAM ?? builtFile('course.js');
+const cliPath = process.env.COURSE_PROGRAM ?? builtFile('course.js');
 const catalog = readCatalog(courseRoot);
 let folder: string;
 let terminal: Terminal;
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'course whole '));
-  terminal = openTerminal(80, 24, folder, `'${process.execPath}' '${program}' launch`);
+  terminal = openTerminal(80, 24, folder, `'${process.execPath}' '${cliPath}' launch`);
 });
 afterEach(() => {
   terminal.close();
-  spawnSync(process.execPath, [program, 'cluster', 'down', '--delete'], { cwd: folder });
+  spawnSync(process.execPath, [cliPath, 'cluster', 'down', '--delete'], { cwd: folder });
   rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
 });
 
-/** From home to an exercise, over its lesson where both have one id, and to its first pass. */
-async function passes({ id, file, answerKey }: Exercise): Promise<void> {
+/**
+ * Opens an exercise from the home screen (through its lesson, if they share an id) and passes it.
+ */
+async function passExercise({ id, file, answerKey }: Exercise): Promise<void> {
   terminal.send('/', id, 'Enter', 'Enter');
   const screen = await terminal.waitFor(/x exercise|Brief.*Verdict/);
   if (!screen.includes('Verdict')) terminal.send('x');
@@ -34,12 +36,12 @@ async function passes({ id, file, answerKey }: Exercise): Promise<void> {
   await terminal.waitFor(/✓ 100 of 100/);
 }
 
-describe.runIf(hasTmux())('the whole course in one sitting', () => {
-  it('every exercise passes, every part is shown once it is complete, and the last screen comes last', async () => {
+describe.runIf(hasTmux())('the whole course in one session', () => {
+  it('passes every exercise, shows a summary for each completed section, and ends on the final screen', async () => {
     await goHomeAtFirstStart(terminal);
     for (const [index, exercise] of catalog.entries()) {
       await terminal.waitFor(/my-cluster .* \d+ of \d+ (done|built)/);
-      await passes(exercise);
+      await passExercise(exercise);
       if (index === catalog.length - 1) await terminal.waitFor('Press ] for a summary.');
       if (terminal.screen().includes('is complete. Press ] for a summary.')) {
         const isEnd = /(The core path|Your cluster) is complete/.test(terminal.screen());

@@ -1,24 +1,25 @@
 import { spawnSync } from 'node:child_process';
 
+/** A browser tab, with the same interface for Chromium and Firefox. */
 export interface Tab {
-  /** Resolves when the old page is gone. */
+  /** Resolves once the previous page has unloaded. */
   goTo(address: string): Promise<void>;
-  /** What an expression gives in the page, if JSON can say it. */
-  read(expression: string): Promise<unknown>;
-  /** A letter or a name such as `Enter`, alone or with Ctrl. */
+  /** Evaluates an expression in the page. The result must be JSON-serializable. */
+  evaluate(expression: string): Promise<unknown>;
+  /** Presses a character or a named key such as `Enter`, optionally with Ctrl. */
   press(key: string, modifier?: 'Control'): Promise<void>;
-  /** Moves the mouse to a point of the window. */
-  point(x: number, y: number): Promise<void>;
+  /** Moves the mouse to a position in the viewport. */
+  moveMouse(x: number, y: number): Promise<void>;
   clickAt(x: number, y: number): Promise<void>;
   resize(width: number, height: number): Promise<void>;
-  /** Sets media features, such as `prefers-color-scheme`. Only Chromium can. */
-  prefer?(features: Readonly<Record<string, string>>): Promise<void>;
-  /** Only Chromium can. */
-  forbidScripts?(): Promise<void>;
-  /** Sets `navigator.languages`, such as `de,en`. Only Chromium can. */
-  speak?(languages: string): Promise<void>;
-  /** A picture of the page, as PNG. */
-  photograph(): Promise<Buffer>;
+  /** Emulates media features such as `prefers-color-scheme`. Chromium only. */
+  emulateMedia?(features: Readonly<Record<string, string>>): Promise<void>;
+  /** Chromium only. */
+  disableJavaScript?(): Promise<void>;
+  /** Sets `navigator.languages`, such as `de,en`. Chromium only. */
+  setLanguages?(languages: string): Promise<void>;
+  /** Returns a PNG screenshot of the page. */
+  screenshot(): Promise<Buffer>;
   close(): Promise<void>;
 }
 
@@ -27,25 +28,25 @@ export interface Browser {
   close(): Promise<void>;
 }
 
-export interface BrowserSetup {
-  /** The browser keeps its profile here, and puts downloads here. */
+export interface LaunchOptions {
+  /** The directory for the browser's profile and downloads. */
   readonly folder: string;
-  /** A port on loopback. It gets all that the browser would send to another host. */
+  /** The loopback port of the proxy that receives all requests to other hosts. */
   readonly proxyPort: number;
 }
 
-export interface BrowserKind {
+export interface BrowserType {
   readonly name: string;
-  readonly programs: readonly string[];
-  start(program: string, setup: BrowserSetup): Promise<Browser>;
+  readonly binaries: readonly string[];
+  start(binary: string, options: LaunchOptions): Promise<Browser>;
 }
 
-/** As a laptop's. */
+/** A typical laptop screen. */
 export const viewport = { width: 1366, height: 768 };
 
-/** Undefined where it is not installed, which is said loudly. */
-export function findProgram({ name, programs }: BrowserKind): string | undefined {
-  const found = programs.find((program) => spawnSync(program, ['--version']).status === 0);
+/** Returns the name of the browser's binary. Warns and returns undefined if it isn't installed. */
+export function findBrowserBinary({ name, binaries }: BrowserType): string | undefined {
+  const found = binaries.find((binary) => spawnSync(binary, ['--version']).status === 0);
   if (!found) console.warn(`SKIPPED: the site in ${name}, because it is not installed`);
   return found;
 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { type BrowserKind, type Tab, viewport } from './browser.ts';
-import { Remote } from './remote.ts';
+import { type BrowserType, type Tab, viewport } from './browser.ts';
+import { BrowserConnection } from './remote.ts';
 
 const keyCodes: Readonly<Record<string, number>> = {
   Tab: 9,
@@ -14,82 +14,86 @@ const keyCodes: Readonly<Record<string, number>> = {
   F4: 115,
 };
 
-export const chromium: BrowserKind = {
+export const chromium: BrowserType = {
   name: 'Chromium',
-  programs: ['chromium', 'chromium-browser', 'google-chrome'],
-  async start(program, { folder, proxyPort }) {
+  binaries: ['chromium', 'chromium-browser', 'google-chrome'],
+  async start(binary, { folder, proxyPort }) {
     const flags = [
       ...['--headless=new', '--no-sandbox', '--disable-gpu', '--no-first-run'],
       `--user-data-dir=${join(folder, 'profile')}`,
       `--proxy-server=127.0.0.1:${proxyPort}`,
       '--remote-debugging-port=0',
     ];
-    const remote = await Remote.start(program, [...flags, 'about:blank'], folder);
-    await remote.ask('Browser.setDownloadBehavior', { behavior: 'allow', downloadPath: folder });
-    // A page that is still saving asks before it is left. Firefox's driver agrees by itself.
+    const remote = await BrowserConnection.start(binary, [...flags, 'about:blank'], folder);
+    await remote.send('Browser.setDownloadBehavior', { behavior: 'allow', downloadPath: folder });
+    // A page that's still saving shows a dialog before it unloads. Firefox's driver accepts it
+    // automatically.
     remote.on('Page.javascriptDialogOpening', (session) =>
-      remote.ask('Page.handleJavaScriptDialog', { accept: true }, session).catch(() => {}),
+      remote.send('Page.handleJavaScriptDialog', { accept: true }, session).catch(() => {}),
     );
     return { openTab: () => openTab(remote), close: () => remote.quit('Browser.close') };
   },
 };
 
-interface Evaluated {
+interface EvaluateResponse {
   readonly result: { readonly value?: unknown };
   readonly exceptionDetails?: object;
 }
 
-async function openTab(remote: Remote): Promise<Tab> {
-  const target = await remote.ask<object>('Target.createTarget', { url: 'about:blank' });
+async function openTab(remote: BrowserConnection): Promise<Tab> {
+  const target = await remote.send<object>('Target.createTarget', { url: 'about:blank' });
   const attach = { ...target, flatten: true };
-  const { sessionId } = await remote.ask<{ sessionId: string }>('Target.attachToTarget', attach);
-  const ask = <T>(method: string, params?: object) => remote.ask<T>(method, params, sessionId);
-  await ask('Page.enable');
+  const { sessionId } = await remote.send<{ sessionId: string }>('Target.attachToTarget', attach);
+  const send = <T>(method: string, params?: object) => remote.send<T>(method, params, sessionId);
+  await send('Page.enable');
   const resize: Tab['resize'] = (width, height) =>
-    ask('Emulation.setDeviceMetricsOverride', {
+    send('Emulation.setDeviceMetricsOverride', {
       width,
       height,
       deviceScaleFactor: 1,
       mobile: false,
     });
-  const point: Tab['point'] = (x, y) =>
-    ask('Input.dispatchMouseEvent', { type: 'mouseMoved', x, y });
+  const moveMouse: Tab['moveMouse'] = (x, y) =>
+    send('Input.dispatchMouseEvent', { type: 'mouseMoved', x, y });
   await resize(viewport.width, viewport.height);
   return {
     resize,
-    point,
+    moveMouse,
     async clickAt(x, y) {
-      await point(x, y);
+      await moveMouse(x, y);
       for (const type of ['mousePressed', 'mouseReleased'])
-        await ask('Input.dispatchMouseEvent', { type, x, y, button: 'left', clickCount: 1 });
+        await send('Input.dispatchMouseEvent', { type, x, y, button: 'left', clickCount: 1 });
     },
-    prefer: (features) =>
-      ask('Emulation.setEmulatedMedia', {
+    emulateMedia: (features) =>
+      send('Emulation.setEmulatedMedia', {
         features: Object.entries(features).map(([name, value]) => ({ name, value })),
       }),
-    forbidScripts: () => ask('Emulation.setScriptExecutionDisabled', { value: true }),
-    speak: (acceptLanguage) =>
-      ask('Emulation.setUserAgentOverride', { userAgent: '', acceptLanguage }),
-    goTo: (url) => ask('Page.navigate', { url }),
-    async read(expression) {
+    disableJavaScript: () => send('Emulation.setScriptExecutionDisabled', { value: true }),
+    setLanguages: (acceptLanguage) =>
+      send('Emulation.setUserAgentOverride', { userAgent: '', acceptLanguage }),
+    goTo: (url) => send('Page.navigate', { url }),
+    async evaluate(expression) {
       const options = { expression, returnByValue: true, awaitPromise: true };
-      const { result, exceptionDetails } = await ask<Evaluated>('Runtime.evaluate', options);
+      const { result, exceptionDetails } = await send<EvaluateResponse>(
+        'Runtime.evaluate',
+        options,
+      );
       if (exceptionDetails) throw new Error(`${expression}: ${JSON.stringify(exceptionDetails)}`);
       return result.value;
     },
     async press(key, modifier) {
       for (const type of ['keyDown', 'keyUp'])
-        await ask('Input.dispatchKeyEvent', { type, ...describeKey(key, modifier) });
+        await send('Input.dispatchKeyEvent', { type, ...describeKey(key, modifier) });
     },
-    photograph: async () =>
-      Buffer.from((await ask<{ data: string }>('Page.captureScreenshot')).data, 'base64'),
-    close: () => remote.ask('Target.closeTarget', target),
+    screenshot: async () =>
+      Buffer.from((await send<{ data: string }>('Page.captureScreenshot')).data, 'base64'),
+    close: () => remote.send('Target.closeTarget', target),
   };
 }
 
 function describeKey(key: string, modifier: string | undefined): object {
   const letterCode = /^\w$/.test(key) ? key.toUpperCase().charCodeAt(0) : undefined;
-  const about = { key, windowsVirtualKeyCode: keyCodes[key] ?? letterCode };
-  if (modifier) return { ...about, modifiers: 2 };
-  return { ...about, text: key.length === 1 ? key : key === 'Enter' ? '\r' : undefined };
+  const event = { key, windowsVirtualKeyCode: keyCodes[key] ?? letterCode };
+  if (modifier) return { ...event, modifiers: 2 };
+  return { ...event, text: key.length === 1 ? key : key === 'Enter' ? '\r' : undefined };
 }

@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type BrowserKind, type BrowserSetup, type Tab, viewport } from './browser.ts';
-import { Remote } from './remote.ts';
+import { type BrowserType, type LaunchOptions, type Tab, viewport } from './browser.ts';
+import { BrowserConnection } from './remote.ts';
 
-/** How WebDriver writes the keys that are no letters. */
+/** WebDriver's code points for special keys. */
 const keyValues: Readonly<Record<string, string>> = {
   Tab: '\uE004',
   Enter: '\uE006',
@@ -17,18 +17,18 @@ const keyValues: Readonly<Record<string, string>> = {
   F4: '\uE034',
 };
 
-export const firefox: BrowserKind = {
+export const firefox: BrowserType = {
   name: 'Firefox',
-  programs: ['firefox-esr', 'firefox'],
-  async start(program, setup) {
-    const flags = ['--headless', '--remote-debugging-port=0', '--profile', makeProfile(setup)];
-    const remote = await Remote.start(program, flags, setup.folder, '/session');
-    await remote.ask('session.new', { capabilities: {} });
+  binaries: ['firefox-esr', 'firefox'],
+  async start(binary, options) {
+    const flags = ['--headless', '--remote-debugging-port=0', '--profile', createProfile(options)];
+    const remote = await BrowserConnection.start(binary, flags, options.folder, '/session');
+    await remote.send('session.new', { capabilities: {} });
     return { openTab: () => openTab(remote), close: () => remote.quit('browser.close') };
   },
 };
 
-function makeProfile({ folder, proxyPort }: BrowserSetup): string {
+function createProfile({ folder, proxyPort }: LaunchOptions): string {
   const preferences = {
     'browser.download.folderList': 2,
     'browser.download.dir': folder,
@@ -50,29 +50,29 @@ function makeProfile({ folder, proxyPort }: BrowserSetup): string {
   return profile;
 }
 
-interface Evaluated {
+interface EvaluateResponse {
   readonly result?: { readonly value?: string };
   readonly exceptionDetails?: { readonly text: string };
 }
 
-async function openTab(remote: Remote): Promise<Tab> {
-  const { context } = await remote.ask<{ context: string }>('browsingContext.create', {
+async function openTab(remote: BrowserConnection): Promise<Tab> {
+  const { context } = await remote.send<{ context: string }>('browsingContext.create', {
     type: 'tab',
   });
-  const ask = <T>(method: string, params = {}) => remote.ask<T>(method, { context, ...params });
-  await ask('browsingContext.setViewport', { viewport });
-  const moveMouse = (x: number, y: number, ...then: string[]): Promise<void> => {
+  const send = <T>(method: string, params = {}) => remote.send<T>(method, { context, ...params });
+  await send('browsingContext.setViewport', { viewport });
+  const moveMouse = (x: number, y: number, ...buttonActions: string[]): Promise<void> => {
     const move = { type: 'pointerMove', x: Math.round(x), y: Math.round(y) };
-    const actions = [move, ...then.map((type) => ({ type, button: 0 }))];
-    return ask('input.performActions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
+    const actions = [move, ...buttonActions.map((type) => ({ type, button: 0 }))];
+    return send('input.performActions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
   };
   return {
-    resize: (width, height) => ask('browsingContext.setViewport', { viewport: { width, height } }),
-    point: (x, y) => moveMouse(x, y),
+    resize: (width, height) => send('browsingContext.setViewport', { viewport: { width, height } }),
+    moveMouse: (x, y) => moveMouse(x, y),
     clickAt: (x, y) => moveMouse(x, y, 'pointerDown', 'pointerUp'),
-    goTo: (url) => ask('browsingContext.navigate', { url, wait: 'interactive' }),
-    async read(expression) {
-      const { result, exceptionDetails } = await remote.ask<Evaluated>('script.evaluate', {
+    goTo: (url) => send('browsingContext.navigate', { url, wait: 'interactive' }),
+    async evaluate(expression) {
+      const { result, exceptionDetails } = await remote.send<EvaluateResponse>('script.evaluate', {
         expression: `Promise.resolve(${expression}).then(JSON.stringify)`,
         target: { context },
         awaitPromise: true,
@@ -81,17 +81,19 @@ async function openTab(remote: Remote): Promise<Tab> {
       return result?.value && JSON.parse(result.value);
     },
     press: (key, modifier) =>
-      ask('input.performActions', { actions: [holdKeys(modifier ? [modifier, key] : [key])] }),
-    photograph: async () =>
+      send('input.performActions', {
+        actions: [createKeyChord(modifier ? [modifier, key] : [key])],
+      }),
+    screenshot: async () =>
       Buffer.from(
-        (await ask<{ data: string }>('browsingContext.captureScreenshot')).data,
+        (await send<{ data: string }>('browsingContext.captureScreenshot')).data,
         'base64',
       ),
-    close: () => ask('browsingContext.close'),
+    close: () => send('browsingContext.close'),
   };
 }
 
-function holdKeys(keys: readonly string[]): object {
+function createKeyChord(keys: readonly string[]): object {
   const values = keys.map((key) => keyValues[key] ?? key);
   const down = values.map((value) => ({ type: 'keyDown', value }));
   const up = values.toReversed().map((value) => ({ type: 'keyUp', value }));

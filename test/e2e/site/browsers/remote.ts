@@ -3,55 +3,68 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { WebSocket } from 'ws';
 
-/** A browser's process and its socket. Chromium's protocol and WebDriver BiDi have the same frames. */
-export class Remote {
-  readonly #waiting = new Map<number, (answer: { result?: unknown; error?: unknown }) => void>();
-  #asked = 0;
+/**
+ * A browser process and its remote control WebSocket. The DevTools protocol and WebDriver BiDi use
+ * the same message format.
+ */
+export class BrowserConnection {
+  readonly #pending = new Map<number, (response: { result?: unknown; error?: unknown }) => void>();
+  #lastId = 0;
 
   private constructor(
     private readonly child: ChildProcess,
     private readonly socket: WebSocket,
   ) {
     socket.on('message', (data) => {
-      const answer = JSON.parse(data.toString());
-      this.#waiting.get(answer.id)?.(answer);
+      const response = JSON.parse(data.toString());
+      this.#pending.get(response.id)?.(response);
     });
   }
 
-  /** `path` is added to the address that the browser prints. */
-  static async start(program: string, flags: string[], home: string, path = ''): Promise<Remote> {
+  /**
+   * Launches the browser and connects to it. `path` is appended to the URL that the browser prints.
+   */
+  static async start(
+    binary: string,
+    flags: string[],
+    home: string,
+    path = '',
+  ): Promise<BrowserConnection> {
     const env = { ...process.env, HOME: home };
-    const child = spawn(program, flags, { env, stdio: ['ignore', 'ignore', 'pipe'] });
+    const child = spawn(binary, flags, { env, stdio: ['ignore', 'ignore', 'pipe'] });
     const socket = new WebSocket((await readAddress(child)) + path);
     child.stderr.resume();
     await once(socket, 'open');
-    return new Remote(child, socket);
+    return new BrowserConnection(child, socket);
   }
 
-  ask<T>(method: string, params: object = {}, sessionId?: string): Promise<T> {
-    const id = ++this.#asked;
+  send<T>(method: string, params: object = {}, sessionId?: string): Promise<T> {
+    const id = ++this.#lastId;
     this.socket.send(JSON.stringify({ id, method, params, sessionId }));
     return new Promise((resolve, reject) =>
-      this.#waiting.set(id, (answer) =>
-        answer.error
-          ? reject(new Error(`${method}: ${JSON.stringify(answer)}`))
-          : resolve(answer.result as T),
+      this.#pending.set(id, (response) =>
+        response.error
+          ? reject(new Error(`${method}: ${JSON.stringify(response)}`))
+          : resolve(response.result as T),
       ),
     );
   }
 
-  on(event: string, act: (sessionId?: string) => void): void {
+  on(event: string, listener: (sessionId?: string) => void): void {
     this.socket.on('message', (data) => {
       const { method, sessionId } = JSON.parse(data.toString());
-      if (method === event) act(sessionId);
+      if (method === event) listener(sessionId);
     });
   }
 
-  /** Sends the protocol's command that ends the browser. Its helpers write to the profile until they let go of its output. */
+  /**
+   * Sends the protocol's quit command and waits for stdio to close, because child processes write
+   * to the profile until then.
+   */
   async quit(method: string): Promise<void> {
-    const gone = once(this.child, 'close');
+    const closed = once(this.child, 'close');
     this.socket.send(JSON.stringify({ id: 0, method, params: {} }));
-    await gone;
+    await closed;
   }
 }
 
