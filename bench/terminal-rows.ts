@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { build } from 'esbuild';
 import type { Exercise } from '../exercises/catalog.ts';
 import { quoteWord } from '../platform/shell-quote.ts';
-import { saveHomeSelection } from '../test/e2e/terminal/leave-from-home.ts';
+import { saveHomeSelection } from '../test/e2e/terminal/save-home-selection.ts';
 import { median, runSync, timeInterleaved } from './measure.ts';
 import { PseudoTerminal } from './pseudo-terminal.ts';
 import type { Row } from './row.ts';

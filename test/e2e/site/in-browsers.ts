@@ -6,7 +6,7 @@ import { nightly } from '../../support/nightly.ts';
 import { type Browser, findBrowserBinary } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
 import { firefox } from './browsers/firefox.ts';
-import { SiteServer } from './site-host.ts';
+import { SiteServer } from './site-server.ts';
 import { Visitor } from './visitor.ts';
 
 /** The built site served on loopback, and a browser with an empty profile. */

@@ -28,7 +28,7 @@ import { nightly } from '../../support/nightly.ts';
 import { type Browser, findBrowserBinary, type Tab } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
 import { firefox } from './browsers/firefox.ts';
-import { SiteServer } from './site-host.ts';
+import { SiteServer } from './site-server.ts';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type BrowserType, type Tab, viewport } from './browser.ts';
-import { BrowserConnection } from './remote.ts';
+import { BrowserConnection } from './browser-connection.ts';
 
 const keyCodes: Readonly<Record<string, number>> = {
   Tab: 9,

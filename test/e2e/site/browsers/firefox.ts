@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type BrowserType, type LaunchOptions, type Tab, viewport } from './browser.ts';
-import { BrowserConnection } from './remote.ts';
+import { BrowserConnection } from './browser-connection.ts';
 
 /** WebDriver's code points for special keys. */
 const keyValues: Readonly<Record<string, string>> = {

@@ -9,7 +9,7 @@ import { course } from '../../../bin/testing/course-process.ts';
 import { isAlive } from '../../../cluster/daemon/is-alive.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { hasTmux, openShell, type Terminal } from '../../support/tmux.ts';
-import { saveHomeSelection } from './leave-from-home.ts';
+import { saveHomeSelection } from './save-home-selection.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const cliPath = process.env.COURSE_PROGRAM ?? builtFile('course.js');
