@@ -2,39 +2,39 @@ import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 
-/** One of the two API groups that have events. */
+/** One of the two API groups that serve Events. */
 interface EventGroup {
-  /** How the official names of its tests begin. */
-  readonly called: string;
-  /** How the one that follows an event's life ends. */
-  readonly life: string;
-  /** `/api/v1` */
-  readonly root: string;
-  /** What the group calls the text for people. */
-  readonly text: string;
-  readonly make: (namespace: string) => object;
+  /** The start of upstream's test names for this group. */
+  readonly namePrefix: string;
+  /** The end of the name of upstream's lifecycle test. */
+  readonly lifecycleTestName: string;
+  /** For example, `/api/v1`. */
+  readonly basePath: string;
+  /** The field that holds the human-readable message. */
+  readonly messageField: string;
+  readonly makeEvent: (namespace: string) => object;
 }
 
-const [first, later] = ['2017-09-19T13:49:11.000000Z', '2017-09-19T13:49:16.000000Z'];
-const common = { reason: 'Test', type: 'Normal' };
+const [earlierTime, laterTime] = ['2017-09-19T13:49:11.000000Z', '2017-09-19T13:49:16.000000Z'];
+const commonFields = { reason: 'Test', type: 'Normal' };
 
 const groups: readonly EventGroup[] = [
   {
-    called: 'Events',
-    life: 'manage the lifecycle of an event',
-    root: '/api/v1',
-    text: 'message',
-    make: (namespace) => ({ ...common, count: 1, involvedObject: { namespace } }),
+    namePrefix: 'Events',
+    lifecycleTestName: 'manage the lifecycle of an event',
+    basePath: '/api/v1',
+    messageField: 'message',
+    makeEvent: (namespace) => ({ ...commonFields, count: 1, involvedObject: { namespace } }),
   },
   {
-    called: 'Events API',
-    life: 'ensure that an event can be fetched, patched, deleted, and listed',
-    root: '/apis/events.k8s.io/v1',
-    text: 'note',
-    make: (namespace) => ({
-      ...common,
+    namePrefix: 'Events API',
+    lifecycleTestName: 'ensure that an event can be fetched, patched, deleted, and listed',
+    basePath: '/apis/events.k8s.io/v1',
+    messageField: 'note',
+    makeEvent: (namespace) => ({
+      ...commonFields,
       action: 'Do',
-      eventTime: later,
+      eventTime: laterTime,
       regarding: { namespace },
       reportingController: 'test-controller',
       reportingInstance: 'test-node',
@@ -42,54 +42,68 @@ const groups: readonly EventGroup[] = [
   },
 ];
 
-async function follow(cluster: ConformanceClient, { root, text, make }: EventGroup): Promise<void> {
+async function verifyEventLifecycle(
+  cluster: ConformanceClient,
+  { basePath, messageField, makeEvent }: EventGroup,
+): Promise<void> {
   const { namespace } = cluster;
-  const url = `${root}/namespaces/${namespace}/events`;
+  const url = `${basePath}/namespaces/${namespace}/events`;
   const metadata = { name: 'event-test', labels: { 'testevent-constant': namespace } };
-  await cluster.request('POST', url, { metadata, ...make(namespace), [text]: 'This is a test' });
-  const isListed = async (place: string) => {
-    const { items } = await cluster.get(`${place}?labelSelector=testevent-constant%3D${namespace}`);
+  await cluster.request('POST', url, {
+    metadata,
+    ...makeEvent(namespace),
+    [messageField]: 'This is a test',
+  });
+  const isListed = async (listUrl: string) => {
+    const { items } = await cluster.get(
+      `${listUrl}?labelSelector=testevent-constant%3D${namespace}`,
+    );
     return items.length === 1;
   };
-  for (const place of [`${root}/events`, url]) cluster.expect(await isListed(place), true);
+  for (const listUrl of [`${basePath}/events`, url]) cluster.expect(await isListed(listUrl), true);
 
-  const one = `${url}/event-test`;
-  const before = await cluster.get(one);
-  // In the newer group, nothing but the series can change.
-  const said = text === 'message' && { message: 'patched' };
-  const patch = { ...said, series: { count: 2, lastObservedTime: first } };
+  const eventUrl = `${url}/event-test`;
+  const before = await cluster.get(eventUrl);
+  // In events.k8s.io, only `series` is mutable.
+  const messagePatch = messageField === 'message' && { message: 'patched' };
+  const patch = { ...messagePatch, series: { count: 2, lastObservedTime: earlierTime } };
   const contentType = 'application/strategic-merge-patch+json';
-  await cluster.request('PATCH', one, patch, { contentType });
-  const patched = await cluster.get(one);
-  cluster.expect(withoutTrace(patched), withoutTrace({ ...before, ...patch }));
-  // An event can be replaced without knowing its version.
-  const wanted = withoutTrace({ ...patched, series: { count: 100, lastObservedTime: later } });
-  await cluster.request('PUT', one, wanted);
-  cluster.expect(withoutTrace(await cluster.get(one)), wanted);
-
-  await cluster.request('DELETE', one);
-  for (const place of [`${root}/events`, url]) cluster.expect(await isListed(place), false);
-}
-
-/** Without what each write changes. */
-function withoutTrace({ metadata, ...object }: { metadata: object }): object {
-  const own = { ...metadata, resourceVersion: '', managedFields: [] };
-  return { ...object, metadata: own };
-}
-
-/** Each group can select events by who has told them, in its own words. */
-async function selectReporter(cluster: ConformanceClient): Promise<void> {
-  const [core, own] = groups as [EventGroup, EventGroup];
-  const place = `/namespaces/${cluster.namespace}/events`;
-  await cluster.request('POST', `${own.root}${place}`, {
-    metadata: { name: 'told' },
-    ...own.make(cluster.namespace),
+  await cluster.request('PATCH', eventUrl, patch, { contentType });
+  const patched = await cluster.get(eventUrl);
+  cluster.expect(withoutWriteMetadata(patched), withoutWriteMetadata({ ...before, ...patch }));
+  // An Event can be replaced without a resourceVersion.
+  const replacement = withoutWriteMetadata({
+    ...patched,
+    series: { count: 100, lastObservedTime: laterTime },
   });
-  for (const [{ root }, field] of [
-    [core, 'source'],
-    [own, 'reportingController'],
+  await cluster.request('PUT', eventUrl, replacement);
+  cluster.expect(withoutWriteMetadata(await cluster.get(eventUrl)), replacement);
+
+  await cluster.request('DELETE', eventUrl);
+  for (const listUrl of [`${basePath}/events`, url]) cluster.expect(await isListed(listUrl), false);
+}
+
+/** Clears the metadata that every write changes. */
+function withoutWriteMetadata({ metadata, ...object }: { metadata: object }): object {
+  const cleared = { ...metadata, resourceVersion: '', managedFields: [] };
+  return { ...object, metadata: cleared };
+}
+
+/** Verifies that both groups can select Events by reporter, each with its own field name. */
+async function verifyReporterSelector(cluster: ConformanceClient): Promise<void> {
+  const [coreGroup, eventsGroup] = groups as [EventGroup, EventGroup];
+  const path = `/namespaces/${cluster.namespace}/events`;
+  await cluster.request('POST', `${eventsGroup.basePath}${path}`, {
+    metadata: { name: 'told' },
+    ...eventsGroup.makeEvent(cluster.namespace),
+  });
+  for (const [{ basePath }, field] of [
+    [coreGroup, 'source'],
+    [eventsGroup, 'reportingController'],
   ] as const) {
-    const { items } = await cluster.get(`${root}${place}?fieldSelector=${field}%3Dtest-controller`);
+    const { items } = await cluster.get(
+      `${basePath}${path}?fieldSelector=${field}%3Dtest-controller`,
+    );
     cluster.expect(items.length, 1);
   }
 }
@@ -97,18 +111,18 @@ async function selectReporter(cluster: ConformanceClient): Promise<void> {
 /** Upstream: test/e2e/instrumentation/core_events.go and events.go. */
 export const eventChecks: readonly ConformanceCheck[] = groups.flatMap((group) => [
   {
-    name: `${group.called} should ${group.life}`,
+    name: `${group.namePrefix} should ${group.lifecycleTestName}`,
     async run(cluster) {
-      await follow(cluster, group);
-      if (group.text === 'note') await selectReporter(cluster);
+      await verifyEventLifecycle(cluster, group);
+      if (group.messageField === 'note') await verifyReporterSelector(cluster);
     },
   },
   {
-    name: `${group.called} should delete a collection of events`,
+    name: `${group.namePrefix} should delete a collection of events`,
     run: (cluster) =>
       verifyApiOperations(cluster, {
-        url: `${group.root}/namespaces/${cluster.namespace}/events`,
-        build: () => group.make(cluster.namespace),
+        url: `${group.basePath}/namespaces/${cluster.namespace}/events`,
+        build: () => group.makeEvent(cluster.namespace),
       }),
   },
 ]);

@@ -3,12 +3,14 @@ import { verifyApiOperations } from '../../api-operations.ts';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { startPod } from '../../pods.ts';
-import { createService, makeServer } from './services.ts';
+import { createService, makeNetexecPod } from './services.ts';
 
 const suspect = 'proxy/endpointslice-controller';
 
-/** The places behind a Service, as its EndpointSlices tell them: `127.244.1.2:80`. */
-async function listSlices(cluster: ConformanceClient): Promise<string[]> {
+/**
+ * Lists the endpoints of the Service `web` from its EndpointSlices, in the form `127.244.1.2:80`.
+ */
+async function listSliceEndpoints(cluster: ConformanceClient): Promise<string[]> {
   const label = 'kubernetes.io/service-name%3Dweb';
   const { items } = await cluster.get(`${cluster.url('endpointslices')}?labelSelector=${label}`);
   return (items as Stored<EndpointSlice>[])
@@ -20,7 +22,7 @@ async function listSlices(cluster: ConformanceClient): Promise<string[]> {
     .sort();
 }
 
-/** The same as the Endpoints object tells it. */
+/** Lists a Service's endpoints from its Endpoints object, in the form `127.244.1.2:80`. */
 async function listEndpoints(cluster: ConformanceClient, name = 'web'): Promise<string[]> {
   const { subsets = [] }: Endpoints = await cluster.get(cluster.url('endpoints', name));
   return subsets
@@ -30,7 +32,7 @@ async function listEndpoints(cluster: ConformanceClient, name = 'web'): Promise<
     .sort();
 }
 
-const isThere = async (cluster: ConformanceClient, url: string) =>
+const exists = async (cluster: ConformanceClient, url: string) =>
   (await cluster.send('GET', url)).status === 200;
 
 /** Upstream: test/e2e/network/endpointslice.go, endpointslicemirroring.go, endpoints.go. */
@@ -40,13 +42,13 @@ export const endpointChecks: readonly ConformanceCheck[] = [
     suspect,
     async run(cluster) {
       await createService(cluster);
-      const slices = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3Dweb`;
-      const count = async () => (await cluster.get(slices)).items.length;
-      await cluster.eventually(() => isThere(cluster, cluster.url('endpoints', 'web')), true);
-      await cluster.eventually(count, 1);
+      const slicesUrl = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3Dweb`;
+      const countSlices = async () => (await cluster.get(slicesUrl)).items.length;
+      await cluster.eventually(() => exists(cluster, cluster.url('endpoints', 'web')), true);
+      await cluster.eventually(countSlices, 1);
       await cluster.request('DELETE', cluster.url('services', 'web'));
-      await cluster.eventually(() => isThere(cluster, cluster.url('endpoints', 'web')), false);
-      await cluster.eventually(count, 0);
+      await cluster.eventually(() => exists(cluster, cluster.url('endpoints', 'web')), false);
+      await cluster.eventually(countSlices, 0);
     },
   },
   {
@@ -56,11 +58,15 @@ export const endpointChecks: readonly ConformanceCheck[] = [
       await createService(cluster, { ports: [{ port: 80, targetPort: 'main' }] });
       const ports = [8080, 8081].map((containerPort) => [{ name: 'main', containerPort }]);
       const pods = await Promise.all(
-        ports.map((own, i) => startPod(cluster, makeServer(`web-${i}`, 'web', own))),
+        ports.map((containerPorts, i) =>
+          startPod(cluster, makeNetexecPod(`web-${i}`, 'web', containerPorts)),
+        ),
       );
-      const wanted = pods.map(({ status }, i) => `${status?.podIP}:${ports[i]![0]!.containerPort}`);
-      await cluster.eventually(() => listSlices(cluster), wanted.sort());
-      await cluster.eventually(() => listEndpoints(cluster), wanted);
+      const expected = pods.map(
+        ({ status }, i) => `${status?.podIP}:${ports[i]![0]!.containerPort}`,
+      );
+      await cluster.eventually(() => listSliceEndpoints(cluster), expected.sort());
+      await cluster.eventually(() => listEndpoints(cluster), expected);
     },
   },
   {
@@ -81,14 +87,20 @@ export const endpointChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const ports = [{ name: 'example', port: 80, protocol: 'TCP' }];
       await cluster.create('services', { metadata: { name: 'web' }, spec: { ports } });
-      const behind = (ip: string) => [{ addresses: [{ ip }], ports: [{ port: 80 }] }];
-      await cluster.create('endpoints', { metadata: { name: 'web' }, subsets: behind('10.1.2.3') });
-      await cluster.eventually(() => listSlices(cluster), ['10.1.2.3:80'], 12);
+      const subsetsFor = (ip: string) => [{ addresses: [{ ip }], ports: [{ port: 80 }] }];
+      await cluster.create('endpoints', {
+        metadata: { name: 'web' },
+        subsets: subsetsFor('10.1.2.3'),
+      });
+      await cluster.eventually(() => listSliceEndpoints(cluster), ['10.1.2.3:80'], 12);
       const url = cluster.url('endpoints', 'web');
-      await cluster.request('PUT', url, { metadata: { name: 'web' }, subsets: behind('10.2.3.4') });
-      await cluster.eventually(() => listSlices(cluster), ['10.2.3.4:80'], 12);
+      await cluster.request('PUT', url, {
+        metadata: { name: 'web' },
+        subsets: subsetsFor('10.2.3.4'),
+      });
+      await cluster.eventually(() => listSliceEndpoints(cluster), ['10.2.3.4:80'], 12);
       await cluster.request('DELETE', url);
-      await cluster.eventually(() => listSlices(cluster), [], 12);
+      await cluster.eventually(() => listSliceEndpoints(cluster), [], 12);
     },
   },
   {

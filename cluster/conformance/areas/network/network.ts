@@ -1,7 +1,7 @@
 import type { ConformanceArea } from '../../conformance-check.ts';
 import { endpointChecks } from './endpoints.ts';
 import { ingressChecks } from './ingresses.ts';
-import { nameChecks } from './names.ts';
+import { dnsChecks } from './names.ts';
 import { proxyChecks } from './proxies.ts';
 import { serviceChecks } from './service-checks.ts';
 import { serviceObjectChecks } from './service-objects.ts';
@@ -12,7 +12,7 @@ export const network: ConformanceArea = {
   checks: [
     ...endpointChecks,
     ...ingressChecks,
-    ...nameChecks,
+    ...dnsChecks,
     ...proxyChecks,
     ...serviceChecks,
     ...serviceObjectChecks,

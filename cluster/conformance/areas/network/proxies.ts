@@ -3,7 +3,7 @@ import type { ConformanceClient } from '../../conformance-client.ts';
 import { agnhost, makePod, startPod } from '../../pods.ts';
 import { createService } from './services.ts';
 
-/** Starts a Pod that says what was asked as JSON, and a Service for it. Gives the places of both. */
+/** Starts a Pod that echoes requests as JSON, and a Service for it. Returns the URLs of both. */
 async function startPorter(cluster: ConformanceClient): Promise<string[]> {
   const env = [{ name: 'SERVE_PORT_80', value: 'foo' }];
   const command = ['/agnhost', 'porter', '--json-response'];
@@ -14,11 +14,15 @@ async function startPorter(cluster: ConformanceClient): Promise<string[]> {
   return [cluster.url('pods', 'porter'), cluster.url('services', 'web')];
 }
 
-/** Asks with a method, and expects to read of it. */
-async function tryMethod(cluster: ConformanceClient, method: string, url: string): Promise<void> {
-  const ask = () => cluster.send(method, url, { accept: '*/*' });
-  await cluster.eventually(async () => (await ask()).status, 200, 30);
-  if (method !== 'HEAD') cluster.expect((await ask()).body, { Method: method, Body: 'foo' });
+/** Sends a request through the proxy and verifies that the Pod saw the same method. */
+async function verifyMethod(
+  cluster: ConformanceClient,
+  method: string,
+  url: string,
+): Promise<void> {
+  const send = () => cluster.send(method, url, { accept: '*/*' });
+  await cluster.eventually(async () => (await send()).status, 200, 30);
+  if (method !== 'HEAD') cluster.expect((await send()).body, { Method: method, Body: 'foo' });
 }
 
 const methods = ['DELETE', 'OPTIONS', 'PATCH', 'POST', 'PUT'];
@@ -29,21 +33,21 @@ export const proxyChecks: readonly ConformanceCheck[] = [
   {
     name: 'Proxy version v1 A set of valid responses are returned for both pod and service ProxyWithPath',
     async run(cluster) {
-      for (const place of await startPorter(cluster))
+      for (const baseUrl of await startPorter(cluster))
         for (const method of ['GET', 'HEAD', ...methods])
-          await tryMethod(cluster, method, `${place}/proxy/some/path/with/${method}`);
+          await verifyMethod(cluster, method, `${baseUrl}/proxy/some/path/with/${method}`);
     },
   },
   {
     name: 'Proxy version v1 A set of valid responses are returned for both pod and service Proxy',
     async run(cluster) {
-      for (const place of await startPorter(cluster)) {
+      for (const baseUrl of await startPorter(cluster)) {
         for (const method of methods)
-          await tryMethod(cluster, method, `${place}/proxy?method=${method}`);
+          await verifyMethod(cluster, method, `${baseUrl}/proxy?method=${method}`);
         for (const method of ['GET', 'HEAD']) {
-          const url = `${place}/proxy?method=${method}`;
+          const url = `${baseUrl}/proxy?method=${method}`;
           const { status, headers } = await cluster.send(method, url);
-          cluster.expect([status, headers.location], [301, `${place}/proxy/?method=${method}`]);
+          cluster.expect([status, headers.location], [301, `${baseUrl}/proxy/?method=${method}`]);
         }
       }
     },
@@ -51,14 +55,14 @@ export const proxyChecks: readonly ConformanceCheck[] = [
   {
     name: 'Proxy version v1 should proxy through a service and a pod',
     async run(cluster) {
-      const serve = {
+      const porterEnv = {
         SERVE_PORT_80: link('/rewriteme'),
         SERVE_PORT_160: 'foo',
         SERVE_PORT_162: 'bar',
         SERVE_TLS_PORT_443: link('/tlsrewriteme'),
         SERVE_TLS_PORT_460: 'tls baz',
       };
-      const env = Object.entries(serve).map(([name, value]) => ({ name, value }));
+      const env = Object.entries(porterEnv).map(([name, value]) => ({ name, value }));
       const ports = [
         { name: 'dest1', containerPort: 160 },
         { name: 'tlsdest1', containerPort: 460 },
@@ -73,20 +77,20 @@ export const proxyChecks: readonly ConformanceCheck[] = [
           { name: 'secure', port: 443, targetPort: 'tlsdest1' },
         ],
       });
-      const service = (name: string) => `${cluster.url('services', name)}/proxy`;
-      const pod = (name: string) => `${cluster.url('pods', name)}/proxy`;
+      const serviceProxyUrl = (name: string) => `${cluster.url('services', name)}/proxy`;
+      const podProxyUrl = (name: string) => `${cluster.url('pods', name)}/proxy`;
       const pages = {
-        [service('web:one')]: 'foo',
-        [service('http:web:two')]: 'bar',
-        [service('https:web:secure')]: 'tls baz',
-        [pod('porter')]: 'foo',
-        [pod('porter:80')]: link(`${pod('porter:80')}/rewriteme`),
-        [pod('http:porter:162')]: 'bar',
-        [pod('https:porter:443')]: link(`${pod('https:porter:443')}/tlsrewriteme`),
+        [serviceProxyUrl('web:one')]: 'foo',
+        [serviceProxyUrl('http:web:two')]: 'bar',
+        [serviceProxyUrl('https:web:secure')]: 'tls baz',
+        [podProxyUrl('porter')]: 'foo',
+        [podProxyUrl('porter:80')]: link(`${podProxyUrl('porter:80')}/rewriteme`),
+        [podProxyUrl('http:porter:162')]: 'bar',
+        [podProxyUrl('https:porter:443')]: link(`${podProxyUrl('https:porter:443')}/tlsrewriteme`),
       };
       for (const [url, page] of Object.entries(pages)) {
-        const ask = async () => (await cluster.send('GET', `${url}/`, { accept: '*/*' })).text;
-        await cluster.eventually(ask, page, 30);
+        const getPage = async () => (await cluster.send('GET', `${url}/`, { accept: '*/*' })).text;
+        await cluster.eventually(getPage, page, 30);
       }
     },
   },

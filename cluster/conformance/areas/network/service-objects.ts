@@ -2,12 +2,12 @@ import type { Endpoints } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { startPod } from '../../pods.ts';
-import { createService, makeServer } from './services.ts';
+import { createService, makeNetexecPod } from './services.ts';
 
 const suspect = 'proxy/endpointslice-controller';
 
-/** Which Pods the Service `web` has behind which of its ports: `one 100`. */
-async function listPlaces(cluster: ConformanceClient): Promise<string[]> {
+/** Lists the endpoints of the Service `web` as Pod name and port, such as `one 100`. */
+async function listPodPorts(cluster: ConformanceClient): Promise<string[]> {
   const { status, body } = await cluster.send('GET', cluster.url('endpoints', 'web'));
   if (status !== 200) return ['no endpoints'];
   return ((body as Endpoints).subsets ?? [])
@@ -26,39 +26,40 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
     name: test,
     suspect: 'proxy/endpointslice-controller' as const,
     async run(cluster: ConformanceClient) {
-      const last = ports.at(-1)!;
+      const lastPort = ports.at(-1)!;
       await createService(cluster, {
         ports: ports.map((port) => ({ name: `port-${port}`, port, targetPort: `main-${port}` })),
       });
-      await cluster.eventually(() => listPlaces(cluster), []);
-      const start = (name: string, port: number) => {
-        const own = { name: `main-${port}`, containerPort: 20 + port };
-        return startPod(cluster, makeServer(name, 'web', [own]));
+      await cluster.eventually(() => listPodPorts(cluster), []);
+      const startServer = (name: string, port: number) => {
+        const namedPort = { name: `main-${port}`, containerPort: 20 + port };
+        return startPod(cluster, makeNetexecPod(name, 'web', [namedPort]));
       };
-      await start('one', 80);
-      await cluster.eventually(() => listPlaces(cluster), ['one 100']);
-      await start('two', last);
-      await cluster.eventually(() => listPlaces(cluster), ['one 100', `two ${20 + last}`]);
-      const remove = (name: string) =>
+      await startServer('one', 80);
+      await cluster.eventually(() => listPodPorts(cluster), ['one 100']);
+      await startServer('two', lastPort);
+      await cluster.eventually(() => listPodPorts(cluster), ['one 100', `two ${20 + lastPort}`]);
+      const deletePod = (name: string) =>
         cluster.request('DELETE', cluster.url('pods', name), { gracePeriodSeconds: 0 });
-      await remove('one');
-      await cluster.eventually(() => listPlaces(cluster), [`two ${20 + last}`]);
-      await remove('two');
-      await cluster.eventually(() => listPlaces(cluster), []);
+      await deletePod('one');
+      await cluster.eventually(() => listPodPorts(cluster), [`two ${20 + lastPort}`]);
+      await deletePod('two');
+      await cluster.eventually(() => listPodPorts(cluster), []);
     },
   })),
   {
     name: 'Service endpoints latency should not be very high',
     suspect,
     async run(cluster) {
-      await startPod(cluster, makeServer('one'));
-      const changes = await cluster.watch(cluster.url('endpoints'));
-      const names = Array.from({ length: 20 }, (_, i) => `web-${i}`);
+      await startPod(cluster, makeNetexecPod('one'));
+      const events = await cluster.watch(cluster.url('endpoints'));
+      const serviceNames = Array.from({ length: 20 }, (_, i) => `web-${i}`);
       const spec = { selector: { app: 'web' }, ports: [{ port: 80 }] };
-      for (const name of names) await cluster.create('services', { metadata: { name }, spec });
-      const isServed = (name: string) =>
-        changes.some(({ object }) => object.metadata.name === name && object.subsets?.length > 0);
-      await cluster.eventually(() => names.filter((name) => !isServed(name)), [], 20);
+      for (const name of serviceNames)
+        await cluster.create('services', { metadata: { name }, spec });
+      const hasEndpoints = (name: string) =>
+        events.some(({ object }) => object.metadata.name === name && object.subsets?.length > 0);
+      await cluster.eventually(() => serviceNames.filter((name) => !hasEndpoints(name)), [], 20);
     },
   },
   {
@@ -66,9 +67,12 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     async run(cluster) {
       const { items } = await cluster.get('/api/v1/services');
-      const isKnown = ({ metadata }: { metadata: { name: string; namespace: string } }) =>
-        metadata.name === 'kubernetes' && metadata.namespace === 'default';
-      cluster.expect(items.some(isKnown), true);
+      const isKubernetesService = ({
+        metadata,
+      }: {
+        metadata: { name: string; namespace: string };
+      }) => metadata.name === 'kubernetes' && metadata.namespace === 'default';
+      cluster.expect(items.some(isKubernetesService), true);
     },
   },
   {
@@ -86,11 +90,11 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
           spec: { ports: [{ port: 80 }] },
         });
       await cluster.request('DELETE', `${url}?labelSelector=kind%3Dsome`);
-      const names = async () =>
+      const serviceNames = async () =>
         (await cluster.get(url)).items.map(
           (each: { metadata: { name: string } }) => each.metadata.name,
         );
-      await cluster.eventually(names, ['c']);
+      await cluster.eventually(serviceNames, ['c']);
     },
   },
   {
@@ -98,7 +102,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
     suspect: 'apiserver/registry',
     async run(cluster) {
       const url = cluster.url('services', 'web');
-      const changes = await cluster.watch(cluster.url('services'));
+      const events = await cluster.watch(cluster.url('services'));
       await createService(cluster, { type: 'LoadBalancer' });
       const status = { loadBalancer: { ingress: [{ ip: '203.0.113.1', ipMode: 'VIP' }] } };
       const patched = await cluster.request('PATCH', `${url}/status`, {
@@ -118,7 +122,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
         labels,
       );
       await cluster.request('DELETE', url);
-      await cluster.eventually(() => changes.at(-1)?.type, 'DELETED');
+      await cluster.eventually(() => events.at(-1)?.type, 'DELETED');
     },
   },
 ];

@@ -2,40 +2,44 @@ import type { ContainerPort, Pod, ServicePort, ServiceSpec } from 'course/kit';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { agnhost, makePod, startPod } from '../../pods.ts';
 
-/** Starts a Pod from which others are called. */
+/** Starts the client Pod, which sends requests to the other Pods. */
 export function startClient(cluster: ConformanceClient): Promise<Pod> {
   return startPod(cluster, makePod('client', { image: agnhost }));
 }
 
-/** A web server that tells its name, on port 8080, and the same for datagrams. */
-export function makeServer(name: string, app = 'web', ports: readonly ContainerPort[] = []): Pod {
+/** Builds a Pod that responds with its hostname on port 8080, over HTTP and UDP. */
+export function makeNetexecPod(
+  name: string,
+  app = 'web',
+  ports: readonly ContainerPort[] = [],
+): Pod {
   const args = ['netexec', '--http-port=8080', '--udp-port=8080'];
   const readinessProbe = { httpGet: { path: '/healthz', port: 8080 }, periodSeconds: 1 };
   const { spec } = makePod(name, { image: agnhost, args, ports: [...ports], readinessProbe });
   return { metadata: { name, labels: { app } }, spec: spec! };
 }
 
-/** Makes the Service `web` for Pods with the label `app=web`. Gives its spec. */
+/** Creates the Service `web` for Pods labeled `app=web`, and returns its spec. */
 export async function createService(
   cluster: ConformanceClient,
   spec: Partial<ServiceSpec> = {},
 ): Promise<ServiceSpec> {
-  const usual = { selector: { app: 'web' }, ports: [{ port: 80, targetPort: 8080 }] };
-  const made = await cluster.create('services', {
+  const defaults = { selector: { app: 'web' }, ports: [{ port: 80, targetPort: 8080 }] };
+  const created = await cluster.create('services', {
     metadata: { name: 'web' },
-    spec: { ...usual, ...spec },
+    spec: { ...defaults, ...spec },
   });
-  return made.spec;
+  return created.spec;
 }
 
-/** What curl in the client's Pod gets from there; '' if nobody answers. */
-export async function callFrom(cluster: ConformanceClient, url: string): Promise<string> {
+/** Runs curl in the client Pod. Returns the body, or '' if nothing responds. */
+export async function curlFromClient(cluster: ConformanceClient, url: string): Promise<string> {
   const command = ['curl', '-g', '-q', '-s', '--connect-timeout', '2', '--max-time', '5', url];
   return (await cluster.exec('client', command)).stdout;
 }
 
-/** What comes back on a datagram with `hostname` from the client's Pod. */
-export async function sendFrom(
+/** Sends `hostname` over UDP from the client Pod and returns the first three bytes of the reply. */
+export async function sendUdpFromClient(
   cluster: ConformanceClient,
   host: string,
   port: number,
@@ -44,7 +48,7 @@ export async function sendFrom(
   return (await cluster.exec('client', ['bash', '-c', script])).stdout;
 }
 
-/** The addresses of the nodes. */
+/** Lists the nodes' internal IPs. */
 export async function listNodeAddresses(cluster: ConformanceClient): Promise<string[]> {
   const { items } = await cluster.get(cluster.url('nodes'));
   return items.flatMap(
@@ -53,8 +57,8 @@ export async function listNodeAddresses(cluster: ConformanceClient): Promise<str
   );
 }
 
-/** Puts an object again with other fields in its spec. */
-export async function changeService(
+/** Replaces fields in the spec of the Service `web`, and returns the new spec. */
+export async function updateService(
   cluster: ConformanceClient,
   spec: object,
 ): Promise<ServiceSpec & { ports: ServicePort[] }> {

@@ -2,14 +2,24 @@ import type { Pod } from 'course/kit';
 import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { agnhost, makePod, startPod } from '../../pods.ts';
-import { callFrom, listNodeAddresses, makeServer, sendFrom } from './services.ts';
+import {
+  curlFromClient,
+  listNodeAddresses,
+  makeNetexecPod,
+  sendUdpFromClient,
+} from './services.ts';
 
-/** Starts a server on each node, and a client that has its network from the Pod or from its node. Gives the servers. */
-async function startAll(cluster: ConformanceClient, hostNetwork: boolean): Promise<Pod[]> {
+/**
+ * Starts a server on each node and a client, which can use the host network. Returns the servers.
+ */
+async function startServersAndClient(
+  cluster: ConformanceClient,
+  hostNetwork: boolean,
+): Promise<Pod[]> {
   const { items } = await cluster.get(cluster.url('nodes'));
   const client = startPod(cluster, makePod('client', { image: agnhost }, { hostNetwork }));
   const servers = items.map(({ metadata }: { metadata: { name: string } }, i: number) => {
-    const { spec, ...server } = makeServer(`web-${i}`);
+    const { spec, ...server } = makeNetexecPod(`web-${i}`);
     return startPod(cluster, { ...server, spec: { ...spec!, nodeName: metadata.name } });
   });
   return (await Promise.all([client, ...servers])).slice(1);
@@ -20,12 +30,12 @@ const protocols = [
     protocol: 'http',
     needs: [],
     send: (cluster: ConformanceClient, ip: string) =>
-      callFrom(cluster, `http://${ip}:8080/hostName`),
+      curlFromClient(cluster, `http://${ip}:8080/hostName`),
   },
   {
     protocol: 'udp',
     needs: ['walls', 'bash'],
-    send: (cluster: ConformanceClient, ip: string) => sendFrom(cluster, ip, 8080),
+    send: (cluster: ConformanceClient, ip: string) => sendUdpFromClient(cluster, ip, 8080),
   },
 ] as const;
 
@@ -35,13 +45,13 @@ const networkingChecks = protocols.flatMap(({ protocol, needs, send }) => [
     name: `Networking Granular Checks: Pods should function for intra-pod communication: ${protocol}`,
     needs,
     async run(cluster: ConformanceClient) {
-      const servers = await startAll(cluster, false);
-      const [asked] = servers as [Pod];
+      const servers = await startServersAndClient(cluster, false);
+      const [dialer] = servers as [Pod];
       for (const { metadata, status } of servers) {
         const query = `request=hostname&protocol=${protocol}&host=${status?.podIP}&port=8080&tries=1`;
-        const url = `http://${asked.status?.podIP}:8080/dial?${query}`;
-        const wanted = JSON.stringify({ responses: [metadata?.name] });
-        await cluster.eventually(() => callFrom(cluster, url), wanted, 30);
+        const url = `http://${dialer.status?.podIP}:8080/dial?${query}`;
+        const expected = JSON.stringify({ responses: [metadata?.name] });
+        await cluster.eventually(() => curlFromClient(cluster, url), expected, 30);
       }
     },
   },
@@ -49,9 +59,9 @@ const networkingChecks = protocols.flatMap(({ protocol, needs, send }) => [
     name: `Networking Granular Checks: Pods should function for node-pod communication: ${protocol}`,
     needs,
     async run(cluster: ConformanceClient) {
-      for (const { status } of await startAll(cluster, true)) {
-        const answer = async () => (await send(cluster, status?.podIP ?? '')).slice(0, 3);
-        await cluster.eventually(answer, 'web', 30);
+      for (const { status } of await startServersAndClient(cluster, true)) {
+        const getReply = async () => (await send(cluster, status?.podIP ?? '')).slice(0, 3);
+        await cluster.eventually(getReply, 'web', 30);
       }
     },
   },
@@ -68,25 +78,26 @@ export const trafficChecks: readonly ConformanceCheck[] = [
       const nodeName = items[0].metadata.name;
       const [node] = await listNodeAddresses(cluster);
       const hostPort = 54323;
-      const places = [
+      const bindings = [
         { hostIP: '127.0.0.1', protocol: 'TCP' },
         { hostIP: node!, protocol: 'TCP' },
         { hostIP: node!, protocol: 'UDP' },
       ];
-      const start = (place: object, i: number) => {
-        const port = { containerPort: 8080, hostPort, ...place };
-        const { spec, ...server } = makeServer(`pod-${i + 1}`, 'web', [port]);
+      const startServer = (binding: object, i: number) => {
+        const port = { containerPort: 8080, hostPort, ...binding };
+        const { spec, ...server } = makeNetexecPod(`pod-${i + 1}`, 'web', [port]);
         return startPod(cluster, { ...server, spec: { ...spec!, nodeName } });
       };
-      await Promise.all(places.map(start));
+      await Promise.all(bindings.map(startServer));
       await startPod(
         cluster,
         makePod('client', { image: agnhost }, { hostNetwork: true, nodeName }),
       );
-      const ask = (host: string) => callFrom(cluster, `http://${host}:${hostPort}/hostname`);
-      await cluster.eventually(() => ask('127.0.0.1'), 'pod-1', 30);
-      await cluster.eventually(() => ask(node!), 'pod-2', 30);
-      await cluster.eventually(() => sendFrom(cluster, node!, hostPort), 'pod', 30);
+      const getHostname = (host: string) =>
+        curlFromClient(cluster, `http://${host}:${hostPort}/hostname`);
+      await cluster.eventually(() => getHostname('127.0.0.1'), 'pod-1', 30);
+      await cluster.eventually(() => getHostname(node!), 'pod-2', 30);
+      await cluster.eventually(() => sendUdpFromClient(cluster, node!, hostPort), 'pod', 30);
     },
   },
 ];

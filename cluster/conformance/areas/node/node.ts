@@ -1,8 +1,8 @@
 import type { ConformanceArea } from '../../conformance-check.ts';
-import { commandChecks } from './containers/commands.ts';
-import { endingChecks } from './containers/endings.ts';
+import { containerCommandChecks } from './containers/commands.ts';
+import { terminationChecks } from './containers/endings.ts';
 import { ephemeralContainerChecks } from './containers/ephemeral-containers.ts';
-import { hookChecks } from './containers/hooks.ts';
+import { lifecycleHookChecks } from './containers/hooks.ts';
 import { initContainerChecks } from './containers/init-containers.ts';
 import { probeChecks } from './containers/probes.ts';
 import { securityContextChecks } from './containers/security-contexts.ts';
@@ -22,10 +22,10 @@ import { variableExpansionChecks } from './settings/variable-expansion.ts';
 export const node: ConformanceArea = {
   name: 'sig-node',
   checks: [
-    ...commandChecks,
-    ...endingChecks,
+    ...containerCommandChecks,
+    ...terminationChecks,
     ...ephemeralContainerChecks,
-    ...hookChecks,
+    ...lifecycleHookChecks,
     ...initContainerChecks,
     ...probeChecks,
     ...securityContextChecks,

@@ -2,8 +2,14 @@ import type { Container } from 'course/kit';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { agnhost, makePod, readLog, runPod, startPod } from '../../../pods.ts';
 
-/** What a container says instead of what its image would run, and what it prints then. */
-const replaced: readonly (readonly [test: string, own: Partial<Container>, printed: string])[] = [
+/**
+ * Each case has the end of the test name, what the container overrides, and its expected output.
+ */
+const overrideCases: readonly (readonly [
+  test: string,
+  own: Partial<Container>,
+  printed: string,
+])[] = [
   [
     "the image's default arguments (container cmd)",
     { args: ['entrypoint-tester', 'override', 'arguments'] },
@@ -22,7 +28,7 @@ const replaced: readonly (readonly [test: string, own: Partial<Container>, print
 ];
 
 /** Upstream: test/e2e/common/node/containers.go. */
-export const commandChecks: readonly ConformanceCheck[] = [
+export const containerCommandChecks: readonly ConformanceCheck[] = [
   {
     name: 'Containers should use the image defaults if command and args are blank',
     suspect: 'kubelet/compute-pod-actions',
@@ -31,14 +37,14 @@ export const commandChecks: readonly ConformanceCheck[] = [
       await cluster.eventually(() => readLog(cluster, 'teller'), 'Paused\n', 10);
     },
   },
-  ...replaced.map(
-    ([what, own, printed]): ConformanceCheck => ({
-      name: `Containers should be able to override ${what}`,
-      needs: own.command ? ['walls'] : [],
+  ...overrideCases.map(
+    ([title, overrides, expectedOutput]): ConformanceCheck => ({
+      name: `Containers should be able to override ${title}`,
+      needs: overrides.command ? ['walls'] : [],
       suspect: 'kubelet/compute-pod-actions',
       async run(cluster) {
-        const log = await runPod(cluster, makePod('teller', { image: agnhost, ...own }));
-        cluster.expect(log, printed);
+        const log = await runPod(cluster, makePod('teller', { image: agnhost, ...overrides }));
+        cluster.expect(log, expectedOutput);
       },
     }),
   ),

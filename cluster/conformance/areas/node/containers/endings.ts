@@ -4,13 +4,13 @@ import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod, shellCommand } from '../../../pods.ts';
 
-/** Fails at its first run, is done at its second one, and stays at its third one. */
-const changeful = `echo hello >> /runs/count
+/** Fails on the first run, succeeds on the second, and keeps running on the third. */
+const threeRunScript = `echo hello >> /runs/count
 case $(wc -l < /runs/count) in 1) exit 1;; 2) exit 0;; esac
 while true; do sleep 1; done`;
 
-/** How often a container runs again, and how its Pod is then. */
-const policies: readonly (readonly [
+/** The expected restart count and Pod state for each restart policy. */
+const restartPolicyCases: readonly (readonly [
   policy: string,
   seen: { readonly restarts: number; readonly phase: string; readonly ready: boolean },
 ])[] = [
@@ -19,32 +19,35 @@ const policies: readonly (readonly [
   ['Never', { restarts: 0, phase: 'Failed', ready: false }],
 ];
 
-/** Longer than the name of a computer can be. */
+/** Longer than a hostname may be. */
 const longName = `teller-${'a'.repeat(60)}`;
-const fallBack = { terminationMessagePolicy: 'FallbackToLogsOnError' };
+const fallbackToLogs = { terminationMessagePolicy: 'FallbackToLogsOnError' };
 
-/** What the last words of a container are: `report termination message ...`. */
-const lastWords: readonly (readonly [
+/**
+ * Each case has the end of the test name, the container, and the expected phase and termination
+ * message.
+ */
+const terminationMessageCases: readonly (readonly [
   test: string,
   container: Partial<Container>,
   words: string,
 ])[] = [
   [
     'as empty when pod succeeds and TerminationMessagePolicy FallbackToLogsOnError is set',
-    { command: shellCommand('/bin/echo -n DONE; true'), ...fallBack },
+    { command: shellCommand('/bin/echo -n DONE; true'), ...fallbackToLogs },
     'Succeeded: ',
   ],
   [
     'from file when pod succeeds and TerminationMessagePolicy FallbackToLogsOnError is set',
     {
       command: shellCommand('/bin/echo -n OK > /dev/termination-log; /bin/echo DONE; true'),
-      ...fallBack,
+      ...fallbackToLogs,
     },
     'Succeeded: OK',
   ],
   [
     'from log output if TerminationMessagePolicy FallbackToLogsOnError is set',
-    { command: shellCommand('/bin/echo -n DONE; false'), ...fallBack },
+    { command: shellCommand('/bin/echo -n DONE; false'), ...fallbackToLogs },
     'Failed: DONE',
   ],
   [
@@ -59,37 +62,41 @@ const lastWords: readonly (readonly [
 ];
 
 /** Upstream: test/e2e/common/node/runtime.go. */
-export const endingChecks: readonly ConformanceCheck[] = [
+export const terminationChecks: readonly ConformanceCheck[] = [
   {
     name: 'Container Runtime blackbox test when starting a container that exits should run with the expected status',
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
-      await Promise.all(policies.map(([policy, seen]) => expectRuns(cluster, policy, seen)));
+      await Promise.all(
+        restartPolicyCases.map(([policy, expected]) =>
+          verifyRestartPolicy(cluster, policy, expected),
+        ),
+      );
     },
   },
-  ...lastWords.map(
-    ([what, container, words]): ConformanceCheck => ({
-      name: `Container Runtime blackbox test on terminated container should report termination message ${what}`,
+  ...terminationMessageCases.map(
+    ([title, container, expectedMessage]): ConformanceCheck => ({
+      name: `Container Runtime blackbox test on terminated container should report termination message ${title}`,
       needs: container.command!.join().includes('/dev/') ? ['walls'] : [],
       suspect: 'kubelet/pod-phase-and-conditions',
       async run(cluster) {
         const { spec } = makePod(longName, container);
         await cluster.create('pods', { metadata: { name: longName }, spec });
-        const said = async () => {
+        const getPhaseAndMessage = async () => {
           const { phase, containerStatuses } = await readStatus(cluster, longName);
           return `${phase}: ${containerStatuses?.[0].state.terminated?.message ?? ''}`;
         };
-        await cluster.eventually(said, words);
+        await cluster.eventually(getPhaseAndMessage, expectedMessage);
       },
     }),
   ),
 ];
 
-async function expectRuns(
+async function verifyRestartPolicy(
   cluster: ConformanceClient,
   restartPolicy: string,
-  seen: (typeof policies)[number][1],
+  expected: (typeof restartPolicyCases)[number][1],
 ): Promise<void> {
   const name = restartPolicy.toLowerCase();
   const volumeMounts = [{ name: 'runs', mountPath: '/runs' }];
@@ -99,13 +106,13 @@ async function expectRuns(
   };
   await cluster.create(
     'pods',
-    makePod(name, { command: shellCommand(changeful), volumeMounts }, spec),
+    makePod(name, { command: shellCommand(threeRunScript), volumeMounts }, spec),
   );
   await cluster.eventually(async () => {
     const status = await readStatus(cluster, name);
     const restarts = status.containerStatuses?.[0].restartCount;
     return { restarts, phase: status.phase, ready: isReady({ status }) };
-  }, seen);
+  }, expected);
 }
 
 async function readStatus(cluster: ConformanceClient, pod: string) {

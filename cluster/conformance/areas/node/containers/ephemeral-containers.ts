@@ -16,13 +16,13 @@ export const ephemeralContainerChecks: readonly ConformanceCheck[] = [
   {
     name: 'Ephemeral Containers will start an ephemeral container in an existing pod',
     needs: ['script'],
-    run: joinPod,
+    run: addEphemeralContainer,
   },
   {
     name: 'Ephemeral Containers should update the ephemeral containers in an existing pod',
     needs: ['script'],
     async run(cluster) {
-      await joinPod(cluster);
+      await addEphemeralContainer(cluster);
       const url = `${cluster.url('pods', 'target')}/ephemeralcontainers`;
       cluster.expect((await cluster.get(url)).spec.ephemeralContainers.length, 1);
       await cluster.update(url, ({ spec }) =>
@@ -34,31 +34,31 @@ export const ephemeralContainerChecks: readonly ConformanceCheck[] = [
         }),
       );
       cluster.expect((await cluster.get(url)).spec.ephemeralContainers.length, 2);
-      await awaitRunning(cluster, 'second');
+      await waitForRunning(cluster, 'second');
     },
   },
 ];
 
-/** Starts a container in a Pod that runs, and uses it as any other. */
-async function joinPod(cluster: ConformanceClient): Promise<void> {
+/** Adds an ephemeral container to a running Pod, and verifies that exec and logs work for it. */
+async function addEphemeralContainer(cluster: ConformanceClient): Promise<void> {
   await startPod(cluster, makePod('target', { command: ['/bin/sleep'], args: ['10000'] }));
   const url = `${cluster.url('pods', 'target')}/ephemeralcontainers`;
   const patch = { spec: { ephemeralContainers: [debuggerContainer] } };
   const contentType = 'application/strategic-merge-patch+json';
   await cluster.request('PATCH', url, patch, { contentType });
-  await awaitRunning(cluster, 'debugger');
+  await waitForRunning(cluster, 'debugger');
   const { stdout } = await cluster.exec('target', ['/bin/echo', 'marco'], 'debugger');
   cluster.expect(stdout, 'marco\n');
-  const log = async () => (await readLog(cluster, 'target', 'debugger')).includes('polo');
-  await cluster.eventually(log, true, 10);
+  const hasLogged = async () => (await readLog(cluster, 'target', 'debugger')).includes('polo');
+  await cluster.eventually(hasLogged, true, 10);
 }
 
-async function awaitRunning(cluster: ConformanceClient, container: string): Promise<void> {
+async function waitForRunning(cluster: ConformanceClient, container: string): Promise<void> {
   await cluster.eventually(async () => {
     const { status } = await cluster.get(cluster.url('pods', 'target'));
-    const found = status.ephemeralContainerStatuses?.find(
+    const containerStatus = status.ephemeralContainerStatuses?.find(
       ({ name }: { name: string }) => name === container,
     );
-    return found?.state.running !== undefined;
+    return containerStatus?.state.running !== undefined;
   }, true);
 }

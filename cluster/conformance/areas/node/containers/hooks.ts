@@ -3,8 +3,8 @@ import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, busybox, makePod, pause, readLog, startPod } from '../../../pods.ts';
 
-/** The ways in which a hook can tell another Pod of itself, and the image that can do it. */
-const ways = {
+/** The hook handlers that can call another Pod, each with an image that supports it. */
+const hookHandlers = {
   exec: {
     image: agnhost,
     handler: (address: string, name: string): LifecycleHandler => ({
@@ -20,20 +20,20 @@ const ways = {
 };
 
 /** Upstream: test/e2e/common/node/lifecycle_hook.go and test/e2e/node/pre_stop.go. */
-export const hookChecks: readonly ConformanceCheck[] = [
+export const lifecycleHookChecks: readonly ConformanceCheck[] = [
   ...(['postStart', 'preStop'] as const).flatMap((type) =>
-    Object.entries(ways).map(([way, { image, handler }]): ConformanceCheck => {
+    Object.entries(hookHandlers).map(([handlerType, { image, handler }]): ConformanceCheck => {
       const name = type.toLowerCase();
       return {
-        name: `Container Lifecycle Hook when create a pod with lifecycle hook should execute ${name} ${way} hook properly`,
+        name: `Container Lifecycle Hook when create a pod with lifecycle hook should execute ${name} ${handlerType} hook properly`,
         async run(cluster) {
           const server = makePod('server', { image: agnhost, args: ['netexec'] });
           const { status } = await startPod(cluster, server);
           const lifecycle = { [type]: handler(status!.podIP!, name) };
-          await liveWithHook(cluster, image, lifecycle);
-          const log = async () =>
+          await startAndDeletePod(cluster, image, lifecycle);
+          const wasHookCalled = async () =>
             (await readLog(cluster, 'server')).includes(`GET /echo?msg=${name}`);
-          await cluster.eventually(log, true, 30);
+          await cluster.eventually(wasHookCalled, true, 30);
         },
       };
     }),
@@ -44,18 +44,18 @@ export const hookChecks: readonly ConformanceCheck[] = [
       const ports = [{ containerPort: 8080 }];
       const server = makePod('server', { image: agnhost, args: ['nettest'], ports });
       const { status } = await startPod(cluster, server);
-      const told = '--post-data={"Source": "prestop"}';
-      const command = ['wget', '-O-', told, `http://${status!.podIP}:8080/write`];
-      await liveWithHook(cluster, busybox, { preStop: { exec: { command } } });
-      const received = async () =>
+      const postData = '--post-data={"Source": "prestop"}';
+      const command = ['wget', '-O-', postData, `http://${status!.podIP}:8080/write`];
+      await startAndDeletePod(cluster, busybox, { preStop: { exec: { command } } });
+      const countReceived = async () =>
         (await cluster.get(`${cluster.url('pods', 'server')}/proxy/read`)).Received?.prestop;
-      await cluster.eventually(received, 1);
+      await cluster.eventually(countReceived, 1);
     },
   },
 ];
 
-/** Starts a Pod with a hook, and deletes it. */
-async function liveWithHook(
+/** Starts a Pod with a lifecycle hook, deletes it, and waits until it's gone. */
+async function startAndDeletePod(
   cluster: ConformanceClient,
   image: string,
   lifecycle: Lifecycle,

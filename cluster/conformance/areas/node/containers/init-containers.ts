@@ -9,13 +9,13 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
     { restartPolicy: 'Never', own: { command: ['true'] }, phase: 'Succeeded' },
     { restartPolicy: 'Always', own: { image: pause }, phase: 'Running' },
   ].map(
-    ({ restartPolicy, own, phase }): ConformanceCheck => ({
+    ({ restartPolicy, own: container, phase }): ConformanceCheck => ({
       name: `InitContainer should invoke init containers on a Restart${restartPolicy} pod`,
       suspect: 'kubelet/compute-pod-actions',
       async run(cluster) {
         await cluster.create(
           'pods',
-          prepared(['true', 'true'], makePod('p', own, { restartPolicy })),
+          withInitContainers(['true', 'true'], makePod('p', container, { restartPolicy })),
         );
         await cluster.eventually(async () => (await readStatus(cluster)).phase, phase);
         const { initContainerStatuses, conditions } = await readStatus(cluster);
@@ -31,10 +31,10 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
       const pod = makePod('p', { image: pause }, { restartPolicy: 'Always' });
-      await cluster.create('pods', prepared(['false', 'true'], pod));
-      const isTriedAgain = async () => (await failing(cluster)).restartCount >= 2;
-      await cluster.eventually(isTriedAgain, true);
-      await expectNotBegun(cluster, 'Pending', '[init-0 init-1]');
+      await cluster.create('pods', withInitContainers(['false', 'true'], pod));
+      const hasRestartedTwice = async () => (await getFirstInitStatus(cluster)).restartCount >= 2;
+      await cluster.eventually(hasRestartedTwice, true);
+      await expectNotInitialized(cluster, 'Pending', '[init-0 init-1]');
       const second = (await readStatus(cluster)).initContainerStatuses[1];
       cluster.expect(second.state.waiting?.reason, 'PodInitializing');
     },
@@ -45,28 +45,28 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       await cluster.create(
         'pods',
-        prepared(['true', 'false'], makePod('p', { command: ['true'] })),
+        withInitContainers(['true', 'false'], makePod('p', { command: ['true'] })),
       );
       await cluster.eventually(async () => (await readStatus(cluster)).phase, 'Failed');
-      await expectNotBegun(cluster, 'Failed', '[init-1]');
+      await expectNotInitialized(cluster, 'Failed', '[init-1]');
     },
   },
 ];
 
-/** A Pod whose init containers run these programs. */
-function prepared(programs: readonly string[], { metadata, spec }: Pod): Pod {
-  const initContainers = programs.map((program, index) => ({
+/** Adds one init container per command to a Pod. */
+function withInitContainers(commands: readonly string[], { metadata, spec }: Pod): Pod {
+  const initContainers = commands.map((command, index) => ({
     name: `init-${index}`,
     image: busybox,
-    command: [program],
+    command: [command],
   }));
   return { metadata, spec: { ...spec!, initContainers } };
 }
 
-async function expectNotBegun(
+async function expectNotInitialized(
   cluster: ConformanceClient,
   phase: string,
-  open: string,
+  incomplete: string,
 ): Promise<void> {
   const { conditions, containerStatuses, ...status } = await readStatus(cluster);
   cluster.expect(status.phase, phase);
@@ -76,13 +76,13 @@ async function expectNotBegun(
     {
       is: 'False',
       reason: 'ContainersNotInitialized',
-      message: `containers with incomplete status: ${open}`,
+      message: `containers with incomplete status: ${incomplete}`,
     },
   );
   cluster.expect(containerStatuses[0].state.waiting?.reason, 'PodInitializing');
 }
 
-async function failing(cluster: ConformanceClient): Promise<{ restartCount: number }> {
+async function getFirstInitStatus(cluster: ConformanceClient): Promise<{ restartCount: number }> {
   return (await readStatus(cluster)).initContainerStatuses?.[0] ?? { restartCount: 0 };
 }
 

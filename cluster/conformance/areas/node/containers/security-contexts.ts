@@ -2,8 +2,8 @@ import type { PodSecurityContext, SecurityContext } from 'course/kit';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod, runPod, shellCommand } from '../../../pods.ts';
 
-const ofPod: PodSecurityContext = { runAsUser: 1001, runAsGroup: 2001 };
-const ofContainer: SecurityContext = { runAsUser: 1002, runAsGroup: 2002 };
+const podContext: PodSecurityContext = { runAsUser: 1001, runAsGroup: 2001 };
+const containerContext: SecurityContext = { runAsUser: 1002, runAsGroup: 2002 };
 
 /** Upstream: test/e2e/common/node/security_context.go and test/e2e/node/security_context.go. */
 export const securityContextChecks: readonly ConformanceCheck[] = [
@@ -23,17 +23,17 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     name: 'Security Context should support pod.Spec.SecurityContext.RunAsUser And pod.Spec.SecurityContext.RunAsGroup',
     needs: ['walls'],
     async run(cluster) {
-      const pod = makePod('who', { command: shellCommand('id') }, { securityContext: ofPod });
-      cluster.expect(readIds(await runPod(cluster, pod)), ['1001', '2001']);
+      const pod = makePod('who', { command: shellCommand('id') }, { securityContext: podContext });
+      cluster.expect(parseIds(await runPod(cluster, pod)), ['1001', '2001']);
     },
   },
   {
     name: 'Security Context should support container.SecurityContext.RunAsUser And container.SecurityContext.RunAsGroup',
     needs: ['walls'],
     async run(cluster) {
-      const container = { command: shellCommand('id'), securityContext: ofContainer };
-      const pod = makePod('who', container, { securityContext: ofPod });
-      cluster.expect(readIds(await runPod(cluster, pod)), ['1002', '2002']);
+      const container = { command: shellCommand('id'), securityContext: containerContext };
+      const pod = makePod('who', container, { securityContext: podContext });
+      cluster.expect(parseIds(await runPod(cluster, pod)), ['1002', '2002']);
     },
   },
   {
@@ -69,7 +69,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-/** The user and the group of `uid=1001 gid=2001 groups=2001`. */
-function readIds(text: string): (string | undefined)[] {
+/** Extracts the user and group IDs from output like `uid=1001 gid=2001 groups=2001`. */
+function parseIds(text: string): (string | undefined)[] {
   return ['uid', 'gid'].map((name) => new RegExp(`\\b${name}=(\\d+)`).exec(text)?.[1]);
 }

@@ -6,14 +6,14 @@ export const nodeChecks: readonly ConformanceCheck[] = [
   {
     name: 'Node Lifecycle should run through the lifecycle of a node',
     suspect: 'apiserver/registry',
-    // A new node would get Pods of DaemonSets.
+    // The DaemonSets of other checks would put Pods on the new node.
     serial: true,
     async run(cluster) {
       const name = cluster.namespace;
       const ready = { type: 'Ready', status: 'True', reason: 'Check', message: 'Set by a check' };
       const node = { spec: { unschedulable: true }, status: { conditions: [ready] } };
-      const made = await cluster.create('nodes', { metadata: { name }, ...node });
-      cluster.expect(made.metadata.name, name);
+      const created = await cluster.create('nodes', { metadata: { name }, ...node });
+      cluster.expect(created.metadata.name, name);
       const url = cluster.url('nodes', name);
       await cluster.request('PATCH', url, { metadata: { labels: { [name]: 'patched' } } });
       const { items } = await cluster.get(
@@ -39,11 +39,11 @@ export const nodeChecks: readonly ConformanceCheck[] = [
         renewTime: '2026-01-01T00:00:05.000000Z',
         leaseTransitions: 0,
       };
-      const made = await cluster.create('leases', { metadata: { name: 'lock' }, spec });
+      const created = await cluster.create('leases', { metadata: { name: 'lock' }, spec });
       const url = cluster.url('leases', 'lock');
       cluster.expect((await cluster.get(url)).spec, spec);
       const next = { ...spec, holderIdentity: 'next', leaseTransitions: 1 };
-      await cluster.request('PUT', url, { ...made, spec: next });
+      await cluster.request('PUT', url, { ...created, spec: next });
       cluster.expect((await cluster.get(url)).spec, next);
       await cluster.request('PATCH', url, { spec: { leaseDurationSeconds: 60 } });
       cluster.expect((await cluster.get(url)).spec, { ...next, leaseDurationSeconds: 60 });

@@ -16,8 +16,8 @@ export const taintChecks: readonly ConformanceCheck[] = [
     suspect: 'controllers/node-lifecycle',
     serial: true,
     async run(cluster) {
-      const { spec } = await startPod(cluster, tolerantPod('short', 1));
-      await startPod(cluster, tolerantPod('long', 4, spec!.nodeName));
+      const { spec } = await startPod(cluster, makeToleratingPod('short', 1));
+      await startPod(cluster, makeToleratingPod('long', 4, spec!.nodeName));
       await withTaint(cluster, spec!.nodeName!, async () => {
         await cluster.eventually(() => isTerminatingOrGone(cluster, 'short'), true, 10);
         cluster.expect(await isTerminatingOrGone(cluster, 'long'), false);
@@ -30,7 +30,7 @@ export const taintChecks: readonly ConformanceCheck[] = [
     suspect: 'controllers/node-lifecycle',
     serial: true,
     async run(cluster) {
-      const { spec } = await startPod(cluster, tolerantPod('patient', 4));
+      const { spec } = await startPod(cluster, makeToleratingPod('patient', 4));
       await withTaint(cluster, spec!.nodeName!, () =>
         cluster.consistently(() => isTerminatingOrGone(cluster, 'patient'), false, 1),
       );
@@ -39,22 +39,22 @@ export const taintChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-function tolerantPod(name: string, tolerationSeconds: number, nodeName?: string): Pod {
+function makeToleratingPod(name: string, tolerationSeconds: number, nodeName?: string): Pod {
   const tolerations = [{ ...taint, tolerationSeconds }];
   return makePod(name, { image: pause }, { tolerations, ...(nodeName && { nodeName }) });
 }
 
-/** Does something while a node has the taint. */
+/** Taints a node for the duration of `action`. */
 async function withTaint(
   cluster: ConformanceClient,
   node: string,
-  work: () => Promise<void>,
+  action: () => Promise<void>,
 ): Promise<void> {
   const url = cluster.url('nodes', node);
   const { taints = [] } = (await cluster.get(url)).spec;
   await cluster.request('PATCH', url, { spec: { taints: [...taints, taint] } });
   try {
-    await work();
+    await action();
   } finally {
     await cluster.request('PATCH', url, { spec: { taints } });
   }

@@ -3,8 +3,8 @@ import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, readLog, runPod, shellCommand, startPod } from '../../../pods.ts';
 
-const managed = '# Kubernetes-managed hosts file.';
-const [hosts, original] = ['/etc/hosts', '/etc/hosts-original'];
+const managedHeader = '# Kubernetes-managed hosts file.';
+const [hostsPath, nodeHostsPath] = ['/etc/hosts', '/etc/hosts-original'];
 
 /** Upstream: test/e2e/common/node/kubelet.go and test/e2e/common/node/kubelet_etc_hosts.go. */
 export const kubeletChecks: readonly ConformanceCheck[] = [
@@ -25,8 +25,9 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       await cluster.create('pods', makePod('p', { command: ['false'] }));
       await cluster.request('DELETE', cluster.url('pods', 'p'));
-      const status = async () => (await cluster.send('GET', cluster.url('pods', 'p'))).status;
-      await cluster.eventually(status, 404);
+      const getStatusCode = async () =>
+        (await cluster.send('GET', cluster.url('pods', 'p'))).status;
+      await cluster.eventually(getStatusCode, 404);
     },
   },
   {
@@ -34,12 +35,12 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
       await cluster.create('pods', makePod('p', { command: ['false'] }));
-      const end = async () => {
+      const hasTerminatedWithReason = async () => {
         const { containerStatuses = [] } = (await cluster.get(cluster.url('pods', 'p'))).status;
         const { exitCode = 0, reason = '' } = containerStatuses[0]?.state.terminated ?? {};
         return exitCode !== 0 && reason !== '';
       };
-      await cluster.eventually(end, true);
+      await cluster.eventually(hasTerminatedWithReason, true);
     },
   },
   {
@@ -49,10 +50,10 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
       const securityContext = { readOnlyRootFilesystem: true };
       const command = shellCommand('echo test > /file; sleep 240');
       await startPod(cluster, makePod('p', { command, securityContext }));
-      // Each shell begins this sentence in its own way.
-      const isRefused = async () =>
+      // The start of this message differs between shells.
+      const hasReadOnlyError = async () =>
         (await readLog(cluster, 'p')).endsWith('/file: Read-only file system\n');
-      await cluster.eventually(isRefused, true, 10);
+      await cluster.eventually(hasReadOnlyError, true, 10);
     },
   },
   {
@@ -71,9 +72,9 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       await startPod(
         cluster,
-        readHosts('own-network', { first: [original], last: [original, hosts] }),
+        makeHostsPod('own-network', { first: [nodeHostsPath], last: [nodeHostsPath, hostsPath] }),
       );
-      await startPod(cluster, readHosts('host-network', { first: [original] }, true));
+      await startPod(cluster, makeHostsPod('host-network', { first: [nodeHostsPath] }, true));
       cluster.expect(await isManaged(cluster, 'own-network', 'first'), true);
       cluster.expect(await isManaged(cluster, 'own-network', 'last'), false);
       cluster.expect(await isManaged(cluster, 'host-network', 'first'), false);
@@ -81,21 +82,25 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-/** A Pod whose containers see the node's own /etc/hosts at these paths. */
-function readHosts(
+/** Builds a Pod whose containers mount the node's /etc/hosts at these paths. */
+function makeHostsPod(
   name: string,
   paths: Readonly<Record<string, readonly string[]>>,
   hostNetwork = false,
 ): Pod {
-  const volumes: Volume[] = [{ name: 'hosts', hostPath: { path: hosts, type: 'FileOrCreate' } }];
-  const containers = Object.entries(paths).map(([name, mounted]): Container => {
-    const volumeMounts = mounted.map((mountPath): VolumeMount => ({ name: 'hosts', mountPath }));
+  const volumes: Volume[] = [
+    { name: 'hosts', hostPath: { path: hostsPath, type: 'FileOrCreate' } },
+  ];
+  const containers = Object.entries(paths).map(([name, mountPaths]): Container => {
+    const volumeMounts = mountPaths.map((mountPath): VolumeMount => ({ name: 'hosts', mountPath }));
     return { name, image: agnhost, volumeMounts };
   });
   return { metadata: { name }, spec: { containers, volumes, hostNetwork } };
 }
 
-/** Whether the kubelet has written this container's /etc/hosts, and it is not that of the node. */
+/**
+ * Checks whether the container's /etc/hosts was written by the kubelet and differs from the node's.
+ */
 async function isManaged(
   cluster: ConformanceClient,
   pod: string,
@@ -106,6 +111,6 @@ async function isManaged(
     if (stdout === '') throw cluster.fail(`something in ${path}`, 'nothing');
     return stdout;
   };
-  const [own, ofNode] = [await read(hosts), await read(original)];
-  return own.startsWith(managed) && own !== ofNode;
+  const [containerHosts, nodeHosts] = [await read(hostsPath), await read(nodeHostsPath)];
+  return containerHosts.startsWith(managedHeader) && containerHosts !== nodeHosts;
 }

@@ -14,8 +14,8 @@ export const podChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const amount = { cpu: '100m', memory: '100Mi' };
       const resources = { requests: amount, limits: amount };
-      const made = await cluster.create('pods', makePod('sure', { image: pause, resources }));
-      cluster.expect(made.status.qosClass, 'Guaranteed');
+      const created = await cluster.create('pods', makePod('sure', { image: pause, resources }));
+      cluster.expect(created.status.qosClass, 'Guaranteed');
     },
   },
   {
@@ -33,18 +33,20 @@ export const podChecks: readonly ConformanceCheck[] = [
     name: 'Pods should be submitted and removed',
     suspect: 'apiserver/registry',
     async run(cluster) {
-      const mine = `${cluster.url('pods')}?labelSelector=name%3Dweb`;
-      const { items, metadata } = await cluster.get(mine);
+      const selectorUrl = `${cluster.url('pods')}?labelSelector=name%3Dweb`;
+      const { items, metadata } = await cluster.get(selectorUrl);
       cluster.expect(items, []);
-      const changes = await cluster.watch(`${mine}&resourceVersion=${metadata.resourceVersion}`);
+      const events = await cluster.watch(
+        `${selectorUrl}&resourceVersion=${metadata.resourceVersion}`,
+      );
       await startPod(cluster, makePod('web', { image: nginx }));
-      cluster.expect(changes[0]?.type, 'ADDED');
+      cluster.expect(events[0]?.type, 'ADDED');
       await cluster.request('DELETE', cluster.url('pods', 'web'), { gracePeriodSeconds: 30 });
-      await cluster.eventually(() => changes.at(-1)?.type, 'DELETED');
-      const { object } = changes.at(-1)!;
+      await cluster.eventually(() => events.at(-1)?.type, 'DELETED');
+      const { object } = events.at(-1)!;
       cluster.expect(typeof object.metadata.deletionTimestamp, 'string');
       cluster.expect(object.spec.terminationGracePeriodSeconds > 0, true);
-      cluster.expect((await cluster.get(mine)).items, []);
+      cluster.expect((await cluster.get(selectorUrl)).items, []);
     },
   },
   {
@@ -68,11 +70,11 @@ export const podChecks: readonly ConformanceCheck[] = [
       await cluster.update(url, ({ spec }) => {
         spec.activeDeadlineSeconds = 3;
       });
-      const end = async () => {
+      const getPhaseAndReason = async () => {
         const { phase, reason } = (await cluster.get(url)).status;
         return { phase, reason };
       };
-      await cluster.eventually(end, { phase: 'Failed', reason: 'DeadlineExceeded' });
+      await cluster.eventually(getPhaseAndReason, { phase: 'Failed', reason: 'DeadlineExceeded' });
     },
   },
   {
@@ -81,9 +83,9 @@ export const podChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const port = { port: 8765, targetPort: 8080 };
       const spec = { ports: [port], selector: { name: 'server' } };
-      const made = await cluster.create('services', { metadata: { name: 'fooservice' }, spec });
+      const created = await cluster.create('services', { metadata: { name: 'fooservice' }, spec });
       const log = await runPod(cluster, makePod('client', { command: shellCommand('env') }));
-      const address = made.spec.clusterIP;
+      const address = created.spec.clusterIP;
       for (const line of [
         `FOOSERVICE_SERVICE_HOST=${address}`,
         'FOOSERVICE_SERVICE_PORT=8765',
@@ -108,9 +110,9 @@ export const podChecks: readonly ConformanceCheck[] = [
           return startPod(cluster, { ...pod, metadata: { name, labels } });
         }),
       );
-      const all = `${cluster.url('pods')}?labelSelector=type%3DTesting`;
-      await cluster.request('DELETE', all, { gracePeriodSeconds: 1 });
-      await cluster.eventually(async () => (await cluster.get(all)).items.length, 0);
+      const selectorUrl = `${cluster.url('pods')}?labelSelector=type%3DTesting`;
+      await cluster.request('DELETE', selectorUrl, { gracePeriodSeconds: 1 });
+      await cluster.eventually(async () => (await cluster.get(selectorUrl)).items.length, 0);
     },
   },
   {
@@ -128,42 +130,42 @@ export const podChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should run through the lifecycle of Pods and PodStatus',
     suspect: 'apiserver/registry',
-    run: live,
+    run: verifyPodLifecycle,
   },
 ];
 
-/** The image and a label are patched, the status is replaced, and the Pod is deleted with all others that have its label. */
-async function live(cluster: ConformanceClient): Promise<void> {
-  const [url, all] = [
+/** Patches a Pod's image and labels, replaces its status, and deletes it by label selector. */
+async function verifyPodLifecycle(cluster: ConformanceClient): Promise<void> {
+  const [url, selectorUrl] = [
     cluster.url('pods', 'web'),
     `${cluster.url('pods')}?labelSelector=name%3Dweb`,
   ];
   const spec = { restartPolicy: 'Always', terminationGracePeriodSeconds: 1 };
   await startPod(cluster, makePod('web', { image: agnhost }, spec));
-  const change = {
+  const patch = {
     metadata: { labels: { 'test-pod': 'patched' } },
     spec: { terminationGracePeriodSeconds: 1, containers: [{ name: 'main', image: httpd }] },
   };
   const contentType = 'application/strategic-merge-patch+json';
-  await cluster.request('PATCH', url, change, { contentType });
+  await cluster.request('PATCH', url, patch, { contentType });
   const patched = await cluster.get(url);
   cluster.expect(patched.metadata.labels, { name: 'web', 'test-pod': 'patched' });
   cluster.expect(patched.spec.containers[0].image, httpd);
 
   await cluster.eventually(async () => isReady(await cluster.get(url)), true);
   const replaced = await cluster.update(`${url}/status`, (pod) => {
-    for (const condition of readiness(pod)) condition.status = 'False';
+    for (const condition of getReadinessConditions(pod)) condition.status = 'False';
   });
   cluster.expect(
-    readiness(replaced).map(({ status }) => status),
+    getReadinessConditions(replaced).map(({ status }) => status),
     ['False', 'False'],
   );
 
-  await cluster.request('DELETE', all, { gracePeriodSeconds: 1 });
+  await cluster.request('DELETE', selectorUrl, { gracePeriodSeconds: 1 });
   await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
 }
 
-function readiness({ status }: Pod): PodCondition[] {
+function getReadinessConditions({ status }: Pod): PodCondition[] {
   return status!.conditions!.filter(({ type }) => ['Ready', 'ContainersReady'].includes(type));
 }
 

@@ -3,29 +3,32 @@ import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod, pause } from '../../../pods.ts';
 
-const classes = '/apis/node.k8s.io/v1/runtimeclasses';
+const runtimeClassesUrl = '/apis/node.k8s.io/v1/runtimeclasses';
 const podFixed = { cpu: '10m', memory: '1Mi' };
 
-/** Upstream: test/e2e/common/node/runtimeclass.go. Which handlers a node has is its own matter. */
+/**
+ * These checks don't depend on which handlers a node supports. Upstream:
+ * test/e2e/common/node/runtimeclass.go.
+ */
 export const runtimeClassChecks: readonly ConformanceCheck[] = [
   {
     name: 'RuntimeClass should support RuntimeClasses API operations',
     run: (cluster) =>
       verifyApiOperations(cluster, {
-        url: classes,
-        build: () => ({ ...runtimeClass, handler: 'any' }),
+        url: runtimeClassesUrl,
+        build: () => ({ ...typeMeta, handler: 'any' }),
       }),
   },
   {
     name: 'RuntimeClass should reject a Pod requesting a non-existent RuntimeClass',
-    run: (cluster) => expectRefusal(cluster),
+    run: (cluster) => expectPodRejected(cluster),
   },
   {
     name: 'RuntimeClass should reject a Pod requesting a deleted RuntimeClass',
     async run(cluster) {
-      await makeClass(cluster, {});
-      await cluster.request('DELETE', `${classes}/${cluster.namespace}`);
-      await expectRefusal(cluster);
+      await createRuntimeClass(cluster, {});
+      await cluster.request('DELETE', `${runtimeClassesUrl}/${cluster.namespace}`);
+      await expectPodRejected(cluster);
     },
   },
   {
@@ -38,31 +41,38 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-const runtimeClass = { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass' };
+const typeMeta = { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass' };
 
-async function makeClass(cluster: ConformanceClient, more: object): Promise<void> {
+async function createRuntimeClass(cluster: ConformanceClient, fields: object): Promise<void> {
   const metadata = { name: cluster.namespace };
-  await cluster.request('POST', classes, { ...runtimeClass, metadata, handler: 'runc', ...more });
+  await cluster.request('POST', runtimeClassesUrl, {
+    ...typeMeta,
+    metadata,
+    handler: 'runc',
+    ...fields,
+  });
 }
 
-function podOfClass(cluster: ConformanceClient) {
+function makePodWithRuntimeClass(cluster: ConformanceClient) {
   return makePod('classy', { image: pause }, { runtimeClassName: cluster.namespace });
 }
 
-async function expectRefusal(cluster: ConformanceClient): Promise<void> {
-  const answer = await cluster.send('POST', cluster.url('pods'), { body: podOfClass(cluster) });
-  cluster.expect(answer.status, 403);
+async function expectPodRejected(cluster: ConformanceClient): Promise<void> {
+  const response = await cluster.send('POST', cluster.url('pods'), {
+    body: makePodWithRuntimeClass(cluster),
+  });
+  cluster.expect(response.status, 403);
 }
 
 async function expectOverhead(
   cluster: ConformanceClient,
-  more: object,
+  fields: object,
   overhead: object | undefined,
 ): Promise<void> {
-  await makeClass(cluster, more);
-  await cluster.create('pods', podOfClass(cluster));
+  await createRuntimeClass(cluster, fields);
+  await cluster.create('pods', makePodWithRuntimeClass(cluster));
   const url = cluster.url('pods', 'classy');
   await cluster.eventually(async () => (await cluster.get(url)).spec.nodeName !== undefined, true);
   cluster.expect((await cluster.get(url)).spec.overhead, overhead);
-  await cluster.request('DELETE', `${classes}/${cluster.namespace}`);
+  await cluster.request('DELETE', `${runtimeClassesUrl}/${cluster.namespace}`);
 }

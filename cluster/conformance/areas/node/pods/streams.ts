@@ -1,34 +1,39 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod, shellCommand, startPod } from '../../../pods.ts';
 
-const alive = makePod('teller', { command: shellCommand('echo container is alive; sleep 600') });
-/** The first byte of a message with what a command prints. */
-const stdout = 1;
+const loggingPod = makePod('teller', {
+  command: shellCommand('echo container is alive; sleep 600'),
+});
+/** The first byte of a message that carries stdout. */
+const stdoutChannel = 1;
 
-/** Upstream: test/e2e/common/node/pods.go. These clients speak the oldest protocols. */
+/**
+ * Checks for exec and logs over the oldest WebSocket protocols. Upstream:
+ * test/e2e/common/node/pods.go.
+ */
 export const streamChecks: readonly ConformanceCheck[] = [
   {
     name: 'Pods should support remote command execution over websockets',
     async run(cluster) {
-      await startPod(cluster, alive);
+      await startPod(cluster, loggingPod);
       const query = 'stderr=1&stdout=1&container=main&command=echo&command=remote+execution+test';
       const path = `${cluster.url('pods', 'teller')}/exec?${query}`;
-      // The first messages are empty, one for each stream.
-      const said = (await cluster.readWebSocket(path, 'channel.k8s.io')).filter(
+      // Skip the initial empty message on each channel.
+      const messages = (await cluster.readWebSocket(path, 'channel.k8s.io')).filter(
         ({ length }) => length > 1,
       );
-      const text = said.map((message) => message.subarray(1)).join('');
-      cluster.expect([...new Set(said.map(([channel]) => channel))], [stdout]);
+      const text = messages.map((message) => message.subarray(1)).join('');
+      cluster.expect([...new Set(messages.map(([channel]) => channel))], [stdoutChannel]);
       cluster.expect(text, 'remote execution test\n');
     },
   },
   {
     name: 'Pods should support retrieving logs from the container over websockets',
     async run(cluster) {
-      await startPod(cluster, alive);
+      await startPod(cluster, loggingPod);
       const path = `${cluster.url('pods', 'teller')}/log?container=main`;
-      const log = async () => (await cluster.readWebSocket(path, 'binary.k8s.io')).join('');
-      await cluster.eventually(log, 'container is alive\n', 10);
+      const getLog = async () => (await cluster.readWebSocket(path, 'binary.k8s.io')).join('');
+      await cluster.eventually(getLog, 'container is alive\n', 10);
     },
   },
 ];

@@ -1,7 +1,7 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod } from '../../../pods.ts';
 
-const [wrong, right] = [
+const [invalidNames, validNames] = [
   ['foo-', 'bar..'],
   ['kernel.shmmax', 'safe-and-unsafe'],
 ];
@@ -11,13 +11,16 @@ export const sysctlChecks: readonly ConformanceCheck[] = [
   {
     name: 'Sysctls should reject invalid sysctls',
     async run(cluster) {
-      const sysctls = [...wrong, ...right].map((name) => ({ name, value: '100000000' }));
+      const sysctls = [...invalidNames, ...validNames].map((name) => ({
+        name,
+        value: '100000000',
+      }));
       const body = makePod('tuned', {}, { securityContext: { sysctls } });
-      const answer = await cluster.send('POST', cluster.url('pods'), { body });
-      cluster.expect(answer.status, 422);
-      for (const name of wrong)
-        cluster.expect(answer.body.message.includes(`Invalid value: "${name}"`), true);
-      for (const name of right) cluster.expect(answer.body.message.includes(name), false);
+      const response = await cluster.send('POST', cluster.url('pods'), { body });
+      cluster.expect(response.status, 422);
+      for (const name of invalidNames)
+        cluster.expect(response.body.message.includes(`Invalid value: "${name}"`), true);
+      for (const name of validNames) cluster.expect(response.body.message.includes(name), false);
     },
   },
 ];

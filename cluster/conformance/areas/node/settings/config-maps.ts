@@ -3,7 +3,7 @@ import { verifyApiOperations } from '../../../api-operations.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod, runPod } from '../../../pods.ts';
 
-const printAll: Partial<Container> = { command: ['env'] };
+const printEnv: Partial<Container> = { command: ['env'] };
 
 /** Upstream: test/e2e/common/node/configmap.go. */
 export const configMapChecks: readonly ConformanceCheck[] = [
@@ -17,7 +17,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
       });
       const valueFrom = { configMapKeyRef: { name: 'words', key: 'data-1' } };
       const env = [{ name: 'CONFIG_DATA_1', valueFrom }];
-      const log = await runPod(cluster, makePod('reader', { ...printAll, env }));
+      const log = await runPod(cluster, makePod('reader', { ...printEnv, env }));
       cluster.expect(log.includes('CONFIG_DATA_1=one\n'), true);
     },
   },
@@ -29,7 +29,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
       await cluster.create('configmaps', { metadata: { name: 'words' }, data });
       const configMapRef = { name: 'words' };
       const envFrom = [{ configMapRef }, { prefix: 'p-', configMapRef }];
-      const log = await runPod(cluster, makePod('reader', { ...printAll, envFrom }));
+      const log = await runPod(cluster, makePod('reader', { ...printEnv, envFrom }));
       for (const line of ['data_1=one', 'data_2=two', 'p-data_1=one', 'p-data_2=two'])
         cluster.expect(log.split('\n').includes(line), true);
     },
@@ -55,9 +55,9 @@ export const configMapChecks: readonly ConformanceCheck[] = [
     name: 'ConfigMap should update ConfigMap successfully',
     suspect: 'apiserver/registry',
     async run(cluster) {
-      const made = await cluster.create('configmaps', { metadata: { name: 'words' } });
+      const created = await cluster.create('configmaps', { metadata: { name: 'words' } });
       const url = cluster.url('configmaps', 'words');
-      await cluster.request('PUT', url, { ...made, data: { one: '1' } });
+      await cluster.request('PUT', url, { ...created, data: { one: '1' } });
       cluster.expect((await cluster.get(url)).data, { one: '1' });
     },
   },
