@@ -1,7 +1,7 @@
 import type { ConformanceArea } from '../../conformance-check.ts';
+import { dnsChecks } from './dns.ts';
 import { endpointChecks } from './endpoints.ts';
 import { ingressChecks } from './ingresses.ts';
-import { dnsChecks } from './names.ts';
 import { proxyChecks } from './proxies.ts';
 import { serviceChecks } from './service-checks.ts';
 import { serviceObjectChecks } from './service-objects.ts';

@@ -1,11 +1,11 @@
 import type { ConformanceArea } from '../../conformance-check.ts';
 import { containerCommandChecks } from './containers/commands.ts';
-import { terminationChecks } from './containers/endings.ts';
 import { ephemeralContainerChecks } from './containers/ephemeral-containers.ts';
-import { lifecycleHookChecks } from './containers/hooks.ts';
 import { initContainerChecks } from './containers/init-containers.ts';
+import { lifecycleHookChecks } from './containers/lifecycle-hooks.ts';
 import { probeChecks } from './containers/probes.ts';
 import { securityContextChecks } from './containers/security-contexts.ts';
+import { terminationChecks } from './containers/termination.ts';
 import { nodeChecks } from './nodes/nodes.ts';
 import { taintChecks } from './nodes/taints.ts';
 import { kubeletChecks } from './pods/kubelet.ts';
