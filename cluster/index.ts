@@ -17,7 +17,7 @@ import type { DiagnosisOptions, DiagnosisReport } from './diagnosis/diagnose-par
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 import type { Goal, GoalRules } from './goals/engine/goal.ts';
 import type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
-import type { JoinProblem, JoinRequest } from './join/join.ts';
+import type { JoinOptions, JoinProblem } from './join/join.ts';
 import type { RealApiserver } from './real-apiserver/start-real-apiserver.ts';
 import type { SceneListener } from './scenes/perform-scene.ts';
 import type { LiveWorkspace } from './scenes/play-live.ts';
@@ -227,7 +227,7 @@ export async function openGoalCluster(
  * Runs the scheduler against a real cluster until the signal aborts. Returns the problem if it
  * stopped earlier.
  */
-export async function joinCluster(request: JoinRequest): Promise<JoinProblem | undefined> {
+export async function joinCluster(request: JoinOptions): Promise<JoinProblem | undefined> {
   return (await import('./join/join.ts')).join(request);
 }
 

@@ -8,7 +8,7 @@ import { Outbox } from './outbox.ts';
 import { findUnsupported, simplifyPod } from './pod-demands.ts';
 import { Reporter } from './reporter.ts';
 import { schedulerName } from './request-filter.ts';
-import { says } from './wording.ts';
+import { messages } from './wording.ts';
 
 /** Validates a Decision from the sandbox, which is untrusted. */
 const decisionSchema = v.object({
@@ -82,7 +82,11 @@ export class Dispatcher {
     const bound = this.#bound.splice(0);
     for (const { pod, nodeName } of bound) {
       const isExplained = success && !output.reason && output.pod === keyOf(pod);
-      await this.#reporter.tellBound(pod, nodeName, isExplained ? output.message : says.noReason);
+      await this.#reporter.reportBound(
+        pod,
+        nodeName,
+        isExplained ? output.message : messages.noReason,
+      );
     }
     const pendingPod = success && this.#options.mirror.findPod(output.pod);
     if (
@@ -91,7 +95,7 @@ export class Dispatcher {
       !pendingPod.spec?.nodeName &&
       (await this.#shouldSchedule(pendingPod))
     )
-      await this.#reporter.tellUnbound(pendingPod, output.reason, output.message);
+      await this.#reporter.reportUnbound(pendingPod, output.reason, output.message);
     await this.#outbox.retry();
     return bound.length > 0;
   }
@@ -103,13 +107,14 @@ export class Dispatcher {
   async #bind(text: unknown): Promise<void> {
     const { client, mirror } = this.#options;
     const call = parseCall(JSON.parse(String(text)));
-    if (call.verb !== 'bind') throw blockedError(says.onlyBinds);
+    if (call.verb !== 'bind') throw blockedError(messages.onlyBinds);
     const pod = mirror.findPod(`${call.namespace}/${call.name}`);
-    if (!pod) throw new ApiError({ code: 404, reason: 'NotFound', message: says.gone(call.name) });
+    if (!pod)
+      throw new ApiError({ code: 404, reason: 'NotFound', message: messages.gone(call.name) });
     const unsupported = findUnsupported(pod);
-    if (unsupported.length > 0) throw blockedError(says.unsupported(unsupported));
+    if (unsupported.length > 0) throw blockedError(messages.unsupported(unsupported));
     await client.call(call);
-    mirror.noteBinding(pod, call.body);
+    mirror.assumeBinding(pod, call.body);
     this.#bound.push({ pod, nodeName: call.body });
   }
 
@@ -122,10 +127,10 @@ export class Dispatcher {
     if (spec?.schedulerName !== schedulerName) return false;
     const unsupported = findUnsupported(pod);
     if (namespace !== this.#options.namespace)
-      this.#reporter.tell(pod, says.elsewhere(keyOf(pod), this.#options.namespace));
-    else if (spec.schedulingGates?.length) this.#reporter.tell(pod, says.gated(name));
+      this.#reporter.printOnce(pod, messages.wrongNamespace(keyOf(pod), this.#options.namespace));
+    else if (spec.schedulingGates?.length) this.#reporter.printOnce(pod, messages.gated(name));
     else if (unsupported.length > 0)
-      await this.#reporter.tellUnbound(pod, 'Unschedulable', says.unsupported(unsupported));
+      await this.#reporter.reportUnbound(pod, 'Unschedulable', messages.unsupported(unsupported));
     else return true;
     return false;
   }

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { ApiError, apiResources, type KubernetesObject, type WatchEvent } from 'course/kit';
-import type { Mirrored } from './mirror.ts';
+import type { MirroredObject } from './mirror.ts';
 import type { Connection } from './read-kubeconfig.ts';
 import { type ApiRequest, RequestFilter } from './request-filter.ts';
 
@@ -9,7 +9,7 @@ type WatchedResource = 'nodes' | 'pods';
 
 interface Page {
   readonly metadata: { readonly resourceVersion: string; readonly continue?: string };
-  readonly items?: Mirrored[];
+  readonly items?: MirroredObject[];
 }
 
 const timeoutMs = 15_000;
@@ -51,14 +51,17 @@ export class FilteredClient {
    * Lists a resource in all namespaces. Adds `apiVersion` and `kind`, which a real apiserver omits
    * from list items.
    */
-  async list(resource: WatchedResource): Promise<{ items: Mirrored[]; resourceVersion: string }> {
+  async list(
+    resource: WatchedResource,
+  ): Promise<{ items: MirroredObject[]; resourceVersion: string }> {
     const { apiVersion, kind } = apiResources[resource];
-    const items: Mirrored[] = [];
+    const items: MirroredObject[] = [];
     let page: Page | undefined;
     do {
       const query = { limit: pageSize, continue: page?.metadata.continue };
       page = (await this.call({ verb: 'list', resource, query })) as Page;
-      for (const item of page.items ?? []) items.push({ ...item, apiVersion, kind } as Mirrored);
+      for (const item of page.items ?? [])
+        items.push({ ...item, apiVersion, kind } as MirroredObject);
     } while (page.metadata.continue);
     return { items, resourceVersion: page.metadata.resourceVersion };
   }
@@ -68,7 +71,7 @@ export class FilteredClient {
     resource: WatchedResource,
     resourceVersion: string,
     signal: AbortSignal,
-  ): Promise<AsyncIterable<WatchEvent<Mirrored>>> {
+  ): Promise<AsyncIterable<WatchEvent<MirroredObject>>> {
     const query = { resourceVersion, allowWatchBookmarks: true };
     const request = await this.#filter.admit({ verb: 'watch', resource, query });
     const idle = new AbortController();
@@ -106,7 +109,7 @@ async function* readEvents(response: IncomingMessage, idleTimer: NodeJS.Timeout)
       idleTimer.refresh();
       const lines = `${partialLine}${chunk}`.split('\n');
       partialLine = lines.pop() ?? '';
-      for (const line of lines) yield parseObject(line) as WatchEvent<Mirrored>;
+      for (const line of lines) yield parseObject(line) as WatchEvent<MirroredObject>;
     }
   } catch {
     // The relist that follows will show whether the apiserver is down.

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { expect, it, onTestFinished } from 'vitest';
 import { join } from './join.ts';
 
-it('an apiserver that is busy at the start is asked again', async () => {
+it('retries when the apiserver responds with 429 at startup', async () => {
   const codes = [429, 401];
   const server = createServer((_, response) => response.writeHead(codes.shift()!).end());
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -20,7 +20,7 @@ it('an apiserver that is busy at the start is asked again', async () => {
   const contexts = [{ name: 'a', context: { cluster: 'a' } }];
   writeFileSync(kubeconfig, JSON.stringify({ contexts, clusters: [{ name: 'a', cluster }] }));
   const { signal } = new AbortController();
-  const nobody = { catalog: [], own: [], root: null, print: () => {}, signal };
-  const problem = await join({ kubeconfig, context: 'a', namespace: 'course', ...nobody });
+  const defaults = { catalog: [], own: [], root: null, print: () => {}, signal };
+  const problem = await join({ kubeconfig, context: 'a', namespace: 'course', ...defaults });
   expect(problem?.message).toContain('401');
 });

@@ -12,65 +12,73 @@ import { type Connection, KubeconfigError, readKubeconfig } from './read-kubecon
 import { Reflector } from './reflector.ts';
 import { NoConsentError, schedulerName } from './request-filter.ts';
 import { SandboxedScheduler } from './sandboxed-scheduler.ts';
-import { fixes, says } from './wording.ts';
+import { fixes, messages } from './wording.ts';
 
-/** Whose scheduler joins which cluster. */
-export interface JoinRequest {
+/** Options for `cluster join`, which runs the learner's scheduler against a real cluster. */
+export interface JoinOptions {
   readonly kubeconfig: string;
   readonly context?: string | undefined;
   readonly namespace: string;
   readonly catalog: readonly Exercise[];
-  /** The exercises whose files are the learner's. Those that a joined scheduler does not need are ignored. */
+  /**
+   * The exercises that use the learner's file. Those that aren't part of the scheduler are ignored.
+   */
   readonly own: readonly string[];
-  /** The workspace whose saves are followed; null for references only. */
+  /** The workspace to watch for saved files, or null to use only reference solutions. */
   readonly root: string | null;
   readonly print: (text: string) => void;
-  /** Ends it. */
+  /** Stops the scheduler when aborted. */
   readonly signal: AbortSignal;
 }
 
-/** Why a scheduler cannot join, or cannot stay, and what to do. */
+/** Explains why the scheduler can't join or had to disconnect, and how to fix it. */
 export interface JoinProblem {
   readonly message: string;
   readonly fix: string;
 }
 
-/** Preemption deletes Pods, so it is left out. */
+/** The scheduler's parts, except for preemption, because it deletes Pods. */
 const joinedParts: readonly string[] = component.parts.filter(
   (id) => id !== 'scheduler/preemption',
 );
 
 const idleMs = 100;
-const consentEveryMs = 5000;
+const consentIntervalMs = 5000;
 
-/** Runs the scheduler in a real cluster, until the signal or a problem. */
-export async function join(request: JoinRequest): Promise<JoinProblem | undefined> {
+/**
+ * Runs the scheduler against a real cluster until the signal aborts. Returns the problem if it had
+ * to stop earlier.
+ */
+export async function join(options: JoinOptions): Promise<JoinProblem | undefined> {
   let connection: Connection | undefined;
   try {
-    connection = readKubeconfig(request.kubeconfig, request.context);
-    request.signal.addEventListener('abort', connection.close);
-    const client = new FilteredClient(connection, request.namespace);
-    const problem = await tryAccess(client, connection.server, request.signal);
-    if (request.signal.aborted) return undefined;
+    connection = readKubeconfig(options.kubeconfig, options.context);
+    options.signal.addEventListener('abort', connection.close);
+    const client = new FilteredClient(connection, options.namespace);
+    const problem = await checkAccess(client, connection.server, options.signal);
+    if (options.signal.aborted) return undefined;
     if (problem) return problem;
-    request.print(says.joined(connection.server, request.namespace));
-    await work(client, request);
-    return void request.print(says.left);
+    options.print(messages.joined(connection.server, options.namespace));
+    await runScheduler(client, options);
+    return void options.print(messages.disconnected);
   } catch (error) {
     if (error instanceof KubeconfigError) return error;
     if (!(error instanceof NoConsentError)) throw error;
-    return { message: error.message, fix: fixes.consent(error.lacks, request) };
+    return { message: error.message, fix: fixes.consent(error.lacks, options) };
   } finally {
     connection?.close();
   }
 }
 
-/** A server that is away at the start is most probably the wrong one, so it is not waited for. A busy one is. */
-async function tryAccess(
+/**
+ * Checks that nodes and Pods can be listed. Only a 429 is retried, because a server that's
+ * unreachable at startup is probably the wrong one.
+ */
+async function checkAccess(
   client: FilteredClient,
   server: string,
   signal: AbortSignal,
-  tries = 1,
+  attempt = 1,
 ): Promise<JoinProblem | undefined> {
   try {
     for (const resource of ['nodes', 'pods'])
@@ -78,42 +86,42 @@ async function tryAccess(
     return undefined;
   } catch (error) {
     if (error instanceof NoConsentError) throw error;
-    if (error instanceof ApiError && error.code === 429 && tries < 5 && !signal.aborted) {
-      await sleepUnlessAborted(backOffMs(tries), signal);
-      return tryAccess(client, server, signal, tries + 1);
+    if (error instanceof ApiError && error.code === 429 && attempt < 5 && !signal.aborted) {
+      await sleepUnlessAborted(backOffMs(attempt), signal);
+      return checkAccess(client, server, signal, attempt + 1);
     }
-    const isRefused = error instanceof ApiError && [401, 403].includes(error.code);
-    const fix = isRefused ? fixes.rights : fixes.server;
-    return { message: says.noAccess(server, error as Error), fix };
+    const isDenied = error instanceof ApiError && [401, 403].includes(error.code);
+    const fix = isDenied ? fixes.permissions : fixes.server;
+    return { message: messages.noAccess(server, error as Error), fix };
   }
 }
 
-async function work(client: FilteredClient, request: JoinRequest): Promise<void> {
-  const { namespace, print } = request;
+async function runScheduler(client: FilteredClient, options: JoinOptions): Promise<void> {
+  const { namespace, print } = options;
   const mirror = new Mirror();
   const reflector = new Reflector(client, mirror, print);
   const dispatcher = new Dispatcher({ namespace, client, mirror, print });
-  const { scheduler, close } = openScheduler(request, dispatcher);
-  const ended = new AbortController();
-  const signal = AbortSignal.any([request.signal, ended.signal]);
+  const { scheduler, close } = openScheduler(options, dispatcher);
+  const stopper = new AbortController();
+  const signal = AbortSignal.any([options.signal, stopper.signal]);
   signal.addEventListener('abort', () => scheduler.close());
   try {
     await Promise.all([
       reflector.run(signal),
-      keepConsent(client, signal),
+      pollConsent(client, signal),
       repeat(signal, async () =>
-        reflector.isCurrent ? takeTurn(scheduler, mirror, dispatcher) : idleMs,
+        reflector.isSynced ? takeTurn(scheduler, mirror, dispatcher) : idleMs,
       ),
     ]);
   } finally {
-    ended.abort();
+    stopper.abort();
     await close();
   }
 }
 
-function openScheduler({ catalog, root, print, ...request }: JoinRequest, dispatcher: Dispatcher) {
+function openScheduler({ catalog, root, print, ...options }: JoinOptions, dispatcher: Dispatcher) {
   const exercises = catalog.filter(({ id }) => joinedParts.includes(id));
-  const learnerIds = joinedParts.filter((id) => request.own.includes(id));
+  const learnerIds = joinedParts.filter((id) => options.own.includes(id));
   const files = new LearnerFileCache(root ?? '.');
   const serve = (call: unknown) => dispatcher.serve(call);
   const scheduler = new SandboxedScheduler({
@@ -125,18 +133,20 @@ function openScheduler({ catalog, root, print, ...request }: JoinRequest, dispat
     print,
   });
   const report = ({ file }: Exercise, problem?: string) =>
-    print(problem ? says.notTaken(file, problem) : says.taken(file));
-  const saves = root ? watchParts({ exercises, root, files, core: scheduler, report }) : undefined;
-  print(says.parts(joinedParts, learnerIds));
-  if (root && getSandboxReport().strength !== 'bubblewrap') print(says.weakBox);
-  print(says.waiting(schedulerName));
-  return { scheduler, close: async () => saves?.stop() };
+    print(problem ? messages.fileRejected(file, problem) : messages.fileLoaded(file));
+  const partWatcher = root
+    ? watchParts({ exercises, root, files, core: scheduler, report })
+    : undefined;
+  print(messages.parts(joinedParts, learnerIds));
+  if (root && getSandboxReport().strength !== 'bubblewrap') print(messages.weakSandbox);
+  print(messages.waiting(schedulerName));
+  return { scheduler, close: async () => partWatcher?.stop() };
 }
 
-/** Gives how long to rest before the next turn. */
+/** Runs one scheduling turn. Returns the delay in milliseconds before the next one. */
 async function takeTurn(scheduler: SandboxedScheduler, mirror: Mirror, dispatcher: Dispatcher) {
   try {
-    if (await scheduler.ensureRunning()) mirror.rewind();
+    if (await scheduler.ensureRunning()) mirror.replayAll();
     const decision = await scheduler.turn(await dispatcher.collectChanges());
     if (await dispatcher.report(decision)) scheduler.recordSuccess();
     return decision ? 0 : idleMs;
@@ -146,17 +156,22 @@ async function takeTurn(scheduler: SandboxedScheduler, mirror: Mirror, dispatche
   }
 }
 
-/** The fence asks before each write, but a scheduler that has nothing to do must leave, too. */
-function keepConsent(client: FilteredClient, signal: AbortSignal): Promise<void> {
+/**
+ * Rechecks the namespace's opt-in periodically. The filter checks before each write, but an idle
+ * scheduler must disconnect too.
+ */
+function pollConsent(client: FilteredClient, signal: AbortSignal): Promise<void> {
   return repeat(signal, async () => {
     await client.checkConsent().catch((error) => {
       if (error instanceof NoConsentError) throw error;
     });
-    return consentEveryMs;
+    return consentIntervalMs;
   });
 }
 
-/** `step` gives how long to rest after it. */
+/**
+ * Runs `step` until the signal aborts. Each call returns the delay in milliseconds before the next.
+ */
 async function repeat(signal: AbortSignal, step: () => Promise<number>): Promise<void> {
   while (!signal.aborted) await sleepUnlessAborted(await step(), signal);
 }

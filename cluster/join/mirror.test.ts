@@ -5,7 +5,7 @@ const pod = (name: string, uid = name, resourceVersion = '1') => ({
   metadata: { namespace: 'course', name, uid, resourceVersion },
 });
 
-it('a new list tells only what has changed, and that a Pod with a new uid is another one', () => {
+it('emits only the differences after a relist, and treats a new UID as a new Pod', () => {
   const mirror = new Mirror();
   mirror.replace('pods', [pod('same'), pod('gone'), pod('again')]);
   mirror.takeChanges();
@@ -19,11 +19,11 @@ it('a new list tells only what has changed, and that a Pod with a new uid is ano
   ]);
 });
 
-it('a new scheduler hears of a binding before the watch tells of it', () => {
+it('replays a binding to a new scheduler before the watch confirms it', () => {
   const mirror = new Mirror();
   mirror.put('pods', pod('web'));
-  mirror.noteBinding(pod('web'), 'node-a');
+  mirror.assumeBinding(pod('web'), 'node-a');
   mirror.put('pods', pod('web', 'web', '2'));
-  mirror.rewind();
+  mirror.replayAll();
   expect(mirror.takeChanges()).toMatchObject([{ object: { spec: { nodeName: 'node-a' } } }]);
 });

@@ -2,34 +2,39 @@ import { ApiError } from 'course/kit';
 import { backOffMs } from './back-off.ts';
 import type { FilteredClient } from './filtered-client.ts';
 import { NoConsentError } from './request-filter.ts';
-import { says } from './wording.ts';
+import { messages } from './wording.ts';
 
-/** An event or a condition of a Pod, as a call for the fence. */
+/** A call that writes an Event or a condition for a Pod. */
 export interface Report {
   readonly what: 'event' | 'condition';
   readonly pod: string;
   readonly call: object;
 }
 
-interface Waiting extends Report {
+interface PendingReport extends Report {
   readonly failures: number;
   readonly dueAt: number;
 }
 
-/** With the pauses between them, a minute. */
-const mostTries = 7;
-/** After these refusals, the Pod is gone or has a node, so the report is out of date. A 409 can also mean a write of another client. */
-const outdated = [404, 409];
-/** The apiserver would refuse the same call again. */
-const lasting = [400, 401, 403, 404, 422];
+/** With backoff, this many attempts take about a minute. */
+const maxAttempts = 7;
+/**
+ * These statuses mean that the Pod is gone or already bound, so the report is stale. A 409 can also
+ * be a conflict with another client.
+ */
+const staleStatuses = [404, 409];
+/** Retrying after one of these statuses would fail the same way. */
+const permanentStatuses = [400, 401, 403, 404, 422];
 
-/** Writes events and conditions. It tries again if that can help, and tells what it gives up. */
+/**
+ * Writes Events and conditions, retries transient failures, and prints a message when it gives up.
+ */
 export class Outbox {
   readonly #client: Pick<FilteredClient, 'call'>;
   readonly #print: (text: string) => void;
   readonly #now: () => number;
-  /** A newer report about a Pod takes the place of the one that waits. */
-  readonly #waiting = new Map<string, Waiting>();
+  /** Reports waiting for a retry. A newer report for a Pod replaces the pending one. */
+  readonly #pending = new Map<string, PendingReport>();
 
   constructor(client: Pick<FilteredClient, 'call'>, print: (text: string) => void, now = Date.now) {
     this.#client = client;
@@ -37,24 +42,27 @@ export class Outbox {
     this.#now = now;
   }
 
-  /** Never rejects. */
+  /** Sends a report, and queues it for a retry if needed. Never rejects. */
   async send(report: Report, failures = 0): Promise<void> {
     const key = `${report.what} ${report.pod}`;
-    this.#waiting.delete(key);
+    this.#pending.delete(key);
     await this.#client.call(report.call).catch((error: Error) => {
       if (error instanceof NoConsentError) return;
       const code = error instanceof ApiError ? error.code : 0;
       const dueAt = this.#now() + backOffMs(failures + 1);
-      if (failures + 1 < mostTries && !lasting.includes(code))
-        this.#waiting.set(key, { ...report, failures: failures + 1, dueAt });
-      else if (!outdated.includes(code))
-        this.#print(says.notWritten(report.what, report.pod, error));
+      if (failures + 1 < maxAttempts && !permanentStatuses.includes(code))
+        this.#pending.set(key, { ...report, failures: failures + 1, dueAt });
+      else if (!staleStatuses.includes(code))
+        this.#print(messages.notWritten(report.what, report.pod, error));
     });
   }
 
-  /** Sends one report again whose pause is over. Only one, so that Pods do not wait long for a slow apiserver. */
+  /**
+   * Retries one report that's due. Only one per call, so that a slow apiserver doesn't hold up
+   * scheduling.
+   */
   async retry(): Promise<void> {
-    const due = [...this.#waiting.values()].find(({ dueAt }) => dueAt <= this.#now());
+    const due = [...this.#pending.values()].find(({ dueAt }) => dueAt <= this.#now());
     if (due) await this.send(due, due.failures);
   }
 }

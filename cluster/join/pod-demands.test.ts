@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { findIgnored, findUnsupported, simplifyPod } from './pod-demands.ts';
 
 const podWith = (spec: object) => ({ spec: { containers: [{ name: 'app' }], ...spec } }) as Pod;
-const spread = (more: object = {}) => ({
-  topologySpreadConstraints: [{ whenUnsatisfiable: 'DoNotSchedule', ...more }],
+const spread = (overrides: object = {}) => ({
+  topologySpreadConstraints: [{ whenUnsatisfiable: 'DoNotSchedule', ...overrides }],
 });
-const apart = (namespaceSelector: object) => ({
+const antiAffinity = (namespaceSelector: object) => ({
   affinity: {
     podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ namespaceSelector }] },
   },
@@ -17,22 +17,22 @@ it.each([
   [{ volumes: [{ name: 'a', ephemeral: {} }] }, ['persistent volumes']],
   [{ volumes: [{ name: 'a', projected: {} }] }, []],
   [{ resourceClaims: [{ name: 'gpu' }] }, ['resourceClaims']],
-  [apart({ matchLabels: { team: 'a' } }), ['a namespaceSelector']],
-  [apart({}), []],
+  [antiAffinity({ matchLabels: { team: 'a' } }), ['a namespaceSelector']],
+  [antiAffinity({}), []],
   [spread({ matchLabelKeys: ['app'] }), ['matchLabelKeys in a spread constraint']],
   [spread({ nodeTaintsPolicy: 'Honor' }), ['a spread constraint that covers only some nodes']],
   [{ ...spread(), nodeSelector }, ['a spread constraint that covers only some nodes']],
   [{ ...spread({ nodeAffinityPolicy: 'Ignore' }), nodeSelector }, []],
-])('a Pod with %j needs %j, which the scheduler cannot check', (spec, unsupported) => {
+])('finds that a Pod with %j has the unsupported requirements %j', (spec, unsupported) => {
   expect(findUnsupported(podWith(spec))).toEqual(unsupported);
 });
 
-it('a preference is ignored, and keeps no Pod waiting', () => {
+it('ignores a preference instead of treating it as unsupported', () => {
   const pod = podWith(spread({ whenUnsatisfiable: 'ScheduleAnyway', matchLabelKeys: ['app'] }));
   expect([findIgnored(pod), findUnsupported(pod)]).toEqual([['ScheduleAnyway'], []]);
 });
 
-it('the request of a whole Pod counts once, in the place of those of its containers', () => {
+it("counts a Pod-level request once, in place of the containers' requests", () => {
   const container = { resources: { requests: { cpu: '1', memory: '1Gi' } } };
   const pod = podWith({
     resources: { requests: { cpu: '3' } },
@@ -44,6 +44,8 @@ it('the request of a whole Pod counts once, in the place of those of its contain
   ]);
 });
 
-it('an anti-affinity for some namespaces counts for all', () => {
-  expect(simplifyPod(podWith(apart({ matchLabels: { team: 'a' } })))).toEqual(podWith(apart({})));
+it('widens an anti-affinity namespace selector to all namespaces', () => {
+  expect(simplifyPod(podWith(antiAffinity({ matchLabels: { team: 'a' } })))).toEqual(
+    podWith(antiAffinity({})),
+  );
 });

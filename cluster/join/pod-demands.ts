@@ -1,90 +1,109 @@
 import type { Container, Pod, PodAffinityTerm, StringMap } from 'course/kit';
 
-/** The kit's types are older than the requests of a whole Pod. */
+/** Adds Pod-level resources, which are newer than the kit's types. */
 type Spec = NonNullable<Pod['spec']> & { resources?: { requests?: StringMap } };
 
-/** Something that a Pod can ask of a scheduler. */
-interface Demand {
-  readonly what: string;
-  readonly isIn: (spec: Spec) => boolean;
+/** A scheduling feature that a Pod spec may use. */
+interface SchedulingFeature {
+  readonly name: string;
+  readonly isUsedBy: (spec: Spec) => boolean;
 }
 
-/** With these fields, a volume works on each node. */
-const plainVolume =
+/** Matches the fields of volumes that work on any node. */
+const portableVolumeField =
   /^(name|configMap|csi|downwardAPI|emptyDir|hostPath|image|nfs|projected|secret)$/;
 
-/** The scheduler would put such a Pod on a node where it must not be, or cannot start. */
-const requirements: readonly Demand[] = [
+/**
+ * Hard constraints that the course's scheduler can't check. It might put such a Pod on a node where
+ * it isn't allowed or can't start.
+ */
+const unsupportedRequirements: readonly SchedulingFeature[] = [
   {
-    what: 'persistent volumes',
-    isIn: ({ volumes = [] }) => volumes.flatMap(Object.keys).some((key) => !plainVolume.test(key)),
+    name: 'persistent volumes',
+    isUsedBy: ({ volumes = [] }) =>
+      volumes.flatMap(Object.keys).some((key) => !portableVolumeField.test(key)),
   },
-  { what: 'resourceClaims', isIn: ({ resourceClaims = [] }) => resourceClaims.length > 0 },
+  { name: 'resourceClaims', isUsedBy: ({ resourceClaims = [] }) => resourceClaims.length > 0 },
   {
-    what: 'a namespaceSelector',
-    isIn: ({ affinity }) =>
+    name: 'a namespaceSelector',
+    isUsedBy: ({ affinity }) =>
       [affinity?.podAffinity, affinity?.podAntiAffinity].some((rules) =>
         rules?.requiredDuringSchedulingIgnoredDuringExecution?.some(selectsNamespaces),
       ),
   },
   {
-    what: 'matchLabelKeys in a spread constraint',
-    isIn: (spec) => findSpreads(spec).some(({ matchLabelKeys = [] }) => matchLabelKeys.length > 0),
+    name: 'matchLabelKeys in a spread constraint',
+    isUsedBy: (spec) =>
+      findSpreadConstraints(spec).some(({ matchLabelKeys = [] }) => matchLabelKeys.length > 0),
   },
   {
-    what: 'a spread constraint that covers only some nodes',
-    isIn: (spec) =>
-      findSpreads(spec).some(
+    name: 'a spread constraint that covers only some nodes',
+    isUsedBy: (spec) =>
+      findSpreadConstraints(spec).some(
         ({ nodeTaintsPolicy, nodeAffinityPolicy }) =>
           nodeTaintsPolicy === 'Honor' || (nodeAffinityPolicy !== 'Ignore' && selectsNodes(spec)),
       ),
   },
 ];
 
-/** The scheduler has no scores for these. */
-const preferences: readonly Demand[] = [
+/** Soft constraints that the course's scheduler doesn't score. */
+const ignoredPreferences: readonly SchedulingFeature[] = [
   {
-    what: 'preferred Pod affinity',
-    isIn: ({ affinity }) =>
+    name: 'preferred Pod affinity',
+    isUsedBy: ({ affinity }) =>
       [affinity?.podAffinity, affinity?.podAntiAffinity].some(
         (rules) => rules?.preferredDuringSchedulingIgnoredDuringExecution?.length,
       ),
   },
-  { what: 'ScheduleAnyway', isIn: (spec) => findSpreads(spec, 'ScheduleAnyway').length > 0 },
+  {
+    name: 'ScheduleAnyway',
+    isUsedBy: (spec) => findSpreadConstraints(spec, 'ScheduleAnyway').length > 0,
+  },
 ];
 
-/** What a Pod requires, and the course's scheduler cannot check. */
+/** Lists the Pod's requirements that the course's scheduler can't check. */
 export function findUnsupported(pod: Pod): string[] {
-  return findDemands(requirements, pod);
+  return findUsedFeatures(unsupportedRequirements, pod);
 }
 
-/** What a Pod only prefers, and the course's scheduler ignores. */
+/** Lists the Pod's preferences that the course's scheduler ignores. */
 export function findIgnored(pod: Pod): string[] {
-  return findDemands(preferences, pod);
+  return findUsedFeatures(ignoredPreferences, pod);
 }
 
-/** The Pod in the terms that the exercises know, so that it gets all its room, and its distance from other Pods. */
+/**
+ * Rewrites a Pod using only features that the exercises support, without losing any of its resource
+ * requests or anti-affinity.
+ */
 export function simplifyPod(pod: Pod): Pod {
   return pod.spec ? { ...pod, spec: widenAntiAffinity(moveRequests(pod.spec)) } : pod;
 }
 
-/** A request of the whole Pod takes the place of its containers' requests for that resource. */
+/**
+ * Moves Pod-level requests to the first container, replacing the containers' own requests for those
+ * resources.
+ */
 function moveRequests(spec: Spec): Spec {
-  const whole = spec.resources?.requests;
-  if (!whole) return spec;
-  const nothing = Object.fromEntries(Object.keys(whole).map((name) => [name, '0']));
-  const request = (container: Container, requests: StringMap): Container => ({
+  const podRequests = spec.resources?.requests;
+  if (!podRequests) return spec;
+  const zeroRequests = Object.fromEntries(Object.keys(podRequests).map((name) => [name, '0']));
+  const withRequests = (container: Container, requests: StringMap): Container => ({
     ...container,
     resources: { requests: { ...container.resources?.requests, ...requests } },
   });
   return {
     ...spec,
-    containers: spec.containers.map((each, i) => request(each, i === 0 ? whole : nothing)),
-    initContainers: (spec.initContainers ?? []).map((each) => request(each, nothing)),
+    containers: spec.containers.map((each, i) =>
+      withRequests(each, i === 0 ? podRequests : zeroRequests),
+    ),
+    initContainers: (spec.initContainers ?? []).map((each) => withRequests(each, zeroRequests)),
   };
 }
 
-/** The scheduler does not know the labels of namespaces, so it is safe to assume that a selector means all of them. */
+/**
+ * The scheduler doesn't know namespace labels, so this conservatively makes a namespace selector
+ * match all namespaces.
+ */
 function widenAntiAffinity(spec: Spec): Spec {
   const terms = spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   if (!terms?.some(selectsNamespaces)) return spec;
@@ -95,11 +114,11 @@ function widenAntiAffinity(spec: Spec): Spec {
   return { ...spec, affinity: { ...spec.affinity, podAntiAffinity } };
 }
 
-function findDemands(demands: readonly Demand[], { spec }: Pod): string[] {
-  return demands.filter(({ isIn }) => spec && isIn(spec)).map(({ what }) => what);
+function findUsedFeatures(features: readonly SchedulingFeature[], { spec }: Pod): string[] {
+  return features.filter(({ isUsedBy }) => spec && isUsedBy(spec)).map(({ name }) => name);
 }
 
-function findSpreads({ topologySpreadConstraints = [] }: Spec, kind = 'DoNotSchedule') {
+function findSpreadConstraints({ topologySpreadConstraints = [] }: Spec, kind = 'DoNotSchedule') {
   return topologySpreadConstraints.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === kind);
 }
 

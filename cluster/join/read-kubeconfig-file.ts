@@ -2,7 +2,10 @@ import { readFileSync, statSync } from 'node:fs';
 import * as v from 'valibot';
 import { parseDocument } from 'yaml';
 
-/** A kubeconfig cannot be used. The message says why and holds no secret; `fix` says what to do. */
+/**
+ * Thrown when a kubeconfig is unusable. The message never contains a secret, and `fix` says what to
+ * do.
+ */
 export class KubeconfigError extends Error {
   override readonly name = 'KubeconfigError';
   readonly fix: string;
@@ -13,8 +16,8 @@ export class KubeconfigError extends Error {
   }
 }
 
-/** What to do about a file that is damaged. */
-export const writeAgain =
+/** The suggested fix for a corrupted kubeconfig. */
+export const exportAgainFix =
   'Export the file from your cluster again. With kind, run:\n  kind get kubeconfig > kind.kubeconfig';
 
 const text = v.nullish(v.string(), '');
@@ -44,33 +47,36 @@ const kubeconfig = v.object({
 export type ClusterEntry = v.InferOutput<typeof cluster>;
 export type UserEntry = v.InferOutput<typeof user>;
 
-/** One context, with the entries that it names. */
+/** A kubeconfig context, with its cluster and user entries resolved. */
 export interface Context {
   readonly name: string;
   readonly cluster: ClusterEntry;
   readonly user: UserEntry;
 }
 
-/** Reads a file. The error calls it `what`, because a secret can stand where a path belongs. */
-export function readNamedFile(path: string, what: string): string {
-  let why = "it's a directory or a device";
+/**
+ * Reads a file. Errors use `description` instead of the path, because a secret may have been pasted
+ * where a path belongs.
+ */
+export function readNamedFile(path: string, description: string): string {
+  let reason = "it's a directory or a device";
   try {
-    const found = statSync(path);
-    if (found.isFile() || found.isFIFO()) return readFileSync(path, 'utf8');
+    const stats = statSync(path);
+    if (stats.isFile() || stats.isFIFO()) return readFileSync(path, 'utf8');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    why = code === 'ENOENT' ? "it doesn't exist" : `the system returned ${code}`;
+    reason = code === 'ENOENT' ? "it doesn't exist" : `the system returned ${code}`;
   }
   const fix = "Check the path and the file's permissions.";
-  throw new KubeconfigError(`Can't read ${what} because ${why}.`, fix);
+  throw new KubeconfigError(`Can't read ${description} because ${reason}.`, fix);
 }
 
-/** The named context of a file, or else its current one. */
-export function readContext(file: string, wanted: string | undefined): Context {
+/** Returns the named context of a kubeconfig, or its current context by default. */
+export function readContext(file: string, contextName: string | undefined): Context {
   const config = parseKubeconfig(file);
-  const name = wanted ?? config['current-context'];
+  const name = contextName ?? config['current-context'];
   if (name === '') {
-    const fix = `Choose one with --context. ${tellNames('context', config.contexts)}`;
+    const fix = `Choose one with --context. ${describeAvailable('context', config.contexts)}`;
     throw new KubeconfigError(`${file} has no current context.`, fix);
   }
   const { context } = findEntry(file, 'context', config.contexts, name);
@@ -83,24 +89,27 @@ export function readContext(file: string, wanted: string | undefined): Context {
   };
 }
 
-/** The parsers' own messages quote the file, so only the place of a fault is told. */
+/**
+ * Reports only the location of an error, because the parsers' own messages would quote the file's
+ * contents.
+ */
 function parseKubeconfig(file: string): v.InferOutput<typeof kubeconfig> {
-  const damaged = (why: string) =>
-    new KubeconfigError(`${file} isn't a valid kubeconfig: ${why}.`, writeAgain);
+  const invalidError = (reason: string) =>
+    new KubeconfigError(`${file} isn't a valid kubeconfig: ${reason}.`, exportAgainFix);
   const content = readNamedFile(file, `the kubeconfig ${file}`);
   const document = parseDocument(content, { logLevel: 'error', merge: true });
-  const [fault] = document.errors;
-  if (fault) throw damaged(`line ${fault.linePos?.[0].line ?? 1} isn't valid YAML`);
+  const [yamlError] = document.errors;
+  if (yamlError) throw invalidError(`line ${yamlError.linePos?.[0].line ?? 1} isn't valid YAML`);
   let data: unknown;
   try {
     data = document.toJS();
   } catch {
-    throw damaged('it contains an invalid YAML alias');
+    throw invalidError('it contains an invalid YAML alias');
   }
   const { success, output, issues } = v.safeParse(kubeconfig, data);
   if (success) return output;
   const field = v.getDotPath(issues[0]);
-  throw damaged(field ? `${field} is missing or has the wrong type` : 'it has no fields');
+  throw invalidError(field ? `${field} is missing or has the wrong type` : 'it has no fields');
 }
 
 function findEntry<T extends { name: string }>(
@@ -109,14 +118,15 @@ function findEntry<T extends { name: string }>(
   entries: readonly T[],
   name: string,
 ): T {
-  const [found, second] = entries.filter((each) => each.name === name);
-  const called = `${kind} named ${JSON.stringify(name)}`;
-  if (!found) throw new KubeconfigError(`${file} has no ${called}.`, tellNames(kind, entries));
-  if (second) throw new KubeconfigError(`${file} has more than one ${called}.`, 'Keep only one.');
-  return found;
+  const [entry, duplicate] = entries.filter((each) => each.name === name);
+  const label = `${kind} named ${JSON.stringify(name)}`;
+  if (!entry)
+    throw new KubeconfigError(`${file} has no ${label}.`, describeAvailable(kind, entries));
+  if (duplicate) throw new KubeconfigError(`${file} has more than one ${label}.`, 'Keep only one.');
+  return entry;
 }
 
-function tellNames(kind: string, entries: readonly { name: string }[]): string {
+function describeAvailable(kind: string, entries: readonly { name: string }[]): string {
   const names = entries.map(({ name }) => JSON.stringify(name)).join(', ');
-  return names ? `Available ${kind}s: ${names}.` : writeAgain;
+  return names ? `Available ${kind}s: ${names}.` : exportAgainFix;
 }

@@ -15,7 +15,7 @@ import { type Connection, KubeconfigError, readKubeconfig } from './read-kubecon
 
 const folder = mkdtempSync(join(tmpdir(), 'kubeconfig-'));
 const { authority, server: identity, admin } = createCertificates(Date.now());
-const stranger = createCertificates(Date.now());
+const otherCertificates = createCertificates(Date.now());
 const secret = 's3cr3t';
 const base64 = (pem: string) => Buffer.from(pem).toString('base64');
 
@@ -46,7 +46,7 @@ function write(name: string, content: string): string {
 }
 
 function writeConfig(cluster = {}, user = {}, rest = {}): string {
-  const usual = {
+  const defaults = {
     server: `https://${hostOf(secure)}`,
     'certificate-authority-data': base64(authority),
   };
@@ -57,7 +57,7 @@ function writeConfig(cluster = {}, user = {}, rest = {}): string {
       { name: 'cloud', context: { cluster: 'kind', user: 'cloud' } },
       { name: 'guest', context: { cluster: 'kind' } },
     ],
-    clusters: [{ name: 'kind', cluster: { ...usual, ...cluster } }],
+    clusters: [{ name: 'kind', cluster: { ...defaults, ...cluster } }],
     users: [
       { name: 'cloud', user: { exec: { command: 'login', args: [secret] } } },
       { name: 'kind', user },
@@ -72,9 +72,9 @@ function open(file: string, context?: string): Connection {
   return connection;
 }
 
-const ask = async ({ send }: Connection) => json(await send({ method: 'GET', path: '/api' }));
+const getApi = async ({ send }: Connection) => json(await send({ method: 'GET', path: '/api' }));
 
-function refusalOf(file: string, context?: string): string {
+function getErrorText(file: string, context?: string): string {
   try {
     open(file, context);
   } catch (error) {
@@ -85,21 +85,21 @@ function refusalOf(file: string, context?: string): string {
   return 'accepted';
 }
 
-describe('a kubeconfig that works', () => {
-  it('can trust a certificate that is no root', async () => {
+describe('with a valid kubeconfig', () => {
+  it("trusts a CA certificate that isn't a root", async () => {
     const file = writeConfig({ 'certificate-authority-data': base64(identity.certificate) });
-    expect(await ask(open(file))).toMatchObject({ url: '/api' });
+    expect(await getApi(open(file))).toMatchObject({ url: '/api' });
   });
 
-  it('has certificates as data, as kind writes them', async () => {
+  it('uses inline certificate data, as written by kind', async () => {
     const user = {
       'client-certificate-data': base64(admin.certificate),
       'client-key-data': base64(admin.key),
     };
-    expect(await ask(open(writeConfig({}, user)))).toMatchObject({ user: 'admin' });
+    expect(await getApi(open(writeConfig({}, user)))).toMatchObject({ user: 'admin' });
   });
 
-  it('has certificates as paths, absolute or from its own folder', async () => {
+  it('reads certificates from absolute paths and paths relative to the kubeconfig', async () => {
     mkdirSync(join(folder, 'profile'));
     write('ca.crt', authority);
     write('profile/client.crt', admin.certificate);
@@ -108,67 +108,70 @@ describe('a kubeconfig that works', () => {
       'client-certificate': 'profile/client.crt',
       'client-key': write('k', admin.key),
     };
-    expect(await ask(open(writeConfig(cluster, user)))).toMatchObject({ user: 'admin' });
+    expect(await getApi(open(writeConfig(cluster, user)))).toMatchObject({ user: 'admin' });
   });
 
-  it('has a token, which the connection does not show', async () => {
+  it('sends a token without exposing it on the connection object', async () => {
     const connection = open(writeConfig({}, { token: secret }));
-    expect(await ask(connection)).toMatchObject({ authorization: `Bearer ${secret}` });
+    expect(await getApi(connection)).toMatchObject({ authorization: `Bearer ${secret}` });
     expect(inspect(connection, { depth: null })).not.toContain(secret);
   });
 
-  it('has a token file, which can change', async () => {
+  it('rereads the token file on each request', async () => {
     write('token', 'first\n');
     const connection = open(writeConfig({}, { tokenFile: 'token' }));
-    expect(await ask(connection)).toMatchObject({ authorization: 'Bearer first' });
+    expect(await getApi(connection)).toMatchObject({ authorization: 'Bearer first' });
     write('token', 'second');
-    expect(await ask(connection)).toMatchObject({ authorization: 'Bearer second' });
+    expect(await getApi(connection)).toMatchObject({ authorization: 'Bearer second' });
   });
 
-  it('gives the context that is named', async () => {
+  it('uses the requested context', async () => {
     const connection = open(writeConfig({}, { token: secret }), 'guest');
     expect(connection.context).toBe('guest');
-    expect(await ask(connection)).not.toHaveProperty('authorization');
+    expect(await getApi(connection)).not.toHaveProperty('authorization');
   });
 
-  it('sends a body below the path of the server', async () => {
+  it("sends a body and keeps the server's path prefix", async () => {
     const { send } = open(writeConfig({ server: `https://${hostOf(secure)}/k8s/` }));
     const request = { method: 'POST', path: '/api', contentType: 'a/b', body: { a: 'é' } } as const;
     const expected = { method: 'POST', url: '/k8s/api', 'content-type': 'a/b', body: '{"a":"é"}' };
     expect(await json(await send(request))).toMatchObject(expected);
   });
 
-  it('can use plain http on this computer, without its token', async () => {
+  it("allows plain HTTP on localhost, but doesn't send the token", async () => {
     const file = writeConfig({ server: `http://${hostOf(plain)}` }, { token: secret });
-    expect(await ask(open(file))).not.toHaveProperty('authorization');
+    expect(await getApi(open(file))).not.toHaveProperty('authorization');
   });
 
-  it('checks the certificate against tls-server-name', async () => {
-    const named = (name: string) => ask(open(writeConfig({ 'tls-server-name': name })));
-    expect(await named('kubernetes')).toMatchObject({ sni: 'kubernetes' });
-    await expect(named('other')).rejects.toMatchObject({ code: 'ERR_TLS_CERT_ALTNAME_INVALID' });
+  it('verifies the certificate against tls-server-name', async () => {
+    const requestWithServerName = (name: string) =>
+      getApi(open(writeConfig({ 'tls-server-name': name })));
+    expect(await requestWithServerName('kubernetes')).toMatchObject({ sni: 'kubernetes' });
+    await expect(requestWithServerName('other')).rejects.toMatchObject({
+      code: 'ERR_TLS_CERT_ALTNAME_INVALID',
+    });
   });
 
-  it('trusts no other authority, unless the file says so', async () => {
+  it('rejects a server from another CA unless the file skips verification', async () => {
     vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0');
-    const cluster = { 'certificate-authority-data': base64(stranger.authority) };
-    await expect(ask(open(writeConfig(cluster)))).rejects.toThrow(/certificate/);
-    await ask(open(writeConfig({ ...cluster, 'insecure-skip-tls-verify': true })));
+    const cluster = { 'certificate-authority-data': base64(otherCertificates.authority) };
+    await expect(getApi(open(writeConfig(cluster)))).rejects.toThrow(/certificate/);
+    await getApi(open(writeConfig({ ...cluster, 'insecure-skip-tls-verify': true })));
   });
 
-  it('does not use the global agent, which can have a proxy from the environment', async () => {
+  it("doesn't use the global agent, which may have a proxy from the environment", async () => {
     const connect = vi.spyOn(https.globalAgent, 'createConnection');
-    await ask(open(writeConfig()));
+    await getApi(open(writeConfig()));
     expect(connect).not.toHaveBeenCalled();
   });
 });
 
-describe('a kubeconfig that is refused', () => {
-  it('is never replaced by one from the environment', () => {
+describe('with an invalid kubeconfig', () => {
+  it('never falls back to KUBECONFIG from the environment', () => {
     vi.stubEnv('KUBECONFIG', writeConfig());
-    expect(refusalOf('')).toContain("doesn't exist");
-    expect(refusalOf(join(folder, 'missing'))).toContain("missing because it doesn't exist");
-    expect(refusalOf(folder)).toContain("it's a directory");
+    expect(getErrorText('')).toContain("doesn't exist");
+    expect(getErrorText(join(folder, 'missing'))).toContain("missing because it doesn't exist");
+    expect(getErrorText(folder)).toContain("it's a directory");
   });
 
   it.each([
@@ -185,8 +188,8 @@ describe('a kubeconfig that is refused', () => {
     [{ 'client-key': secret }, "Can't read the client-key file"],
     [{ 'client-key-data': secret }, 'only one of'],
     [{ 'client-key-data': secret, 'client-certificate-data': secret }, "don't match"],
-  ])('has the user %j', (user, why) => {
-    expect(refusalOf(writeConfig({}, user))).toContain(why);
+  ])('rejects the user entry %j', (user, expected) => {
+    expect(getErrorText(writeConfig({}, user))).toContain(expected);
   });
 
   it.each([
@@ -197,24 +200,26 @@ describe('a kubeconfig that is refused', () => {
     [{ server: `https://a:${secret}@a.invalid` }, 'a password'],
     [{ server: secret }, 'needs a server address'],
     [{ 'certificate-authority-data': secret }, 'invalid certificate-authority'],
-  ])('has the cluster %j', (cluster, why) => {
-    expect(refusalOf(writeConfig(cluster))).toContain(why);
+  ])('rejects the cluster entry %j', (cluster, expected) => {
+    expect(getErrorText(writeConfig(cluster))).toContain(expected);
   });
 
-  it('lacks the context, or has it twice', () => {
-    const twice = [1, 2].map(() => ({ name: 'kind', context: {} }));
-    expect(refusalOf(writeConfig(), 'x')).toContain(
+  it('rejects a missing or duplicate context', () => {
+    const duplicates = [1, 2].map(() => ({ name: 'kind', context: {} }));
+    expect(getErrorText(writeConfig(), 'x')).toContain(
       'Available contexts: "kind", "cloud", "guest".',
     );
-    expect(refusalOf(writeConfig({}, {}, { 'current-context': '' }))).toContain('--context');
-    expect(refusalOf(writeConfig({}, {}, { clusters: null }))).toContain('has no cluster');
-    expect(refusalOf(writeConfig({}, {}, { contexts: twice }))).toContain('more than one context');
+    expect(getErrorText(writeConfig({}, {}, { 'current-context': '' }))).toContain('--context');
+    expect(getErrorText(writeConfig({}, {}, { clusters: null }))).toContain('has no cluster');
+    expect(getErrorText(writeConfig({}, {}, { contexts: duplicates }))).toContain(
+      'more than one context',
+    );
   });
 
   it.each(['', secret, `a: 1\ntoken: "${secret}`, `token: *${secret}`, `users: ${secret}`])(
-    'is the text %j',
+    'rejects the file content %j',
     (content) => {
-      expect(refusalOf(write('damaged', content))).toContain("isn't a valid kubeconfig");
+      expect(getErrorText(write('damaged', content))).toContain("isn't a valid kubeconfig");
     },
   );
 });

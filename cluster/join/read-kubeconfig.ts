@@ -5,59 +5,72 @@ import { dirname, resolve } from 'node:path';
 import { createSecureContext } from 'node:tls';
 import {
   type Context,
+  exportAgainFix,
   KubeconfigError,
   readContext,
   readNamedFile,
-  writeAgain,
 } from './read-kubeconfig-file.ts';
 import type { ApiRequest } from './request-filter.ts';
 
 export { KubeconfigError };
 
-/** The way to an apiserver. The credentials stay inside it, so it can be printed. */
+/**
+ * A connection to an apiserver. The credentials are held in a closure, so the object is safe to
+ * print.
+ */
 export interface Connection {
   readonly context: string;
   /** For example `https://127.0.0.1:6443`. */
   readonly server: string;
-  /** Gives the response when its head is there, whatever its code. It follows no redirect, and only `signal` limits its time. */
+  /**
+   * Resolves as soon as the response headers arrive, whatever the status. Doesn't follow redirects,
+   * and has no timeout other than `signal`.
+   */
   send(request: ApiRequest, signal?: AbortSignal): Promise<http.IncomingMessage>;
-  /** Ends all requests and watches. */
+  /** Aborts all requests and watches. */
   close(): void;
 }
 
-const useOwnCredentials =
+const staticCredentialsFix =
   'Use a kubeconfig with a client certificate or a token, like the ones kind and minikube create.';
 
-/** Fields that are refused. To ignore one would mean to connect in another way than the file says. */
-const refusedFields = [
-  ['user', ['exec', 'auth-provider'], "doesn't run login plugins", useOwnCredentials],
-  ['user', ['username', 'password'], "doesn't send passwords", useOwnCredentials],
+/**
+ * Fields that we reject, because ignoring one would mean connecting differently from what the file
+ * says.
+ */
+const unsupportedFields = [
+  ['user', ['exec', 'auth-provider'], "doesn't run login plugins", staticCredentialsFix],
+  ['user', ['username', 'password'], "doesn't send passwords", staticCredentialsFix],
   [
     'user',
     ['as', 'as-uid', 'as-groups', 'as-user-extra'],
     "doesn't impersonate other users",
-    useOwnCredentials,
+    staticCredentialsFix,
   ],
   ['cluster', ['proxy-url'], "doesn't use proxies", 'Use a cluster that you can reach directly.'],
 ] as const;
 
-/** Reads this file and the files that it names, and nothing from the environment. Throws KubeconfigError. */
+/**
+ * Creates a connection from this kubeconfig and the files that it references, ignoring the
+ * environment. Throws KubeconfigError.
+ */
 export function readKubeconfig(file: string, contextName?: string): Connection {
   const context = readContext(file, contextName);
-  refuseFields(context);
+  rejectUnsupportedFields(context);
   const url = readServer(context);
   const server = `${url.origin}${url.pathname.replace(/\/+$/, '')}`;
   const folder = dirname(resolve(file));
   const secure = url.protocol === 'https:';
-  // An agent of its own, because the global one can take a proxy from the environment.
+  // Use a dedicated agent, because the global one may pick up a proxy from the environment.
   const agent = secure
     ? new https.Agent({ keepAlive: true, ...readTls(context, folder) })
     : new http.Agent({ keepAlive: true });
-  // A token file is read for each request, because such tokens are replaced. Like kubectl, http gets no token.
+  // Reread the token file on every request, because such tokens are rotated. Like kubectl, never
+  // send a token over plain HTTP.
   const authorize = () => (secure ? readAuthorization(context, folder) : {});
   authorize();
   const send: Connection['send'] = ({ method, path, contentType, body }, signal) =>
-    new Promise((answer, fail) => {
+    new Promise((resolveResponse, reject) => {
       const headers = {
         accept: 'application/json',
         'user-agent': 'course-scheduler',
@@ -65,36 +78,45 @@ export function readKubeconfig(file: string, contextName?: string): Connection {
         ...authorize(),
       };
       (secure ? https : http)
-        .request(`${server}${path}`, { agent, method, headers, ...(signal && { signal }) }, answer)
-        .on('error', fail)
+        .request(
+          `${server}${path}`,
+          { agent, method, headers, ...(signal && { signal }) },
+          resolveResponse,
+        )
+        .on('error', reject)
         .end(body && JSON.stringify(body));
     });
   return { context: context.name, server, send, close: () => agent.destroy() };
 }
 
-function problem({ name }: Context, what: string, fix = writeAgain): KubeconfigError {
-  return new KubeconfigError(`The context ${JSON.stringify(name)} ${what}.`, fix);
+function contextError(
+  { name }: Context,
+  description: string,
+  fix = exportAgainFix,
+): KubeconfigError {
+  return new KubeconfigError(`The context ${JSON.stringify(name)} ${description}.`, fix);
 }
 
-function refuseFields(context: Context): void {
-  for (const [entry, fields, why, fix] of refusedFields) {
+function rejectUnsupportedFields(context: Context): void {
+  for (const [entry, fields, reason, fix] of unsupportedFields) {
     const field = fields.find((each) => context[entry][each]);
-    if (field) throw problem(context, `sets ${field} on its ${entry}, but the course ${why}`, fix);
+    if (field)
+      throw contextError(context, `sets ${field} on its ${entry}, but the course ${reason}`, fix);
   }
 }
 
 function readServer(context: Context): URL {
-  const { server, 'insecure-skip-tls-verify': unchecked } = context.cluster;
+  const { server, 'insecure-skip-tls-verify': skipsVerification } = context.cluster;
   if (!/^https?:\/\//i.test(server) || !URL.canParse(server))
-    throw problem(context, 'needs a server address such as https://127.0.0.1:6443');
+    throw contextError(context, 'needs a server address such as https://127.0.0.1:6443');
   const url = new URL(server);
   if (url.username || url.password || url.search || url.hash)
-    throw problem(context, 'has a username, a password, a ? or a # in its server address');
+    throw contextError(context, 'has a username, a password, a ? or a # in its server address');
   if (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname)) return url;
   const fix = "Use https, and set the cluster's certificate-authority.";
   const where = `for ${url.host}, which isn't on this computer`;
-  if (url.protocol === 'http:') throw problem(context, `uses plain http ${where}`, fix);
-  if (unchecked) throw problem(context, `sets insecure-skip-tls-verify ${where}`, fix);
+  if (url.protocol === 'http:') throw contextError(context, `uses plain http ${where}`, fix);
+  if (skipsVerification) throw contextError(context, `sets insecure-skip-tls-verify ${where}`, fix);
   return url;
 }
 
@@ -103,18 +125,19 @@ function readTls(context: Context, folder: string): https.AgentOptions {
   const ca = readPem(cluster, 'certificate-authority', folder);
   const cert = readPem(user, 'client-certificate', folder);
   const key = readPem(user, 'client-key', folder);
-  if (!cert !== !key) throw problem(context, 'has only one of client-certificate and client-key');
-  const attempt = <T>(fault: string, make: () => T): T => {
+  if (!cert !== !key)
+    throw contextError(context, 'has only one of client-certificate and client-key');
+  const attempt = <T>(description: string, create: () => T): T => {
     try {
-      return make();
+      return create();
     } catch {
-      throw problem(context, fault);
+      throw contextError(context, description);
     }
   };
   if (ca !== undefined)
     attempt('has an invalid certificate-authority', () => new X509Certificate(ca));
   const secureContext = attempt("has a client-certificate and a client-key that don't match", () =>
-    // As for kubectl, the authority need not be a root.
+    // Like kubectl, accept a CA certificate that isn't a root.
     createSecureContext({ ca, cert, key, allowPartialTrustChain: true }),
   );
   const servername = cluster['tls-server-name'];
@@ -122,7 +145,9 @@ function readTls(context: Context, folder: string): https.AgentOptions {
   return { secureContext, rejectUnauthorized, ...(servername && { servername }) };
 }
 
-/** A certificate or a key: the data of a field, or else the file that it names. */
+/**
+ * Reads a certificate or key from the `-data` field, or else from the file that the field names.
+ */
 function readPem<Field extends string>(
   entry: NoInfer<Record<Field | `${Field}-data`, string>>,
   field: Field,
@@ -136,8 +161,8 @@ function readPem<Field extends string>(
 function readAuthorization(context: Context, folder: string): http.OutgoingHttpHeaders {
   const { token, tokenFile } = context.user;
   if (!token && !tokenFile) return {};
-  const found = tokenFile ? readNamedFile(resolve(folder, tokenFile), 'the tokenFile') : token;
-  if (!/^[!-~]+$/.test(found.trim()))
-    throw problem(context, 'has a token that is empty or contains invalid characters');
-  return { authorization: `Bearer ${found.trim()}` };
+  const rawToken = tokenFile ? readNamedFile(resolve(folder, tokenFile), 'the tokenFile') : token;
+  if (!/^[!-~]+$/.test(rawToken.trim()))
+    throw contextError(context, 'has a token that is empty or contains invalid characters');
+  return { authorization: `Bearer ${rawToken.trim()}` };
 }

@@ -3,14 +3,14 @@ import { backOffMs, sleepUnlessAborted } from './back-off.ts';
 import type { FilteredClient } from './filtered-client.ts';
 import type { Mirror } from './mirror.ts';
 import { NoConsentError } from './request-filter.ts';
-import { says } from './wording.ts';
+import { messages } from './wording.ts';
 
 const resources = ['nodes', 'pods'] as const;
 
-/** Keeps a mirror up to date: lists nodes and Pods, watches them, and lists again when a watch ends. */
+/** Keeps a Mirror up to date: lists Nodes and Pods, watches them, and relists when a watch ends. */
 export class Reflector {
-  /** Whether the mirror can be trusted at present. */
-  isCurrent = false;
+  /** Whether the mirror is currently in sync. */
+  isSynced = false;
   readonly #client: FilteredClient;
   readonly #mirror: Mirror;
   readonly #print: (text: string) => void;
@@ -22,32 +22,33 @@ export class Reflector {
     this.#print = print;
   }
 
-  /** Goes on until the signal. Rejects with NoConsentError. */
+  /** Runs until the signal aborts. Rejects with NoConsentError. */
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       try {
-        await this.#follow(signal);
+        await this.#listAndWatch(signal);
       } catch (error) {
         if (error instanceof NoConsentError) throw error;
-        if (!signal.aborted) this.#print(says.away(error as Error, backOffMs(++this.#failures)));
+        if (!signal.aborted)
+          this.#print(messages.apiserverUnavailable(error as Error, backOffMs(++this.#failures)));
       }
       await sleepUnlessAborted(backOffMs(this.#failures), signal);
     }
   }
 
-  /** Until one of the watches ends. */
-  async #follow(signal: AbortSignal): Promise<void> {
-    const ended = new AbortController();
-    const both = AbortSignal.any([signal, ended.signal]);
+  /** Lists and watches both resources, and resolves when either watch ends. */
+  async #listAndWatch(signal: AbortSignal): Promise<void> {
+    const stopper = new AbortController();
+    const combinedSignal = AbortSignal.any([signal, stopper.signal]);
     try {
       const watches = [];
-      for (const resource of resources) watches.push(await this.#open(resource, both));
-      if (this.#failures > 0) this.#print(says.back);
-      [this.#failures, this.isCurrent] = [0, true];
-      await Promise.race(watches.map((hear) => hear()));
+      for (const resource of resources) watches.push(await this.#open(resource, combinedSignal));
+      if (this.#failures > 0) this.#print(messages.apiserverRecovered);
+      [this.#failures, this.isSynced] = [0, true];
+      await Promise.race(watches.map((consume) => consume()));
     } finally {
-      this.isCurrent = false;
-      ended.abort();
+      this.isSynced = false;
+      stopper.abort();
     }
   }
 

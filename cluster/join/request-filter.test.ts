@@ -2,12 +2,12 @@ import { ApiError, apiResources } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ApiRequest, NoConsentError, RequestFilter } from './request-filter.ts';
-import { callsAbout, countAgain } from './testing/scheduler-calls.ts';
+import { callsForPod, patchEventCall } from './testing/scheduler-calls.ts';
 
 const namespacePath = '/api/v1/namespaces/course';
 const time = '1970-01-01T00:00:00Z';
 const optedInNamespace = { metadata: { labels: { 'course/join': 'allowed' } } };
-const web = callsAbout('web');
+const web = callsForPod('web');
 
 function makePod(name: string, spec = {}, metadata = {}, status = {}) {
   return {
@@ -45,7 +45,7 @@ function setUp() {
     );
   const put = (pod: ReturnType<typeof makePod>) =>
     objects.set(`${namespacePath}/pods/${pod.metadata.name}`, pod);
-  return { filter, objects, clock, asked: readPaths, codeOf, put };
+  return { filter, objects, clock, readPaths, codeOf, put };
 }
 
 const nameIn = ({ body }: ApiRequest): string => Object(body).metadata.name;
@@ -104,13 +104,13 @@ describe('writes', () => {
   });
 
   it.each([
-    ['that uses another scheduler', callsAbout('theirs'), 403],
-    ['in another namespace', callsAbout('web', 'uid-web', 'shop'), 403],
-    ['without a namespace', callsAbout('web', 'uid-web', ''), 403],
-    ['that is already bound', callsAbout('placed'), 409],
-    ['with a scheduling gate', callsAbout('gated'), 409],
-    ['that is being deleted', callsAbout('leaving'), 409],
-    ['that is missing', callsAbout('missing'), 404],
+    ['that uses another scheduler', callsForPod('theirs'), 403],
+    ['in another namespace', callsForPod('web', 'uid-web', 'shop'), 403],
+    ['without a namespace', callsForPod('web', 'uid-web', ''), 403],
+    ['that is already bound', callsForPod('placed'), 409],
+    ['with a scheduling gate', callsForPod('gated'), 409],
+    ['that is being deleted', callsForPod('leaving'), 409],
+    ['that is missing', callsForPod('missing'), 404],
   ])('rejects writes for a Pod %s', async (_, calls, code) => {
     const { codeOf } = setUp();
     for (const call of Object.values(calls)) expect(await codeOf(call)).toBe(code);
@@ -118,16 +118,16 @@ describe('writes', () => {
 
   it("rejects writes for a new Pod that reuses an old Pod's name", async () => {
     const { filter, codeOf, put } = setUp();
-    await filter.admit(web.tell);
+    await filter.admit(web.createEvent);
     put(makePod('web', {}, { uid: 'new' }));
-    for (const call of [web.mark, web.tell]) expect(await codeOf(call)).toBe(409);
+    for (const call of [web.updateStatus, web.createEvent]) expect(await codeOf(call)).toBe(409);
   });
 
   it.each(['', '.', '..', 'a/b', 'a..b', '%2e', 'a?b', 'a#', 'a\\b', 'web\n', 'a'.repeat(254)])(
     'rejects the name %j before it can reach a path',
     async (name) => {
-      const { codeOf, asked: readPaths } = setUp();
-      const calls = [...Object.values(callsAbout(name)), { ...web.bind, body: name }];
+      const { codeOf, readPaths } = setUp();
+      const calls = [...Object.values(callsForPod(name)), { ...web.bind, body: name }];
       for (const call of calls) expect(await codeOf(call)).toBe(403);
       expect(readPaths).toEqual([]);
     },
@@ -135,9 +135,9 @@ describe('writes', () => {
 
   it('keeps only PodScheduled from a status, and preserves its transition time', async () => {
     const { filter, put, clock } = setUp();
-    const [condition] = web.mark.body.status.conditions;
+    const [condition] = web.updateStatus.body.status.conditions;
     const status = { phase: 'Failed', conditions: [{ type: 'Ready', status: 'True' }, condition] };
-    const call = { ...web.mark, body: { ...web.mark.body, status } };
+    const call = { ...web.updateStatus, body: { ...web.updateStatus.body, status } };
     const expected = {
       metadata: { uid: 'uid-web', resourceVersion: '7' },
       status: { conditions: [{ ...condition, lastTransitionTime: time }] },
@@ -149,18 +149,21 @@ describe('writes', () => {
   });
 
   it('rejects a PodScheduled condition that is True', async () => {
-    const conditions = [{ ...web.mark.body.status.conditions[0], status: 'True' }];
-    const body = { ...web.mark.body, status: { conditions } };
-    expect(await setUp().codeOf({ ...web.mark, body })).toBe(403);
+    const conditions = [{ ...web.updateStatus.body.status.conditions[0], status: 'True' }];
+    const body = { ...web.updateStatus.body, status: { conditions } };
+    expect(await setUp().codeOf({ ...web.updateStatus, body })).toBe(403);
   });
 });
 
 describe('events', () => {
-  const eventCall = (change: object) => ({ ...web.tell, body: { ...web.tell.body, ...change } });
+  const eventCall = (change: object) => ({
+    ...web.createEvent,
+    body: { ...web.createEvent.body, ...change },
+  });
 
   it('rejects other kinds of object and other reasons', async () => {
     const { codeOf } = setUp();
-    const involvedObject = { ...web.tell.body.involvedObject, kind: 'Node' };
+    const involvedObject = { ...web.createEvent.body.involvedObject, kind: 'Node' };
     expect(await codeOf(eventCall({ involvedObject }))).toBe(403);
     expect(await codeOf(eventCall({ reason: 'Killing' }))).toBe(403);
   });
@@ -183,10 +186,10 @@ describe('events', () => {
 
   it('rejects updates to events, even its own', async () => {
     const { filter, codeOf } = setUp();
-    expect(await codeOf(countAgain(nameIn(await filter.admit(web.tell))))).toBe(403);
+    expect(await codeOf(patchEventCall(nameIn(await filter.admit(web.createEvent))))).toBe(403);
   });
 
-  it.each(['tell', 'mark'] as const)(
+  it.each(['createEvent', 'updateStatus'] as const)(
     'rate-limits %s calls, but still allows binding',
     async (kind) => {
       const { codeOf, clock } = setUp();
@@ -202,7 +205,7 @@ describe('events', () => {
     const codes: unknown[] = [];
     for (let i = 0; i < 1100; i++) {
       put(makePod(`web-${i % 100}`));
-      codes.push(await codeOf(callsAbout(`web-${i % 100}`).tell));
+      codes.push(await codeOf(callsForPod(`web-${i % 100}`).createEvent));
     }
     expect([codes.lastIndexOf(200), codes.indexOf(429)]).toEqual([999, 1000]);
   });

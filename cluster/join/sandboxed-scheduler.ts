@@ -7,7 +7,7 @@ import { CoreBroke, CoreProcess } from '../supervisor/core-process.ts';
 import type { LearnerFileCache } from '../supervisor/learner-file-cache.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
 import { backOffMs } from './back-off.ts';
-import { says } from './wording.ts';
+import { messages } from './wording.ts';
 
 export interface SandboxedSchedulerOptions {
   readonly exercises: readonly Exercise[];
@@ -99,9 +99,9 @@ export class SandboxedScheduler {
     this.#process = undefined;
     if (this.#isClosed) return 0;
     const waitMs = backOffMs(++this.#failures);
-    this.#options.print(says.stopped(reason, waitMs));
+    this.#options.print(messages.stopped(reason, waitMs));
     if (this.#failures >= maxFailures && this.learnerIds.length > 0) {
-      this.#options.print(says.replaced(this.learnerIds));
+      this.#options.print(messages.replaced(this.learnerIds));
       this.learnerIds = [];
     }
     return waitMs;

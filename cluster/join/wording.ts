@@ -1,58 +1,59 @@
 import { quoteWord } from '../../platform/index.ts';
 import { consentLabel } from './request-filter.ts';
 
-/** What `cluster join` says while it runs. */
-export const says = {
+/** The messages that `cluster join` prints while it runs. */
+export const messages = {
   joined: (server: string, namespace: string) =>
     `Your scheduler joined ${server} in the ${namespace} namespace.`,
   noAccess: (server: string, error: Error) =>
     `Your scheduler can't join ${server}: ${describeError(error)}`,
   parts: (all: readonly string[], own: readonly string[]) =>
     `Your files: ${listParts(own)}\nReference solutions: ${listParts(all.filter((id) => !own.includes(id)))}`,
-  weakBox: [
+  weakSandbox: [
     'Your files are running without bubblewrap. The course checks every call they make, but code that escapes its process could read your kubeconfig and use the network. Only join with files you trust.',
     'To see how to get bubblewrap, run: npx course doctor',
   ].join('\n'),
   waiting: (schedulerName: string) =>
     `Waiting for Pods with schedulerName: ${schedulerName}. Press Ctrl+C to stop.`,
-  left: 'Your scheduler has disconnected. Its Pods stay on their nodes.',
+  disconnected: 'Your scheduler has disconnected. Its Pods stay on their nodes.',
 
-  bound: (pod: string, node: string, why: string, ignored: readonly string[]) =>
-    `${pod} scheduled on ${node}: ${why}${ignored.length > 0 ? ` (this scheduler ignores ${ignored.join(' and ')})` : ''}`,
+  bound: (pod: string, node: string, reason: string, ignored: readonly string[]) =>
+    `${pod} scheduled on ${node}: ${reason}${ignored.length > 0 ? ` (this scheduler ignores ${ignored.join(' and ')})` : ''}`,
   noReason: 'your scheduler gave no reason',
-  unscheduled: (pod: string, why: string) => `${pod} is unschedulable: ${why}`,
-  failed: (pod: string, why: string) => `${pod} couldn't be bound and will be retried: ${why}`,
+  unscheduled: (pod: string, reason: string) => `${pod} is unschedulable: ${reason}`,
+  failed: (pod: string, reason: string) =>
+    `${pod} couldn't be bound and will be retried: ${reason}`,
   unsupported: (requirements: readonly string[]) =>
     `this scheduler can't check ${requirements.join(' or ')}`,
   gated: (pod: string) => `${pod} is waiting for its schedulingGates to be removed`,
-  elsewhere: (pod: string, namespace: string) =>
+  wrongNamespace: (pod: string, namespace: string) =>
     `${pod} was skipped: it isn't in the ${namespace} namespace`,
   notWritten: (what: string, pod: string, error: Error) =>
     `Couldn't write the ${what} for ${pod}: ${describeError(error)}`,
   gone: (pod: string) => `the Pod ${pod} doesn't exist`,
   onlyBinds: 'your scheduler can only bind Pods',
 
-  away: (error: Error, ms: number) =>
+  apiserverUnavailable: (error: Error, ms: number) =>
     `The apiserver is unavailable (${describeError(error)}). Retrying in ${ms / 1000} s.`,
-  back: 'The apiserver is responding again.',
-  stopped: (why: string, ms: number) =>
-    `The scheduler stopped: ${why}\nRestarting in ${ms / 1000} s.`,
+  apiserverRecovered: 'The apiserver is responding again.',
+  stopped: (reason: string, ms: number) =>
+    `The scheduler stopped: ${reason}\nRestarting in ${ms / 1000} s.`,
   replaced: (own: readonly string[]) =>
     `Using the reference solutions for these files until you save them again: ${listParts(own)}`,
-  taken: (file: string) => `The scheduler is now using the ${file} you saved.`,
-  notTaken: (file: string, why: string) =>
-    `The scheduler isn't using the ${file} you saved: ${why}`,
+  fileLoaded: (file: string) => `The scheduler is now using the ${file} you saved.`,
+  fileRejected: (file: string, reason: string) =>
+    `The scheduler isn't using the ${file} you saved: ${reason}`,
 };
 
-/** What to do when the scheduler cannot join. */
+/** Suggested fixes for when the scheduler can't join. */
 export const fixes = {
   server: 'Check that the cluster is running and that the kubeconfig is up to date.',
-  rights: 'Use a kubeconfig whose user can read the namespace and all nodes and Pods.',
-  consent(lacks: 'namespace' | 'label', { kubeconfig, context, namespace }: Target): string {
+  permissions: 'Use a kubeconfig whose user can read the namespace and all nodes and Pods.',
+  consent(missing: 'namespace' | 'label', { kubeconfig, context, namespace }: Target): string {
     const flags = `--kubeconfig ${quoteWord(kubeconfig)}${context ? ` --context ${quoteWord(context)}` : ''}`;
     return [
       'To allow your scheduler into this cluster, run:',
-      ...(lacks === 'namespace' ? [`  kubectl create namespace ${namespace} ${flags}`] : []),
+      ...(missing === 'namespace' ? [`  kubectl create namespace ${namespace} ${flags}`] : []),
       `  kubectl label --overwrite namespace ${namespace} ${consentLabel.key}=${consentLabel.value} ${flags}`,
     ].join('\n');
   },
@@ -68,7 +69,7 @@ function listParts(exercises: readonly string[]): string {
   return exercises.map((id) => id.replace('scheduler/', '')).join(', ') || 'none';
 }
 
-/** The error of a name with several addresses has only a code. */
+/** A connection error for a host with several addresses has a code but no message. */
 function describeError({ name, message, code }: NodeJS.ErrnoException): string {
   return name === 'AbortError' ? 'the request timed out' : message || `${code}`;
 }

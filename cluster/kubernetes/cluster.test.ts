@@ -9,9 +9,9 @@ beforeAll(async () => {
   parts = await loadReferences();
 });
 
-function refusalOf(work: () => unknown): string {
+function getApiError(call: () => unknown): string {
   try {
-    work();
+    call();
   } catch (error) {
     if (error instanceof ApiError) return `${error.code} ${error.message}`;
     throw error;
@@ -19,18 +19,18 @@ function refusalOf(work: () => unknown): string {
   return 'not refused';
 }
 
-describe('a cluster of references', () => {
-  it('runs the Pods of a Deployment, and tells in Events what was done', () => {
+describe('a cluster of reference solutions', () => {
+  it("runs a Deployment's Pods and records Events for each step", () => {
     const test = new TestCluster(parts);
     test.deploy('web', 2);
     expect(test.advance(15)).toEqual([]);
     expect(test.pods.map(({ status }) => status?.phase)).toEqual(['Running', 'Running']);
-    const told = test.you
+    const events = test.you
       .list('events')
       .items.map(({ source, involvedObject, reason }) =>
         [source?.component, reason, involvedObject.kind].join(' '),
       );
-    expect([...new Set(told)].sort()).toEqual([
+    expect([...new Set(events)].sort()).toEqual([
       'default-scheduler Scheduled Pod',
       'deployment-controller ScalingReplicaSet Deployment',
       'kubelet Started Pod',
@@ -38,7 +38,7 @@ describe('a cluster of references', () => {
     ]);
   });
 
-  it('has the namespace default, and takes nothing into one that does not exist', () => {
+  it('starts with the built-in namespaces and rejects objects in a missing one', () => {
     const { you } = new TestCluster(parts);
     expect(you.list('namespaces').items.map(({ metadata }) => metadata.name)).toEqual([
       'default',
@@ -47,14 +47,14 @@ describe('a cluster of references', () => {
       'kube-system',
     ]);
     const create = () => you.create('pods', { metadata: { name: 'a', namespace: 'shop' } });
-    expect(refusalOf(create)).toBe('404 namespaces "shop" not found');
+    expect(getApiError(create)).toBe('404 namespaces "shop" not found');
   });
 
-  it('gives each Service an address that it keeps', () => {
+  it('allocates a stable cluster IP for each Service, and reuses it after deletion', () => {
     const { you } = new TestCluster(parts);
-    const make = (name: string) =>
+    const createService = (name: string) =>
       you.create('services', { metadata: { name }, spec: { ports: [{ port: 80 }] } });
-    expect([make('a'), make('b')].map(({ spec }) => spec?.clusterIP)).toEqual([
+    expect([createService('a'), createService('b')].map(({ spec }) => spec?.clusterIP)).toEqual([
       '10.96.1.1',
       '10.96.1.2',
     ]);
@@ -63,29 +63,36 @@ describe('a cluster of references', () => {
       '10.96.1.1',
     );
     you.delete('services', 'default', 'a');
-    expect(make('c').spec?.clusterIP).toBe('10.96.1.1');
+    expect(createService('c').spec?.clusterIP).toBe('10.96.1.1');
   });
 
-  it('a dry run is judged and answered, and nothing is written', () => {
+  it('validates a dry run and returns the result without storing it', () => {
     const test = new TestCluster(parts);
     test.deploy('web', 1);
     test.advance(5);
-    const dry = test.cluster.clientOf('you', { dryRun: true });
+    const dryRunClient = test.cluster.clientOf('you', { dryRun: true });
     const { resourceVersion } = test.you.list('deployments').metadata;
     const web = test.you.get('deployments', 'default', 'web');
-    const scaled = dry.update('deployments', { ...web, spec: { ...web.spec!, replicas: 5 } });
+    const scaled = dryRunClient.update('deployments', {
+      ...web,
+      spec: { ...web.spec!, replicas: 5 },
+    });
     expect(scaled.spec?.replicas).toBe(5);
-    expect(dry.create('configmaps', { metadata: { name: 'a' } }).metadata.uid).toMatch(/^uid-/);
-    dry.delete('deployments', 'default', 'web');
-    expect(refusalOf(() => dry.create('pods', {}))).toMatch(/^422 .*metadata.name/);
-    expect(refusalOf(() => dry.create('deployments', web))).toMatch(/^409 .*already exists/);
+    expect(dryRunClient.create('configmaps', { metadata: { name: 'a' } }).metadata.uid).toMatch(
+      /^uid-/,
+    );
+    dryRunClient.delete('deployments', 'default', 'web');
+    expect(getApiError(() => dryRunClient.create('pods', {}))).toMatch(/^422 .*metadata.name/);
+    expect(getApiError(() => dryRunClient.create('deployments', web))).toMatch(
+      /^409 .*already exists/,
+    );
     expect(test.you.list('deployments')).toMatchObject({
       metadata: { resourceVersion },
       items: [{ spec: { replicas: 1 } }],
     });
   });
 
-  it('selects by labels and fields, and refuses what makes no sense', () => {
+  it('filters by label and field selectors, and rejects invalid ones', () => {
     const test = new TestCluster(parts);
     test.deploy('web', 1);
     test.deploy('db', 1);
@@ -96,26 +103,26 @@ describe('a cluster of references', () => {
       'web',
     ]);
     expect(find({ fieldSelector: 'spec.nodeName!=node-1' })).toEqual([]);
-    expect(refusalOf(() => find({ labelSelector: 'app=(' }))).toMatch(/^400 unable to parse/);
-    expect(refusalOf(() => find({ fieldSelector: 'spec.color=red' }))).toMatch(
+    expect(getApiError(() => find({ labelSelector: 'app=(' }))).toMatch(/^400 unable to parse/);
+    expect(getApiError(() => find({ fieldSelector: 'spec.color=red' }))).toMatch(
       /^400 .*field label not supported: spec.color/,
     );
   });
 
-  it('changes objects by patches as kubectl sends them', () => {
+  it('applies a strategic merge patch as sent by kubectl', () => {
     const test = new TestCluster(parts);
     test.deploy('web', 1);
     const containers = [{ name: 'nginx', image: 'nginx:2' }];
     const patch = { spec: { replicas: 2, template: { spec: { containers } } } };
-    const sent = { type: 'strategic', patch } as const;
-    const { spec } = test.you.patch('deployments', 'default', 'web', sent);
+    const request = { type: 'strategic', patch } as const;
+    const { spec } = test.you.patch('deployments', 'default', 'web', request);
     expect([spec?.replicas, spec?.template.spec?.containers]).toMatchObject([2, containers]);
   });
 
-  it('lets people do what a new role allows from the next round on', () => {
+  it("grants a new role's permissions from the next round on", () => {
     const { cluster, you } = new TestCluster(parts);
     const guest = cluster.clientOf('guest');
-    expect(refusalOf(() => guest.list('pods', 'default'))).toBe(
+    expect(getApiError(() => guest.list('pods', 'default'))).toBe(
       '403 pods is forbidden: User "guest" cannot list resource "pods" in API group "" in the namespace "default"',
     );
     you.create('rolebindings', {
@@ -125,12 +132,12 @@ describe('a cluster of references', () => {
     });
     cluster.round();
     expect(guest.list('pods', 'default').items).toEqual([]);
-    expect(refusalOf(() => guest.list('secrets', 'default'))).toMatch(/^403/);
-    expect(refusalOf(() => cluster.clientOf('stranger').list('pods'))).toBe('401 Unauthorized');
+    expect(getApiError(() => guest.list('secrets', 'default'))).toMatch(/^403/);
+    expect(getApiError(() => cluster.clientOf('stranger').list('pods'))).toBe('401 Unauthorized');
   });
 });
 
-it('a component that throws does not end the others’ turns, and is named', () => {
+it('reports a component that throws, and keeps running the others', () => {
   const part = parts['proxy/endpointslice-controller'];
   class Broken extends part.EndpointSliceController {
     override sync(): never {

@@ -10,7 +10,7 @@ import type { Write } from '#small-cluster';
 import type { Access } from './apiserver/access.ts';
 import { ApiServer } from './apiserver/apiserver.ts';
 import { findComponent, type UsersByToken } from './apiserver/users.ts';
-import type { ComponentFacts, ControllerFacts } from './component.ts';
+import type { ComponentDefinition, ControllerDefinition } from './component.ts';
 import { KubeScheduler } from './components/scheduler/kube-scheduler.ts';
 import { components } from './components.ts';
 import { EtcdCluster } from './etcd/etcd-cluster.ts';
@@ -28,138 +28,154 @@ import type { ClusterParts } from './parts.ts';
 import { instrumentEtcd, registerObjectCounts } from './prometheus/etcd-metrics.ts';
 import type { Meter } from './prometheus/meter.ts';
 import { type MeasureQueue, measureQueues } from './prometheus/queue-metrics.ts';
-import { type Program, StartedProgram, type StartProgram } from './started-program.ts';
+import {
+  type ComponentGroup,
+  RestartableProcess,
+  type StartComponents,
+} from './started-program.ts';
 
-/** A tick of Raft in etcd. */
+/** The interval of etcd's Raft ticks. */
 const tickMs = 100;
 
-/** A component that threw in its turn. */
+/** An error that a component threw during its turn. */
 export interface Failure {
   readonly component: string;
   readonly error: unknown;
 }
 
-/** Of what, and in which world, a cluster is made. */
-export interface ClusterSurroundings extends Loaders {
+export interface ClusterOptions extends Loaders {
   readonly parts: ClusterParts;
   readonly clock: Clock;
-  /** All chance comes from it: names, ties, elections. */
+  /** Seeds all randomness: generated names, tie-breaking and elections. */
   readonly seed: number;
-  /** Gives a uid that no object ever had. */
+  /** Returns a UID that has never been used. */
   readonly newUid: () => string;
-  /** Those who are no component, by their tokens, and the roles that they have from the beginning. */
-  readonly people: UsersByToken;
+  /** Users other than components, by token. `bindings` grants them their initial roles. */
+  readonly users: UsersByToken;
   readonly bindings: readonly ClusterRoleBinding[];
-  /** How others come in over the network; absent: not at all. */
+  /** How external clients authenticate. If absent, there is no external access. */
   readonly access?: Access;
-  /** What an earlier etcd has left behind; absent: nothing, and nobody will ask what this one leaves. */
+  /** The state saved by a previous etcd. If absent, etcd starts empty and isn't persisted. */
   readonly saved?: SavedLines;
-  /** Where the addresses of Services are taken from; `10.96.0.0/16` by default. */
+  /** The Service CIDR. Defaults to `10.96.0.0/16`. */
   readonly serviceNetwork?: string;
-  /** False: without the components behind which no exercise stands, and without operators. */
-  readonly supplied?: boolean;
-  /** What nodes and Pods use; absent: nobody measures it. */
+  /**
+   * If false, leaves out operators and the components that no exercise implements. Defaults to
+   * true.
+   */
+  readonly includeBuiltIns?: boolean;
+  /** The resource usage of nodes and Pods. If absent, nothing is measured. */
   readonly metrics?: Metrics;
-  /** Takes the figures of `/metrics`; absent: there are none. */
+  /** Collects the metrics for `/metrics`. If absent, there are none. */
   readonly meter?: Meter;
-  /** How messages travel to somebody; at once by default. */
-  readonly messagesTo?: (who: string) => EventDelivery;
+  /** Controls how watch events are delivered to a component. By default they arrive immediately. */
+  readonly getEventDelivery?: (name: string) => EventDelivery;
 }
 
-/** A cluster without machines: etcd, the apiserver, the controllers and the scheduler, each made of its part. Nodes join it. */
+/**
+ * A control plane built from exercise modules: etcd, the apiserver, the controllers and the
+ * scheduler. Nodes join it separately. Nothing runs until the caller invokes `round`.
+ */
 export class Cluster {
   readonly etcd: EtcdCluster;
-  readonly #given: Omit<ClusterSurroundings, 'saved'>;
+  readonly #options: Omit<ClusterOptions, 'saved'>;
   readonly apiserver: ApiServer;
-  readonly #components: readonly ComponentFacts[];
-  readonly #nodes: Pick<StartedProgram, 'components' | 'restart'>[] = [];
-  readonly #control: readonly StartedProgram[];
-  readonly #known = new ObjectPool();
+  readonly #components: readonly ComponentDefinition[];
+  readonly #nodes: Pick<RestartableProcess, 'components' | 'restart'>[] = [];
+  readonly #controlPlane: readonly RestartableProcess[];
+  readonly #objectPool = new ObjectPool();
   readonly #measureQueue: MeasureQueue | undefined;
   #tickedAt: number;
 
-  constructor({ saved, ...given }: ClusterSurroundings) {
-    const { parts, clock, seed, meter } = given;
+  constructor({ saved, ...options }: ClusterOptions) {
+    const { parts, clock, seed, meter } = options;
     const random = seededRandom(seed);
-    this.#given = given;
+    this.#options = options;
     this.#tickedAt = clock.now();
-    // What etcd does must not change the names that others draw.
+    // etcd gets its own random source, so that its activity doesn't change the names that others
+    // generate.
     this.etcd = new EtcdCluster(parts, clock, seededRandom(seed), saved);
-    this.#components = chooseComponents(given);
+    this.#components = chooseComponents(options);
     this.apiserver = new ApiServer({
-      ...given,
+      ...options,
       components: this.#components,
       random,
       etcd: meter ? instrumentEtcd(this.etcd, meter) : this.etcd,
-      known: this.#known,
+      objectPool: this.#objectPool,
       hasRoom: () => this.etcd.hasRoom,
     });
     if (meter) registerObjectCounts(this.etcd, this.apiserver.catalog, meter);
     this.#measureQueue = meter && measureQueues(meter);
-    this.#control = [
-      this.#start('controllers', (caches) => startControllers(this.#surround(caches))),
-      ...listControllers(this.#components).flatMap((facts) => this.#startOperator(facts)),
+    this.#controlPlane = [
+      this.#start('controllers', (caches) => startControllers(this.#createManagerContext(caches))),
+      ...listControllers(this.#components).flatMap((definition) => this.#startOperator(definition)),
       this.#start('scheduler', (caches) => [this.#startScheduler(caches, random)]),
     ];
   }
 
-  /** The apiserver as somebody sees it: a component, a node, one of the people. */
-  clientOf(who: string, options?: Pick<WriteOptions, 'dryRun'>): Client {
-    return this.apiserver.clientOf(who, options);
+  /** Returns an apiserver client that acts as this component, node or user. */
+  clientOf(name: string, options?: Pick<WriteOptions, 'dryRun'>): Client {
+    return this.apiserver.clientOf(name, options);
   }
 
-  /** New informers for somebody. */
-  cachesOf(who: string): Caches {
-    const { parts, clock, messagesTo } = this.#given;
+  /** Creates a new set of informer caches for a component. */
+  cachesOf(name: string): Caches {
+    const { parts, clock, getEventDelivery } = this.#options;
     const part = parts['controllers/informer-workqueue'];
-    return new Caches(part, this.clientOf(who), clock, this.#known, messagesTo?.(who));
+    return new Caches(part, this.clientOf(name), clock, this.#objectPool, getEventDelivery?.(name));
   }
 
-  /** Writes down what somebody tells people. */
-  eventsOf(who: string): EventRecorder {
-    return new ClusterEventRecorder(who, this.clientOf(who), this.#given.clock);
+  /** Creates an EventRecorder for a component. */
+  eventsOf(name: string): EventRecorder {
+    return new ClusterEventRecorder(name, this.clientOf(name), this.#options.clock);
   }
 
-  /** The names of all who have turns. */
+  /** The names of all components that get a turn. */
   get components(): string[] {
-    const programs = [...this.#nodes, ...this.#control].flatMap(({ components: own }) => own);
+    const programs = [...this.#nodes, ...this.#controlPlane].flatMap(
+      ({ components: members }) => members,
+    );
     return ['etcd', 'apiserver', ...programs.map(({ name }) => name)];
   }
 
-  /** From now on these have their turns, too. */
-  join(node: Program): void {
+  /** Adds a node's components, which get a turn in every round from now on. */
+  join(node: ComponentGroup): void {
     this.#nodes.push({ components: node, restart: () => {} });
   }
 
-  /** The same for a program that can be started anew. */
-  joinRestartable(who: string, start: StartProgram): void {
-    this.#nodes.push(this.#start(who, start));
+  /** Like `join`, but for components that can be restarted. */
+  joinRestartable(name: string, start: StartComponents): void {
+    this.#nodes.push(this.#start(name, start));
   }
 
-  /** Passes a question of the world outside on to a component. Throws what its part throws. */
-  ask(component: string, question: unknown): unknown {
-    const asked = [...this.#control, ...this.#nodes]
-      .flatMap(({ components: own }) => own)
+  /** Forwards an external query to a component. Rethrows any error from its code. */
+  queryComponent(component: string, query: unknown): unknown {
+    const target = [...this.#controlPlane, ...this.#nodes]
+      .flatMap(({ components: members }) => members)
       .find(({ name }) => name === component);
-    if (!asked?.answer) throw new Error(`no ${component} is available to handle queries`);
-    return asked.answer(question);
+    if (!target?.handleQuery) throw new Error(`no ${component} is available to handle queries`);
+    return target.handleQuery(query);
   }
 
-  /** Starts the program anew in which a component runs. */
+  /** Restarts the simulated process that contains this component. */
   restart(component: string): void {
-    const isIt = ({ components }: Pick<StartedProgram, 'components'>) =>
+    const containsComponent = ({ components }: Pick<RestartableProcess, 'components'>) =>
       components.some(({ name }) => name === component);
-    [...this.#nodes, ...this.#control].find(isIt)?.restart();
+    [...this.#nodes, ...this.#controlPlane].find(containsComponent)?.restart();
   }
 
   /**
-   * Each component has its turn, the programs in the order that `arrange` gives. One that throws does not end the others' turns;
-   * gives those that did.
+   * Gives each component one turn, with the processes in the order that `arrange` returns. A
+   * component that throws doesn't stop the others. Returns the failures.
    */
-  round(arrange = (programs: readonly Program[]): readonly Program[] => programs): Failure[] {
+  round(
+    arrange = (programs: readonly ComponentGroup[]): readonly ComponentGroup[] => programs,
+  ): Failure[] {
     const failures: Failure[] = [];
-    const etcd = { name: 'etcd', turn: () => this.#passTimeInEtcd() };
-    const programs = arrange([...this.#nodes, ...this.#control].map((each) => each.components));
+    const etcd = { name: 'etcd', turn: () => this.#tickEtcd() };
+    const programs = arrange(
+      [...this.#nodes, ...this.#controlPlane].map((each) => each.components),
+    );
     for (const component of [etcd, this.apiserver, ...programs.flat()])
       try {
         component.turn();
@@ -169,21 +185,23 @@ export class Cluster {
     return failures;
   }
 
-  #start(who: string, start: StartProgram): StartedProgram {
-    return new StartedProgram(() => this.cachesOf(who), start);
+  #start(name: string, start: StartComponents): RestartableProcess {
+    return new RestartableProcess(() => this.cachesOf(name), start);
   }
 
-  /** Nothing for a controller that is no operator. */
-  #startOperator(facts: ControllerFacts): StartedProgram[] {
-    const { name, operates } = facts;
+  /** Returns an empty array if the controller isn't an operator. */
+  #startOperator(definition: ControllerDefinition): RestartableProcess[] {
+    const { name, operates } = definition;
     if (!operates) return [];
     return [
-      this.#start(name, (caches) => [new OperatorRunner(facts, operates, this.#surround(caches))]),
+      this.#start(name, (caches) => [
+        new OperatorRunner(definition, operates, this.#createManagerContext(caches)),
+      ]),
     ];
   }
 
-  #surround(caches: Caches): ManagerContext {
-    const { parts, clock, metrics = noMetrics } = this.#given;
+  #createManagerContext(caches: Caches): ManagerContext {
+    const { parts, clock, metrics = noMetrics } = this.#options;
     return {
       parts,
       clock,
@@ -191,14 +209,14 @@ export class Cluster {
       measureQueue: this.#measureQueue,
       caches,
       controllers: listControllers(this.#components).filter(({ operates }) => !operates),
-      clientOf: (who) => this.clientOf(who),
-      eventsOf: (who) => this.eventsOf(who),
+      clientOf: (name) => this.clientOf(name),
+      eventsOf: (name) => this.eventsOf(name),
       discover: () => this.apiserver.catalog.customResources.stored(),
     };
   }
 
   #startScheduler(caches: Caches, random: Random): KubeScheduler {
-    const { parts, clock } = this.#given;
+    const { parts, clock } = this.#options;
     return new KubeScheduler({
       parts,
       clock,
@@ -209,38 +227,43 @@ export class Cluster {
     });
   }
 
-  /** Its heartbeats, elections and leases, which need no client. More than a second at once would teach it nothing new. */
-  #passTimeInEtcd(): void {
-    const now = this.#given.clock.now();
+  /**
+   * Drives etcd's heartbeats, elections and lease expiry. Catches up by at most one second at a
+   * time, because more ticks would change nothing.
+   */
+  #tickEtcd(): void {
+    const now = this.#options.clock.now();
     const ticks = Math.min(10, Math.floor((now - this.#tickedAt) / tickMs));
     if (ticks > 0) this.#tickedAt = now;
     for (let tick = 0; tick < ticks; tick++) this.etcd.tick();
     this.etcd.expireLeases();
   }
 
-  /** What was written since the last call. */
+  /** Returns the writes since the last call. */
   takeWrites(): Write[] {
     return this.apiserver.takeWrites();
   }
 
-  /** The same in sentences. What people wrote is not told: they know it. */
-  tell(writes: readonly Write[]): WriteNarration[] {
+  /** Describes writes in sentences. Omits users' writes, because they already know about those. */
+  narrate(writes: readonly Write[]): WriteNarration[] {
     return narrateWrites(writes, (by) => findComponent(components, by));
   }
 }
 
 function chooseComponents({
-  supplied = true,
-}: Pick<ClusterSurroundings, 'supplied'>): readonly ComponentFacts[] {
-  if (supplied) return components;
-  return components.filter((facts) => facts.parts.length > 0 && !('operates' in facts));
+  includeBuiltIns = true,
+}: Pick<ClusterOptions, 'includeBuiltIns'>): readonly ComponentDefinition[] {
+  if (includeBuiltIns) return components;
+  return components.filter(
+    (definition) => definition.parts.length > 0 && !('operates' in definition),
+  );
 }
 
-/** In the order of their turns. */
-function listControllers(chosen: readonly ComponentFacts[]): ControllerFacts[] {
-  return chosen.filter(isController).sort((a, b) => a.rank - b.rank);
+/** Returns the controllers in the order of their turns. */
+function listControllers(definitions: readonly ComponentDefinition[]): ControllerDefinition[] {
+  return definitions.filter(isController).sort((a, b) => a.rank - b.rank);
 }
 
-function isController(facts: ComponentFacts): facts is ControllerFacts {
-  return 'start' in facts;
+function isController(definition: ComponentDefinition): definition is ControllerDefinition {
+  return 'start' in definition;
 }

@@ -17,86 +17,110 @@ import type { Discovery } from './manager/discovery.ts';
 import type { Metrics } from './node/metrics/metrics-server.ts';
 import type { ClusterParts, PartName } from './parts.ts';
 
-/** A program of the cluster that runs. It has no thread: whoever runs the cluster gives it its turn again and again. */
+/**
+ * A running cluster component. It has no thread of its own: whoever runs the cluster calls `turn`
+ * repeatedly.
+ */
 export interface Component {
   readonly name: string;
-  /** Hears what happened and does all that follows from it at this moment. */
+  /** Processes pending events and does all the work that's currently due. */
   turn(): void;
-  /** Answers what somebody outside of the cluster wants to know of it: a name, a route. Absent: nobody asks it. */
-  answer?(question: unknown): unknown;
+  /**
+   * Handles a query from outside the cluster, such as a DNS or route lookup. Absent if the
+   * component serves none.
+   */
+  handleQuery?(query: unknown): unknown;
 }
 
-/** What a component may do, and as whom the apiserver knows it. */
+/** A component's RBAC permissions, and the subject that they're bound to. */
 export interface ComponentRole {
-  /** The name of the ClusterRole. Two components with one account share it. */
+  /** The name of the ClusterRole. Components that share an account share the role. */
   readonly name: string;
   readonly to: Subject;
   readonly rules: readonly PolicyRule[];
 }
 
-/** What is worth telling of a write; undefined for nothing. */
-export type Teller = (write: Write) => WriteSummary | undefined;
+/** Summarizes a write for the learner, or returns undefined if it isn't worth mentioning. */
+export type WriteSummarizer = (write: Write) => WriteSummary | undefined;
 
 /**
- * All that others have to know of a component. Each folder of `components/` exports one of these as `component`; the build
- * finds them there, so a new component is a new folder and nothing else.
+ * The static description of a component. Each directory in `components/` exports one as
+ * `component`. The build discovers them, so adding a component only takes a new directory.
  */
-export interface ComponentFacts<Part extends PartName = PartName> {
-  /** As whom people are told of it: `deployment controller`. */
+export interface ComponentDefinition<Part extends PartName = PartName> {
+  /** The display name, such as `deployment controller`. */
   readonly name: string;
-  /** The exercises of which it is made, first the one that decides what it does. None: it is supplied, and has nothing to tell. */
+  /**
+   * The exercises that implement it, starting with the one that holds its main logic. Empty for a
+   * built-in component, whose writes aren't narrated.
+   */
   readonly parts: readonly Part[];
-  /** Which of them made a write, where that is not the first. */
+  /** Returns the part that made a write. Defaults to the first part. */
   readonly partOf?: (write: Write) => PartName;
   readonly role: ComponentRole;
-  /** How its writes are told, by what is written. */
-  readonly tells: Readonly<Partial<Record<ResourceName, Teller>>>;
+  /** The summarizers for its writes, by resource. */
+  readonly summarizers: Readonly<Partial<Record<ResourceName, WriteSummarizer>>>;
 }
 
-/** What a controller is given. */
-export interface ControllerSurroundings<Part extends PartName = PartName> {
+/** The dependencies passed to a controller's `start`. */
+export interface ControllerContext<Part extends PartName = PartName> {
   readonly parts: Pick<ClusterParts, Part>;
-  /** The apiserver, as this controller may use it. */
+  /** An apiserver client with this controller's permissions. */
   readonly client: Client;
   readonly clock: Clock;
   readonly events: EventRecorder;
-  /** What nodes and Pods use, as `kubectl top` shows it. */
+  /** The resource usage of nodes and Pods, as in `kubectl top`. */
   readonly metrics: Metrics;
-  /** The resources that people have defined. */
+  /** The custom resources that users have defined. */
   readonly discovery: Pick<Discovery, 'list' | 'onResource'>;
-  /** From this queue the controller is fed. */
+  /** The controller's work queue. */
   readonly queue: WorkQueue;
-  /** The cache of a resource, shared with all other controllers. The controller works as soon as those that it took are filled. */
+  /**
+   * Returns the informer for a resource, shared with all other controllers. The controller starts
+   * working once all its informers have synced.
+   */
   informer<R extends ResourceName>(resource: R): Informer<ResourceTypes[R]>;
-  /** Its informers hear the news now. For answers that must know of a write since the last turn. */
+  /**
+   * Delivers pending events to its informers now, for queries that must see writes made since the
+   * last turn.
+   */
   catchUp(): void;
   expectations(): Expectations;
 }
 
-/** A controller that runs. */
+/** The result of starting a controller. */
 export interface RunningController {
-  /** Absent: it does nothing by itself, and only answers. */
+  /** Absent if the component only handles queries. */
   readonly controller?: Controller;
-  /** Work that follows from time alone. */
-  readonly patrol?: { readonly everyMs: number; go(): void };
-  /** Answers a question of the world outside, such as a DNS query. Both are plain data. */
-  answer?(question: unknown): unknown;
+  /** Work that runs on a timer. */
+  readonly periodic?: { readonly everyMs: number; run(): void };
+  /** Handles an external query, such as a DNS lookup. The query and the result are plain data. */
+  handleQuery?(query: unknown): unknown;
 }
 
-/** A component that the controller manager runs. */
-export interface ControllerFacts<Part extends PartName = PartName> extends ComponentFacts<Part> {
-  /** Its place among the others: what it orders is carried out in the same round by those with a higher number. */
+/** The description of a component that the controller manager runs. */
+export interface ControllerDefinition<Part extends PartName = PartName>
+  extends ComponentDefinition<Part> {
+  /**
+   * Its position in a round. Controllers with a higher rank run later, and act on its writes in the
+   * same round.
+   */
   readonly rank: number;
-  /** What kube-controller-manager calls its queue in `/metrics`; absent: the queue is not measured. */
+  /**
+   * The name of its queue in kube-controller-manager's `/metrics`. If absent, the queue isn't
+   * measured.
+   */
   readonly queueName?: string;
-  /** Makes it an operator: a program of its own, which runs only while people have defined this resource. */
+  /**
+   * Makes it an operator: a separate process that only runs while this custom resource is defined.
+   */
   readonly operates?: ApiResource;
-  start(given: ControllerSurroundings<Part>): RunningController;
+  start(context: ControllerContext<Part>): RunningController;
 }
 
-/** Describes a controller. Its `start` gets the parts that it names, and no others. */
+/** Defines a controller. Its `start` function can only access the parts listed in `parts`. */
 export function defineController<const Part extends PartName>(
-  facts: ControllerFacts<Part>,
-): ControllerFacts {
-  return facts;
+  definition: ControllerDefinition<Part>,
+): ControllerDefinition {
+  return definition;
 }

@@ -12,6 +12,6 @@ if (!/^\d+(-\d+)?$/.test(range) || last < first)
   );
 const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index);
 
-it.each(seeds)('the cluster converges once random faults are lifted: seed %i', async (seed) => {
+it.each(seeds)('converges after random faults stop, with seed %i', async (seed) => {
   await runScenario(simulateCluster(await loadReferences(), TimedMachine), seed);
 });

@@ -1,4 +1,4 @@
-// What the story and the daemon import of the cluster, as `#cluster`.
+// The cluster's public API, which the story and the daemon import as `#cluster`.
 
 export { bindRole } from './apiserver/bootstrap-policy.ts';
 export * from './cluster.ts';

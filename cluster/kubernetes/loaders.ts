@@ -1,9 +1,11 @@
 import type { CelEngine } from './apiserver/cel/cel.ts';
 import type { YamlReader } from './yaml/read-yaml.ts';
 
-/** Loads what is large and seldom used. Absent: nobody can use it. */
+/**
+ * Lazy loaders for large, rarely used modules. A feature is unavailable if its loader is absent.
+ */
 export interface Loaders {
-  /** The language of policies. */
+  /** Loads the CEL engine. */
   readonly loadExpressions?: () => CelEngine;
   readonly loadYaml?: () => YamlReader;
 }

@@ -3,7 +3,7 @@ import { components } from './components.ts';
 import { etcdParts } from './etcd/parts.ts';
 import type { PartName } from './parts.ts';
 
-/** The exercises of which the cluster is made. */
+/** The IDs of the exercises that make up the cluster. */
 export const partNames: readonly PartName[] = [
   ...new Set<PartName>([
     ...etcdParts,

@@ -1,10 +1,10 @@
 import type { ExerciseModules } from './found/exercises.ts';
 
 /**
- * The finished files that make up the cluster, by exercise: the references, or the learner's. Exercises of `start` are for
- * beginners and are no part of it.
+ * The modules that make up the cluster, by exercise ID. Each is a reference solution or the
+ * learner's file. The introductory `start/` exercises aren't included.
  */
 export type ClusterParts = Omit<ExerciseModules, `start/${string}`>;
 
-/** An exercise whose file can play a part. */
+/** The ID of an exercise whose module runs in the cluster. */
 export type PartName = keyof ClusterParts;

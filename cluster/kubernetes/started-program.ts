@@ -1,33 +1,39 @@
 import type { Component } from './component.ts';
 import type { Caches } from './manager/caches.ts';
 
-/** Components that run in one program: they have their turns one after the other, and share their caches. */
-export type Program = readonly Component[];
+/**
+ * The components of one simulated process. They take their turns in order and share informer
+ * caches.
+ */
+export type ComponentGroup = readonly Component[];
 
-/** Starts a program with caches that know nothing yet. */
-export type StartProgram = (caches: Caches) => Program;
+/** Starts a simulated process with empty caches. */
+export type StartComponents = (caches: Caches) => ComponentGroup;
 
-/** A program that runs, and can be started anew as after a crash of the real one: it knows nothing of what it knew. */
-export class StartedProgram {
-  readonly #newCaches: () => Caches;
-  readonly #start: StartProgram;
+/**
+ * A simulated process that can be restarted. As after a real crash, it loses all its in-memory
+ * state.
+ */
+export class RestartableProcess {
+  readonly #createCaches: () => Caches;
+  readonly #start: StartComponents;
   #caches: Caches;
-  #components: Program;
+  #components: ComponentGroup;
 
-  constructor(newCaches: () => Caches, start: StartProgram) {
-    this.#newCaches = newCaches;
+  constructor(createCaches: () => Caches, start: StartComponents) {
+    this.#createCaches = createCaches;
     this.#start = start;
-    this.#caches = newCaches();
+    this.#caches = createCaches();
     this.#components = start(this.#caches);
   }
 
-  get components(): Program {
+  get components(): ComponentGroup {
     return this.#components;
   }
 
   restart(): void {
     this.#caches.close();
-    this.#caches = this.#newCaches();
+    this.#caches = this.#createCaches();
     this.#components = this.#start(this.#caches);
   }
 }

@@ -1,9 +1,12 @@
 import { ApiError } from 'course/kit';
 
-/** Makes a request that the apiserver may refuse, as when somebody else was faster. For those who try again later. */
-export function unlessRefused(ask: () => unknown): void {
+/**
+ * Makes a request and ignores an ApiError, such as a conflict with another client. For callers that
+ * will retry later.
+ */
+export function ignoreApiError(request: () => unknown): void {
   try {
-    ask();
+    request();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
   }

@@ -31,13 +31,13 @@ export class StoryCluster {
       parts,
       clock,
       seed: partsSeed,
-      people: users,
+      users,
       bindings,
       newUid: () => `uid-${++uids}`,
       // Leave out the built-in components: learners don't write them, so the story doesn't cover
       // them.
-      supplied: false,
-      messagesTo: () => ({ late: () => this.#timing.intn(delayOneIn) === 0 }),
+      includeBuiltIns: false,
+      getEventDelivery: () => ({ late: () => this.#timing.intn(delayOneIn) === 0 }),
     });
     this.you = this.clientOf('you');
     this.machines = [1, 2].map((number) => new StoryMachine(number, this.#cluster, parts, clock));
@@ -66,7 +66,7 @@ export class StoryCluster {
   }
 
   narrate(writes: readonly Write[]): WriteNarration[] {
-    return this.#cluster.tell(writes);
+    return this.#cluster.narrate(writes);
   }
 }
 

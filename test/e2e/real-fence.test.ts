@@ -4,7 +4,7 @@ import {
   NoConsentError,
   RequestFilter,
 } from '../../cluster/join/request-filter.ts';
-import { callsAbout } from '../../cluster/join/testing/scheduler-calls.ts';
+import { callsForPod } from '../../cluster/join/testing/scheduler-calls.ts';
 import { findMissingProgram, KubeApiserver } from '../oracle/kube-apiserver.ts';
 import type { Server } from '../oracle/server.ts';
 
@@ -36,7 +36,7 @@ describe.skipIf(missing)('the requests of the fence, on a real apiserver', () =>
   async function createPod(name: string) {
     const spec = { schedulerName: 'course-scheduler', containers: [{ name: 'a', image: 'a' }] };
     const { object } = await create(`${home}/pods`, { metadata: { name }, spec });
-    return callsAbout(name, object.metadata.uid);
+    return callsForPod(name, object.metadata.uid);
   }
 
   beforeAll(async () => {
@@ -50,19 +50,19 @@ describe.skipIf(missing)('the requests of the fence, on a real apiserver', () =>
   afterAll(() => apiserver.close());
 
   it.each(['web', `${'a'.repeat(199)}.${'b'.repeat(53)}`])('mark and bind Pod %#', async (name) => {
-    const { mark, tell, bind } = await createPod(name);
-    const { object: marked } = await pass(mark);
-    expect(marked.status).toMatchObject({ phase: 'Pending', ...mark.body.status });
-    const { object: event } = await pass(tell);
+    const { updateStatus, createEvent, bind } = await createPod(name);
+    const { object: marked } = await pass(updateStatus);
+    expect(marked.status).toMatchObject({ phase: 'Pending', ...updateStatus.body.status });
+    const { object: event } = await pass(createEvent);
     expect(event).toMatchObject({ count: 1, message: 'no room', type: 'Warning' });
     expect((await pass(bind)).code).toBe(201);
     expect((await read(`${home}/pods/${name}`)).spec.nodeName).toBe('node-a');
-    expect((await pass(tell)).code).toBe(201);
+    expect((await pass(createEvent)).code).toBe(201);
   });
 
   it('change no Pod that was replaced after the check', async () => {
-    const { mark, bind } = await createPod('replaced');
-    const late = [await fence.admit(mark), await fence.admit(bind)];
+    const { updateStatus, bind } = await createPod('replaced');
+    const late = [await fence.admit(updateStatus), await fence.admit(bind)];
     await remove(`${home}/pods/replaced`);
     await createPod('replaced');
     const before = await read(`${home}/pods/replaced`);
@@ -71,8 +71,8 @@ describe.skipIf(missing)('the requests of the fence, on a real apiserver', () =>
   });
 
   it('mark no Pod that was bound after the check', async () => {
-    const { mark, bind } = await createPod('fast');
-    const late = await fence.admit(mark);
+    const { updateStatus, bind } = await createPod('fast');
+    const late = await fence.admit(updateStatus);
     await pass(bind);
     expect((await send(late)).code).toBe(409);
   });

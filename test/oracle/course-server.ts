@@ -15,7 +15,7 @@ export function openCourseServer(parts: ClusterParts): Server {
     parts,
     clock,
     seed: 1,
-    people: testAccess.tokens,
+    users: testAccess.tokens,
     bindings: [],
     access: testAccess,
     newUid: () => `00000000-0000-4000-8000-${String(++uids).padStart(12, '0')}`,

@@ -1,17 +1,20 @@
 import type { PrivateJwk } from 'course/kit';
 import type { UsersByToken } from './users.ts';
 
-/** How people and programs outside of the cluster show who they are. */
+/** Configures how external clients authenticate. */
 export interface Access {
-  /** Tokens that never change, by their text: what the real one reads from `--token-auth-file`. */
+  /** Maps static tokens to users, like the real apiserver's `--token-auth-file`. */
   readonly tokens: UsersByToken;
-  /** The certificates of those who vouch for client certificates, as PEM text. */
+  /** The PEM-encoded CA certificates that are trusted to sign client certificates. */
   readonly authorities: readonly string[];
-  /** With this key the tokens of ServiceAccounts are signed; absent: there are none. */
+  /** The key that signs ServiceAccount tokens. If absent, none are issued. */
   readonly tokenKey?: PrivateJwk;
-  /** The certificate by which clients know this server, as PEM text; absent: the server speaks plain HTTP. */
+  /**
+   * The PEM-encoded CA certificate that clients use to verify this server. If absent, the server
+   * uses plain HTTP.
+   */
   readonly serverAuthority?: string;
 }
 
-/** Nobody comes in from outside. */
+/** Allows no external clients. */
 export const noAccess: Access = { tokens: {}, authorities: [] };

@@ -21,7 +21,7 @@ beforeEach(() => {
 const type = 'kubernetes.io/service-account-token';
 const annotations = { 'kubernetes.io/service-account.name': 'robot' };
 
-it('a Secret for a ServiceAccount gets a token, with which one comes in', () => {
+it("populates a ServiceAccount's token Secret with a token that authenticates", () => {
   test.you.create('serviceaccounts', { metadata: { name: 'robot' } });
   test.you.create('secrets', { metadata: { name: 'robot-token', annotations }, type });
   test.advance(1);
@@ -34,13 +34,13 @@ it('a Secret for a ServiceAccount gets a token, with which one comes in', () => 
   expect(user.name).toBe('system:serviceaccount:default:robot');
 });
 
-it('a Secret for an account that does not exist is removed', () => {
+it("deletes a token Secret whose ServiceAccount doesn't exist", () => {
   test.you.create('secrets', { metadata: { name: 'robot-token', annotations }, type });
   test.advance(1);
   expect(() => test.you.get('secrets', 'default', 'robot-token')).toThrow('not found');
 });
 
-it('a Pod cannot be somebody who does not exist', () => {
+it("rejects a Pod whose ServiceAccount doesn't exist", () => {
   const create = () =>
     api.request('POST', '/api/v1/namespaces/default/pods', {
       metadata: { name: 'web' },

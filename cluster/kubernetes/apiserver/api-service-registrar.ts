@@ -1,5 +1,5 @@
 import type { APIService, Client } from 'course/kit';
-import { unlessRefused } from '../unless-refused.ts';
+import { ignoreApiError } from '../unless-refused.ts';
 import { createIfMissing } from './bootstrap-cluster.ts';
 import type { Catalog, GroupVersion } from './catalog/catalog.ts';
 
@@ -29,7 +29,7 @@ export class ApiServiceRegistrar {
     const names = new Set(desired.map(({ metadata }) => metadata?.name));
     for (const { metadata } of this.#client.list('apiservices').items)
       if (metadata.labels?.[autoManagedLabel] === 'true' && !names.has(metadata.name))
-        unlessRefused(() => this.#client.delete('apiservices', '', metadata.name));
+        ignoreApiError(() => this.#client.delete('apiservices', '', metadata.name));
   }
 }
 

@@ -17,7 +17,7 @@ import {
   type Write,
   WriteLog,
 } from '#small-cluster';
-import type { Component, ComponentFacts } from '../component.ts';
+import type { Component, ComponentDefinition } from '../component.ts';
 import { builtInIngressClasses } from '../components/ingress-router/ingress-classes.ts';
 import { Compactor } from '../etcd/compactor.ts';
 import type { ApiBackend, FinishRequest, WriteOptions } from '../http/api-backend.ts';
@@ -65,7 +65,10 @@ import { SystemServices } from './system-services.ts';
 import { TokensController } from './tokens-controller.ts';
 import { findComponent, getComponentIdentity, tokenOf, type UsersByToken } from './users.ts';
 
-/** The exercises of which the apiserver is made. The informers are for what its own guards have to know. */
+/**
+ * The exercises that make up the apiserver. It uses informers for its own authorization and
+ * admission caches.
+ */
 export const apiserverParts = [
   ...registryParts,
   'apiserver/authentication',
@@ -76,11 +79,10 @@ export const apiserverParts = [
   'controllers/informer-workqueue',
 ] as const;
 
-/** As `--event-ttl` of the real one. */
-const eventSeconds = 3600;
+/** Matches the real apiserver's `--event-ttl`. */
+const eventTtlSeconds = 3600;
 
-/** What the apiserver is given. */
-export interface ApiServerSurroundings
+export interface ApiServerOptions
   extends Omit<
       RegistriesOptions,
       'eventStore' | 'catalog' | 'admission' | 'compiler' | 'warn' | 'calls'
@@ -88,21 +90,24 @@ export interface ApiServerSurroundings
     Loaders {
   readonly etcd: LeasingStore;
   readonly parts: Pick<ClusterParts, (typeof apiserverParts)[number]>;
-  /** Those who may come in, and what they may do. */
-  readonly components: readonly ComponentFacts[];
-  readonly people: UsersByToken;
-  /** Roles that people have from the beginning. */
+  /** The components that may authenticate, along with their roles. */
+  readonly components: readonly ComponentDefinition[];
+  readonly users: UsersByToken;
+  /** The users' initial role bindings. */
   readonly bindings: readonly ClusterRoleBinding[];
-  /** How others come in over the network; absent: not at all. */
+  /** How external clients authenticate. If absent, there is no external access. */
   readonly access?: Access;
-  /** What the caches of all programs hold. */
-  readonly known?: ObjectPool;
-  /** Whether etcd has room for more; absent: always. */
+  /** The pool of objects shared by all informer caches. */
+  readonly objectPool?: ObjectPool;
+  /** Returns whether etcd is below its storage quota. If absent, there is no limit. */
   readonly hasRoom?: () => boolean;
   readonly meter?: Meter;
 }
 
-/** The door to etcd: guards, a registry for each resource, and a log of what was written. */
+/**
+ * The front end to etcd: authentication and authorization, admission, a registry for each resource,
+ * and a log of writes.
+ */
 export class ApiServer implements Component, ApiBackend {
   readonly name = 'apiserver';
   readonly clock: Clock;
@@ -117,37 +122,40 @@ export class ApiServer implements Component, ApiBackend {
   readonly #log: WriteLog;
   readonly #hasRoom: () => boolean;
   readonly guards: Auth;
-  /** What has to be asked outside before a request can go on. */
+  /** Outbound calls, such as webhooks, that a request must wait for. */
   readonly calls: ExternalCalls;
   readonly admission: Admission;
   readonly #requestMetrics: RequestMetrics | undefined;
   #warnings: string[] = [];
-  /** What its own guards have to know. */
+  /** The apiserver's own informer caches, used for authorization and admission. */
   readonly #caches: Caches;
   readonly #compactor: Compactor;
-  readonly #definitions: CrdController;
-  /** Only programs from outside use what is in it. */
-  readonly #contents: NamespaceInitializer | undefined;
-  readonly #services: ApiServiceRegistrar | undefined;
-  readonly #tokens: TokensController | undefined;
+  readonly #crdController: CrdController;
+  /**
+   * This and the following controllers only run with external access, because only external clients
+   * use their objects.
+   */
+  readonly #namespaceInitializer: NamespaceInitializer | undefined;
+  readonly #apiServiceRegistrar: ApiServiceRegistrar | undefined;
+  readonly #tokensController: TokensController | undefined;
   readonly #systemServices: SystemServices | undefined;
-  readonly #flowObjects: FlowConfigEnsurer | undefined;
+  readonly #flowConfigEnsurer: FlowConfigEnsurer | undefined;
 
-  constructor(given: ApiServerSurroundings) {
-    const { etcd, parts, clock } = given;
+  constructor(options: ApiServerOptions) {
+    const { etcd, parts, clock } = options;
     this.clock = clock;
-    this.access = given.access ?? noAccess;
+    this.access = options.access ?? noAccess;
     this.merges = parts['apiserver/patch'];
-    this.newUid = given.newUid;
-    this.loadYaml = given.loadYaml;
-    this.#hasRoom = given.hasRoom ?? (() => true);
-    this.#requestMetrics = given.meter && new RequestMetrics(given.meter);
+    this.newUid = options.newUid;
+    this.loadYaml = options.loadYaml;
+    this.#hasRoom = options.hasRoom ?? (() => true);
+    this.#requestMetrics = options.meter && new RequestMetrics(options.meter);
     this.requests = parts['apiserver/request-info'];
-    const eventStore = createExpiringStore(etcd, eventSeconds, clock);
+    const eventStore = createExpiringStore(etcd, eventTtlSeconds, clock);
     const catalog = new Catalog(() => customResources);
     this.catalog = catalog;
     this.calls = new ExternalCalls(clock);
-    const compiler = new ExpressionCompiler(given.loadExpressions);
+    const compiler = new ExpressionCompiler(options.loadExpressions);
     const admission = new Admission({
       chain: parts['apiserver/admission'],
       plugins: (request) => plugins(request),
@@ -160,12 +168,12 @@ export class ApiServer implements Component, ApiBackend {
     });
     this.admission = admission;
     const warn = (text: string) => this.#warnings.push(text);
-    const shared = { ...given, catalog, admission, compiler, warn, calls: this.calls };
+    const shared = { ...options, catalog, admission, compiler, warn, calls: this.calls };
     this.#registries = new Registries({ ...shared, eventStore });
     const registry = this.#registries.of(crdResource);
     const customResources = new CrdCache(registry);
     migrateCustomResourceKeys(etcd, customResources.definitions());
-    this.#definitions = new CrdController({
+    this.#crdController = new CrdController({
       customResources,
       registry,
       now: () => clock.now(),
@@ -181,7 +189,7 @@ export class ApiServer implements Component, ApiBackend {
       parts['controllers/informer-workqueue'],
       this.#registries.client,
       clock,
-      given.known,
+      options.objectPool,
     );
     const plugins = createPluginLister({
       compiler,
@@ -191,73 +199,84 @@ export class ApiServer implements Component, ApiBackend {
       caches: this.#caches,
       client: () => this.#registries.client,
       calls: this.calls,
-      newUid: given.newUid,
-      timeWebhook: given.meter && timeWebhooks(given.meter),
-      hasAccounts: given.access !== undefined,
+      newUid: options.newUid,
+      timeWebhook: options.meter && timeWebhooks(options.meter),
+      hasAccounts: options.access !== undefined,
       hasTokens: Boolean(this.access.tokenKey && this.access.serverAuthority),
       warn,
     });
     this.#compactor = new Compactor(etcd, clock);
-    this.guards = this.#placeGuards(given);
+    this.guards = this.#createAuth(options);
     const { client } = this.#registries;
-    bootstrapCluster(client, given.components, given.bindings);
-    if (given.access) {
+    bootstrapCluster(client, options.components, options.bindings);
+    if (options.access) {
       for (const each of builtInIngressClasses) createIfMissing(client, 'ingressclasses', each);
       createIfMissing(client, 'storageclasses', defaultStorageClass);
       for (const each of systemClasses) createIfMissing(client, 'priorityclasses', each);
-      const network = given.serviceNetwork ?? defaultServiceNetwork;
+      const network = options.serviceNetwork ?? defaultServiceNetwork;
       this.#systemServices = new SystemServices(client, clock, network);
-      this.#contents = new NamespaceInitializer(this.#caches, client, given.access.serverAuthority);
-      this.#services = new ApiServiceRegistrar(catalog, client);
-      this.#tokens = new TokensController(this.#caches, client, clock, given.access);
-      this.#flowObjects = new FlowConfigEnsurer(this.#caches, client, clock);
+      this.#namespaceInitializer = new NamespaceInitializer(
+        this.#caches,
+        client,
+        options.access.serverAuthority,
+      );
+      this.#apiServiceRegistrar = new ApiServiceRegistrar(catalog, client);
+      this.#tokensController = new TokensController(this.#caches, client, clock, options.access);
+      this.#flowConfigEnsurer = new FlowConfigEnsurer(this.#caches, client, clock);
     }
     this.turn();
   }
 
-  /** What it knows without asking etcd. */
+  /** The apiserver's informer caches, which can be read without querying etcd. */
   get caches(): Caches {
     return this.#caches;
   }
 
-  /** The guards hear of new roles, new namespaces are filled, deleted definitions are emptied, and etcd forgets what is old. */
+  /**
+   * Runs background work: updates the caches, populates new namespaces, deletes the objects of
+   * deleted CRDs and compacts etcd.
+   */
   turn(): void {
     this.#caches.poll();
-    this.#definitions.turn();
-    this.#contents?.turn();
+    this.#crdController.turn();
+    this.#namespaceInitializer?.turn();
     this.#systemServices?.turn();
-    this.#services?.turn();
-    this.#tokens?.turn();
-    this.#flowObjects?.turn();
+    this.#apiServiceRegistrar?.turn();
+    this.#tokensController?.turn();
+    this.#flowConfigEnsurer?.turn();
     this.#compactor.turn();
   }
 
-  /** The apiserver as somebody sees it whose name is `by`. */
+  /** Returns a client that acts as the component or user named `by`. */
   clientOf(by: string, { dryRun = false }: Pick<WriteOptions, 'dryRun'> = {}): Client {
     const token = tokenOf(by);
     const { client } = dryRun ? this.#dryRegistries : this.#registries;
-    const relay: Relay = (request, carryOut) =>
+    const relay: Relay = (request, execute) =>
       callAsRemote(() => {
         const user = this.guards.checkComponentRequest(token, request);
         const { verb, resource, name } = request;
         if (verb === 'create' && !this.#hasRoom())
           throw quotaExceededError(apiResources[resource], name);
         const write = () =>
-          this.admission.admitComponentRequest({ user, dryRun }, request, carryOut);
+          this.admission.admitComponentRequest({ user, dryRun }, request, execute);
         return dryRun ? write() : this.#log.record(by, request, write);
       });
     return new RelayClient(client, this.#requestMetrics?.instrumentRelay(relay, dryRun) ?? relay);
   }
 
-  admit(user: User, resource: ApiResource, how: WriteOptions = {}): ResourceRegistry {
-    const { dryRun = false, subresource, options = {} } = how;
+  admit(user: User, resource: ApiResource, writeOptions: WriteOptions = {}): ResourceRegistry {
+    const { dryRun = false, subresource, options = {} } = writeOptions;
     const registries = dryRun ? this.#dryRegistries : this.#registries;
     const { guards } = this;
     const grantor = { user, auth: guards, client: registries.client };
-    const roomy = enforceStorageQuota(registries.inVersion(resource), resource, this.#hasRoom);
-    const about = getSubresourceFields(resource, subresource);
-    const speaker = { user, dryRun, options, requested: resource, ...about };
-    const admitted = admitWrites(roomy, resource, this.admission, speaker);
+    const quotaEnforced = enforceStorageQuota(
+      registries.inVersion(resource),
+      resource,
+      this.#hasRoom,
+    );
+    const subresourceFields = getSubresourceFields(resource, subresource);
+    const requester = { user, dryRun, options, requested: resource, ...subresourceFields };
+    const admitted = admitWrites(quotaEnforced, resource, this.admission, requester);
     const registry = preventEscalation(admitted, resource, grantor);
     if (dryRun) return createDryRunRegistry(registry);
     return isBuiltIn(resource) || this.catalog.customResources.find(resource)
@@ -273,18 +292,18 @@ export class ApiServer implements Component, ApiBackend {
     this.#registries.checkSelection(resource, selection);
   }
 
-  /** What whoever sent the last request should know. */
+  /** Returns and clears the warnings for the last request's client. */
   takeWarnings(): string[] {
     return [...new Set(this.#warnings.splice(0))];
   }
 
-  /** What was written since the last call. */
+  /** Returns the writes since the last call. */
   takeWrites(): Write[] {
     return this.#log.takeWrites();
   }
 
-  #placeGuards(given: ApiServerSurroundings): Auth {
-    const { parts, clock, components, people } = given;
+  #createAuth(options: ApiServerOptions): Auth {
+    const { parts, clock, components, users } = options;
     const { access } = this;
     const authentication = parts['apiserver/authentication'];
     const authorizer = new parts['apiserver/rbac-authorizer'].RbacAuthorizer({
@@ -295,8 +314,8 @@ export class ApiServer implements Component, ApiBackend {
     });
     const findUser = (token: string) => {
       const component = findComponent(components, token);
-      const known = people[token] ?? (component && getComponentIdentity(component, token));
-      return known && { uid: '', extra: {}, ...known };
+      const identity = users[token] ?? (component && getComponentIdentity(component, token));
+      return identity && { uid: '', extra: {}, ...identity };
     };
     const { client } = this.#registries;
     return new Auth({ authentication, authorizer, clock, findUser, access, client });

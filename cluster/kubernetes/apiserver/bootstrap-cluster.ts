@@ -10,7 +10,7 @@ import {
   type StorageClass,
 } from 'course/kit';
 import { findObject } from '#small-cluster';
-import type { ComponentFacts } from '../component.ts';
+import type { ComponentDefinition } from '../component.ts';
 import { builtInProvisioner } from '../objects/provisioners.ts';
 import { bootstrapBindings, bootstrapRoles } from './bootstrap-policy.ts';
 import { initialNamespaces } from './defaults-and-validation/namespaces.ts';
@@ -21,7 +21,7 @@ import { initialNamespaces } from './defaults-and-validation/namespaces.ts';
  */
 export function bootstrapCluster(
   client: Client,
-  components: readonly ComponentFacts[],
+  components: readonly ComponentDefinition[],
   bindings: readonly ClusterRoleBinding[],
 ): void {
   for (const name of initialNamespaces)

@@ -1,5 +1,5 @@
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Subject } from 'course/kit';
-import type { ComponentFacts } from '../component.ts';
+import type { ComponentDefinition } from '../component.ts';
 import { allow, groupSubject, readVerbs } from '../components/roles.ts';
 
 const writeVerbs = ['create', 'delete', 'deletecollection', 'patch', 'update'];
@@ -136,7 +136,7 @@ const eventsRule = allow(['create', 'patch', 'update'], '', 'events');
  * authorized by a role instead of the Node authorizer, and kube-proxy shares its node's identity.
  * Upstream: kubernetes v1.32, plugin/pkg/auth/authorizer/rbac/bootstrappolicy.
  */
-export function bootstrapRoles(components: readonly ComponentFacts[]): ClusterRole[] {
+export function bootstrapRoles(components: readonly ComponentDefinition[]): ClusterRole[] {
   const rules = new Map(Object.entries(userRoles));
   for (const { name, rules: componentRules } of components.map(({ role }) => role))
     rules.set(name, [...(rules.get(name) ?? [eventsRule]), ...componentRules]);
@@ -144,7 +144,9 @@ export function bootstrapRoles(components: readonly ComponentFacts[]): ClusterRo
 }
 
 /** Returns the ClusterRoleBindings of a new cluster, for its components and the built-in groups. */
-export function bootstrapBindings(components: readonly ComponentFacts[]): ClusterRoleBinding[] {
+export function bootstrapBindings(
+  components: readonly ComponentDefinition[],
+): ClusterRoleBinding[] {
   const subjects = new Map<string, Subject>();
   for (const { name, to } of components.map(({ role }) => role)) subjects.set(name, to);
   return [

@@ -1,6 +1,6 @@
 import type { Client, Clock, Service } from 'course/kit';
 import { findObject } from '#small-cluster';
-import { unlessRefused } from '../unless-refused.ts';
+import { ignoreApiError } from '../unless-refused.ts';
 import { systemAddresses } from './system-addresses.ts';
 
 /** The same interval as upstream. Infrequent checks keep an idle cluster cheap. */
@@ -37,7 +37,7 @@ export class SystemServices {
     const { clusterIP = '', ports = [] } = service.spec ?? {};
     const subsets = [{ addresses: [{ ip: clusterIP }], ports }];
     // Another Service may have taken the ClusterIP.
-    unlessRefused(() => {
+    ignoreApiError(() => {
       if (!exists('services')) this.#client.create('services', service);
       if (!exists('endpoints'))
         this.#client.create('endpoints', { metadata: { namespace, name }, subsets });

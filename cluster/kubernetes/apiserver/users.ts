@@ -1,5 +1,5 @@
 import type { User } from 'course/kit';
-import type { ComponentFacts } from '../component.ts';
+import type { ComponentDefinition } from '../component.ts';
 
 /** The user name and groups that a client authenticates as. */
 export type Identity = Pick<User, 'name' | 'groups'>;
@@ -17,9 +17,9 @@ export function tokenOf(clientName: string): string {
 
 /** Finds the component that a client name belongs to. A node's name maps to the kubelet. */
 export function findComponent(
-  components: readonly ComponentFacts[],
+  components: readonly ComponentDefinition[],
   clientName: string,
-): ComponentFacts | undefined {
+): ComponentDefinition | undefined {
   const name = clientName.startsWith('node-') ? 'kubelet' : clientName;
   const token = tokenOf(name);
   return components.find((each) => tokenOf(each.name) === token);
@@ -29,7 +29,7 @@ export function findComponent(
  * Returns the identity that a component authenticates as. `clientName` is the name of the component
  * or its node.
  */
-export function getComponentIdentity({ role }: ComponentFacts, clientName: string): Identity {
+export function getComponentIdentity({ role }: ComponentDefinition, clientName: string): Identity {
   const { kind, name, namespace } = role.to;
   if (kind === 'Group') return { name: `system:node:${clientName}`, groups: [name] };
   if (kind === 'User') return { name, groups: [] };

@@ -1,6 +1,6 @@
 import type { Write } from '#small-cluster';
 import { canMergeSummaries, formatSummaries, type WriteSummary } from '#small-cluster';
-import type { ComponentFacts } from '../component.ts';
+import type { ComponentDefinition } from '../component.ts';
 import type { PartName } from '../parts.ts';
 
 /** A sentence that describes one or more writes by the same component. */
@@ -17,11 +17,11 @@ export interface WriteNarration {
 }
 
 /** Finds the component that made a write. Returns undefined for a user. */
-export type FindSender = (by: string) => ComponentFacts | undefined;
+export type FindSender = (by: string) => ComponentDefinition | undefined;
 
 interface Group {
   readonly by: string;
-  readonly sender: ComponentFacts;
+  readonly sender: ComponentDefinition;
   readonly part: PartName;
   readonly summaries: WriteSummary[];
   readonly revisions: number[];
@@ -36,7 +36,7 @@ export function narrateWrites(writes: readonly Write[], findSender: FindSender):
   for (const write of writes) {
     const { by, revision } = write;
     const sender = findSender(by);
-    const summary = sender?.tells[write.resource]?.(write);
+    const summary = sender?.summarizers[write.resource]?.(write);
     if (!sender || !summary) continue;
     const existing = groups.find(
       (group) => group.by === by && canMergeSummaries(group.summaries[0]!, summary),
@@ -60,6 +60,6 @@ export function narrateWrites(writes: readonly Write[], findSender: FindSender):
 }
 
 /** Formats a component's name, adding the node for a kubelet. */
-function formatSender(by: string, { name }: ComponentFacts): string {
+function formatSender(by: string, { name }: ComponentDefinition): string {
   return by === name ? name : `${name} on ${by}`;
 }

@@ -16,7 +16,7 @@ import { MetricsServer } from '../node/metrics/metrics-server.ts';
 import type { ClusterParts, PartName } from '../parts.ts';
 import { Meter } from '../prometheus/meter.ts';
 import { Registry } from '../prometheus/registry.ts';
-import type { Program } from '../started-program.ts';
+import type { ComponentGroup } from '../started-program.ts';
 import { planAddresses } from './addresses.ts';
 import { BackOffs } from './back-offs.ts';
 import { ComponentSwitches, type Mistake } from './component-switches.ts';
@@ -135,10 +135,10 @@ export class LiveCluster {
       newUid,
       saved,
       access,
-      people: {},
+      users: {},
       bindings: [],
       serviceNetwork: addresses.services,
-      ...(options.lags && { messagesTo: lagMessages(options.lags, clock) }),
+      ...(options.lags && { getEventDelivery: lagMessages(options.lags, clock) }),
     });
     reader = this.#cluster.clientOf('controllers');
     this.#nodes = Array.from({ length: nodes }, (_, index) => {
@@ -292,7 +292,7 @@ export class LiveCluster {
       !this.#backOffs.isWaiting(name) &&
       (turns === 'all' || turns.includes(name));
     const failures = this.#cluster.round((programs) =>
-      programs.map((program): Program => program.filter(({ name }) => canRun(name))),
+      programs.map((program): ComponentGroup => program.filter(({ name }) => canRun(name))),
     );
     for (const { component, error } of failures) {
       this.#recordFailure(component, error);

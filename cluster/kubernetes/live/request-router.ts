@@ -53,7 +53,7 @@ export class RequestRouter {
     if ('tap' in request) return { id, told: this.#options.tap.listen(request.tap) };
     if ('question' in request) {
       const { to, about } = request.question;
-      return { id, told: cluster.ask(to, about) ?? null };
+      return { id, told: cluster.queryComponent(to, about) ?? null };
     }
     if ('externalResponse' in request)
       cluster.apiserver.calls.cacheResponse(request.externalResponse);

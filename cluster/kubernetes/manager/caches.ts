@@ -11,7 +11,7 @@ import type {
   WatchEvent,
 } from 'course/kit';
 import type { ClusterParts } from '../parts.ts';
-import { unlessRefused } from '../unless-refused.ts';
+import { ignoreApiError } from '../unless-refused.ts';
 import { ObjectPool } from './object-pool.ts';
 
 type SharedInformer = InstanceType<
@@ -121,7 +121,7 @@ export class Caches {
 }
 
 function pollInformer(informer: SharedInformer): void {
-  unlessRefused(() => informer.poll());
+  ignoreApiError(() => informer.poll());
 }
 
 interface ListWatchOptions {

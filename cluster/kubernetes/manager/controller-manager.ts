@@ -10,8 +10,8 @@ import {
 } from 'course/kit';
 import type {
   Component,
-  ComponentFacts,
-  ControllerFacts,
+  ComponentDefinition,
+  ControllerDefinition,
   RunningController,
 } from '../component.ts';
 import { allow, userSubject } from '../components/roles.ts';
@@ -27,7 +27,7 @@ const managerPart = 'controllers/informer-workqueue';
 /**
  * The component that hosts the controllers. It fills their shared caches and writes nothing itself.
  */
-export const controllerManager: ComponentFacts = {
+export const controllerManager: ComponentDefinition = {
   name: 'controllers',
   parts: [managerPart],
   role: {
@@ -35,7 +35,7 @@ export const controllerManager: ComponentFacts = {
     to: userSubject('system:kube-controller-manager'),
     rules: [allow(['list', 'watch'], '*', '*')],
   },
-  tells: {},
+  summarizers: {},
 };
 
 /** More than any correct controller processes in one turn. */
@@ -44,7 +44,7 @@ const maxKeysPerTurn = 200;
 /** The controller manager's dependencies. */
 export interface ManagerContext {
   readonly parts: ClusterParts;
-  readonly controllers: readonly ControllerFacts[];
+  readonly controllers: readonly ControllerDefinition[];
   /** Returns an API client with the named controller's identity. */
   readonly clientOf: (controller: string) => Client;
   readonly eventsOf: (controller: string) => EventRecorder;
@@ -88,9 +88,9 @@ export class ControllerRunner implements Component {
   readonly #informers: Pick<Informer, 'hasSynced'>[] = [];
   readonly #running: RunningController;
   #lastPeriodicRunAt = Number.NEGATIVE_INFINITY;
-  readonly answer?: (query: unknown) => unknown;
+  readonly handleQuery?: (query: unknown) => unknown;
 
-  constructor(definition: ControllerFacts, context: ManagerContext, discovery: Discovery) {
+  constructor(definition: ControllerDefinition, context: ManagerContext, discovery: Discovery) {
     const { name, queueName, start } = definition;
     const { parts, clientOf, eventsOf, caches, clock, metrics, measureQueue } = context;
     const part = parts[managerPart];
@@ -118,7 +118,7 @@ export class ControllerRunner implements Component {
       expectations: () => new part.ControllerExpectations(clock),
     });
     const running = this.#running;
-    if (running.answer) this.answer = (query) => running.answer!(query);
+    if (running.handleQuery) this.handleQuery = (query) => running.handleQuery!(query);
   }
 
   /**
@@ -144,9 +144,9 @@ export class ControllerRunner implements Component {
   }
 
   #runPeriodicTask(): void {
-    const { patrol } = this.#running;
-    if (!patrol || this.#clock.now() - this.#lastPeriodicRunAt < patrol.everyMs) return;
+    const { periodic } = this.#running;
+    if (!periodic || this.#clock.now() - this.#lastPeriodicRunAt < periodic.everyMs) return;
     this.#lastPeriodicRunAt = this.#clock.now();
-    patrol.go();
+    periodic.run();
   }
 }

@@ -8,7 +8,7 @@ import {
 } from 'course/kit';
 import { type ClientRequest, RelayClient } from '#small-cluster';
 import { customResourceName } from '../apiserver/catalog/resource-names.ts';
-import type { Component, ControllerFacts } from '../component.ts';
+import type { Component, ControllerDefinition } from '../component.ts';
 import { ControllerRunner, type ManagerContext } from './controller-manager.ts';
 import { Discovery } from './discovery.ts';
 
@@ -30,14 +30,14 @@ const emptyList = { metadata: { resourceVersion: '' }, items: [] };
  */
 export class OperatorRunner implements Component {
   readonly name: string;
-  readonly #definition: ControllerFacts;
+  readonly #definition: ControllerDefinition;
   readonly #type: ApiResource;
   readonly #context: ManagerContext;
   #running: Component | undefined;
   #wasDefined = false;
   #endsAt = Number.NEGATIVE_INFINITY;
 
-  constructor(definition: ControllerFacts, type: ApiResource, context: ManagerContext) {
+  constructor(definition: ControllerDefinition, type: ApiResource, context: ManagerContext) {
     this.name = definition.name;
     this.#definition = definition;
     this.#type = type;

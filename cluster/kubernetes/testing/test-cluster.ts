@@ -35,7 +35,7 @@ export class TestCluster {
       parts,
       clock,
       seed: 1,
-      people: users,
+      users,
       bindings: [],
       newUid,
       loadExpressions: () => expressions,

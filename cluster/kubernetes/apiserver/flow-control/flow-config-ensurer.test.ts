@@ -19,7 +19,7 @@ beforeEach(() => {
     parts,
     clock,
     seed: 1,
-    people: testAccess.tokens,
+    users: testAccess.tokens,
     bindings: [],
     access: testAccess,
     newUid: () => `uid-${++uids}`,

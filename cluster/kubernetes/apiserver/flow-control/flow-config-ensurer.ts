@@ -8,7 +8,7 @@ import {
 } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
 import type { Caches } from '../../manager/caches.ts';
-import { unlessRefused } from '../../unless-refused.ts';
+import { ignoreApiError } from '../../unless-refused.ts';
 import {
   autoUpdateAnnotation,
   mandatoryLevels,
@@ -77,9 +77,9 @@ export class FlowConfigEnsurer {
     for (const bootstrap of [...mandatory, ...suggested]) {
       const stored = this.#caches.of(resource).get('', bootstrap.metadata?.name ?? '');
       const updated = stored && resetToBootstrap(stored, bootstrap, mandatory.includes(bootstrap));
-      if (!updated) unlessRefused(() => this.#client.create(resource, { ...bootstrap }));
+      if (!updated) ignoreApiError(() => this.#client.create(resource, { ...bootstrap }));
       else if (!deepEqual(updated, stored))
-        unlessRefused(() => this.#client.update(resource, updated));
+        ignoreApiError(() => this.#client.update(resource, updated));
     }
   }
 
@@ -94,7 +94,7 @@ export class FlowConfigEnsurer {
     const lastTransitionTime = formatTime(this.#clock.now());
     const condition = { type: 'Dangling', status, lastTransitionTime, reason, message };
     const conditions = [...oldConditions.filter((each) => each !== old), condition];
-    unlessRefused(() =>
+    ignoreApiError(() =>
       this.#client.updateStatus('flowschemas', { ...stored, status: { conditions } }),
     );
   }

@@ -16,7 +16,7 @@ export const component = defineController({
       allow(['list', 'watch'], 'discovery.k8s.io', 'endpointslices'),
     ],
   },
-  tells: {},
+  summarizers: {},
   start({ parts, informer }) {
     const listers = {
       services: informer('services'),
@@ -25,12 +25,12 @@ export const component = defineController({
       namespaces: informer('namespaces'),
     };
     const server = new parts['addons/cluster-dns'].ClusterDns(listers);
-    const answer = (query: unknown): ClusterDnsResponse => {
+    const handleQuery = (query: unknown): ClusterDnsResponse => {
       // An unsynced cache would look like an empty cluster. SERVFAIL makes the client retry.
       if (Object.values(listers).some((each) => !each.hasSynced()))
         return { status: 'SERVFAIL', answers: [], additionals: [] };
       return resolveQuery(server, listers, query as ClusterDnsQuery);
     };
-    return { answer };
+    return { handleQuery };
   },
 });

@@ -6,7 +6,7 @@ import type { ClusterDnsResponse } from './query.ts';
 const testCluster = new TestCluster(await loadReferences());
 const domain = 'default.svc.cluster.local';
 const query = (name: string, type: string) =>
-  testCluster.cluster.ask('cluster DNS', { name, type }) as ClusterDnsResponse;
+  testCluster.cluster.queryComponent('cluster DNS', { name, type }) as ClusterDnsResponse;
 
 beforeAll(() => {
   const create = (name: string, spec: object) =>

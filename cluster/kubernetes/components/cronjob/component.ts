@@ -14,7 +14,7 @@ export const component = defineController({
     allow(['update'], 'batch', 'cronjobs/status'),
     allow([...readVerbs, 'create', 'delete', 'patch', 'update'], 'batch', 'jobs'),
   ),
-  tells: {},
+  summarizers: {},
   start({ client, clock, events, queue, informer }) {
     enqueueOwnersOnChange(queue, 'CronJob', informer('cronjobs'), informer('jobs'));
     return { controller: new CronJobController({ client, clock, events }) };

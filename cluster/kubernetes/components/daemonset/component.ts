@@ -18,7 +18,7 @@ export const component = defineController({
     allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
     allow(readVerbs, '', 'nodes'),
   ),
-  tells: { pods: summarizePodWrite },
+  summarizers: { pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {
     const sets = informer('daemonsets');
     enqueueOwnersOnChange(queue, 'DaemonSet', sets, informer('pods'));

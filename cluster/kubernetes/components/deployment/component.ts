@@ -20,7 +20,7 @@ export const component = defineController({
     allow(['update'], 'apps', 'deployments/status'),
     allow([...readVerbs, 'create', 'delete', 'patch', 'update'], 'apps', 'replicasets'),
   ),
-  tells: { deployments: summarizeDeploymentWrite, replicasets: summarizeReplicaSetWrite },
+  summarizers: { deployments: summarizeDeploymentWrite, replicasets: summarizeReplicaSetWrite },
   start({ parts, informer, ...context }) {
     const [deployments, replicaSets] = [informer('deployments'), informer('replicasets')];
     const { DeploymentController } = parts['controllers/deployment-rollout'];

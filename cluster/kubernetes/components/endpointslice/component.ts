@@ -12,7 +12,7 @@ export const component = defineController({
     allow(readVerbs, '', 'nodes', 'pods', 'services'),
     allow([...readVerbs, 'create', 'delete', 'update'], 'discovery.k8s.io', 'endpointslices'),
   ),
-  tells: { endpointslices: summarizeSliceWrite },
+  summarizers: { endpointslices: summarizeSliceWrite },
   start({ parts, client, queue, informer, expectations }) {
     const controller = new parts['proxy/endpointslice-controller'].EndpointSliceController({
       client,

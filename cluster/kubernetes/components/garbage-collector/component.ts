@@ -17,7 +17,7 @@ export const component = defineController({
     'generic-garbage-collector',
     allow(['delete', 'get', 'list', 'patch', 'update', 'watch'], '*', '*'),
   ),
-  tells: { pods: summarizePodWrite, replicasets: summarizeReplicaSetWrite },
+  summarizers: { pods: summarizePodWrite, replicasets: summarizeReplicaSetWrite },
   start({ parts, client, queue, informer, discovery: defined }) {
     const { GarbageCollector } = parts['controllers/garbage-collector'];
     const toInformerEntry = (name: ResourceName) =>

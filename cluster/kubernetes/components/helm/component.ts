@@ -12,9 +12,9 @@ export const component = defineController({
   parts: ['addons/helm-values'],
   rank: 200,
   role: controllerRole('helm'),
-  tells: {},
+  summarizers: {},
   start({ parts }) {
     const part = parts['addons/helm-values'];
-    return { answer: (request) => handleHelmRequest(part, request as HelmRequest) };
+    return { handleQuery: (request) => handleHelmRequest(part, request as HelmRequest) };
   },
 });

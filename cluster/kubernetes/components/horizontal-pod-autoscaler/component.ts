@@ -21,7 +21,7 @@ export const component = defineController({
     allow(['patch'], '', 'replicationcontrollers/scale'),
     allow(['list'], '', 'pods'),
   ),
-  tells: {
+  summarizers: {
     deployments: summarizeScaleWrite,
     replicasets: summarizeScaleWrite,
     statefulsets: summarizeScaleWrite,
@@ -39,9 +39,9 @@ export const component = defineController({
     const { HorizontalPodAutoscalerController } = parts['addons/horizontal-pod-autoscaler'];
     return {
       controller: new HorizontalPodAutoscalerController({ client, clock, events, metrics }),
-      patrol: {
+      periodic: {
         everyMs: syncPeriodMs,
-        go: () => {
+        run: () => {
           for (const autoscaler of autoscalers.list()) queue.add(keyOf(autoscaler));
         },
       },

@@ -28,7 +28,7 @@ export const component = defineController({
     allow(readVerbs, gatewayGroup, 'gateways', 'httproutes'),
     allow(['update'], 'networking.k8s.io', 'ingresses/status'),
   ),
-  tells: { ingresses: summarizeIngressWrite },
+  summarizers: { ingresses: summarizeIngressWrite },
   start({ parts, client, queue, informer, discovery }) {
     const router = parts['addons/ingress-router'];
     const [ingresses, classes] = [informer('ingresses'), informer('ingressclasses')];
@@ -48,7 +48,7 @@ export const component = defineController({
     };
     return {
       controller: new IngressStatusController({ client, ingresses, classes, router }),
-      answer(input) {
+      handleQuery(input) {
         const query = input as RouteQuery | CertificateQuery;
         return 'serverName' in query
           ? findCertificate(router, client, query)

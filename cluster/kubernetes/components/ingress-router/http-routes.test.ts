@@ -47,7 +47,7 @@ function createRoute(rules: unknown[], parent = {}): void {
 const ruleFor = (name: string, extra = {}) => ({ backendRefs: [{ name, port: 80 }], ...extra });
 
 const queryRouter = (path = '/', host = 'shop.example') =>
-  testCluster.cluster.ask('ingress router', { host, path }) as Record<string, string>;
+  testCluster.cluster.queryComponent('ingress router', { host, path }) as Record<string, string>;
 
 function resolve(path?: string, host?: string): string | undefined {
   const result = queryRouter(path, host);

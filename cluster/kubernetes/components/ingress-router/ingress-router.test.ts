@@ -19,7 +19,7 @@ function shopIngress(service: string, port: { name?: string; number?: number }):
 }
 
 const queryRouter = (host: string, path = '/cart?size=7') =>
-  testCluster.cluster.ask('ingress router', { host, path });
+  testCluster.cluster.queryComponent('ingress router', { host, path });
 
 it("assigns the default class and the router's address to a new Ingress", () => {
   testCluster.you.create('ingresses', shopIngress('web', { number: 80 }));
@@ -94,7 +94,7 @@ it("prefers an exact host's certificate over a wildcard, using the current Secre
     testCluster.you.create('ingresses', { metadata: { name }, spec });
   };
   const getCertificate = (serverName: string) =>
-    testCluster.cluster.ask('ingress router', { serverName });
+    testCluster.cluster.queryComponent('ingress router', { serverName });
   addTlsIngress('any', '*.example.org');
   addTlsIngress('own', 'shop.example.org');
   addTlsIngress('foreign', 'example.org', 'other');

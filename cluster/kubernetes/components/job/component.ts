@@ -30,7 +30,7 @@ export const component = defineController({
     allow(['update'], 'batch', 'jobs/status'),
     allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
   ),
-  tells: { jobs: summarizeJobWrite, pods: summarizePodWrite },
+  summarizers: { jobs: summarizeJobWrite, pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {
     const [jobs, pods] = [informer('jobs'), informer('pods')];
     const terminatingAwareClient = new TerminatingPodsClient(client);

@@ -1,11 +1,11 @@
-import type { ComponentFacts } from '../../component.ts';
+import type { ComponentDefinition } from '../../component.ts';
 import { allow, groupSubject, readVerbs } from '../roles.ts';
 
 /**
  * Each node runs one kube-proxy, which shares the kubelet's identity and caches. It never writes to
  * the API.
  */
-export const component: ComponentFacts = {
+export const component: ComponentDefinition = {
   name: 'kube-proxy',
   parts: ['proxy/service-proxy'],
   role: {
@@ -16,5 +16,5 @@ export const component: ComponentFacts = {
       allow(readVerbs, 'discovery.k8s.io', 'endpointslices'),
     ],
   },
-  tells: {},
+  summarizers: {},
 };

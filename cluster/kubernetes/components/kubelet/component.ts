@@ -1,5 +1,5 @@
 import { summarizeNodeWrite, summarizePodWrite } from '#small-cluster';
-import type { ComponentFacts } from '../../component.ts';
+import type { ComponentDefinition } from '../../component.ts';
 import { allow, groupSubject, readVerbs } from '../roles.ts';
 import { summarizeLeaseWrite } from './summarize-lease-write.ts';
 
@@ -7,7 +7,7 @@ import { summarizeLeaseWrite } from './summarize-lease-write.ts';
  * Each node runs one kubelet. None of them uses this name: each acts under its node's name, such as
  * `node-1`.
  */
-export const component: ComponentFacts = {
+export const component: ComponentDefinition = {
   name: 'kubelet',
   parts: [
     'kubelet/node-registration-heartbeat',
@@ -38,5 +38,5 @@ export const component: ComponentFacts = {
       allow([...readVerbs, 'create', 'update'], 'coordination.k8s.io', 'leases'),
     ],
   },
-  tells: { leases: summarizeLeaseWrite, nodes: summarizeNodeWrite, pods: summarizePodWrite },
+  summarizers: { leases: summarizeLeaseWrite, nodes: summarizeNodeWrite, pods: summarizePodWrite },
 };

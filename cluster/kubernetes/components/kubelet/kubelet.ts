@@ -134,7 +134,7 @@ export class Kubelet implements Component {
    * Returns a container's resolved environment, or undefined if its spec already has all the
    * values.
    */
-  answer({ uid, container }: ContainerEnvQuery): Container['env'] {
+  handleQuery({ uid, container }: ContainerEnvQuery): Container['env'] {
     return this.#options.runtimeState?.find(uid)?.runs.find(({ name }) => name === container)?.env;
   }
 

@@ -6,7 +6,7 @@ import {
   type NodeSystemInfo,
   sha256,
 } from 'course/kit';
-import { unlessRefused } from '../../unless-refused.ts';
+import { ignoreApiError } from '../../unless-refused.ts';
 
 /** Details of a machine that don't change while it's running. */
 export interface MachineDescription {
@@ -41,7 +41,7 @@ export function updateNodeInfo(
   nodeImages: readonly ContainerImage[],
 ): void {
   // If the write is rejected, the next heartbeat retries.
-  unlessRefused(() => {
+  ignoreApiError(() => {
     const node = client.get('nodes', '', name);
     const { nodeInfo, images = [] } = node.status ?? {};
     const desired = { nodeInfo: createNodeInfo(name, machine), images: [...nodeImages] };

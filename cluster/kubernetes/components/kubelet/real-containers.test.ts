@@ -22,8 +22,8 @@ async function startCluster() {
   const [clock, parts] = [manualClock(), await loadReferences()];
   let uids = 0;
   const newUid = () => `uid-${++uids}`;
-  const people = { you: { name: 'you', groups: ['system:masters'] } };
-  const cluster = new Cluster({ parts, clock, seed: 1, people, bindings: [], newUid });
+  const users = { you: { name: 'you', groups: ['system:masters'] } };
+  const cluster = new Cluster({ parts, clock, seed: 1, users, bindings: [], newUid });
   const machine = new FakeMachine(clock);
   const runtime = new RemoteRuntime({ clock, random: seededRandom(7), network: '127.244.1' });
   const [client, caches] = [cluster.clientOf(node), cluster.cachesOf(node)];

@@ -13,7 +13,7 @@ export const component = defineController({
   parts: ['addons/log-collector'],
   rank: 200,
   role: controllerRole('log-collector', allow(readVerbs, '', 'pods')),
-  tells: {},
+  summarizers: {},
   start({ parts, informer }) {
     const pods = informer('pods');
     /**
@@ -27,7 +27,7 @@ export const component = defineController({
       return { ...owner, pod: pod.metadata.name, labels: pod.metadata.labels ?? {} };
     };
     return {
-      answer(request): CollectLogsResponse {
+      handleQuery(request): CollectLogsResponse {
         if (!pods.hasSynced()) return { deeds: [], wants: [], gaps: 0 };
         return collectLogs(parts['addons/log-collector'], request as CollectLogsRequest, getOwner);
       },

@@ -17,7 +17,7 @@ export const component = defineController({
     allow(readVerbs, 'discovery.k8s.io', 'endpointslices'),
     allow(readVerbs, 'networking.k8s.io', 'networkpolicies'),
   ),
-  tells: {},
+  summarizers: {},
   start({ parts, informer, catchUp }) {
     const listers = {
       policies: informer('networkpolicies'),
@@ -27,12 +27,12 @@ export const component = defineController({
       endpointSlices: informer('endpointslices'),
     };
     const evaluator = new NetworkPolicyEvaluator(parts['proxy/network-policy'], listers);
-    const answer = (query: unknown): PolicyQueryResult => {
+    const handleQuery = (query: unknown): PolicyQueryResult => {
       catchUp();
       return Object.values(listers).every((each) => each.hasSynced())
         ? evaluator.listDenied(query as PolicyQuery)
         : null;
     };
-    return { answer };
+    return { handleQuery };
   },
 });

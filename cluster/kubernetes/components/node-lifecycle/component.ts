@@ -13,7 +13,7 @@ export const component = defineController({
     allow([...readVerbs, 'delete'], '', 'pods'),
     allow(['patch', 'update'], '', 'nodes/status', 'pods/status'),
   ),
-  tells: { nodes: summarizeNodeWrite, pods: summarizePodWrite },
+  summarizers: { nodes: summarizeNodeWrite, pods: summarizePodWrite },
   start({ parts, client, queue, clock, informer }) {
     const controller = new parts['controllers/node-lifecycle'].NodeLifecycleController({
       client,
@@ -23,6 +23,6 @@ export const component = defineController({
       leases: informer('leases'),
       pods: informer('pods'),
     });
-    return { controller, patrol: { everyMs: 5000, go: () => controller.monitor() } };
+    return { controller, periodic: { everyMs: 5000, run: () => controller.monitor() } };
   },
 });

@@ -14,7 +14,7 @@ export const component = defineController({
     allow(['update'], '', 'pods/status'),
     allow(readVerbs, '', 'nodes'),
   ),
-  tells: { pods: summarizePodWrite },
+  summarizers: { pods: summarizePodWrite },
   start({ client, clock, queue, informer }) {
     const [nodes, pods] = [informer('nodes'), informer('pods')];
     onAnyChange(nodes, (node) => queue.add(keyOf(node)));

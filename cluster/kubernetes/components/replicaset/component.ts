@@ -13,7 +13,7 @@ export const component = defineController({
     allow(['update'], 'apps', 'replicasets/status'),
     allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
   ),
-  tells: { pods: summarizePodWrite },
+  summarizers: { pods: summarizePodWrite },
   start({ parts, informer, expectations, ...context }) {
     const controller = new parts['controllers/replicaset'].ReplicaSetController({
       ...context,

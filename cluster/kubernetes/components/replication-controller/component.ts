@@ -14,7 +14,7 @@ export const component = defineController({
     allow(['update'], '', 'replicationcontrollers/status'),
     allow([...readVerbs, 'create', 'delete', 'patch'], '', 'pods'),
   ),
-  tells: { pods: summarizePodWrite },
+  summarizers: { pods: summarizePodWrite },
   start({ client, clock, events, queue, informer }) {
     enqueueOwnersOnChange(
       queue,

@@ -15,7 +15,7 @@ export const component = defineController({
     allow(readVerbs, '', 'resourcequotas'),
     allow(['update'], '', 'resourcequotas/status'),
   ),
-  tells: {},
+  summarizers: {},
   start({ client, queue, informer, discovery }) {
     const quotas = informer('resourcequotas');
     onAnyChange(quotas, (quota) => queue.add(keyOf(quota)));

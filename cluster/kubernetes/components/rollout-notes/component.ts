@@ -38,7 +38,7 @@ export const component = defineController({
     'deployment-controller',
     allow([...readVerbs, 'patch'], 'apps', 'deployments', 'replicasets'),
   ),
-  tells: {},
+  summarizers: {},
   start({ client, queue, informer }) {
     const [deployments, replicaSets] = [informer('deployments'), informer('replicasets')];
     enqueueOwnersOnChange(queue, 'Deployment', deployments, replicaSets);

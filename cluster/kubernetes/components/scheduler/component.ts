@@ -1,8 +1,8 @@
 import { summarizePodWrite } from '#small-cluster';
-import type { ComponentFacts } from '../../component.ts';
+import type { ComponentDefinition } from '../../component.ts';
 import { allow, readVerbs, userSubject } from '../roles.ts';
 
-export const component: ComponentFacts = {
+export const component: ComponentDefinition = {
   name: 'scheduler',
   parts: [
     'scheduler/scheduling-cycle',
@@ -26,5 +26,5 @@ export const component: ComponentFacts = {
       allow(['get'], 'storage.k8s.io', 'storageclasses'),
     ],
   },
-  tells: { pods: summarizePodWrite },
+  summarizers: { pods: summarizePodWrite },
 };

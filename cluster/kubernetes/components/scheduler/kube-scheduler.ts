@@ -13,7 +13,7 @@ import {
 import type { Component } from '../../component.ts';
 import type { Caches } from '../../manager/caches.ts';
 import type { ClusterParts } from '../../parts.ts';
-import { unlessRefused } from '../../unless-refused.ts';
+import { ignoreApiError } from '../../unless-refused.ts';
 import { Nominations } from './nominations.ts';
 import { Preemptor } from './preemptor.ts';
 import { createSchedulerPlugins } from './scheduler-plugins.ts';
@@ -170,6 +170,6 @@ export class KubeScheduler implements Component {
     };
     const status = { ...pod.status, conditions: [...others, condition] };
     // On a conflict, the next scheduling attempt reports it again.
-    unlessRefused(() => client.updateStatus('pods', { ...pod, status }));
+    ignoreApiError(() => client.updateStatus('pods', { ...pod, status }));
   }
 }

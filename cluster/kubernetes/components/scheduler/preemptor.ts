@@ -8,7 +8,7 @@ import {
   type Stored,
 } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
-import { unlessRefused } from '../../unless-refused.ts';
+import { ignoreApiError } from '../../unless-refused.ts';
 import { createDisruptionTarget } from '../disruption/disruption-target.ts';
 import { getPodPriority, replaceNode } from './nominations.ts';
 
@@ -94,7 +94,7 @@ export class Preemptor {
       clock.now(),
     );
     const patch = { status: { conditions: [condition] } };
-    unlessRefused(() => {
+    ignoreApiError(() => {
       client.patch('pods', namespace, name, { type: 'strategic', patch }, 'status');
       client.delete('pods', namespace, name, uid ? { preconditions: { uid } } : {});
       const message = `Preempted by pod ${this.#pod.metadata?.uid} on node ${nodeName}`;
@@ -105,7 +105,7 @@ export class Preemptor {
   #nominate(pod: Stored<Pod>, nominatedNodeName: string): Pod {
     const { namespace = '', name } = pod.metadata;
     const patch = { status: { nominatedNodeName } };
-    unlessRefused(() =>
+    ignoreApiError(() =>
       this.#options.client.patch('pods', namespace, name, { type: 'merge', patch }, 'status'),
     );
     return { ...pod, status: { ...pod.status, nominatedNodeName } };

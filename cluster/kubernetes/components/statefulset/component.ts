@@ -18,7 +18,7 @@ export const component = defineController({
     allow([...readVerbs, 'create', 'delete', 'patch', 'update'], '', 'pods'),
     allow(['create', 'get'], '', 'persistentvolumeclaims'),
   ),
-  tells: { pods: summarizePodWrite },
+  summarizers: { pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {
     const statefulSets = informer('statefulsets');
     informer('persistentvolumeclaims').addEventHandler({

@@ -14,7 +14,7 @@ export const component = defineController({
     allow([...readVerbs, 'delete'], '', 'pods'),
     allow(['patch', 'update'], '', 'pods/status'),
   ),
-  tells: { pods: summarizePodWrite },
+  summarizers: { pods: summarizePodWrite },
   start({ parts, client, queue, clock, informer }) {
     const controller = new parts['controllers/node-lifecycle'].TaintEvictionController({
       client,

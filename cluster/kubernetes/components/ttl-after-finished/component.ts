@@ -13,7 +13,7 @@ export const component = defineController({
     'ttl-after-finished-controller',
     allow([...readVerbs, 'delete'], 'batch', 'jobs'),
   ),
-  tells: {},
+  summarizers: {},
   start({ client, clock, queue, informer }) {
     onAnyChange(informer('jobs'), (job) => {
       if (job.spec?.ttlSecondsAfterFinished !== undefined) queue.add(keyOf(job));

@@ -18,7 +18,10 @@ export const component = defineController({
     allow(readVerbs, '', 'pods'),
     allow(readVerbs, 'storage.k8s.io', 'storageclasses'),
   ),
-  tells: { persistentvolumes: summarizeVolumeWrite, persistentvolumeclaims: summarizeClaimWrite },
+  summarizers: {
+    persistentvolumes: summarizeVolumeWrite,
+    persistentvolumeclaims: summarizeClaimWrite,
+  },
   start({ parts, client, events, queue, informer }) {
     // Any of these objects may unblock another, so they share one queue key.
     const enqueue = () => queue.add('all');

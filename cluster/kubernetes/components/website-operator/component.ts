@@ -22,7 +22,7 @@ export const component = defineController({
       allow(manageVerbs, 'apps', 'deployments'),
     ],
   },
-  tells: {},
+  summarizers: {},
   start({ parts, client, clock, events, queue, informer }) {
     const informers = {
       websites: informer(customResourceName(websiteResource)) as unknown as Informer<Website>,
@@ -38,6 +38,6 @@ export const component = defineController({
       sweeper.recordSync();
       return result;
     };
-    return { controller: { sync }, patrol: { everyMs: 1000, go: () => sweeper.sweep() } };
+    return { controller: { sync }, periodic: { everyMs: 1000, run: () => sweeper.sweep() } };
   },
 });

@@ -16,7 +16,7 @@ import type {
   WatchOptions,
   WatchResponse,
 } from 'course/kit';
-import { unlessRefused } from '../../../unless-refused.ts';
+import { ignoreApiError } from '../../../unless-refused.ts';
 
 /**
  * Converts objects between API versions. `read` and `write` can throw ApiError, with code 504 while
@@ -91,7 +91,7 @@ export class ConvertingStore implements KeyValueStore {
   drain(watchId: number): readonly WatchResponse[] {
     const responses = [...(this.#waiting.get(watchId) ?? []), ...this.#store.drain(watchId)];
     const ready: WatchResponse[] = [];
-    unlessRefused(() => {
+    ignoreApiError(() => {
       for (const each of responses)
         ready.push({ ...each, events: this.#convertEvents(each.events) });
     });

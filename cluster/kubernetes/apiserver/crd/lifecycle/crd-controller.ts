@@ -1,5 +1,5 @@
 import { type ApiResource, deepEqual, type ResourceRegistry, type Unstructured } from 'course/kit';
-import { unlessRefused } from '../../../unless-refused.ts';
+import { ignoreApiError } from '../../../unless-refused.ts';
 import { isBuiltInType } from '../../catalog/built-in.ts';
 import type { CustomResources } from '../../catalog/catalog.ts';
 import type { StoredCrd } from '../crd.ts';
@@ -32,7 +32,7 @@ export class CrdController {
   turn(): void {
     // If a concurrent write wins, the next `turn` retries.
     for (const definition of this.#options.customResources.definitions())
-      unlessRefused(() => this.#sync(definition));
+      ignoreApiError(() => this.#sync(definition));
   }
 
   #sync(definition: StoredCrd): void {
