@@ -5,7 +5,7 @@ import { blockedError, parseCall } from './allowed-calls.ts';
 import type { FilteredClient } from './filtered-client.ts';
 import type { Mirror } from './mirror.ts';
 import { Outbox } from './outbox.ts';
-import { findUnsupported, simplifyPod } from './pod-demands.ts';
+import { findUnsupported, simplifyPod } from './pod-features.ts';
 import { Reporter } from './reporter.ts';
 import { schedulerName } from './request-filter.ts';
 import { messages } from './wording.ts';

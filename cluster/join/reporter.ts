@@ -1,6 +1,6 @@
 import type { Pod } from 'course/kit';
 import type { Outbox } from './outbox.ts';
-import { findIgnored } from './pod-demands.ts';
+import { findIgnored } from './pod-features.ts';
 import { messages } from './wording.ts';
 
 /**

@@ -32,7 +32,7 @@ import {
   type ComponentGroup,
   RestartableProcess,
   type StartComponents,
-} from './started-program.ts';
+} from './restartable-process.ts';
 
 /** The interval of etcd's Raft ticks. */
 const tickMs = 100;

@@ -1,5 +1,5 @@
 import type { APIService, Client } from 'course/kit';
-import { ignoreApiError } from '../unless-refused.ts';
+import { ignoreApiError } from '../ignore-api-error.ts';
 import { createIfMissing } from './bootstrap-cluster.ts';
 import type { Catalog, GroupVersion } from './catalog/catalog.ts';
 

@@ -1,6 +1,6 @@
 import type { Client, Clock, Service } from 'course/kit';
 import { findObject } from '#small-cluster';
-import { ignoreApiError } from '../unless-refused.ts';
+import { ignoreApiError } from '../ignore-api-error.ts';
 import { systemAddresses } from './system-addresses.ts';
 
 /** The same interval as upstream. Infrequent checks keep an idle cluster cheap. */

@@ -16,7 +16,7 @@ import { MetricsServer } from '../node/metrics/metrics-server.ts';
 import type { ClusterParts, PartName } from '../parts.ts';
 import { Meter } from '../prometheus/meter.ts';
 import { Registry } from '../prometheus/registry.ts';
-import type { ComponentGroup } from '../started-program.ts';
+import type { ComponentGroup } from '../restartable-process.ts';
 import { planAddresses } from './addresses.ts';
 import { BackOffs } from './back-offs.ts';
 import { ComponentSwitches, type Mistake } from './component-switches.ts';

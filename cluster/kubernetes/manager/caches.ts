@@ -10,8 +10,8 @@ import type {
   Watch,
   WatchEvent,
 } from 'course/kit';
+import { ignoreApiError } from '../ignore-api-error.ts';
 import type { ClusterParts } from '../parts.ts';
-import { ignoreApiError } from '../unless-refused.ts';
 import { ObjectPool } from './object-pool.ts';
 
 type SharedInformer = InstanceType<

@@ -7,8 +7,8 @@ import {
   type Unstructured,
 } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
+import { ignoreApiError } from '../../ignore-api-error.ts';
 import type { Caches } from '../../manager/caches.ts';
-import { ignoreApiError } from '../../unless-refused.ts';
 import {
   autoUpdateAnnotation,
   mandatoryLevels,

@@ -6,7 +6,7 @@ import {
   type NodeSystemInfo,
   sha256,
 } from 'course/kit';
-import { ignoreApiError } from '../../unless-refused.ts';
+import { ignoreApiError } from '../../ignore-api-error.ts';
 
 /** Details of a machine that don't change while it's running. */
 export interface MachineDescription {

@@ -11,9 +11,9 @@ import {
   splitKey,
 } from 'course/kit';
 import type { Component } from '../../component.ts';
+import { ignoreApiError } from '../../ignore-api-error.ts';
 import type { Caches } from '../../manager/caches.ts';
 import type { ClusterParts } from '../../parts.ts';
-import { ignoreApiError } from '../../unless-refused.ts';
 import { Nominations } from './nominations.ts';
 import { Preemptor } from './preemptor.ts';
 import { createSchedulerPlugins } from './scheduler-plugins.ts';

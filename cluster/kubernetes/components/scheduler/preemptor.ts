@@ -7,8 +7,8 @@ import {
   type SchedulerPlugin,
   type Stored,
 } from 'course/kit';
+import { ignoreApiError } from '../../ignore-api-error.ts';
 import type { ClusterParts } from '../../parts.ts';
-import { ignoreApiError } from '../../unless-refused.ts';
 import { createDisruptionTarget } from '../disruption/disruption-target.ts';
 import { getPodPriority, replaceNode } from './nominations.ts';
 

@@ -16,7 +16,7 @@ import type {
   WatchOptions,
   WatchResponse,
 } from 'course/kit';
-import { ignoreApiError } from '../../../unless-refused.ts';
+import { ignoreApiError } from '../../../ignore-api-error.ts';
 
 /**
  * Converts objects between API versions. `read` and `write` can throw ApiError, with code 504 while

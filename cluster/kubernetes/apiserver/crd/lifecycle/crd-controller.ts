@@ -1,5 +1,5 @@
 import { type ApiResource, deepEqual, type ResourceRegistry, type Unstructured } from 'course/kit';
-import { ignoreApiError } from '../../../unless-refused.ts';
+import { ignoreApiError } from '../../../ignore-api-error.ts';
 import { isBuiltInType } from '../../catalog/built-in.ts';
 import type { CustomResources } from '../../catalog/catalog.ts';
 import type { StoredCrd } from '../crd.ts';

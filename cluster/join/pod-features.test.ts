@@ -1,6 +1,6 @@
 import type { Pod } from 'course/kit';
 import { expect, it } from 'vitest';
-import { findIgnored, findUnsupported, simplifyPod } from './pod-demands.ts';
+import { findIgnored, findUnsupported, simplifyPod } from './pod-features.ts';
 
 const podWith = (spec: object) => ({ spec: { containers: [{ name: 'app' }], ...spec } }) as Pod;
 const spread = (overrides: object = {}) => ({
