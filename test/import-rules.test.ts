@@ -64,7 +64,7 @@ describe('imports point one way', () => {
     [
       'exercises/small-cluster/x.ts',
       "import { x } from '../catalog.ts';",
-      'the small cluster imports only the kit, apimachinery, types of exercises, words and its own files',
+      'the small cluster imports only the kit, apimachinery, exercise types, text/words.ts and its own files',
     ],
     [
       'bin/commands/x.ts',
@@ -79,7 +79,7 @@ describe('imports point one way', () => {
     [
       'learner/x.ts',
       "import 'react';",
-      'plain commands and what they use load no React and no Ink',
+      'only bin/tui imports React or Ink',
     ],
     [
       'bin/tui/screens/home/home-state.ts',
@@ -94,27 +94,27 @@ describe('imports point one way', () => {
     [
       'exercises/kit/x.ts',
       "import { readFileSync } from 'node:fs';",
-      'the kit uses no part of node but node:crypto',
+      'the kit imports no Node module except node:crypto',
     ],
     [
       'exercises/etcd/watch/simulation.ts',
       "import { x } from '../mvcc-store/simulation.ts';",
-      'a simulation imports only the kit, its contract, the small cluster, types of exercises and its own files',
+      'a simulation imports only the kit, the simulation API, the small cluster, exercise types and its own files',
     ],
     [
       'exercises/etcd/watch/simulation/picture.ts',
       "import { readFileSync } from 'node:fs';",
-      'a simulation imports only the kit, its contract, the small cluster, types of exercises and its own files',
+      'a simulation imports only the kit, the simulation API, the small cluster, exercise types and its own files',
     ],
     [
       'exercises/simulation/x.ts',
       "import { readFileSync } from 'node:fs';",
-      'the contract of simulations uses no part of node',
+      'the simulation API imports no Node module',
     ],
     [
       'cluster/kubernetes/etcd/x.ts',
       "import { x } from '../../story/names.ts';",
-      'the parts of the cluster import only the kit, types of exercises, words, apimachinery, the small cluster, each other, and libraries that need nothing of a computer',
+      'the parts of the cluster import only the kit, exercise types, text/words.ts, apimachinery, the small cluster, each other, and libraries that use no OS APIs',
     ],
     [
       'grader/boundary/sandbox-x.ts',
@@ -124,7 +124,7 @@ describe('imports point one way', () => {
     [
       'bin/program/x.ts',
       "const y = await import('../tui/app.tsx');",
-      'the terminal UI is reached only from bin/commands and bin/index.ts',
+      'the terminal UI is imported only from bin/commands and bin/index.ts',
     ],
     [
       'cluster/daemon/x.ts',
@@ -139,7 +139,7 @@ describe('imports point one way', () => {
     [
       'exercises/small-cluster/x.ts',
       "import '../apimachinery/schema/schema.ts';",
-      'apimachinery is entered only as #apimachinery, and imports only the kit and types of exercises',
+      'apimachinery is imported only as #apimachinery, and imports only the kit and exercise types',
     ],
     [
       'cluster/servers/http/x.ts',

@@ -72,7 +72,7 @@ const rules: readonly Rule[] = [
     broken: (_, to) => to.includes('/testing/'),
   },
   {
-    says: 'apimachinery is entered only as #apimachinery, and imports only the kit and types of exercises',
+    says: 'apimachinery is imported only as #apimachinery, and imports only the kit and exercise types',
     broken: (from, to) =>
       from.startsWith('exercises/apimachinery/')
         ? !/^(course\/kit$|#exercise\/|exercises\/apimachinery\/)/.test(to)
@@ -88,23 +88,23 @@ const rules: readonly Rule[] = [
     broken: (_, to) => /^(test|bench|scripts)\//.test(to) && to !== 'scripts/licenses.mjs',
   },
   {
-    says: 'only the answer keys, the author tools and the catalog know the answer keys',
+    says: 'answer keys are imported only by other answer key files',
     broken: (from, to) =>
       to.startsWith('grader/answer-keys/') && !from.startsWith('grader/answer-keys/'),
   },
   {
-    says: 'the terminal UI is reached only from bin/commands and bin/index.ts',
+    says: 'the terminal UI is imported only from bin/commands and bin/index.ts',
     broken: (from, to) =>
       to.startsWith('bin/tui/') && !/^bin\/(tui\/|commands\/|index\.ts$)/.test(from),
   },
   {
-    says: 'commands for teachers and authors do not ask for the language',
+    says: 'commands for teachers and authors do not import language selection',
     broken: (from, to) =>
       /^bin\/commands\/(class\/|author-)/.test(from) &&
       /^bin\/(choose-language|locale)\.ts$/.test(to),
   },
   {
-    says: 'plain commands and what they use load no React and no Ink',
+    says: 'only bin/tui imports React or Ink',
     broken: (from, to) => /^(react|ink)(\/|$)/.test(to) && !from.startsWith('bin/tui/'),
   },
   {
@@ -112,7 +112,7 @@ const rules: readonly Rule[] = [
     broken: (from, to) => /-state\.ts$/.test(from) && /^(react|ink)(\/|$)|^node:/.test(to),
   },
   {
-    says: 'the kit uses no part of node but node:crypto',
+    says: 'the kit imports no Node module except node:crypto',
     broken: (from, to) =>
       from.startsWith('exercises/kit/') &&
       !from.endsWith('/declarations.ts') &&
@@ -120,7 +120,7 @@ const rules: readonly Rule[] = [
       to !== 'node:crypto',
   },
   {
-    says: 'a simulation imports only the kit, its contract, the small cluster, types of exercises and its own files',
+    says: 'a simulation imports only the kit, the simulation API, the small cluster, exercise types and its own files',
     broken: (from, to) => {
       const [, own] = /^(exercises\/[^/]+\/[^/]+\/simulation)(?:\.ts$|\/)/.exec(from) ?? [];
       return (
@@ -131,7 +131,7 @@ const rules: readonly Rule[] = [
     },
   },
   {
-    says: 'a scene imports only the kit, its contract, the picture, types of exercises and its own files',
+    says: 'a scene imports only the kit, the scene and simulation APIs, exercise types and its own files',
     broken: (from, to) => {
       const [, own] = /^(exercises\/[^/]+\/[^/]+\/scene)(?:\.ts$|\/)/.exec(from) ?? [];
       return (
@@ -142,7 +142,7 @@ const rules: readonly Rule[] = [
     },
   },
   {
-    says: 'the small cluster imports only the kit, apimachinery, types of exercises, words and its own files',
+    says: 'the small cluster imports only the kit, apimachinery, exercise types, text/words.ts and its own files',
     broken: (from, to) =>
       from.startsWith('exercises/small-cluster/') &&
       !/^(course\/kit$|#apimachinery$|#exercise\/|exercises\/small-cluster\/|text\/words\.ts$)/.test(
@@ -150,7 +150,7 @@ const rules: readonly Rule[] = [
       ),
   },
   {
-    says: 'the parts of the cluster import only the kit, types of exercises, words, apimachinery, the small cluster, each other, and libraries that need nothing of a computer',
+    says: 'the parts of the cluster import only the kit, exercise types, text/words.ts, apimachinery, the small cluster, each other, and libraries that use no OS APIs',
     broken: (from, to) =>
       from.startsWith('cluster/kubernetes/') &&
       !/^(course\/kit$|#exercise\/|#apimachinery$|#small-cluster$|kubernetes-types\/|re2js$|valibot$|yaml$|text\/words\.ts$|cluster\/kubernetes\/)/.test(
@@ -158,14 +158,14 @@ const rules: readonly Rule[] = [
       ),
   },
   {
-    says: 'the story imports only the kit, the contract of simulations, the cluster, types of exercises and its own files',
+    says: 'the story imports only the kit, the simulation API, the cluster, exercise types and its own files',
     broken: (from, to) =>
       from.startsWith('cluster/story/') &&
       from !== 'cluster/story/story-owner.ts' &&
       !/^(course\/kit$|#simulation$|#(small-)?cluster$|#exercise\/|cluster\/story\/)/.test(to),
   },
   {
-    says: 'the contract of simulations uses no part of node',
+    says: 'the simulation API imports no Node module',
     broken: (from, to) => from.startsWith('exercises/simulation/') && to.startsWith('node:'),
   },
   {
