@@ -10,7 +10,10 @@ const root = join(import.meta.dirname, '../..');
 const copy = mkdtempSync(join(tmpdir(), 'course-component-'));
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
-/** A controller that writes a ConfigMap for each Service, and once more than it is allowed to. */
+/**
+ * A controller that creates a ConfigMap for each Service. It also tries to delete the Service,
+ * which its role forbids.
+ */
 const greeter = `
 import { splitKey } from 'course/kit';
 import { defineController } from '../../component.ts';
@@ -21,7 +24,7 @@ export const component = defineController({
   parts: [],
   rank: 35,
   role: controllerRole('greeting-controller', allow(read, '', 'services'), allow(['create'], '', 'configmaps')),
-  tells: { configmaps: ({ key }) => ({ subject: key, label: 'create configmaps', one: 'greets %' }) },
+  summarizers: { configmaps: ({ key }) => ({ subject: key, label: 'create configmaps', one: 'greets %' }) },
   start({ client, queue, informer }) {
     const services = informer('services');
     services.addEventHandler({ onAdd: ({ metadata }) => queue.add('default/' + metadata.name) });
@@ -43,10 +46,10 @@ const parts = { ${partNames.map((id, i) => `'${id}': part${i}`).join(', ')} };
 const test = new TestCluster(parts as never);
 test.you.create('services', { metadata: { name: 'web' }, spec: { ports: [{ port: 80 }] } });
 test.advance(3);
-export const told = test.cluster.tell(test.cluster.takeWrites()).map(({ sentence }) => sentence);
+export const told = test.cluster.narrate(test.cluster.takeWrites()).map(({ sentence }) => sentence);
 export const left = test.you.list('services').items.length;`;
 
-it('a new component is a new folder: it runs, has its own rights and is told of, and nothing else was touched', async () => {
+it('runs, authorizes and narrates a new component after adding only its directory', async () => {
   const withoutTests = (path: string) => !path.endsWith('.test.ts') && !path.includes('accepted');
   for (const dir of [
     'cluster',
