@@ -1,5 +1,5 @@
 import type { Exercise } from '../exercises/catalog.ts';
-import { quoteWord } from '../platform/shell-quote.ts';
+import { quoteShellArg } from '../platform/shell-quote.ts';
 
 /**
  * Returns the npx arguments that run one exercise's hidden suite, or all suites, under plain vitest
@@ -14,7 +14,7 @@ export function plainVitestArgs(mode: 'run' | 'watch', exercise?: Exercise): str
  * Returns the sh arguments that run all hidden suites once per submission directory, in parallel.
  */
 export function parallelVitestArgs(submissions: readonly string[]): string[] {
-  const run = ['npx', ...plainVitestArgs('run')].map(quoteWord).join(' ');
+  const run = ['npx', ...plainVitestArgs('run')].map(quoteShellArg).join(' ');
   return ['-c', `for dir; do COURSE_SUBMISSION="$dir" ${run} & done; wait`, 'sh', ...submissions];
 }
 

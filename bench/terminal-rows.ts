@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { build } from 'esbuild';
 import type { Exercise } from '../exercises/catalog.ts';
-import { quoteWord } from '../platform/shell-quote.ts';
+import { quoteShellArg } from '../platform/shell-quote.ts';
 import { saveHomeSelection } from '../test/e2e/terminal/save-home-selection.ts';
 import { median, runSync, timeInterleaved } from './measure.ts';
 import { PseudoTerminal } from './pseudo-terminal.ts';
@@ -43,8 +43,8 @@ export async function* benchTerminal(
 async function benchFirstFrame(program: string, folder: string): Promise<Row> {
   const hello = await bundleHello(folder);
   const times = await timeInterleaved(25, {
-    ours: () => runUntilShown(folder, `${quoteWord(program)} launch`, frameEnd),
-    hello: () => runUntilShown(folder, quoteWord(hello), 'hello world'),
+    ours: () => runUntilShown(folder, `${quoteShellArg(program)} launch`, frameEnd),
+    hello: () => runUntilShown(folder, quoteShellArg(hello), 'hello world'),
   });
   const [ours, theirs] = [median(times.ours), median(times.hello)];
   return {
@@ -94,7 +94,7 @@ async function runUntilShown(folder: string, args: string, expectedOutput: strin
  * on an otherwise idle machine.
  */
 async function benchKeyLatency(program: string, folder: string): Promise<Row[]> {
-  const ours = await timeKeys(folder, `${quoteWord(program)} launch`);
+  const ours = await timeKeys(folder, `${quoteShellArg(program)} launch`);
   const theirs = await timeKeys(folder, `-e "${echoScript}"`);
   const name = `key to picture, p99 of ${keySequence.length}`;
   return [
@@ -151,7 +151,7 @@ async function benchIdle(program: string, folder: string, seconds: number): Prom
     console.error('*** SKIPPED: the idle row reads /proc, which only Linux has ***');
     return [];
   }
-  const terminal = openTerminal(folder, `${quoteWord(program)} launch`);
+  const terminal = openTerminal(folder, `${quoteShellArg(program)} launch`);
   await terminal.waitForOutput(frameEnd);
   const { pid } = terminal;
   await setTimeout(3000);
@@ -180,7 +180,7 @@ function readCpuSeconds(pid: number): number {
 }
 
 function openTerminal(folder: string, args: string): PseudoTerminal {
-  return new PseudoTerminal(`${quoteWord(process.execPath)} ${args}`, columns, rows, folder);
+  return new PseudoTerminal(`${quoteShellArg(process.execPath)} ${args}`, columns, rows, folder);
 }
 
 function repeatKeys(pair: string, times: number): string[] {

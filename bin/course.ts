@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { isWindows, makeRenamesPatient } from '../platform/index.ts';
+import { enableRenameRetries, isWindows } from '../platform/index.ts';
 // The CLI's entry point: runs the command in argv and sets the exit code.
 import { exitCode } from './exit-code.ts';
 import { exitWithSighup } from './exit-with-sighup.ts';
@@ -22,7 +22,7 @@ if (unsupported) {
   process.stderr.write(`${unsupported.message}\n${unsupported.fix}\n`);
   process.exitCode = exitCode.usage;
 } else {
-  if (isWindows) makeRenamesPatient();
+  if (isWindows) enableRenameRetries();
   // Imported after the version check, because an older Node can't even parse all of it.
   const { run } = await import('./run.ts');
   process.exitCode = await run(args);

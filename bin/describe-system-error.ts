@@ -49,7 +49,7 @@ export function describeSystemError(error: unknown): string | undefined {
 }
 
 function suggestPermissionFix(path: string): string {
-  if (isWindows) return windowsAdvice.heldFile;
+  if (isWindows) return windowsAdvice.lockedFile;
   return isInUserOwnedDir(resolve(path))
     ? `Fix the permissions with ${getPermissionFixCommand(resolve(path))}`
     : 'Choose a directory that you own';

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { defaultWorkspace, formatCd, npxResolvesCourse } from '../learner/index.ts';
-import { quoteWord } from '../platform/index.ts';
+import { quoteShellArg } from '../platform/index.ts';
 
 /**
  * Returns a warning if `npx course` in this directory would run an unrelated package, or else
@@ -12,6 +12,6 @@ export function getNpxWarning(folder: string, program: string): string | undefin
   const workspace = resolve(folder, defaultWorkspace);
   const advice = npxResolvesCourse(workspace)
     ? `Go to your workspace first: ${formatCd(workspace, folder)}`
-    : `Run it from your workspace, or use this here instead: node ${quoteWord(program)}`;
+    : `Run it from your workspace, or use this here instead: node ${quoteShellArg(program)}`;
   return `In this directory, \`npx course\` runs an unrelated npm package, not this course.\n${advice}\n`;
 }

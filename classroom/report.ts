@@ -1,5 +1,5 @@
 import { isInProgress } from '../grader/index.ts';
-import { addTo } from '../platform/index.ts';
+import { addToGroup } from '../platform/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
 import { type ExerciseSummary, summarizeExercise, TestTally } from './gradebook/class-summary.ts';
 import type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
@@ -127,6 +127,7 @@ function listSlowestJobs(jobs: readonly GradedJob[]): SlowGrading[] {
 function groupLearnersByJob({ rows }: Gradebook): ReadonlyMap<string, string[]> {
   const learners = new Map<string, string[]>();
   for (const { learner, cells, excused } of rows)
-    for (const { job } of cells) if (job !== null && !excused) addTo(learners, job, learner.id);
+    for (const { job } of cells)
+      if (job !== null && !excused) addToGroup(learners, job, learner.id);
   return learners;
 }

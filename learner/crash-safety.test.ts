@@ -6,9 +6,14 @@ import { type CourseContents, createWorkspace, refreshWorkspace } from './create
 import { openProgress } from './progress/progress.ts';
 import { exerciseProgress, recordGrading, revealHint } from './progress/progress-state.ts';
 import { edit, readAllVersions, readExerciseFile, reset } from './testing/learner-texts.ts';
-import { diesBeforeCall } from './testing/power-cut.ts';
+import { crashBeforeWrite } from './testing/power-cut.ts';
 import { prepareWorker, runWorker } from './testing/run-worker.ts';
-import { smallCourse, smallWorkspace, stub, temporaryFolder } from './testing/temporary-course.ts';
+import {
+  createTempDir,
+  createTestCourse,
+  createTestWorkspace,
+  stub,
+} from './testing/temporary-course.ts';
 import { findWorkspace, type Workspace } from './workspace.ts';
 
 prepareWorker();
@@ -34,7 +39,7 @@ function crashAtEveryWrite<T>(
 ): number {
   for (let crashPoints = 0; ; crashPoints++) {
     const start = prepare();
-    const crashed = diesBeforeCall(crashPoints + 1, () => act(start));
+    const crashed = crashBeforeWrite(crashPoints + 1, () => act(start));
     check(start);
     if (!crashed) return crashPoints;
   }
@@ -42,7 +47,7 @@ function crashAtEveryWrite<T>(
 
 function workspaceAfter(...steps: ((workspace: Workspace) => unknown)[]): () => Workspace {
   return () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     for (const step of steps) step(workspace);
     return workspace;
   };
@@ -50,8 +55,8 @@ function workspaceAfter(...steps: ((workspace: Workspace) => unknown)[]): () => 
 
 /** Returns a path for a new workspace, and the course contents to install there. */
 function prepareEmptyDir(): { dir: string; contents: CourseContents } {
-  const dir = temporaryFolder();
-  return { dir: join(dir, 'my cluster'), contents: smallCourse(dir, '1.0.0', [exercise]) };
+  const dir = createTempDir();
+  return { dir: join(dir, 'my cluster'), contents: createTestCourse(dir, '1.0.0', [exercise]) };
 }
 
 function expectRepairable({ dir, contents }: ReturnType<typeof prepareEmptyDir>): void {
@@ -76,8 +81,8 @@ describe('a crash before any disk write', () => {
     ['new types only', [exercise]],
   ])('during a refresh with %s is repaired by the next command', (_, ids) => {
     const prepareOldWorkspace = () => {
-      const { workspace } = smallWorkspace();
-      return { workspace, newer: smallCourse(join(workspace.dir, '..'), '1.1.0', ids) };
+      const { workspace } = createTestWorkspace();
+      return { workspace, newer: createTestCourse(join(workspace.dir, '..'), '1.1.0', ids) };
     };
     crashAtEveryWrite(
       prepareOldWorkspace,
@@ -139,17 +144,17 @@ describe('a crash before any disk write', () => {
 
 describe('kill -9', () => {
   it('during grading loses no attempt that was already reported', async () => {
-    const { workspace, contents } = smallWorkspace();
+    const { workspace, contents } = createTestWorkspace();
     let reported = 0;
-    for (const killAfterTurn of [1, 4, 9, 13]) {
-      const work = {
+    for (const killAfterIteration of [1, 4, 9, 13]) {
+      const task = {
         action: 'grade',
         dir: workspace.dir,
         contents,
         often: 1e6,
-        killAfterTurn,
+        killAfterTurn: killAfterIteration,
       } as const;
-      reported += (await runWorker(work)).trim().split('\n').length;
+      reported += (await runWorker(task)).trim().split('\n').length;
       const file = openProgress(workspace);
       const { attempts } = exerciseProgress(file.read(), exercise);
       expect(attempts).toBeGreaterThanOrEqual(reported);
@@ -159,43 +164,45 @@ describe('kill -9', () => {
   });
 
   it('during edits, resets and undos loses no text', async () => {
-    const { workspace, contents } = smallWorkspace();
-    for (const killAfterTurn of [2, 5, 8]) {
-      const work = {
+    const { workspace, contents } = createTestWorkspace();
+    for (const killAfterIteration of [2, 5, 8]) {
+      const task = {
         action: 'edit, reset, undo',
         dir: workspace.dir,
         contents,
         often: 1e6,
-        killAfterTurn,
+        killAfterTurn: killAfterIteration,
       } as const;
-      const turns = (await runWorker(work)).trim().split('\n');
+      const iterations = (await runWorker(task)).trim().split('\n');
       const texts = readAllVersions(workspace);
-      expect(texts).toEqual(expect.arrayContaining(turns.map((turn) => `work ${turn}`)));
+      expect(texts).toEqual(
+        expect.arrayContaining(iterations.map((iteration) => `work ${iteration}`)),
+      );
       while (undo(workspace)) expect(texts).toContain(readExerciseFile(workspace));
     }
   });
 
   it('during workspace creation is repaired by a second run', async () => {
     const { dir, contents } = prepareEmptyDir();
-    const work = { action: 'create', dir, contents, often: 1e6, killAfterTurn: 3 } as const;
-    const turns = (await runWorker(work)).trim().split('\n');
-    expectRepairable({ dir: `${dir} ${turns.length + 1}`, contents });
+    const task = { action: 'create', dir, contents, often: 1e6, killAfterTurn: 3 } as const;
+    const iterations = (await runWorker(task)).trim().split('\n');
+    expectRepairable({ dir: `${dir} ${iterations.length + 1}`, contents });
   });
 });
 
 describe('two concurrent processes', () => {
   it('lose no progress updates', async () => {
-    const { workspace, contents } = smallWorkspace();
-    const work = { action: 'grade', dir: workspace.dir, contents, often: 60 } as const;
-    await Promise.all([runWorker(work), runWorker(work)]);
+    const { workspace, contents } = createTestWorkspace();
+    const task = { action: 'grade', dir: workspace.dir, contents, often: 60 } as const;
+    await Promise.all([runWorker(task), runWorker(task)]);
     const progress = openProgress(workspace).read();
     expect(exerciseProgress(progress, exercise).attempts).toBe(120);
   });
 
   it('can create the same workspace', async () => {
     const { dir, contents } = prepareEmptyDir();
-    const work = { action: 'create', dir, contents } as const;
-    await Promise.all([runWorker(work), runWorker(work)]);
+    const task = { action: 'create', dir, contents } as const;
+    await Promise.all([runWorker(task), runWorker(task)]);
     expect(createWorkspace(`${dir} 1`, contents).created).toEqual([]);
   });
 });

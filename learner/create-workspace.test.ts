@@ -4,17 +4,17 @@ import { describe, expect, it } from 'vitest';
 import { UsageError } from '../platform/usage-error.ts';
 import { createWorkspace, refreshWorkspace } from './create-workspace.ts';
 import {
-  smallCourse,
-  smallWorkspace,
+  createTempDir,
+  createTestCourse,
+  createTestWorkspace,
   stub,
-  temporaryFolder,
   write,
 } from './testing/temporary-course.ts';
 import { findWorkspace } from './workspace.ts';
 
 describe('creating a workspace', () => {
   it("lays out the stubs like a cluster's source tree", () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     expect(readdirSync(workspace.dir).sort()).toEqual([
       '.course',
       '.gitignore',
@@ -33,7 +33,7 @@ describe('creating a workspace', () => {
   });
 
   it('leaves no temporary files behind', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     expect(readdirSync(join(workspace.dir, '.course')).sort()).toEqual([
       'run.mjs',
       'stubs',
@@ -43,7 +43,7 @@ describe('creating a workspace', () => {
   });
 
   it('maps course/kit to the installed types', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const { compilerOptions } = JSON.parse(
       readFileSync(join(workspace.dir, 'tsconfig.json'), 'utf8'),
     );
@@ -54,8 +54,8 @@ describe('creating a workspace', () => {
   });
 
   it('reports the files it created', () => {
-    const dir = temporaryFolder();
-    const { created, unchanged } = createWorkspace(join(dir, 'c'), smallCourse(dir));
+    const dir = createTempDir();
+    const { created, unchanged } = createWorkspace(join(dir, 'c'), createTestCourse(dir));
     expect(created).toEqual([
       'etcd/mvcc-store.ts',
       'proxy/proxy-rules.ts',
@@ -72,17 +72,17 @@ describe('creating a workspace', () => {
   });
 
   it('leaves existing files unchanged and reports them', () => {
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     write(join(dir, 'c/etcd/mvcc-store.ts'), 'my work');
     write(join(dir, 'c/package.json'), '{}');
-    const { unchanged } = createWorkspace(join(dir, 'c'), smallCourse(dir));
+    const { unchanged } = createWorkspace(join(dir, 'c'), createTestCourse(dir));
     expect(unchanged).toEqual(['etcd/mvcc-store.ts', 'package.json']);
     expect(readFileSync(join(dir, 'c/etcd/mvcc-store.ts'), 'utf8')).toBe('my work');
     expect(readFileSync(join(dir, 'c/package.json'), 'utf8')).toBe('{}');
   });
 
   it('restores deleted files and keeps the workspace id when run again', () => {
-    const { workspace, contents } = smallWorkspace();
+    const { workspace, contents } = createTestWorkspace();
     rmSync(join(workspace.dir, 'etcd'), { recursive: true });
     rmSync(join(workspace.dir, '.course/types'), { recursive: true });
     const again = createWorkspace(workspace.dir, contents);
@@ -92,7 +92,7 @@ describe('creating a workspace', () => {
   });
 
   it('restores the originally installed stub, not a newer one', () => {
-    const { workspace, exercise, contents } = smallWorkspace();
+    const { workspace, exercise, contents } = createTestWorkspace();
     writeFileSync(join(exercise.dir, 'stub.ts'), 'newer');
     rmSync(join(workspace.dir, exercise.file));
     createWorkspace(workspace.dir, contents);
@@ -100,7 +100,7 @@ describe('creating a workspace', () => {
   });
 
   it('rejects a file, a directory inside another workspace, and a file named .course', () => {
-    const { workspace, contents } = smallWorkspace();
+    const { workspace, contents } = createTestWorkspace();
     const inside = join(workspace.dir, 'etcd');
     expect(() => createWorkspace(join(workspace.dir, 'package.json'), contents)).toThrow(
       /package\.json is a file/,
@@ -108,28 +108,28 @@ describe('creating a workspace', () => {
     expect(() => createWorkspace(join(inside, 'mine'), contents)).toThrow(
       /would be inside the existing workspace/,
     );
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     write(join(dir, '.course'), '');
     expect(() => createWorkspace(dir, contents)).toThrow(UsageError);
   });
 
   it('creates a workspace next to another one', () => {
-    const { workspace, contents } = smallWorkspace();
+    const { workspace, contents } = createTestWorkspace();
     const sibling = join(workspace.dir, '..', 'my-cluster');
     createWorkspace(sibling, contents);
     expect(createWorkspace(join(sibling, '..', 'third'), contents).unchanged).toEqual([]);
   });
 
   it('rejects a workspace from a newer course version', () => {
-    const dir = temporaryFolder();
-    createWorkspace(join(dir, 'c'), smallCourse(dir, '2.1.0'));
-    const older = () => createWorkspace(join(dir, 'c'), smallCourse(dir, '2.0.9'));
+    const dir = createTempDir();
+    createWorkspace(join(dir, 'c'), createTestCourse(dir, '2.1.0'));
+    const older = () => createWorkspace(join(dir, 'c'), createTestCourse(dir, '2.0.9'));
     expect(older).toThrow(/is for course version 2\.1\.0, but you're running 2\.0\.9/);
   });
 
   it("reports an incomplete installation if the course's own files are missing", () => {
-    const dir = temporaryFolder();
-    const contents = { ...smallCourse(dir), kitTypesDir: join(dir, 'nowhere') };
+    const dir = createTempDir();
+    const contents = { ...createTestCourse(dir), kitTypesDir: join(dir, 'nowhere') };
     expect(() => createWorkspace(join(dir, 'c'), contents)).toThrow(
       /the course isn't built, or the installation is incomplete/,
     );
@@ -141,8 +141,8 @@ describe('refreshing an old workspace', () => {
   const threeExercises = ['etcd/mvcc-store', 'etcd/watch', 'proxy/proxy-rules'];
 
   it('adds new exercises and types, and records the version', () => {
-    const { workspace } = smallWorkspace();
-    const newer = smallCourse(join(workspace.dir, '..'), '1.1.0', threeExercises);
+    const { workspace } = createTestWorkspace();
+    const newer = createTestCourse(join(workspace.dir, '..'), '1.1.0', threeExercises);
     expect(refreshWorkspace(workspace, newer)).toEqual({ created: ['etcd/watch.ts'] });
     const again = findWorkspace({ from: workspace.dir });
     expect(again).toEqual({ ...workspace, courseVersion: '1.1.0' });
@@ -153,17 +153,17 @@ describe('refreshing an old workspace', () => {
   });
 
   it("neither overwrites the learner's files nor restores deleted ones", () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     write(join(workspace.dir, 'etcd/watch.ts'), 'ahead of you');
     rmSync(join(workspace.dir, 'proxy'), { recursive: true });
-    const newer = smallCourse(join(workspace.dir, '..'), '1.1.0', threeExercises);
+    const newer = createTestCourse(join(workspace.dir, '..'), '1.1.0', threeExercises);
     expect(refreshWorkspace(workspace, newer)).toEqual({ created: [] });
     expect(readFileSync(join(workspace.dir, 'etcd/watch.ts'), 'utf8')).toBe('ahead of you');
     expect(existsSync(join(workspace.dir, 'proxy/proxy-rules.ts'))).toBe(false);
   });
 
   it('does not recreate a workspace that was moved', () => {
-    const { workspace, contents } = smallWorkspace();
+    const { workspace, contents } = createTestWorkspace();
     renameSync(workspace.dir, `${workspace.dir} moved`);
     expect(() => refreshWorkspace(workspace, contents)).toThrow(UsageError);
     expect(existsSync(workspace.dir)).toBe(false);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../platform/usage-error.ts';
 import { chooseEditor, openInEditor } from './editor.ts';
-import { temporaryFolder, write } from './testing/temporary-course.ts';
+import { createTempDir, write } from './testing/temporary-course.ts';
 
 const has =
   (...programs: string[]) =>
@@ -79,7 +79,7 @@ describe('choosing an editor', () => {
   });
 
   it('searches PATH for an executable', () => {
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     write(join(dir, 'vim'), 'not a program');
     write(join(dir, 'vi'), '#!/bin/sh\n');
     chmodSync(join(dir, 'vi'), 0o755);
@@ -90,7 +90,7 @@ describe('choosing an editor', () => {
 describe('opening a file', () => {
   /** Creates a fake editor that records its arguments in a file. */
   function writeFakeEditor(name: string, extraScript = ''): { command: string; written: string } {
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     const [command, argsFile] = [join(dir, name), join(dir, 'arguments')];
     write(command, `#!/bin/sh\nprintf '%s|' "$@" > "${argsFile}"\n${extraScript}\n`);
     chmodSync(command, 0o755);
@@ -124,7 +124,7 @@ describe('opening a file', () => {
   });
 
   it.each(['no-such-vim', 'code'])('throws if %s cannot be started', async (name) => {
-    const editor = chooseEditor({ EDITOR: join(temporaryFolder(), name).replaceAll(' ', '\\ ') });
+    const editor = chooseEditor({ EDITOR: join(createTempDir(), name).replaceAll(' ', '\\ ') });
     await expect(openInEditor(editor, '/c/a.ts')).rejects.toThrow(/Couldn't start .*: ENOENT/);
   });
 });

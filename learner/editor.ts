@@ -2,10 +2,10 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 import {
   isWindows,
-  splitWindowsWords,
+  splitWindowsArgs,
   UsageError,
   windowsAdvice,
-  withEndings,
+  withExecutableExtensions,
 } from '../platform/index.ts';
 import { type EditorPosition, lookUpEditor } from './known-editors.ts';
 
@@ -126,7 +126,7 @@ function parseEditorCommand(
   canRun: (program: string) => boolean,
 ): Editor {
   if (canRun(text.trim())) return editor(text.trim(), [], reason);
-  const [command = '', ...args] = isWindows ? splitWindowsWords(text) : splitShellWords(text);
+  const [command = '', ...args] = isWindows ? splitWindowsArgs(text) : splitShellWords(text);
   return editor(command, args, reason);
 }
 
@@ -151,7 +151,8 @@ function splitShellWords(text: string): string[] {
  */
 function createPathLookup(env: Environment): (program: string) => boolean {
   const folders = (env.PATH ?? '').split(delimiter).filter(Boolean);
-  const canRun = (path: string) => (isWindows ? withEndings(path, env) : [path]).some(isExecutable);
+  const canRun = (path: string) =>
+    (isWindows ? withExecutableExtensions(path, env) : [path]).some(isExecutable);
   return (program) =>
     basename(program) === program
       ? folders.some((dir) => canRun(join(dir, program)))

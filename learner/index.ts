@@ -63,9 +63,9 @@ export {
   titleOf,
 } from './outline/outline.ts';
 export {
-  assignmentLines,
   describeRemainingWork,
   findAssignmentOf,
+  formatAssignmentLines,
   formatDeadline,
   formatEarnedPoints,
   isReadyToHandIn,

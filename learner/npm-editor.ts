@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { isWindows, withoutNpmsEditor } from '../platform/index.ts';
+import { isWindows, withoutNpmDefaultEditor } from '../platform/index.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -18,7 +18,7 @@ export function restoreEditor(
   parent = process.ppid,
   readProcess: ReadProcess = readLinuxProcess,
 ): Environment {
-  if (isWindows) return withoutNpmsEditor(env);
+  if (isWindows) return withoutNpmDefaultEditor(env);
   if (env.npm_command === undefined || env.EDITOR !== 'vi') return env;
   return { ...env, EDITOR: findAncestorEditor(parent, readProcess) };
 }

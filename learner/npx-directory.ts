@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { courseRoot } from '../grader/index.ts';
-import { isWindows, quoteWord } from '../platform/index.ts';
+import { isWindows, quoteShellArg } from '../platform/index.ts';
 import { listAncestorDirs } from './workspace.ts';
 
 /**
@@ -30,7 +30,7 @@ export function formatCd(workspace: string, from: string = process.cwd()): strin
   const folder = [workspace, from, courseRoot].find(npxResolvesCourse) ?? workspace;
   const homeRelative = relative(homedir(), folder);
   const canUseTilde = /^[\w/-][\w./-]*$/.test(homeRelative) && homedir() !== '/' && !isWindows;
-  return `cd ${canUseTilde ? `~/${homeRelative}` : quoteWord(folder)}`;
+  return `cd ${canUseTilde ? `~/${homeRelative}` : quoteShellArg(folder)}`;
 }
 
 function existsIn(dir: string): (name: string) => boolean {

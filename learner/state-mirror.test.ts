@@ -5,16 +5,16 @@ import { resetExercise, undo } from './backups/backups.ts';
 import { createWorkspace } from './create-workspace.ts';
 import { openProgress } from './progress/progress.ts';
 import { markLessonRead } from './progress/progress-state.ts';
-import { smallCourse, temporaryFolder, write } from './testing/temporary-course.ts';
+import { createTempDir, createTestCourse, write } from './testing/temporary-course.ts';
 import type { Workspace } from './workspace.ts';
 
 let folder: string;
 let workspace: Workspace;
-const make = () => createWorkspace(join(folder, 'c'), smallCourse(folder));
+const make = () => createWorkspace(join(folder, 'c'), createTestCourse(folder));
 const store = { id: 'etcd/mvcc-store', file: 'etcd/mvcc-store.ts' };
 
 beforeEach(() => {
-  folder = temporaryFolder();
+  folder = createTempDir();
   vi.stubEnv('XDG_DATA_HOME', join(folder, 'data'));
   workspace = make().workspace;
   openProgress(workspace).update((before) => markLessonRead(before, 'etcd/revisions', 1));

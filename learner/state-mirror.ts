@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { personalFolder } from '../platform/index.ts';
+import { getUserDirectory } from '../platform/index.ts';
 import { statePath } from './workspace.ts';
 
 /**
@@ -40,7 +40,7 @@ export function restoreFromMirror(dir: string): string | null {
 
 /** Returns the workspace's mirror directory, which is keyed by a hash of its path. */
 function getMirrorDir(dir: string): string | undefined {
-  const folder = personalFolder('data');
+  const folder = getUserDirectory('data');
   const name = createHash('sha256').update(realpathSync(dir)).digest('hex').slice(0, 16);
   return folder && join(folder, 'workspaces', name);
 }

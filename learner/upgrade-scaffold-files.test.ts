@@ -3,7 +3,12 @@ import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { refreshWorkspace } from './create-workspace.ts';
-import { smallCourse, smallWorkspace, temporaryFolder, write } from './testing/temporary-course.ts';
+import {
+  createTempDir,
+  createTestCourse,
+  createTestWorkspace,
+  write,
+} from './testing/temporary-course.ts';
 
 /** The package.json that the first course versions generated. */
 const oldPackageJson = `${JSON.stringify(
@@ -18,9 +23,9 @@ const oldPackageJson = `${JSON.stringify(
 )}\n`;
 
 it('adds the `npx course` bin to an old package.json, unless the learner has edited it', () => {
-  const { workspace } = smallWorkspace();
+  const { workspace } = createTestWorkspace();
   const path = join(workspace.dir, 'package.json');
-  const refresh = () => refreshWorkspace(workspace, smallCourse(temporaryFolder()));
+  const refresh = () => refreshWorkspace(workspace, createTestCourse(createTempDir()));
   write(path, oldPackageJson);
   refresh();
   expect(JSON.parse(readFileSync(path, 'utf8')).bin).toEqual({ course: './.course/run.mjs' });
@@ -33,11 +38,11 @@ it('adds the `npx course` bin to an old package.json, unless the learner has edi
 });
 
 it("adds launch.json to an old workspace only once, and keeps the learner's own", () => {
-  const { workspace } = smallWorkspace();
+  const { workspace } = createTestWorkspace();
   const [path, savedCopy] = ['.vscode/launch.json', '.course/stubs/.vscode/launch.json'].map(
     (file) => join(workspace.dir, file),
   ) as [string, string];
-  const refresh = () => refreshWorkspace(workspace, smallCourse(temporaryFolder()));
+  const refresh = () => refreshWorkspace(workspace, createTestCourse(createTempDir()));
   rmSync(path);
   rmSync(savedCopy);
   refresh();

@@ -4,7 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { UsageError } from '../platform/usage-error.ts';
 import { createWorkspace } from './create-workspace.ts';
 import { prepareWorker, runWorker } from './testing/run-worker.ts';
-import { smallCourse, smallWorkspace, temporaryFolder, write } from './testing/temporary-course.ts';
+import {
+  createTempDir,
+  createTestCourse,
+  createTestWorkspace,
+  write,
+} from './testing/temporary-course.ts';
 import { checkLearnerFile, findWorkspace, learnerFile, tryFindWorkspace } from './workspace.ts';
 
 prepareWorker();
@@ -21,40 +26,40 @@ function catchUsageError(act: () => unknown): UsageError {
 
 describe('finding the workspace', () => {
   it('finds the nearest ancestor workspace', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     expect(findWorkspace({ from: workspace.dir })).toEqual(workspace);
     expect(findWorkspace({ from: join(workspace.dir, 'etcd') })).toEqual(workspace);
   });
 
   it('falls back to ./my-cluster', () => {
-    const dir = temporaryFolder();
-    const { workspace } = createWorkspace(join(dir, 'my-cluster'), smallCourse(dir));
+    const dir = createTempDir();
+    const { workspace } = createWorkspace(join(dir, 'my-cluster'), createTestCourse(dir));
     expect(findWorkspace({ from: dir })).toEqual(workspace);
   });
 
   it('resolves --workspace relative to the current directory', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const from = join(workspace.dir, '..');
     expect(findWorkspace({ from, flag: 'my cluster' })).toEqual(workspace);
     expect(findWorkspace({ from: '/', flag: workspace.dir })).toEqual(workspace);
   });
 
   it('still works after the directory is moved', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const moved = `${workspace.dir} 2`;
     renameSync(workspace.dir, moved);
     expect(findWorkspace({ from: moved })).toEqual({ ...workspace, dir: moved });
   });
 
   it('ignores an unrelated .course directory', () => {
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     mkdirSync(join(dir, '.course'));
-    const { workspace } = createWorkspace(join(dir, 'work', 'my-cluster'), smallCourse(dir));
+    const { workspace } = createWorkspace(join(dir, 'work', 'my-cluster'), createTestCourse(dir));
     expect(findWorkspace({ from: join(dir, 'work') })).toEqual(workspace);
   });
 
   it('explains how to create a workspace if there is none', () => {
-    const from = temporaryFolder();
+    const from = createTempDir();
     expect(tryFindWorkspace({ from })).toBeNull();
     const { message, fix } = catchUsageError(() => findWorkspace({ from }));
     expect(message).toContain(from);
@@ -62,7 +67,7 @@ describe('finding the workspace', () => {
   });
 
   it('reports a --workspace path that is missing, a file or not a workspace', () => {
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     write(join(dir, 'file'), '');
     mkdirSync(join(dir, "Ann's work"));
     const findNamedWorkspace = (flag: string) =>
@@ -80,7 +85,7 @@ describe('finding the workspace', () => {
     ['is truncated', '{"format": "course/work'],
     ['has another format', '{"format": "other"}'],
   ])('explains how to repair a workspace whose workspace.json %s', (_, text) => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const info = join(workspace.dir, '.course/workspace.json');
     rmSync(info);
     if (text !== undefined) writeFileSync(info, text);
@@ -90,7 +95,7 @@ describe('finding the workspace', () => {
   });
 
   it('rejects a workspace from a newer course and names both versions', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const open = (courseVersion: string) => findWorkspace({ from: workspace.dir, courseVersion });
     expect(catchUsageError(() => open('0.9.12')).message).toMatch(
       /course version 1\.0\.0, but you're running 0\.9\.12/,
@@ -100,11 +105,11 @@ describe('finding the workspace', () => {
   });
 
   it('reports a workspace that is not writable', async () => {
-    const { workspace, contents } = smallWorkspace();
+    const { workspace, contents } = createTestWorkspace();
     chmodSync(join(workspace.dir, '..'), 0o755);
     chmodSync(join(workspace.dir, '.course'), 0o555);
-    const work = { action: 'find', dir: workspace.dir, contents, asNobody: true } as const;
-    const output = await runWorker(work);
+    const task = { action: 'find', dir: workspace.dir, contents, asNobody: true } as const;
+    const output = await runWorker(task);
     chmodSync(join(workspace.dir, '.course'), 0o755);
     expect(output).toBe(`${workspace.dir}/.course: not writable (EACCES).`);
   });
@@ -112,7 +117,7 @@ describe('finding the workspace', () => {
 
 describe("the learner's file", () => {
   it("explains how to restore it if it's missing", () => {
-    const { workspace, exercise } = smallWorkspace();
+    const { workspace, exercise } = createTestWorkspace();
     checkLearnerFile(workspace, exercise);
     rmSync(learnerFile(workspace, exercise));
     const { message, fix } = catchUsageError(() => checkLearnerFile(workspace, exercise));

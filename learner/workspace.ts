@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { quoteWord, UsageError } from '../platform/index.ts';
+import { quoteShellArg, UsageError } from '../platform/index.ts';
 import { withDiskErrors } from './disk/disk-errors.ts';
 import { checkVersion, readWorkspaceInfo } from './workspace-info.ts';
 
@@ -149,5 +149,5 @@ export function listAncestorDirs(from: string): string[] {
  */
 export function quotePath(dir: string, from: string): string {
   const relativePath = relative(from, dir) || '.';
-  return quoteWord(relativePath.startsWith('..') ? dir : relativePath);
+  return quoteShellArg(relativePath.startsWith('..') ? dir : relativePath);
 }

@@ -1,11 +1,13 @@
-/** The items that have each key, in their order. It is `Map.groupBy`, which Node 20 lacks. */
+/**
+ * Groups items by key, preserving their order. Equivalent to `Map.groupBy`, which Node 20 lacks.
+ */
 export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>();
-  for (const item of items) addTo(groups, keyOf(item), item);
+  for (const item of items) addToGroup(groups, keyOf(item), item);
   return groups;
 }
 
-/** Adds an item to the end of a key's group. */
-export function addTo<T, Key>(groups: Map<Key, T[]>, key: Key, item: T): void {
+/** Appends an item to a key's group, creating the group if necessary. */
+export function addToGroup<T, Key>(groups: Map<Key, T[]>, key: Key, item: T): void {
   if (!groups.get(key)?.push(item)) groups.set(key, [item]);
 }

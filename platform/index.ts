@@ -1,13 +1,17 @@
 // The public API for operating system and runtime differences.
 
-export { addTo, groupBy } from './group-by.ts';
+export { addToGroup, groupBy } from './group-by.ts';
 export { lazy } from './lazy.ts';
-export { quoteWord } from './shell-quote.ts';
+export { quoteShellArg } from './shell-quote.ts';
 export { sleep } from './sleep.ts';
 export { sum } from './sum.ts';
 export { UsageError } from './usage-error.ts';
-export { personalFolder } from './user-directory.ts';
-export { clusterFinding, windowsAdvice } from './windows/advice.ts';
-export { makeRenamesPatient } from './windows/patient-rename.ts';
-export { splitWindowsWords, withEndings, withoutNpmsEditor } from './windows/programs.ts';
-export { installWsl, isDeviceName, isWindows, toAddressPath } from './windows/windows.ts';
+export { getUserDirectory } from './user-directory.ts';
+export { windowsAdvice, windowsClusterFinding } from './windows/advice.ts';
+export { enableRenameRetries } from './windows/patient-rename.ts';
+export {
+  splitWindowsArgs,
+  withExecutableExtensions,
+  withoutNpmDefaultEditor,
+} from './windows/programs.ts';
+export { installWslAdvice, isDeviceName, isWindows, toUrlPath } from './windows/windows.ts';

@@ -1,7 +1,10 @@
-import { isWindows, quoteWindowsWord } from './windows/windows.ts';
+import { isWindows, quoteWindowsArg } from './windows/windows.ts';
 
-/** A text as one word of a shell. It gets quotes only if it needs them, because people read and copy some of these commands. */
-export function quoteWord(text: string): string {
-  if (isWindows) return quoteWindowsWord(text);
+/**
+ * Quotes a string as a single shell argument, but only if necessary, because users read and copy
+ * some of these commands.
+ */
+export function quoteShellArg(text: string): string {
+  if (isWindows) return quoteWindowsArg(text);
   return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }

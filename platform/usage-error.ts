@@ -1,4 +1,7 @@
-/** The caller's mistake: exit code 2. The message says what happened with the actual value; `fix` says what to do. */
+/**
+ * A mistake by the user, reported with exit code 2. The message says what happened, including the
+ * actual value, and `fix` says what to do.
+ */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
   constructor(

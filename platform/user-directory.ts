@@ -3,20 +3,22 @@ import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { isWindows } from './windows/windows.ts';
 
-const places = {
+const xdgDirs = {
   data: ['XDG_DATA_HOME', join('.local', 'share')],
   state: ['XDG_STATE_HOME', join('.local', 'state')],
 } as const;
 
 /**
- * Where the course can keep things of this person outside of their workspaces. Undefined without a home folder, and for root in
- * that of somebody else, as with `sudo`: that person could not write there any more.
+ * Returns the course's per-user XDG directory, for data that lives outside workspaces. Returns
+ * undefined if the home directory is missing or belongs to someone else, as under `sudo`, where
+ * files created by root would lock its owner out.
  */
-export function personalFolder(kind: keyof typeof places): string | undefined {
-  const [variable, usual] = places[kind];
-  const named = process.env[variable];
-  if (named && isAbsolute(named)) return join(named, 'course');
+export function getUserDirectory(kind: keyof typeof xdgDirs): string | undefined {
+  const [variable, defaultPath] = xdgDirs[kind];
+  const configured = process.env[variable];
+  if (configured && isAbsolute(configured)) return join(configured, 'course');
   const home = homedir();
-  const isOwn = isWindows || statSync(home, { throwIfNoEntry: false })?.uid === process.geteuid?.();
-  return isOwn ? join(home, usual, 'course') : undefined;
+  const ownsHome =
+    isWindows || statSync(home, { throwIfNoEntry: false })?.uid === process.geteuid?.();
+  return ownsHome ? join(home, defaultPath, 'course') : undefined;
 }

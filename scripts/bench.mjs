@@ -1,4 +1,5 @@
-// `npm run bench`: bundles bench/ and runs it with a clean environment (certificates named there slow node's start).
+// `npm run bench`: bundles bench/ and runs it in a clean environment, because extra CA certificates
+// slow down Node's startup.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter } from 'node:path';
@@ -25,9 +26,11 @@ await build({
   alias: { 'course/kit': './exercises/kit/index.ts' },
   logLevel: 'warning',
 });
-// Behind a proxy, npm needs its authority to install the package. NODE_EXTRA_CA_CERTS would slow each start of Node.
+// Behind a proxy, npm needs the proxy's CA to install the package. Pass it to npm only, since
+// NODE_EXTRA_CA_CERTS would slow every Node startup.
 const { HOME, npm_config_cafile = process.env.NODE_EXTRA_CA_CERTS } = process.env;
-// npm puts the packages' programs on the PATH. The course would find tsc there, as it does not where it is installed.
+// npm adds node_modules/.bin to PATH. Remove it, or the course would find a tsc that a real
+// installation doesn't have.
 const PATH = process.env.PATH.split(delimiter)
   .filter((folder) => !folder.endsWith('node_modules/.bin'))
   .join(delimiter);

@@ -5,7 +5,10 @@ import { buildSimulation } from '../grader/author/build-bundles.ts';
 import { writeBuilt } from '../grader/bundle/built-file.ts';
 import { courseRoot } from '../grader/course-root.ts';
 
-/** Compiles the story and the programs of the live cluster's core into dist/, for packages that ship without their sources. */
+/**
+ * Compiles the story and the live cluster's core programs into dist/, for packages that ship
+ * without sources.
+ */
 export async function buildClusterBundles(): Promise<void> {
   await Promise.all([
     ...Object.values(corePrograms).map(async ({ source, built }) =>

@@ -7,7 +7,10 @@ import { buildBundles } from '../grader/author/build-bundles.ts';
 import { courseRoot, kitTypes } from '../grader/index.ts';
 import { buildClusterBundles } from './build-cluster-bundles.ts';
 
-/** Puts into dist/ what is made from content: compiled suites and simulations, the kit's types for workspaces, the index of lessons. */
+/**
+ * Builds the content artifacts in dist/: compiled suites and simulations, the kit's types for
+ * workspaces, and the lesson index.
+ */
 export async function buildContent(): Promise<void> {
   buildKitTypes(kitTypes, join(courseRoot, 'exercises', 'kit'));
   buildLessonIndex(courseRoot);

@@ -1,4 +1,5 @@
-// Builds dist/ where it is missing or older than its sources. When several ask at once, one builds and the others wait for it.
+// Builds dist/ if it's missing or older than its sources. If several processes run this at once,
+// one builds and the others wait.
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -18,18 +19,22 @@ const sources = [...folders, 'esbuild.config.mjs', 'package.json'];
 const { npm_lifecycle_event: script, npm_command: command } = process.env;
 const isPrepare = script === 'prepare';
 
-// The first `npx course` in a clone runs `prepare` behind a blank screen, and a failure there spoils npx's cache for good.
-// npm 10 runs it for `npm pack --ignore-scripts` too.
-const isUnasked = command === 'exec' || process.env.npm_config_ignore_scripts === 'true';
-const problem = isPrepare && isUnasked ? undefined : (findObstacle() ?? (await build()));
+// The first `npx course` in a clone runs `prepare` with no visible output, and a failure there
+// permanently breaks npx's cache. npm 10 also runs it for `npm pack --ignore-scripts`.
+const isImplicitPrepare = command === 'exec' || process.env.npm_config_ignore_scripts === 'true';
+const problem =
+  isPrepare && isImplicitPrepare ? undefined : (checkPrerequisites() ?? (await build()));
 if (problem) {
   console.error(`The course cannot be built. ${problem}`);
-  // npm would bury the advice under lines of its own. The `npx course` that follows tries again, and ends with it.
+  // Don't fail an install, because npm would bury the advice in its own output. The next
+  // `npx course` retries the build and prints the advice last.
   process.exitCode = isPrepare && ['ci', 'install'].includes(command) ? 0 : 1;
 }
 
-/** What is known to stop the build, and what to type. */
-function findObstacle() {
+/**
+ * Checks for known blockers (an old Node or missing packages), and returns advice if there is one.
+ */
+function checkPrerequisites() {
   const [major, minor] = process.versions.node.split('.').map(Number);
   if (major < 20 || (major === 20 && minor < 19))
     return `It needs Node 20.19 or newer, and this is Node ${process.versions.node}.\nInstall the current Node from https://nodejs.org, then type:  npm ci`;
@@ -38,57 +43,66 @@ function findObstacle() {
     (name) => !existsSync(join('node_modules', name)),
   );
   return missing.length > 0
-    ? `Packages are missing, such as ${missing[0]}.\n${tellInstall()}`
+    ? `Packages are missing, such as ${missing[0]}.\n${formatInstallAdvice()}`
     : undefined;
 }
 
-function tellInstall() {
+function formatInstallAdvice() {
   return `In ${process.cwd()}, type:  npm ci`;
 }
 
-/** Gives what went wrong, if anything did. What npm installs or packs is built anew. */
+/**
+ * Builds if necessary, and returns an error message on failure. Installing or packing with npm
+ * always rebuilds.
+ */
 async function build() {
   try {
     const { default: Database } = await import('libsql');
     const cache = join('node_modules', '.cache');
     mkdirSync(cache, { recursive: true });
-    // SQLite gives the turn back when its process ends, however it ends.
-    const turn = new Database(join(cache, 'build-turn'));
-    turn.exec('pragma busy_timeout = 600000');
-    turn.exec('begin exclusive');
-    if (isPrepare || Math.max(...sources.map(newest)) > builtAt())
+    // Use SQLite as a lock, because it's released however the process exits.
+    const lock = new Database(join(cache, 'build-turn'));
+    lock.exec('pragma busy_timeout = 600000');
+    lock.exec('begin exclusive');
+    if (isPrepare || Math.max(...sources.map(newestMtime)) > builtAt())
       await import('../esbuild.config.mjs');
-    turn.exec('rollback');
+    lock.exec('rollback');
     return undefined;
   } catch (error) {
-    const remedies = {
+    const adviceByCode = {
       ENOSPC: 'The disk is full. Make room, then type:  npm ci',
       EACCES:
         'You cannot write here. Clone the course into a folder of your own, and type there:  npm ci',
     };
-    // esbuild has printed its own errors.
+    // esbuild has already printed its errors.
     const cause = error.errors ? error.message.split('\n')[0] : error.message;
-    return `${cause}\n${remedies[error.code] ?? `If you have changed the course's files, undo that. ${tellInstall()}`}`;
+    return `${cause}\n${adviceByCode[error.code] ?? `If you have changed the course's files, undo that. ${formatInstallAdvice()}`}`;
   }
 }
 
-/** When dist/ was built; 0 where that was never finished: the build removes its own program last. */
+/**
+ * Returns when dist/ was built, or 0 if the build never finished. A build deletes build-content.js
+ * as its last step.
+ */
 function builtAt() {
   const program = join('dist', 'suite-thread.js');
-  const isWhole = existsSync(program) && !existsSync(join('dist', 'build-content.js'));
-  return isWhole ? statSync(program).mtimeMs : 0;
+  const isComplete = existsSync(program) && !existsSync(join('dist', 'build-content.js'));
+  return isComplete ? statSync(program).mtimeMs : 0;
 }
 
-/** When a file, or the youngest source file below a folder, was written. What only tests use is no source. */
-function newest(path) {
+/**
+ * Returns the mtime of a file, or of the newest source file in a directory. Test-only files don't
+ * count.
+ */
+function newestMtime(path) {
   const stat = statSync(path);
   if (!stat.isDirectory()) return stat.mtimeMs;
-  const inner = readdirSync(path, { withFileTypes: true })
+  const mtimes = readdirSync(path, { withFileTypes: true })
     .filter((entry) =>
       entry.isDirectory()
         ? entry.name !== 'testing'
         : /(?<!\.test)\.tsx?$|\.(json|mjs)$/.test(entry.name),
     )
-    .map((entry) => newest(join(path, entry.name)));
-  return Math.max(0, ...inner);
+    .map((entry) => newestMtime(join(path, entry.name)));
+  return Math.max(0, ...mtimes);
 }

@@ -1,11 +1,13 @@
-// `node scripts/compare-types.mjs FOLDER`: compares cluster/kubernetes/schema with the generated.proto files below FOLDER.
+// `node scripts/compare-types.mjs FOLDER`: compares our Kubernetes type table with the upstream
+// generated.proto files under FOLDER.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 
-const declaration =
+const fieldPattern =
   /^ *(?:(repeated) |optional )?(?:map<string, ([\w.]+)>|([\w.]+)) (\w+) = (\d+);/m;
-const inJson = /^(Time|MicroTime|Duration|Quantity|IntOrString|ExtraValue|FieldsV1|RawExtension)$/;
+const customJsonTypes =
+  /^(Time|MicroTime|Duration|Quantity|IntOrString|ExtraValue|FieldsV1|RawExtension)$/;
 
 const folder = process.argv[2];
 if (!folder) {
@@ -13,7 +15,7 @@ if (!folder) {
   process.exit(2);
 }
 const types = await loadTypes();
-/** The groups by their first words: `rbac` is `rbac.authorization.k8s.io`. */
+/** API groups by their first label, so `rbac` maps to `rbac.authorization.k8s.io`. */
 const groups = new Map(
   [...types.keys()].map((name) => name.split('/')[0]).map((group) => [group.split('.')[0], group]),
 );
@@ -40,14 +42,14 @@ function compareType({ name, fields, onlyJson }) {
   if (!theirs) return [`${name}: is in no .proto file`];
   const ours = new Map(fields.filter(({ number }) => number > 0).map((f) => [f.number, f]));
   return [...new Set([...ours.keys(), ...theirs.keys()])].flatMap((number) => {
-    const [here, there] = [ours.get(number), theirs.get(number)].map(describeField);
-    // The name of an inlined field is nowhere in JSON.
-    const same = here.startsWith(' ') ? there.endsWith(here) : there === here;
-    return same ? [] : [`${name} ${number}: here ${here}, there ${there}`];
+    const [ourField, theirField] = [ours.get(number), theirs.get(number)].map(describeField);
+    // An inlined field has no name in JSON.
+    const same = ourField.startsWith(' ') ? theirField.endsWith(ourField) : theirField === ourField;
+    return same ? [] : [`${name} ${number}: here ${ourField}, there ${theirField}`];
   });
 }
 
-/** Names in .proto files differ from those in JSON by their case alone: `aPIGroup`. */
+/** Lowercases the name, because .proto and JSON names differ only in case, as in `aPIGroup`. */
 function describeField(field) {
   if (!field) return 'nothing';
   const { name, type, shape, patch, retainKeys, apply } = field;
@@ -55,52 +57,63 @@ function describeField(field) {
   return `${name.toLowerCase()} ${shape} ${type} ${rules.join(', ')}${retainKeys ? ', retainKeys' : ''}`;
 }
 
-/** The messages by our names of them: the fields by their numbers, and whether server-side apply replaces them as a whole. */
+/**
+ * Returns the protobuf messages by our type names. Each has its fields by number, and whether
+ * server-side apply treats it as atomic.
+ */
 function readMessages(root) {
   const texts = readdirSync(root, { recursive: true })
     .filter((path) => path.endsWith('generated.proto'))
     .map((path) => readFileSync(join(root, path), 'utf8'));
-  const found = new Map(texts.flatMap(readFile));
-  for (const { fields } of found.values())
+  const messagesByName = new Map(texts.flatMap(parseProtoFile));
+  for (const { fields } of messagesByName.values())
     for (const field of fields.values())
-      if (field.shape === 'one' && !field.marked && found.get(field.type)?.atomic)
+      if (field.shape === 'one' && !field.marked && messagesByName.get(field.type)?.atomic)
         field.apply.strategy = 'replace';
-  return found;
+  return messagesByName;
 }
 
-function readFile(text) {
-  const own = /^package (.*);/m.exec(text)[1];
+function parseProtoFile(text) {
+  const protoPackage = /^package (.*);/m.exec(text)[1];
   const blocks = text.matchAll(/^((?:\/\/[^\n]*\n)*)message (\w+) \{\n(.*?)^\}/gms);
   return [...blocks].map(([, comment, name, body]) => {
-    const fields = new Map(body.split(/(?<=;\n)/).flatMap((part) => readField(part, own)));
-    return [nameType(`${own}.${name}`), { atomic: /structType=atomic/.test(comment), fields }];
+    const fields = new Map(
+      body.split(/(?<=;\n)/).flatMap((part) => parseField(part, protoPackage)),
+    );
+    return [
+      toOurTypeName(`${protoPackage}.${name}`),
+      { atomic: /structType=atomic/.test(comment), fields },
+    ];
   });
 }
 
-function readField(part, own) {
-  const [, repeated, entry, single, name, number] = declaration.exec(part) ?? [];
+function parseField(part, protoPackage) {
+  const [, repeated, entry, single, name, number] = fieldPattern.exec(part) ?? [];
   if (!name) return [];
-  const mark = (key) => new RegExp(`// \\+${key}=(.*)`).exec(part)?.[1].trim() ?? '';
-  const strategies = mark('patchStrategy').split(',');
+  const readMarker = (key) => new RegExp(`// \\+${key}=(.*)`).exec(part)?.[1].trim() ?? '';
+  const strategies = readMarker('patchStrategy').split(',');
   const replaced = repeated ? !strategies.includes('merge') : strategies.includes('replace');
-  const marked = mark('structType') || mark('mapType');
-  const whole = repeated ? !/map|set/.test(mark('listType')) : marked === 'atomic';
+  const marked = readMarker('structType') || readMarker('mapType');
+  const isAtomic = repeated ? !/map|set/.test(readMarker('listType')) : marked === 'atomic';
   const keys = [...part.matchAll(/\+listMapKey=(\w+)/g)].map((match) => match[1]);
   const field = {
-    ...{ name, type: nameType(entry ?? single, own), marked },
+    ...{ name, type: toOurTypeName(entry ?? single, protoPackage), marked },
     shape: entry ? 'map' : repeated ? 'list' : 'one',
-    patch: { strategy: replaced ? 'replace' : 'merge', keys: mark('patchMergeKey') },
+    patch: { strategy: replaced ? 'replace' : 'merge', keys: readMarker('patchMergeKey') },
     retainKeys: strategies.includes('retainKeys'),
-    apply: { strategy: whole ? 'replace' : 'merge', keys },
+    apply: { strategy: isAtomic ? 'replace' : 'merge', keys },
   };
   return [[Number(number), field]];
 }
 
-/** `k8s.io.api.apps.v1.Deployment` is our `apps/v1.Deployment`. */
-function nameType(type, own) {
+/**
+ * Converts a protobuf type name to ours: `k8s.io.api.apps.v1.Deployment` becomes
+ * `apps/v1.Deployment`.
+ */
+function toOurTypeName(type, protoPackage) {
   if (/^[a-z]\w*$/.test(type)) return type;
-  const full = type.includes('.') ? type.replace(/^\./, '') : `${own}.${type}`;
+  const full = type.includes('.') ? type.replace(/^\./, '') : `${protoPackage}.${type}`;
   const [name, version, group] = full.split('.').reverse();
-  if (inJson.test(name)) return name;
+  if (customJsonTypes.test(name)) return name;
   return `${group === 'core' ? '' : `${groups.get(group) ?? group}/`}${version}.${name}`;
 }

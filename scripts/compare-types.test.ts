@@ -27,11 +27,11 @@ const [key, path, mode] = [
   '  optional int32 mode = 3;',
 ];
 
-it('says nothing of a type that is the same in the .proto file', () => {
+it('reports nothing for a type that matches the .proto file', () => {
   expect(compare(key, path, mode)).toEqual([]);
 });
 
-it('says which field of which type differs', () => {
+it('reports the type and field of each difference', () => {
   const differences = compare(key, '  repeated string path = 2;', mode, '  optional bool x = 4;');
   expect(differences).toEqual([
     expect.stringMatching(/^v1.KeyToPath 2: here path one string .*, there path list string /),

@@ -1,2 +1,2 @@
-/** Writes `cluster/kubernetes/found/` below `root`. */
+/** Generates `cluster/kubernetes/found/` under `root`. */
 export function findClusterParts(root: string): void;

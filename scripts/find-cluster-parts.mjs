@@ -1,34 +1,37 @@
-// Lists for the code what lies in folders: the components of the cluster, and the exercises of which they are made. So a new
-// one of either is a new folder, and no list has to be kept. The build runs it before anything else.
+// Generates the lists of cluster components and exercises by scanning their directories, so adding
+// one only takes a new directory. The build runs this first.
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const head = '// The build writes this file from the folders that it finds: npm run build.\n';
+const header = '// The build writes this file from the folders that it finds: npm run build.\n';
 
-/** Writes `cluster/kubernetes/found/` below `root`. */
+/** Generates `cluster/kubernetes/found/` under `root`. */
 export function findClusterParts(root) {
   const exercises = join(root, 'exercises');
-  const parts = join(root, 'cluster', 'kubernetes');
-  const found = join(parts, 'found');
-  mkdirSync(found, { recursive: true });
-  write(join(found, 'components.ts'), componentList(join(parts, 'components')));
-  write(join(found, 'exercises.ts'), exerciseTypes(exercises));
+  const kubernetesDir = join(root, 'cluster', 'kubernetes');
+  const outDir = join(kubernetesDir, 'found');
+  mkdirSync(outDir, { recursive: true });
+  writeIfChanged(
+    join(outDir, 'components.ts'),
+    generateComponentList(join(kubernetesDir, 'components')),
+  );
+  writeIfChanged(join(outDir, 'exercises.ts'), generateExerciseTypes(exercises));
 }
 
-function componentList(dir) {
-  const names = folders(dir).filter((name) => existsSync(join(dir, name, 'component.ts')));
-  const variable = (name) => name.replace(/-(.)/g, (_, letter) => letter.toUpperCase());
+function generateComponentList(dir) {
+  const names = listSubdirs(dir).filter((name) => existsSync(join(dir, name, 'component.ts')));
+  const toCamelCase = (name) => name.replace(/-(.)/g, (_, letter) => letter.toUpperCase());
   const imports = names.map(
     (name) =>
-      `import { component as ${variable(name)} } from '../components/${name}/component.ts';\n`,
+      `import { component as ${toCamelCase(name)} } from '../components/${name}/component.ts';\n`,
   );
-  const list = names.map((name) => `  ${variable(name)},\n`);
+  const list = names.map((name) => `  ${toCamelCase(name)},\n`);
   return `${imports.join('')}\n/** Every component of the cluster. */\nexport const components = [\n${list.join('')}];\n`;
 }
 
-function exerciseTypes(dir) {
-  const ids = folders(dir).flatMap((component) =>
-    folders(join(dir, component))
+function generateExerciseTypes(dir) {
+  const ids = listSubdirs(dir).flatMap((component) =>
+    listSubdirs(join(dir, component))
       .filter((name) => existsSync(join(dir, component, name, 'exercise.json')))
       .map((name) => `${component}/${name}`),
   );
@@ -36,15 +39,18 @@ function exerciseTypes(dir) {
   return `/** What the file of each exercise exports. */\nexport interface ExerciseModules {\n${fields.join('')}}\n`;
 }
 
-function folders(dir) {
+function listSubdirs(dir) {
   return readdirSync(dir, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
     .sort();
 }
 
-/** Only what has changed: a newer date would make everything that is built from it look old. */
-function write(path, text) {
-  const whole = `${head}${text}`;
-  if (!existsSync(path) || readFileSync(path, 'utf8') !== whole) writeFileSync(path, whole);
+/**
+ * Writes only if the content changed, because a newer mtime would trigger a rebuild of everything
+ * that depends on it.
+ */
+function writeIfChanged(path, text) {
+  const content = `${header}${text}`;
+  if (!existsSync(path) || readFileSync(path, 'utf8') !== content) writeFileSync(path, content);
 }

@@ -1,4 +1,4 @@
-// `npm run oracle`: bundles test/oracle/ with the cluster as it is now, and runs it.
+// `npm run oracle`: bundles test/oracle/ with the current cluster sources and runs it.
 import { build } from 'esbuild';
 import { findClusterParts } from './find-cluster-parts.mjs';
 

@@ -1,8 +1,8 @@
-// Runs web/build.ts, also on a Node that does not read TypeScript.
+// Bundles and runs web/build.ts, so that it works on Node versions without TypeScript support.
 import { rmSync } from 'node:fs';
 import { build } from 'esbuild';
 
-// Tests build several sites at once.
+// The PID keeps the name unique, because tests build several sites at once.
 const outfile = `node_modules/.cache/build-site-${process.pid}.mjs`;
 await build({
   entryPoints: ['web/build.ts'],

@@ -1,11 +1,12 @@
-// The tiers of tests: `npm test`, `npm run test:e2e` and `npm run test:all`. Goes on after a failure, and ends with what failed and one counted line.
+// Runs a test tier for `npm test`, `npm run test:e2e` or `npm run test:all`. Continues after
+// failures, then lists them and prints the totals.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 
-const { values, positionals: named } = parseArgs({
+const { values, positionals: filters } = parseArgs({
   options: {
     tier: { type: 'string', default: 'quick' },
     shard: { type: 'string', default: '1/1' },
@@ -30,7 +31,7 @@ const notNightly = '--tags-filter=!nightly';
 const build = { build: ['node', 'scripts/build-when-old.mjs'] };
 const checks = {
   lint: ['biome', 'check', '--error-on-warnings', '.'],
-  // The site's TypeScript 6 has a `tsc` too.
+  // Use the full path, because the site's TypeScript 6 also provides a `tsc`.
   types: ['node', 'node_modules/typescript/bin/tsc', '-p', '.'],
   'unused code': ['knip'],
   'suites under plain vitest': vitest('--config', 'vitest.suites.config.ts'),
@@ -66,18 +67,24 @@ console.log(['', ...failures.map((failure) => `Failed: ${failure}`)].join('\n'))
 console.log(`${passed} passed, ${failures.length} failed`);
 process.exitCode = failures.length > 0 ? 1 : 0;
 
-/** What is named runs, whatever its tier: steps, or else files and tests. */
+/**
+ * Selects the steps, files or test names given on the command line. Named files and tests run
+ * regardless of their tier.
+ */
 function chooseSteps(steps) {
   const pattern = values.testNamePattern === undefined ? [] : ['-t', values.testNamePattern];
-  if (named.length + pattern.length === 0) return steps;
-  const files = named.filter((name) => !Object.hasOwn(steps, name));
+  if (filters.length + pattern.length === 0) return steps;
+  const files = filters.filter((name) => !Object.hasOwn(steps, name));
   return {
-    ...Object.fromEntries(Object.entries(steps).filter(([name]) => named.includes(name))),
+    ...Object.fromEntries(Object.entries(steps).filter(([name]) => filters.includes(name))),
     ...(files.length + pattern.length > 0 && { 'named tests': vitest(...files, ...pattern) }),
   };
 }
 
-/** Gives how many tests passed, and a line for each that failed. A step without a report counts as one test. */
+/**
+ * Runs a step, and returns the number of passed tests and a line per failure. A step without a
+ * report counts as one test.
+ */
 function runStep([name, [program, ...args]]) {
   console.log(`\n== ${name}`);
   rmSync(report, { force: true });
@@ -95,7 +102,9 @@ function runStep([name, [program, ...args]]) {
   return { passed: numPassedTests, failures };
 }
 
-/** A file that fails outside of its tests, as in an import or a hook, counts as one test. */
+/**
+ * A file that fails outside its tests, in an import or a hook for example, counts as one failure.
+ */
 function listFailuresOfFile({ name, status, message, assertionResults }) {
   const describe = (title, error = '') =>
     `${relative('.', name)} > ${title}: ${error.split('\n')[0]}`;

@@ -8,10 +8,10 @@ import { createProgram } from '../bin/program.ts';
 const root = join(import.meta.dirname, '..');
 const folders =
   '.ci .github bench bin cluster docs exercises grader lessons scripts test web'.split(' ');
-/** What is built, and what people have on their own computers. */
+/** Build output, and paths that only exist on users' machines. */
 const notInRepository =
   /^(dist|site|my-cluster|\.course|results|submissions)\/|^bench\/bundle|^watch\.ts$/;
-/** As in a fresh clone: what else lies in a working folder must not make a dead path pass. */
+/** Only files that a fresh clone has, so stray local files can't make a dead path pass. */
 const files = [
   ...readdirSync(root, { withFileTypes: true }).flatMap((each) => (each.isFile() ? each.name : [])),
   ...folders,
@@ -24,7 +24,10 @@ const manuals = files.filter((path) =>
 );
 const shipped = read('test/e2e/package/package-contents.txt').split('\n');
 
-/** A folder with its slash, a file that is ours by its ending, or anything below a top folder. */
+/**
+ * Matches a directory with a trailing slash, a file with a known extension, or any path under a
+ * top-level directory.
+ */
 const looksLikePath = new RegExp(
   `^(?!/)[\\w./-]+(/|\\w\\.(tsx?|mjs|sh|md|txt|ya?ml))$|^(${folders.join('|')})/[\\w./-]+$`,
 );
@@ -45,7 +48,7 @@ function listTexts(markdown: string, ...types: string[]): string[] {
   );
 }
 
-/** The relative links of a page, with paths from the root. */
+/** Returns a page's relative links, resolved against the repository root. */
 function listLinks(page: string, markdown: string): { path: string; anchor: string | undefined }[] {
   return listTokens(markdown)
     .flatMap((token): string[] => ('href' in token ? [token.href] : []))
@@ -54,7 +57,7 @@ function listLinks(page: string, markdown: string): { path: string; anchor: stri
     .map(([path, anchor]) => ({ path: path ? join(dirname(page), path) : page, anchor }));
 }
 
-/** As GitHub makes them. */
+/** Returns a page's heading anchors, as GitHub generates them. */
 function listAnchors(page: string): string[] {
   return listTexts(read(page), 'heading').map((heading) =>
     heading
@@ -71,17 +74,22 @@ function findDeadLinks(page: string, markdown: string): object[] {
   );
 }
 
-/** A path begins at the root, or anywhere below the folder of which the page tells. */
+/**
+ * Finds paths that exist neither from the root nor anywhere under the directory that the page
+ * describes.
+ */
 function findDeadPaths(page: string, markdown: string): string[] {
   const folder = /^(?!docs\/).*\//.exec(page)?.[0] ?? '';
-  const below = files.filter((file) => file.startsWith(folder));
+  const localFiles = files.filter((file) => file.startsWith(folder));
   return listTexts(markdown, 'codespan')
     .filter((text) => looksLikePath.test(text) && !notInRepository.test(text))
     .map((text) => text.replace(/\/$/, ''))
-    .filter((path) => !files.includes(path) && !below.some((file) => file.endsWith(`/${path}`)));
+    .filter(
+      (path) => !files.includes(path) && !localFiles.some((file) => file.endsWith(`/${path}`)),
+    );
 }
 
-function findWrongCommands(markdown: string): string[] {
+function findInvalidCommands(markdown: string): string[] {
   const program = createProgram(() => {});
   return listTexts(markdown, 'code', 'codespan')
     .flatMap((text) => text.match(/npx course\b[^\n|&>#)]*/g) ?? [])
@@ -89,8 +97,8 @@ function findWrongCommands(markdown: string): string[] {
 }
 
 function isCommand(command: Command, words: readonly string[]): boolean {
-  const named = command.commands.find((each) => each.name() === words[0]);
-  if (named) return isCommand(named, words.slice(1));
+  const subcommand = command.commands.find((each) => each.name() === words[0]);
+  if (subcommand) return isCommand(subcommand, words.slice(1));
   const flags = ['--help', ...command.options.flatMap(({ long, short }) => [long, short])];
   const takesArguments = command.commands.length === 0;
   return words.every((word) => (word.startsWith('-') ? flags.includes(word) : takesArguments));
@@ -101,17 +109,17 @@ describe.each(manuals)('%s', (page) => {
     expect(findDeadLinks(page, read(page))).toEqual([]);
   });
 
-  it('names paths that exist', () => {
+  it('mentions only paths that exist', () => {
     expect(findDeadPaths(page, read(page))).toEqual([]);
   });
 
-  it('names commands and flags that exist', () => {
-    expect(findWrongCommands(read(page))).toEqual([]);
+  it('mentions only commands and flags that exist', () => {
+    expect(findInvalidCommands(read(page))).toEqual([]);
   });
 });
 
 it.each(manuals.filter((page) => page.startsWith('docs/')))(
-  'the links of %s work in the installed package',
+  'keeps the links in %s working in the installed package',
   (page) => {
     const paths = listLinks(page, read(page)).map(({ path }) => path);
     const isShipped = (path: string): boolean =>
@@ -120,14 +128,14 @@ it.each(manuals.filter((page) => page.startsWith('docs/')))(
   },
 );
 
-it('a dead link, a dead path and a wrong command are found', () => {
+it('detects dead links, dead paths and invalid commands', () => {
   const page = 'docs/cluster.md';
   expect(findDeadLinks(page, '[a](gone.md) [b](limits.md#gone) [c](limits.md)')).toHaveLength(2);
   expect(findDeadLinks(page, '[a](../node_modules)')).toHaveLength(1);
   expect(findDeadPaths(page, '`node_modules/`')).toHaveLength(1);
   expect(findDeadPaths(page, '`cluster/gone/` `gone.ts` `bin/run.ts`')).toHaveLength(2);
   expect(
-    findWrongCommands(
+    findInvalidCommands(
       '`npx course cluster gone` `npx course list --gone` `npx course list --json`',
     ),
   ).toHaveLength(2);

@@ -2,19 +2,19 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { findWrongImports } from './import-rules.ts';
+import { findImportViolations } from './import-rules.ts';
 
 const root = join(import.meta.dirname, '..');
 
-describe('imports point one way', () => {
-  let copy: string;
+describe('import rules', () => {
+  let tempRoot: string;
   beforeEach(() => {
-    copy = mkdtempSync(join(tmpdir(), 'course-imports-'));
+    tempRoot = mkdtempSync(join(tmpdir(), 'course-imports-'));
   });
-  afterEach(() => rmSync(copy, { recursive: true, force: true }));
+  afterEach(() => rmSync(tempRoot, { recursive: true, force: true }));
 
-  it('no file of the course breaks a rule', () => {
-    expect(findWrongImports(root)).toEqual([]);
+  it('hold for every file in the repository', () => {
+    expect(findImportViolations(root)).toEqual([]);
   });
 
   it.each([
@@ -76,11 +76,7 @@ describe('imports point one way', () => {
       "export * from '../../grader/verdict/record.ts';",
       'a layer uses another only through its entry points',
     ],
-    [
-      'learner/x.ts',
-      "import 'react';",
-      'only bin/tui imports React or Ink',
-    ],
+    ['learner/x.ts', "import 'react';", 'only bin/tui imports React or Ink'],
     [
       'bin/tui/screens/home/home-state.ts',
       "import { Box } from 'ink';",
@@ -151,25 +147,25 @@ describe('imports point one way', () => {
       "import '../test/support/tmux.ts';",
       'the product imports neither tests, bench nor scripts',
     ],
-  ])('a seeded %s with %s is found', (path, text, rule) => {
-    mkdirSync(dirname(join(copy, path)), { recursive: true });
-    writeFileSync(join(copy, path), `${text}\n`);
-    expect(findWrongImports(copy).map((found) => found.rule)).toContain(rule);
+  ])('flag %s if it contains %s', (path, text, rule) => {
+    mkdirSync(dirname(join(tempRoot, path)), { recursive: true });
+    writeFileSync(join(tempRoot, path), `${text}\n`);
+    expect(findImportViolations(tempRoot).map((violation) => violation.rule)).toContain(rule);
   });
 
   it.each([
     ['exercises/etcd/watch/simulation.ts', '#small-cluster'],
     ['cluster/story/simulation.ts', '#cluster'],
-  ])('%s may import %s', (path, wanted) => {
-    mkdirSync(dirname(join(copy, path)), { recursive: true });
-    writeFileSync(join(copy, path), `import { x } from '${wanted}';\n`);
-    expect(findWrongImports(copy)).toEqual([]);
+  ])('let %s import %s', (path, specifier) => {
+    mkdirSync(dirname(join(tempRoot, path)), { recursive: true });
+    writeFileSync(join(tempRoot, path), `import { x } from '${specifier}';\n`);
+    expect(findImportViolations(tempRoot)).toEqual([]);
   });
 
-  it('reports the importing file, the target and the rule', () => {
-    mkdirSync(join(copy, 'grader'));
-    writeFileSync(join(copy, 'grader', 'seeded.ts'), "import '../bin/index.ts';\n");
-    expect(findWrongImports(copy)).toEqual([
+  it('report the importing file, the target and the rule', () => {
+    mkdirSync(join(tempRoot, 'grader'));
+    writeFileSync(join(tempRoot, 'grader', 'seeded.ts'), "import '../bin/index.ts';\n");
+    expect(findImportViolations(tempRoot)).toEqual([
       {
         from: 'grader/seeded.ts',
         to: 'bin/index.ts',

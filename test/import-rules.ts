@@ -2,16 +2,16 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 
 /** An import that the architecture forbids. */
-export interface WrongImport {
+export interface ImportViolation {
   readonly from: string;
   readonly to: string;
   readonly rule: string;
 }
 
 interface Rule {
-  readonly says: string;
-  /** True when this import breaks the rule. */
-  broken(from: string, to: string): boolean;
+  readonly description: string;
+  /** Returns whether this import violates the rule. */
+  isViolatedBy(from: string, to: string): boolean;
 }
 
 /** The top-level directories with product code, and the ones each may import. */
@@ -33,7 +33,8 @@ const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
   'cluster/browser.ts': ['web'],
   'grader/browser.ts': ['web'],
   'grader/hosting.ts': ['classroom', 'cluster'],
-  // These three go into bundles that can't resolve Node's modules, as an index would require.
+  // These three are imported by bundles that can't resolve Node's modules, which the layer's index
+  // would pull in.
   'grader/compiler-options.ts': ['web'],
   'text/language.ts': ['web'],
   'text/words.ts': Object.keys(layers),
@@ -56,147 +57,155 @@ function isEntryPoint(from: string, to: string): boolean {
 
 const rules: readonly Rule[] = [
   {
-    says: 'a layer imports only the layers below it',
-    broken: (from, to) => crossesLayers(from, to) && !layers[layerOf(from)]!.includes(layerOf(to)),
+    description: 'a layer imports only the layers below it',
+    isViolatedBy: (from, to) =>
+      crossesLayers(from, to) && !layers[layerOf(from)]!.includes(layerOf(to)),
   },
   {
-    says: 'a layer uses another only through its entry points',
-    broken: (from, to) =>
+    description: 'a layer uses another only through its entry points',
+    isViolatedBy: (from, to) =>
       crossesLayers(from, to) &&
       !isEntryPoint(from, to) &&
       // An answer key is the hidden half of an exercise.
       !(from.startsWith('grader/answer-keys/') && to.startsWith('exercises/')),
   },
   {
-    says: 'the product imports nothing from a testing directory',
-    broken: (_, to) => to.includes('/testing/'),
+    description: 'the product imports nothing from a testing directory',
+    isViolatedBy: (_, to) => to.includes('/testing/'),
   },
   {
-    says: 'apimachinery is imported only as #apimachinery, and imports only the kit and exercise types',
-    broken: (from, to) =>
+    description:
+      'apimachinery is imported only as #apimachinery, and imports only the kit and exercise types',
+    isViolatedBy: (from, to) =>
       from.startsWith('exercises/apimachinery/')
         ? !/^(course\/kit$|#exercise\/|exercises\/apimachinery\/)/.test(to)
         : to.startsWith('exercises/apimachinery/'),
   },
   {
-    says: 'servers do not import the daemon',
-    broken: (from, to) => from.startsWith('cluster/servers/') && to.startsWith('cluster/daemon/'),
+    description: 'servers do not import the daemon',
+    isViolatedBy: (from, to) =>
+      from.startsWith('cluster/servers/') && to.startsWith('cluster/daemon/'),
   },
   {
-    says: 'the product imports neither tests, bench nor scripts',
-    // The site's build lists its licenses with the same script as the package's.
-    broken: (_, to) => /^(test|bench|scripts)\//.test(to) && to !== 'scripts/licenses.mjs',
+    description: 'the product imports neither tests, bench nor scripts',
+    // The site's build generates its license list with the same script as the npm package.
+    isViolatedBy: (_, to) => /^(test|bench|scripts)\//.test(to) && to !== 'scripts/licenses.mjs',
   },
   {
-    says: 'answer keys are imported only by other answer key files',
-    broken: (from, to) =>
+    description: 'answer keys are imported only by other answer key files',
+    isViolatedBy: (from, to) =>
       to.startsWith('grader/answer-keys/') && !from.startsWith('grader/answer-keys/'),
   },
   {
-    says: 'the terminal UI is imported only from bin/commands and bin/index.ts',
-    broken: (from, to) =>
+    description: 'the terminal UI is imported only from bin/commands and bin/index.ts',
+    isViolatedBy: (from, to) =>
       to.startsWith('bin/tui/') && !/^bin\/(tui\/|commands\/|index\.ts$)/.test(from),
   },
   {
-    says: 'commands for teachers and authors do not import language selection',
-    broken: (from, to) =>
+    description: 'commands for teachers and authors do not import language selection',
+    isViolatedBy: (from, to) =>
       /^bin\/commands\/(class\/|author-)/.test(from) &&
       /^bin\/(choose-language|locale)\.ts$/.test(to),
   },
   {
-    says: 'only bin/tui imports React or Ink',
-    broken: (from, to) => /^(react|ink)(\/|$)/.test(to) && !from.startsWith('bin/tui/'),
+    description: 'only bin/tui imports React or Ink',
+    isViolatedBy: (from, to) => /^(react|ink)(\/|$)/.test(to) && !from.startsWith('bin/tui/'),
   },
   {
-    says: 'state is data: no React, Ink or node in *-state.ts',
-    broken: (from, to) => /-state\.ts$/.test(from) && /^(react|ink)(\/|$)|^node:/.test(to),
+    description: 'state is data: no React, Ink or node in *-state.ts',
+    isViolatedBy: (from, to) => /-state\.ts$/.test(from) && /^(react|ink)(\/|$)|^node:/.test(to),
   },
   {
-    says: 'the kit imports no Node module except node:crypto',
-    broken: (from, to) =>
+    description: 'the kit imports no Node module except node:crypto',
+    isViolatedBy: (from, to) =>
       from.startsWith('exercises/kit/') &&
       !from.endsWith('/declarations.ts') &&
       to.startsWith('node:') &&
       to !== 'node:crypto',
   },
   {
-    says: 'a simulation imports only the kit, the simulation API, the small cluster, exercise types and its own files',
-    broken: (from, to) => {
-      const [, own] = /^(exercises\/[^/]+\/[^/]+\/simulation)(?:\.ts$|\/)/.exec(from) ?? [];
+    description:
+      'a simulation imports only the kit, the simulation API, the small cluster, exercise types and its own files',
+    isViolatedBy: (from, to) => {
+      const [, ownDir] = /^(exercises\/[^/]+\/[^/]+\/simulation)(?:\.ts$|\/)/.exec(from) ?? [];
       return (
-        own !== undefined &&
+        ownDir !== undefined &&
         !/^(course\/kit$|#simulation$|#small-cluster$|#exercise\/)/.test(to) &&
-        !to.startsWith(`${own}/`)
+        !to.startsWith(`${ownDir}/`)
       );
     },
   },
   {
-    says: 'a scene imports only the kit, the scene and simulation APIs, exercise types and its own files',
-    broken: (from, to) => {
-      const [, own] = /^(exercises\/[^/]+\/[^/]+\/scene)(?:\.ts$|\/)/.exec(from) ?? [];
+    description:
+      'a scene imports only the kit, the scene and simulation APIs, exercise types and its own files',
+    isViolatedBy: (from, to) => {
+      const [, ownDir] = /^(exercises\/[^/]+\/[^/]+\/scene)(?:\.ts$|\/)/.exec(from) ?? [];
       return (
-        own !== undefined &&
+        ownDir !== undefined &&
         !/^(course\/kit$|#scene$|#simulation$|#exercise\/)/.test(to) &&
-        !to.startsWith(`${own}/`)
+        !to.startsWith(`${ownDir}/`)
       );
     },
   },
   {
-    says: 'the small cluster imports only the kit, apimachinery, exercise types, text/words.ts and its own files',
-    broken: (from, to) =>
+    description:
+      'the small cluster imports only the kit, apimachinery, exercise types, text/words.ts and its own files',
+    isViolatedBy: (from, to) =>
       from.startsWith('exercises/small-cluster/') &&
       !/^(course\/kit$|#apimachinery$|#exercise\/|exercises\/small-cluster\/|text\/words\.ts$)/.test(
         to,
       ),
   },
   {
-    says: 'the parts of the cluster import only the kit, exercise types, text/words.ts, apimachinery, the small cluster, each other, and libraries that use no OS APIs',
-    broken: (from, to) =>
+    description:
+      'the parts of the cluster import only the kit, exercise types, text/words.ts, apimachinery, the small cluster, each other, and libraries that use no OS APIs',
+    isViolatedBy: (from, to) =>
       from.startsWith('cluster/kubernetes/') &&
       !/^(course\/kit$|#exercise\/|#apimachinery$|#small-cluster$|kubernetes-types\/|re2js$|valibot$|yaml$|text\/words\.ts$|cluster\/kubernetes\/)/.test(
         to,
       ),
   },
   {
-    says: 'the story imports only the kit, the simulation API, the cluster, exercise types and its own files',
-    broken: (from, to) =>
+    description:
+      'the story imports only the kit, the simulation API, the cluster, exercise types and its own files',
+    isViolatedBy: (from, to) =>
       from.startsWith('cluster/story/') &&
       from !== 'cluster/story/story-owner.ts' &&
       !/^(course\/kit$|#simulation$|#(small-)?cluster$|#exercise\/|cluster\/story\/)/.test(to),
   },
   {
-    says: 'the simulation API imports no Node module',
-    broken: (from, to) => from.startsWith('exercises/simulation/') && to.startsWith('node:'),
+    description: 'the simulation API imports no Node module',
+    isViolatedBy: (from, to) => from.startsWith('exercises/simulation/') && to.startsWith('node:'),
   },
   {
-    says: 'sandbox code imports only the boundary, the kit and node',
-    broken: (from, to) =>
+    description: 'sandbox code imports only the boundary, the kit and node',
+    isViolatedBy: (from, to) =>
       /^grader\/boundary\/sandbox/.test(from) &&
       !/^(grader\/boundary\/|node:|course\/kit)/.test(to),
   },
 ];
 
-/** Every import below `root` that breaks a rule. Tests may reach into the layer that they test. */
-export function findWrongImports(root: string): WrongImport[] {
+/** Finds every import under `root` that violates a rule. Test files aren't checked. */
+export function findImportViolations(root: string): ImportViolation[] {
   return Object.keys(layers)
     .filter((layer) => existsSync(join(root, layer)))
-    .flatMap((layer) => sources(join(root, layer)))
+    .flatMap((layer) => listSourceFiles(join(root, layer)))
     .flatMap((path) => {
       const from = relative(root, path);
       return importsOf(path).flatMap((target) => {
         const to = target.startsWith('.') ? relative(root, join(dirname(path), target)) : target;
         return rules
-          .filter((rule) => rule.broken(from, to))
-          .map(({ says }) => ({ from, to, rule: says }));
+          .filter((rule) => rule.isViolatedBy(from, to))
+          .map(({ description }) => ({ from, to, rule: description }));
       });
     });
 }
 
-function sources(dir: string): string[] {
+function listSourceFiles(dir: string): string[] {
   return readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {
     const path = join(dir, entry.name);
     if (entry.isDirectory())
-      return entry.name === 'fixture' || entry.name === 'testing' ? [] : sources(path);
+      return entry.name === 'fixture' || entry.name === 'testing' ? [] : listSourceFiles(path);
     return /\.tsx?$/.test(entry.name) && !/\.test\.tsx?$|^plays\.ts$/.test(entry.name)
       ? [path]
       : [];
@@ -205,8 +214,8 @@ function sources(dir: string): string[] {
 
 function importsOf(path: string): string[] {
   const text = readFileSync(path, 'utf8');
-  const found = text.matchAll(
+  const matches = text.matchAll(
     /(?:^|\n)\s*(?:import|export)\s(?:[^'"`;]*?\sfrom\s)?['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]\s*\)/g,
   );
-  return [...found].map(([, fixed, lazy]) => (fixed ?? lazy)!);
+  return [...matches].map(([, staticImport, dynamicImport]) => (staticImport ?? dynamicImport)!);
 }

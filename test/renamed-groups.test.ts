@@ -1,4 +1,4 @@
-// Whatever people stored or wrote under a group's former title must still count.
+// Data saved under a test group's former title must still count after the group is renamed.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ it.each(Object.entries(renamedGroups))('%s maps former titles to current ones', 
   for (const [former, title] of Object.entries(renamed)) {
     expect(current).toContain(title);
     expect(lower).not.toContain(former.toLowerCase());
-    // Otherwise, two groups of an old result would become one.
+    // Otherwise, two groups in an old result would be merged.
     expect(Object.keys(legacyPoints[id] ?? {})).not.toContain(title);
   }
 });
@@ -53,7 +53,7 @@ it('finds the TODO in an old stub', () => {
   expect(findLineToEdit(replicaSet.id, stub, null, { number: 3, title: 'Deletion order' })).toBe(2);
 });
 
-it("awards points for a school's own suite, and for the results that were stored from it", async () => {
+it("awards points for a school's own suite, and for results stored from it", async () => {
   const answerKey = createFolder();
   writeFileSync(
     join(answerKey, 'suite.test.ts'),
@@ -72,7 +72,7 @@ describe('Who goes first', () => it('passes', () => expect(isActive({})).toBe(tr
     JSON.stringify(record).replaceAll('Deletion order', 'Who goes first'),
   );
   expect(parseResultRecord({ ...stored, groups })).toEqual(record);
-  // The oldest results have no points per group, and this group was worth 16 then.
+  // The oldest results have no per-group points, and this group was worth 16 at the time.
   expect(listGroupPoints(parseResultRecord(stored), replicaSet.points)).toContainEqual({
     group: 'Deletion order',
     earned: 16,

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { smallWorkspace, temporaryFolder } from '../../learner/testing/temporary-course.ts';
+import { createTempDir, createTestWorkspace } from '../../learner/testing/temporary-course.ts';
 import { course } from '../testing/course-process.ts';
 import { saveBuiltPage } from './built-page.ts';
 import { builtWords } from './wording.ts';
 
 it("never overwrites an edited page and doesn't save the same page twice", () => {
-  const { workspace } = smallWorkspace();
+  const { workspace } = createTestWorkspace();
   const first = join(workspace.dir, 'what-i-built.md');
   expect(saveBuiltPage(workspace, 'page\n')).toBe('what-i-built.md');
   expect(saveBuiltPage(workspace, 'page\n')).toBe('what-i-built.md');
@@ -34,7 +34,7 @@ it('every part of the cluster has a description', () => {
 });
 
 it('grade suggests the scene after a pass, and built then prints and saves a page that lists the part', async () => {
-  const folder = temporaryFolder();
+  const folder = createTempDir();
   const { id, file, answerKey } = readCatalog(courseRoot).find(
     (each) => each.id === 'scheduler/node-resources-fit',
   )!;

@@ -5,8 +5,8 @@ import { listSimulationParts, type ResultRecord } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import {
   announceMilestone,
-  assignmentLines,
   assignmentMessages,
+  formatAssignmentLines,
   formatEarnedPoints,
   isReadyToHandIn,
   nextItem,
@@ -64,7 +64,7 @@ export function formatAssignmentStatus(
   const next = shouldSuggestNext ? nextItem(outline, progress) : undefined;
   const lines = [
     ...scoreLines,
-    ...assignmentLines(outline, progress, getVerdict),
+    ...formatAssignmentLines(outline, progress, getVerdict),
     ...(next ? [assignmentMessages.next(next)] : []),
   ];
   return lines.length > 0 ? addWorkspaceFlag(`\n${lines.join('\n')}\n`, options) : '';

@@ -19,7 +19,12 @@ import {
   restoreEditor,
   statePath,
 } from '../../learner/index.ts';
-import { clusterFinding, isWindows, UsageError, windowsAdvice } from '../../platform/index.ts';
+import {
+  isWindows,
+  UsageError,
+  windowsAdvice,
+  windowsClusterFinding,
+} from '../../platform/index.ts';
 import { describeSystemError } from '../describe-system-error.ts';
 import { findRuntimeProblem } from '../find-runtime-problem.ts';
 import { getTerminalInfo, printJson, printText } from '../terminal.ts';
@@ -49,7 +54,7 @@ export async function doctor({ json, workspace }: DoctorOptions): Promise<void> 
     await checkTypeScript(),
     checkWorkspace(workspace),
     ...(isWindows
-      ? [clusterFinding]
+      ? [windowsClusterFinding]
       : await checkCluster(gradingFinding.state === 'good' && !runtimeProblem)),
     checkTerminal(),
   ];

@@ -1,8 +1,8 @@
 import type { Paint } from '../../grader/index.ts';
 import {
-  assignmentLines,
   assignmentMessages,
   exerciseProgress,
+  formatAssignmentLines,
   formatEarnedPoints,
   formatPathProgress,
   getCorePath,
@@ -82,7 +82,7 @@ function formatAssignment(
   getVerdict: VerdictLookup,
 ): string[] {
   const { assignment } = outline;
-  const [head, ...statusLines] = assignmentLines(outline, progress, getVerdict).map((text) =>
+  const [head, ...statusLines] = formatAssignmentLines(outline, progress, getVerdict).map((text) =>
     makeVisible(text),
   );
   if (!assignment?.isActive) return head ? [head, ...statusLines] : [];

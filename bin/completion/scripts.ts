@@ -1,4 +1,4 @@
-import { quoteWord } from '../../platform/index.ts';
+import { quoteShellArg } from '../../platform/index.ts';
 
 /** The shells that have a completion script. */
 export const shells = ['bash', 'zsh', 'fish'] as const;
@@ -11,7 +11,7 @@ export type Shell = (typeof shells)[number];
  * directory, `npx course` would fetch an unrelated package without asking.
  */
 export function completionScript(shell: Shell, program: readonly string[]): string {
-  return scripts[shell](program.map(quoteWord).join(' '));
+  return scripts[shell](program.map(quoteShellArg).join(' '));
 }
 
 const scripts: Readonly<Record<Shell, (program: string) => string>> = {

@@ -1,5 +1,5 @@
 import { distance } from 'fastest-levenshtein';
-import { quoteWord } from '../../platform/index.ts';
+import { quoteShellArg } from '../../platform/index.ts';
 import { makeVisible } from '../../text/index.ts';
 import { ClassInputError } from './class-input-error.ts';
 
@@ -225,7 +225,7 @@ function normalizeList(values: string): string {
 export function formatAnswerInstructions(subject: string, choices: Choices): string {
   const lines = Object.entries(choices).map(
     ([meaning, effect]) =>
-      `  --answer ${quoteWord(makeVisible(`${subject}=${meaning}`))}  ${effect}`,
+      `  --answer ${quoteShellArg(makeVisible(`${subject}=${meaning}`))}  ${effect}`,
   );
   return [
     'Run `class grade` again with one of these. Your answer will be remembered.',

@@ -1,4 +1,4 @@
-import { addTo } from '../../platform/index.ts';
+import { addToGroup } from '../../platform/index.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import type { TableRow } from '../tables/table.ts';
 import type { CellAnnotation, Sheet } from '../tables/workbook.ts';
@@ -33,7 +33,7 @@ export function attachRosterExtras(
   const addText = (kind: RosterNote['kind'], text: string) => {
     const ids = search.inProse([text]);
     const isShared = ids.length > 1 && ids.length < learners.length;
-    for (const id of ids) addTo(notesByLearner, id, { kind, text, isShared });
+    for (const id of ids) addToGroup(notesByLearner, id, { kind, text, isShared });
   };
   const addAnnotations = (
     cellAnnotations: readonly CellAnnotation[],
@@ -45,7 +45,7 @@ export function attachRosterExtras(
     for (const [line, ids] of owners) {
       const cells = cellAnnotations.filter((annotation) => annotation.line === line);
       for (const note of collectRowNotes(cells, header, header === roster.header))
-        for (const id of ids) addTo(notesByLearner, id, note);
+        for (const id of ids) addToGroup(notesByLearner, id, note);
     }
   };
 
@@ -70,7 +70,7 @@ export function attachRosterExtras(
         return cells[index] && isRelevant ? [[column, cells[index]]] : [];
       });
       if (dataColumns.length === 0) entries.push([sheet.name, 'listed']);
-      for (const id of ids) for (const entry of entries) addTo(columns, id, entry);
+      for (const id of ids) for (const entry of entries) addToGroup(columns, id, entry);
       if (ids.length > 0) owners.set(line, ids);
     }
     addAnnotations(sheet.annotations ?? [], header, owners);

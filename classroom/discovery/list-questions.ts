@@ -1,4 +1,4 @@
-import { quoteWord } from '../../platform/index.ts';
+import { quoteShellArg } from '../../platform/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
@@ -62,7 +62,7 @@ function askAboutOwners(
     .filter(({ inRoster }) => !inRoster)
     .flatMap(({ attempts }) => attempts);
   const formatFix = (name: string, entry: string) =>
-    `If so, put it in one folder with the student's other work and name that folder "${name}". If it belongs to another student, rename it or put its name in the roster's "entry" column. Then run \`class grade\` again. To skip it, add:\n  --answer ${quoteWord(`${entry}=ignore`)}`;
+    `If so, put it in one folder with the student's other work and name that folder "${name}". If it belongs to another student, rename it or put its name in the roster's "entry" column. Then run \`class grade\` again. To skip it, add:\n  --answer ${quoteShellArg(`${entry}=ignore`)}`;
   return unmatchedAttempts.flatMap((unmatched) =>
     findOwners(unmatched).flatMap((owner): Question[] => {
       const isNew = (id: string) => {
@@ -125,7 +125,7 @@ function askWhichAttemptCounts(
       text: `Which attempt of ${formatLearner(learner)} counts? They differ in ${formatNameList(affected)}, and the course cannot tell which is the newest: ${choices}.`,
       remedy: areNumbered(attempts)
         ? `${formatAnswerInstructions(numberedNamesQuestion.subject, numberedNamesQuestion.choices)}\nOr choose for one student with \`class attempt STUDENT NUMBER --out FOLDER\`.`
-        : `Choose one with \`class attempt ${quoteWord(person.id)} NUMBER --out FOLDER\`, or in \`class mark\`.`,
+        : `Choose one with \`class attempt ${quoteShellArg(person.id)} NUMBER --out FOLDER\`, or in \`class mark\`.`,
     },
   ];
 }

@@ -1,5 +1,5 @@
 import { lstatSync, readFileSync } from 'node:fs';
-import { addTo } from '../../platform/index.ts';
+import { addToGroup } from '../../platform/index.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { getBaseName } from './exercise-files/normalize-file-name.ts';
 import { decodeName, encodePath } from './file-name.ts';
@@ -21,7 +21,7 @@ export function readFileLists(
     const [name, other] = new Set(cells.map(getBaseName).filter((cell) => names.has(cell)));
     if (name === undefined || other !== undefined) continue;
     const rest = cells.filter((cell) => getBaseName(cell) !== name).join('; ');
-    addTo(rowsByName, name, rest);
+    addToGroup(rowsByName, name, rest);
   }
   return new Map(
     [...rowsByName].flatMap(([name, rows]) => (rows.length > 1 ? [] : [[name, rows[0]!]])),

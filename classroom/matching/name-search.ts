@@ -1,4 +1,4 @@
-import { addTo } from '../../platform/index.ts';
+import { addToGroup } from '../../platform/index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { Submission } from '../intake/submission.ts';
@@ -27,9 +27,9 @@ export class NameSearch {
       for (const key of [...entries, ...stems, ...accounts.map(({ name }) => name)].map(
         normalizeId,
       ))
-        if (!isShortNumber(key)) addTo(this.#byEntry, key, person.id);
+        if (!isShortNumber(key)) addToGroup(this.#byEntry, key, person.id);
       const [firstName] = getNameWords(person.name.split(',').at(-1)!);
-      if (firstName) addTo(this.#byFirstName, firstName, person.id);
+      if (firstName) addToGroup(this.#byFirstName, firstName, person.id);
     }
   }
 

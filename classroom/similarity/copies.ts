@@ -1,5 +1,5 @@
 import { courseVersion } from '../../grader/index.ts';
-import { addTo } from '../../platform/index.ts';
+import { addToGroup } from '../../platform/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
@@ -26,7 +26,7 @@ export async function findCopies(course: OpenedClass, grades: Gradebook): Promis
     const sets = new Map<string, StoredLearner[]>();
     for (const [learner, job] of listJobs(grades, exercise)) {
       const fingerprint = fingerprints[job];
-      if (fingerprint) addTo(sets, fingerprint, learner);
+      if (fingerprint) addToGroup(sets, fingerprint, learner);
     }
     if (sets.size === 0) return [];
     const solutions = getSolutionFingerprints(course.exercise(exercise));

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles, secretFiles } from '../../exercises/index.ts';
-import { addTo } from '../../platform/index.ts';
+import { addToGroup } from '../../platform/index.ts';
 import { listBareTokens } from '../../text/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
@@ -131,7 +131,7 @@ async function listDistinctFiles(
     const { job } = cells.find((cell) => cell.exercise === exercise)!;
     if (job === null) continue;
     const text = normalizeLineEndings(await course.readSubmittedFile(job));
-    addTo(learners, text, learner.id);
+    addToGroup(learners, text, learner.id);
   }
   return [...learners].map(([text, ids]) => ({ text, learners: ids }));
 }

@@ -1,4 +1,4 @@
-import { addTo } from '../../platform/index.ts';
+import { addToGroup } from '../../platform/index.ts';
 
 /** Returns everyone who matches a name: no one, one person, or several if it's ambiguous. */
 export type NameFinder<T> = (name: string) => readonly T[];
@@ -16,7 +16,8 @@ export function createNameFinder<T>(
   const indexes = normalizers.map((normalize) => {
     const byKey = new Map<string, T[]>();
     for (const { person, names } of all)
-      for (const key of new Set(names.map(normalize))) if (key !== '') addTo(byKey, key, person);
+      for (const key of new Set(names.map(normalize)))
+        if (key !== '') addToGroup(byKey, key, person);
     return { normalize, byKey };
   });
   return (name) => {

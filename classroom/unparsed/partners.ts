@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { addTo } from '../../platform/index.ts';
+import { addToGroup } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type {
   ClassSubmissions,
@@ -129,7 +129,7 @@ function listTeams({ name, text }: SideFile): (readonly string[])[][] {
     // In JSON, the first two contexts are the key and the object's own values.
     const row = contexts[contexts.length > 2 ? 2 : 0] ?? [];
     if (row.length < 50) teams.set(row, [row]);
-    if (getColumnKind(label) === 'group') addTo(teams, value, row);
+    if (getColumnKind(label) === 'group') addToGroup(teams, value, row);
   }
   return [...teams.values()];
 }

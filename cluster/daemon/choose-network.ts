@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { personalFolder } from '../../platform/index.ts';
+import { getUserDirectory } from '../../platform/index.ts';
 import { maxNetworks } from '../kubernetes/live/addresses.ts';
 
 /**
@@ -14,7 +14,7 @@ export function chooseNetwork(cluster: string): number {
 
 /** Lets other clusters have the network of one that is deleted. */
 export function releaseNetwork(cluster: string): void {
-  const home = personalFolder('state');
+  const home = getUserDirectory('state');
   if (!home) return;
   for (let number = 0; number < maxNetworks; number++) {
     const file = join(home, 'networks', String(number));
@@ -28,7 +28,7 @@ export function releaseNetwork(cluster: string): void {
 
 /** Notes whose a network is. False if another cluster has it. */
 export function claimNetwork(cluster: string, number: number): boolean {
-  const home = personalFolder('state');
+  const home = getUserDirectory('state');
   if (!home) return true;
   const file = join(home, 'networks', String(number));
   try {

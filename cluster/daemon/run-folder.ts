@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { personalFolder } from '../../platform/index.ts';
+import { getUserDirectory } from '../../platform/index.ts';
 import { getControlSocketPath, removeRunFolder } from './running-record.ts';
 
 /** The longest Unix socket path that works on every platform. */
@@ -13,7 +13,7 @@ const maxSocketPathBytes = 103;
  * directory, because `/tmp` is cleaned after a few days and `/run/user` at logout.
  */
 export async function createRunFolder(): Promise<string> {
-  for (const parent of [personalFolder('state'), tmpdir()]) {
+  for (const parent of [getUserDirectory('state'), tmpdir()]) {
     const folder = parent && (await tryCreateIn(parent));
     if (folder) return folder;
   }

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../platform/index.ts';
+import { quoteShellArg } from '../../platform/index.ts';
 import { consentLabel } from './request-filter.ts';
 
 /** The messages that `cluster join` prints while it runs. */
@@ -50,7 +50,7 @@ export const fixes = {
   server: 'Check that the cluster is running and that the kubeconfig is up to date.',
   permissions: 'Use a kubeconfig whose user can read the namespace and all nodes and Pods.',
   consent(missing: 'namespace' | 'label', { kubeconfig, context, namespace }: Target): string {
-    const flags = `--kubeconfig ${quoteWord(kubeconfig)}${context ? ` --context ${quoteWord(context)}` : ''}`;
+    const flags = `--kubeconfig ${quoteShellArg(kubeconfig)}${context ? ` --context ${quoteShellArg(context)}` : ''}`;
     return [
       'To allow your scheduler into this cluster, run:',
       ...(missing === 'namespace' ? [`  kubectl create namespace ${namespace} ${flags}`] : []),

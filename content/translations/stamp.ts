@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { execaSync } from 'execa';
 import { AuthorError } from '../../exercises/index.ts';
-import { quoteWord } from '../../platform/index.ts';
+import { quoteShellArg } from '../../platform/index.ts';
 import type { Translation } from './find-translations.ts';
 
 /** Reads a text file with its line endings normalized to LF, as Git stores them. */
@@ -55,5 +55,5 @@ function findDiffCommand(original: string, hash: string): string {
   const log = git('log', '--follow', '--format=', '--raw', '--', basename(original));
   const blobs = log.match(/(?<=^:\d+ \d+ \w+ )\w+/gm) ?? [];
   const blob = blobs.find((id) => hashText(git('cat-file', 'blob', id)) === hash);
-  return `git ${blob ? `diff ${blob}` : 'log -p --'} ${quoteWord(original)}`;
+  return `git ${blob ? `diff ${blob}` : 'log -p --'} ${quoteShellArg(original)}`;
 }

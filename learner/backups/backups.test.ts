@@ -2,11 +2,11 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../platform/usage-error.ts';
-import { smallWorkspace, stub } from '../testing/temporary-course.ts';
+import { createTestWorkspace, stub } from '../testing/temporary-course.ts';
 import { canUndo, redo, replaceLearnerFile, resetExercise, undo } from './backups.ts';
 
 function prepareWorkspace() {
-  const { workspace, exercise, contents } = smallWorkspace();
+  const { workspace, exercise, contents } = createTestWorkspace();
   const path = join(workspace.dir, exercise.file);
   const other = contents.exercises[1]!;
   return {

@@ -2,7 +2,7 @@ import fs, { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { temporaryFolder } from '../testing/temporary-course.ts';
+import { createTempDir } from '../testing/temporary-course.ts';
 import { createFile } from './create-file.ts';
 
 const { linkSync } = fs;
@@ -25,7 +25,7 @@ it.each([
   ['without hard links', withoutHardLinks],
 ])('creates a file and never overwrites it, on a file system %s', (_, prepare) => {
   prepare();
-  const dir = temporaryFolder();
+  const dir = createTempDir();
   const path = join(dir, 'etcd', 'mvcc-store.ts');
   expect(createFile(path, 'first', join(dir, 'tmp'))).toBe(true);
   expect(createFile(path, 'second', join(dir, 'tmp'))).toBe(false);
@@ -34,7 +34,7 @@ it.each([
 });
 
 it('throws if the parent path is a file', () => {
-  const dir = temporaryFolder();
+  const dir = createTempDir();
   writeFileSync(join(dir, 'etcd'), '');
   expect(() => createFile(join(dir, 'etcd', 'a.ts'), '', join(dir, 'tmp'))).toThrow(
     /ENOTDIR|EEXIST/,

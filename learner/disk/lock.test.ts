@@ -2,8 +2,8 @@ import { readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { diesBeforeCall } from '../testing/power-cut.ts';
-import { temporaryFolder } from '../testing/temporary-course.ts';
+import { crashBeforeWrite } from '../testing/power-cut.ts';
+import { createTempDir } from '../testing/temporary-course.ts';
 import { breakLock, withLock } from './lock.ts';
 
 const deadPid = 0x7ffffffe;
@@ -11,14 +11,14 @@ const formatHolder = (pid: number, host = hostname()) => `${pid} some-name ${hos
 
 describe('a lock', () => {
   it('is held during the action and released afterward', () => {
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     const lock = join(dir, 'lock');
     expect(withLock(lock, () => readdirSync(dir))).toEqual(['lock']);
     expect(readdirSync(dir)).toEqual([]);
   });
 
   it('is released after an error', () => {
-    const lock = join(temporaryFolder(), 'lock');
+    const lock = join(createTempDir(), 'lock');
     const fails = () =>
       withLock(lock, () => {
         throw new Error('mine');
@@ -28,7 +28,7 @@ describe('a lock', () => {
   });
 
   it('is taken over from a dead process', () => {
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     const lock = join(dir, 'lock');
     symlinkSync(formatHolder(deadPid), lock);
     expect(withLock(lock, () => 1)).toBe(1);
@@ -36,19 +36,19 @@ describe('a lock', () => {
   });
 
   it('is taken over from a process that died during its own takeover', () => {
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     const lock = join(dir, 'lock');
     symlinkSync(formatHolder(deadPid), lock);
     const seen: string[] = [];
     // The first write creates the takeover lock, and the second removes the dead holder's lock.
-    expect(diesBeforeCall(3, () => withLock(lock, () => seen.push('work')))).toBe(true);
+    expect(crashBeforeWrite(3, () => withLock(lock, () => seen.push('work')))).toBe(true);
     expect(readdirSync(dir)).toHaveLength(2);
     expect(withLock(lock, () => seen.push('work'))).toBe(1);
     expect(readdirSync(dir)).toEqual([]);
   });
 
   it('is not broken if another process has already taken it over', () => {
-    const dir = temporaryFolder();
+    const dir = createTempDir();
     const lock = join(dir, 'lock');
     symlinkSync(formatHolder(process.pid), lock);
     breakLock(lock, formatHolder(deadPid));
@@ -56,13 +56,13 @@ describe('a lock', () => {
   });
 
   it('is taken over on file systems without symbolic links', () => {
-    const lock = join(temporaryFolder(), 'lock');
+    const lock = join(createTempDir(), 'lock');
     writeFileSync(lock, formatHolder(deadPid));
     expect(withLock(lock, () => 1)).toBe(1);
   });
 
   it('throws if its directory does not exist', () => {
-    const lock = join(temporaryFolder(), 'gone', 'lock');
+    const lock = join(createTempDir(), 'gone', 'lock');
     expect(() => withLock(lock, () => 1)).toThrow(/ENOENT/);
   });
 });

@@ -6,19 +6,19 @@ import { resetExercise } from '../backups/backups.ts';
 import { createWorkspace } from '../create-workspace.ts';
 import { openProgress } from '../progress/progress.ts';
 import { revealHint } from '../progress/progress-state.ts';
-import { asOrdinaryUser, nobody } from '../testing/ordinary-user.ts';
-import { smallCourse, temporaryFolder } from '../testing/temporary-course.ts';
+import { asUnprivilegedUser, nobodyUid } from '../testing/ordinary-user.ts';
+import { createTempDir, createTestCourse } from '../testing/temporary-course.ts';
 import { learnerFile } from '../workspace.ts';
 import { withDiskErrors } from './disk-errors.ts';
 import { getPermissionFixCommand } from './permissions.ts';
 
-const onlyAsRoot = { skip: nobody === undefined };
-if (nobody === undefined) console.warn('SKIPPED: the file ownership tests must run as root');
+const onlyAsRoot = { skip: nobodyUid === undefined };
+if (nobodyUid === undefined) console.warn('SKIPPED: the file ownership tests must run as root');
 
 it('keeps a workspace owned by its user when root writes to it', onlyAsRoot, () => {
-  const home = temporaryFolder();
-  const contents = smallCourse(temporaryFolder());
-  chownSync(home, nobody!, nobody!);
+  const home = createTempDir();
+  const contents = createTestCourse(createTempDir());
+  chownSync(home, nobodyUid!, nobodyUid!);
   const { workspace } = createWorkspace(join(home, 'my cluster'), contents);
   const exercise = contents.exercises[0]!;
   writeFileSync(learnerFile(workspace, exercise), 'work');
@@ -26,35 +26,37 @@ it('keeps a workspace owned by its user when root writes to it', onlyAsRoot, () 
   openProgress(workspace).update((progress) => revealHint(progress, 'a/b', 'G', 1));
   const everything = readdirSync(home, { recursive: true, encoding: 'utf8' });
   expect(everything.length).toBeGreaterThan(15);
-  expect(everything.filter((path) => lstatSync(join(home, path)).uid !== nobody)).toEqual([]);
+  expect(everything.filter((path) => lstatSync(join(home, path)).uid !== nobodyUid)).toEqual([]);
 });
 
 it('suggests chown if a directory belongs to another user', onlyAsRoot, () => {
-  const dir = temporaryFolder();
+  const dir = createTempDir();
   chmodSync(dir, 0o755);
   mkdirSync(join(dir, "root's"));
   const path = join(dir, "root's", 'progress.json');
   const write = () => withDiskErrors(dir, () => writeFileSync(path, ''));
-  expect(asOrdinaryUser(() => catchFix(write))).toContain(`(sudo chown -R "$(id -un)" '${dir}')`);
-  expect(asOrdinaryUser(() => getPermissionFixCommand(path))).toContain('sudo chown -R');
+  expect(asUnprivilegedUser(() => catchFix(write))).toContain(
+    `(sudo chown -R "$(id -un)" '${dir}')`,
+  );
+  expect(asUnprivilegedUser(() => getPermissionFixCommand(path))).toContain('sudo chown -R');
   expect(getPermissionFixCommand(path)).toBe(
     `chmod -R u+rwX '${path.replace("root's", "root'\\''s")}'`,
   );
 });
 
 it('suggests chown on the topmost foreign directory if no directory is given', onlyAsRoot, () => {
-  const dir = temporaryFolder();
+  const dir = createTempDir();
   chmodSync(dir, 0o755);
-  chownSync(dir, nobody!, nobody!);
+  chownSync(dir, nobodyUid!, nobodyUid!);
   mkdirSync(join(dir, 'cluster', 'state'), { recursive: true });
-  expect(asOrdinaryUser(() => getPermissionFixCommand(join(dir, 'cluster', 'state', 'db')))).toBe(
-    `sudo chown -R "$(id -un)" '${join(dir, 'cluster')}'`,
-  );
+  expect(
+    asUnprivilegedUser(() => getPermissionFixCommand(join(dir, 'cluster', 'state', 'db'))),
+  ).toBe(`sudo chown -R "$(id -un)" '${join(dir, 'cluster')}'`);
 });
 
 it('never suggests taking ownership of a system directory', onlyAsRoot, () => {
   const error = Object.assign(new Error('denied'), { code: 'EACCES', path: '/usr/results' });
-  const description = asOrdinaryUser(() => describeSystemError(error));
+  const description = asUnprivilegedUser(() => describeSystemError(error));
   expect(description).toContain('Choose a directory that you own');
   expect(description).not.toContain('chown');
 });

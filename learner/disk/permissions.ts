@@ -1,6 +1,6 @@
 import { accessSync, constants, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isWindows, quoteWord, windowsAdvice } from '../../platform/index.ts';
+import { isWindows, quoteShellArg, windowsAdvice } from '../../platform/index.ts';
 
 /**
  * Returns the shell command that makes `path` writable again, applied to all of `dir`. The path may
@@ -8,10 +8,10 @@ import { isWindows, quoteWord, windowsAdvice } from '../../platform/index.ts';
  * command targets the topmost directory with that owner.
  */
 export function getPermissionFixCommand(path: string, dir?: string): string {
-  if (isWindows) return windowsAdvice.rights(path);
+  if (isWindows) return windowsAdvice.permissions(path);
   const owner = ownerOf(path);
-  if (owner === process.geteuid?.()) return `chmod -R u+rwX ${quoteWord(dir ?? path)}`;
-  return `sudo chown -R "$(id -un)" ${quoteWord(dir ?? findTopmostOwnedBy(path, owner))}`;
+  if (owner === process.geteuid?.()) return `chmod -R u+rwX ${quoteShellArg(dir ?? path)}`;
+  return `sudo chown -R "$(id -un)" ${quoteShellArg(dir ?? findTopmostOwnedBy(path, owner))}`;
 }
 
 /**

@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import type { ResultRecord } from '../../grader/index.ts';
 import { openProgress } from '../progress/progress.ts';
 import { exerciseProgress } from '../progress/progress-state.ts';
-import { smallWorkspace, write } from '../testing/temporary-course.ts';
+import { createTestWorkspace, write } from '../testing/temporary-course.ts';
 import { saveGrading } from './save-grading.ts';
 
 /** Creates a workspace, with helpers to save gradings and read the resulting progress. */
 function prepareGrading() {
-  const { workspace, exercise } = smallWorkspace();
+  const { workspace, exercise } = createTestWorkspace();
   const progress = openProgress(workspace);
   const grade = (hash: string, points = 0, requested = false) =>
     saveGrading({ workspace, progress }, createRecord(exercise, hash, points), [], {

@@ -101,7 +101,7 @@ export function describeRemainingWork(assignment: ResolvedAssignment, progress: 
  * Returns lines with the assignment's deadline, score and remaining work, or the reason it's
  * invalid. Returns none if there is no assignment.
  */
-export function assignmentLines(
+export function formatAssignmentLines(
   { assignment, assignmentError }: Outline,
   progress: Progress,
   getVerdict: VerdictLookup,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../platform/usage-error.ts';
 import { whileReadOnly } from '../testing/ordinary-user.ts';
-import { smallWorkspace } from '../testing/temporary-course.ts';
+import { createTestWorkspace } from '../testing/temporary-course.ts';
 import type { Workspace } from '../workspace.ts';
 import { openProgress } from './progress.ts';
 import {
@@ -22,26 +22,26 @@ const readStateFile = (workspace: Workspace, name?: string) =>
 
 describe('progress on disk', () => {
   it('starts empty and writes nothing until the first update', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     expect(openProgress(workspace).read()).toEqual(noProgress);
     expect(existsSync(stateFile(workspace))).toBe(false);
   });
 
   it('persists when reopened', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const after = openProgress(workspace).update((p) => markLessonRead(p, 'etcd/revisions', 7));
     expect(openProgress(workspace).read()).toEqual(after);
     expect(JSON.parse(readStateFile(workspace)).format).toBe('course/progress/v1');
   });
 
   it('is not written when nothing changes', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     openProgress(workspace).update((p) => p);
     expect(existsSync(stateFile(workspace))).toBe(false);
   });
 
   it('includes updates from another process', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const [ui, command] = [openProgress(workspace), openProgress(workspace)];
     ui.update((p) => markLessonRead(p, 'etcd/revisions', 1));
     command.update((p) => revealHint(p, 'etcd/mvcc-store', 'Ranges', 1));
@@ -51,7 +51,7 @@ describe('progress on disk', () => {
   });
 
   it('preserves unknown ids and fields', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const text = {
       format: 'course/progress/v1',
       badges: ['early bird'],
@@ -68,7 +68,7 @@ describe('progress on disk', () => {
   });
 
   it('keeps the previous state as a backup', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const file = openProgress(workspace);
     file.update((p) => revealHint(p, 'a/b', 'G', 1));
     const first = readStateFile(workspace);
@@ -87,7 +87,7 @@ describe('an unreadable progress file', () => {
     ],
     ['has another format', '{"format": "course/result/v1"}'],
   ])('is set aside and restored from the backup, with one notice, when it %s', (_, broken) => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const file = openProgress(workspace);
     file.update((p) => revealHint(p, 'a/b', 'G', 1));
     file.update((p) => revealHint(p, 'a/b', 'G', 2));
@@ -102,7 +102,7 @@ describe('an unreadable progress file', () => {
   });
 
   it('is never overwritten, even after repeated corruption', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     for (const text of ['one', 'two', 'three']) {
       writeFileSync(stateFile(workspace), text);
       openProgress(workspace).update((p) => revealHint(p, 'a/b', 'G', 1));
@@ -112,7 +112,7 @@ describe('an unreadable progress file', () => {
   });
 
   it('is set aside along with a corrupt backup, and progress starts over', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     writeFileSync(stateFile(workspace), 'one');
     writeFileSync(stateFile(workspace, 'progress.json.bak'), 'two');
     const file = openProgress(workspace);
@@ -125,7 +125,7 @@ describe('an unreadable progress file', () => {
   });
 
   it('is restored from the backup if it was deleted', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const file = openProgress(workspace);
     file.update((p) => revealHint(p, 'a/b', 'G', 1));
     file.update((p) => revealHint(p, 'a/b', 'G', 2));
@@ -135,7 +135,7 @@ describe('an unreadable progress file', () => {
   });
 
   it('is left alone if a newer course wrote it', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const newer = '{"format": "course/progress/v2", "stars": 5}';
     writeFileSync(stateFile(workspace), newer);
     const file = openProgress(workspace);
@@ -152,21 +152,21 @@ describe('updating progress when something fails', () => {
     openProgress(workspace).update((p) => revealHint(p, 'a/b', 'G', 1));
 
   it('reports a workspace that was moved, without recreating it', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     renameSync(workspace.dir, `${workspace.dir} moved`);
     expect(() => update(workspace)).toThrow(/not found \(ENOENT\)/);
     expect(existsSync(workspace.dir)).toBe(false);
   });
 
   it('reports a workspace that is not writable', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     whileReadOnly(workspace, () =>
       expect(() => update(workspace)).toThrow(/not writable \(EACCES\)/),
     );
   });
 
   it('rethrows errors unrelated to the file system', () => {
-    const { workspace } = smallWorkspace();
+    const { workspace } = createTestWorkspace();
     const bug = () => {
       throw new TypeError('our bug');
     };

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { ResultRecord } from '../../grader/index.ts';
 import { UsageError } from '../../platform/usage-error.ts';
-import { smallWorkspace } from '../testing/temporary-course.ts';
+import { createTestWorkspace } from '../testing/temporary-course.ts';
 import { readLastVerdict, saveVerdict } from './verdicts.ts';
 
 const record = (points: number) =>
@@ -15,7 +15,7 @@ const record = (points: number) =>
   }) as unknown as ResultRecord;
 
 it('returns the most recently saved verdict', () => {
-  const { workspace } = smallWorkspace();
+  const { workspace } = createTestWorkspace();
   expect(readLastVerdict(workspace, 'etcd/mvcc-store')).toBeNull();
   saveVerdict(workspace, record(20));
   saveVerdict(workspace, record(40));
@@ -24,7 +24,7 @@ it('returns the most recently saved verdict', () => {
 });
 
 it('returns null for an unreadable verdict', () => {
-  const { workspace } = smallWorkspace();
+  const { workspace } = createTestWorkspace();
   saveVerdict(workspace, record(20));
   const path = join(workspace.dir, '.course/verdicts/etcd/mvcc-store.json');
   for (const text of ['{"format": "cou', 'null', '{"format": "course/result/v2"}']) {
@@ -34,7 +34,7 @@ it('returns null for an unreadable verdict', () => {
 });
 
 it('does not recreate a workspace that was moved', () => {
-  const { workspace } = smallWorkspace();
+  const { workspace } = createTestWorkspace();
   renameSync(workspace.dir, `${workspace.dir} moved`);
   expect(() => saveVerdict(workspace, record(1))).toThrow(UsageError);
 });

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 
-/** The calls between which the disk looks different; writeFile is open and write. */
-const changing = [
+/** The fs calls that modify the disk. `writeFile` is covered by `open` and `write`. */
+const mutatingCalls = [
   'open',
   'write',
   'rename',
@@ -15,32 +15,34 @@ const changing = [
   'cp',
 ];
 
-/** No process has this id: the largest that Linux and macOS give are smaller. */
-const deadProcess = 0x7ffffffe;
+/** A PID that no process has, because it's above the maximum on Linux and macOS. */
+const deadPid = 0x7ffffffe;
 
 /**
- * Runs `act` as if its process died before the nth call that changes something on disk: that call and all later ones
- * fail, so that nothing is cleaned up. Gives false when there are fewer calls, and `act` ran to its end.
+ * Runs `action` as if the process crashed just before its nth disk write. That call and all later
+ * ones throw, so nothing gets cleaned up. Returns false if `action` finished with fewer writes.
  */
-export function diesBeforeCall(nth: number, act: () => unknown): boolean {
-  const calls = fs as unknown as Record<string, (...args: unknown[]) => unknown>;
-  const originals = changing.map((verb) => [`${verb}Sync`, calls[`${verb}Sync`]!] as const);
+export function crashBeforeWrite(nth: number, action: () => unknown): boolean {
+  const fsFunctions = fs as unknown as Record<string, (...args: unknown[]) => unknown>;
+  const originals = mutatingCalls.map(
+    (verb) => [`${verb}Sync`, fsFunctions[`${verb}Sync`]!] as const,
+  );
   const { pid } = process;
   let count = 0;
   for (const [name, original] of originals)
-    calls[name] = (...args) => {
+    fsFunctions[name] = (...args) => {
       count += 1;
       if (count >= nth) throw new Error('dead');
       return original(...args);
     };
   syncBuiltinESMExports();
-  Object.defineProperty(process, 'pid', { value: deadProcess });
+  Object.defineProperty(process, 'pid', { value: deadPid });
   try {
-    act();
+    action();
   } catch (error) {
     if (count < nth) throw error;
   } finally {
-    for (const [name, original] of originals) calls[name] = original;
+    for (const [name, original] of originals) fsFunctions[name] = original;
     syncBuiltinESMExports();
     Object.defineProperty(process, 'pid', { value: pid });
   }

@@ -5,23 +5,26 @@ import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll } from 'vitest';
 import type { CourseContents } from '../create-workspace.ts';
-import { nobody } from './ordinary-user.ts';
+import { nobodyUid } from './ordinary-user.ts';
 
-/** What a worker is to do. */
-export interface Work {
+/** The task for a worker process (see worker.ts). */
+export interface WorkerTask {
   readonly action: 'create' | 'grade' | 'edit, reset, undo' | 'find';
   readonly dir: string;
   readonly contents: CourseContents;
-  readonly often?: number;
-  /** Kill it as soon as it has said that this turn is over; it is in the middle of a later one then. */
-  readonly killAfterTurn?: number;
-  /** As somebody without special rights. */
+  readonly iterations?: number;
+  /**
+   * Kills the worker as soon as it reports this iteration, by which time it's in the middle of a
+   * later one.
+   */
+  readonly killAfterIteration?: number;
+  /** Runs the worker without root privileges. */
   readonly asNobody?: boolean;
 }
 
 let bundle = '';
 
-/** Bundles the worker once for a test file: Node 20 runs no TypeScript. */
+/** Bundles the worker once per test file, because Node 20 can't run TypeScript. */
 export function prepareWorker(): void {
   beforeAll(() => {
     const dir = realpathSync(mkdtempSync(join(tmpdir(), 'course-worker-')));
@@ -39,26 +42,36 @@ export function prepareWorker(): void {
   afterAll(() => rmSync(join(bundle, '..'), { recursive: true }));
 }
 
-/** Runs a worker to its end, or to the one that it was given. Gives what it printed: the turns that were over. */
-export function runWorker(work: Work): Promise<string> {
-  const child = start(work);
-  let printed = '';
+/**
+ * Runs a worker until it exits or is killed. Returns its output, which lists the completed
+ * iterations.
+ */
+export function runWorker(task: WorkerTask): Promise<string> {
+  const child = spawnWorker(task);
+  let output = '';
   child.stdout?.on('data', (data) => {
-    printed += data;
-    if (work.killAfterTurn && printed.includes(`${work.killAfterTurn}\n`)) child.kill('SIGKILL');
+    output += data;
+    if (task.killAfterIteration && output.includes(`${task.killAfterIteration}\n`))
+      child.kill('SIGKILL');
   });
   return new Promise((resolve, reject) => {
     child.once('error', reject);
     child.once('close', (code, signal) =>
       code === 0 || signal === 'SIGKILL'
-        ? resolve(printed)
-        : reject(new Error(`it ended with ${code}`)),
+        ? resolve(output)
+        : reject(new Error(`the worker exited with code ${code}`)),
     );
   });
 }
 
-function start({ action, dir, contents, often = 1, asNobody }: Work): ChildProcess {
-  const args = [bundle, action, dir, JSON.stringify(contents), String(often)];
-  const user = asNobody && nobody !== undefined ? { uid: nobody, gid: nobody } : {};
+function spawnWorker({
+  action,
+  dir,
+  contents,
+  iterations = 1,
+  asNobody,
+}: WorkerTask): ChildProcess {
+  const args = [bundle, action, dir, JSON.stringify(contents), String(iterations)];
+  const user = asNobody && nobodyUid !== undefined ? { uid: nobodyUid, gid: nobodyUid } : {};
   return spawn(process.execPath, args, { env: {}, stdio: ['ignore', 'pipe', 'inherit'], ...user });
 }

@@ -10,22 +10,25 @@ import {
 } from '../create-workspace.ts';
 import type { Workspace } from '../workspace.ts';
 
-// Waiting for the disk would be most of the time these tests take, and no test pulls a plug.
+// fsync would dominate the run time of these tests, and none of them really loses power.
 fs.fsyncSync = () => {};
 syncBuiltinESMExports();
 
-/** The stub of every exercise of the small course. */
+/** The stub of every exercise in the test course. */
 export const stub = 'export function put(key: string): number {\n  return 0;\n}\n';
 
-/** A new folder with a blank and Chinese letters in its name; it goes when the test ends. */
-export function temporaryFolder(): string {
+/**
+ * Creates a temporary directory with a space and Chinese characters in its name. It's removed when
+ * the test finishes.
+ */
+export function createTempDir(): string {
   const dir = realpathSync(mkdtempSync(join(tmpdir(), 'course 集群 ')));
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   return dir;
 }
 
-/** A course with the types of a kit and two exercises, or those that are named. */
-export function smallCourse(
+/** Creates a minimal course in `dir`, with kit types and the given exercises. */
+export function createTestCourse(
   dir: string,
   courseVersion = '1.0.0',
   ids = ['etcd/mvcc-store', 'proxy/proxy-rules'],
@@ -33,32 +36,32 @@ export function smallCourse(
   const kitTypesDir = join(dir, 'course', 'kit-types');
   write(join(kitTypesDir, 'index.d.ts'), `export declare const version: '${courseVersion}';\n`);
   return {
-    exercises: ids.map((id) => smallExercise(dir, id)),
+    exercises: ids.map((id) => createTestExercise(dir, id)),
     kitTypesDir,
     courseVersion,
     program: '/course.js',
   };
 }
 
-/** A workspace of the small course. */
-export function smallWorkspace(): {
+/** Creates a temporary workspace for the test course. */
+export function createTestWorkspace(): {
   workspace: Workspace;
   exercise: WorkspaceExercise;
   contents: CourseContents;
 } {
-  const dir = temporaryFolder();
-  const contents = smallCourse(dir);
+  const dir = createTempDir();
+  const contents = createTestCourse(dir);
   const { workspace } = createWorkspace(join(dir, 'my cluster'), contents);
   return { workspace, exercise: contents.exercises[0]!, contents };
 }
 
-/** Writes a file and the folders above it. */
+/** Writes a file, creating its parent directories. */
 export function write(path: string, text: string): void {
   mkdirSync(join(path, '..'), { recursive: true });
   writeFileSync(path, text);
 }
 
-function smallExercise(root: string, id: string): WorkspaceExercise {
+function createTestExercise(root: string, id: string): WorkspaceExercise {
   const dir = join(root, 'course', 'exercises', id);
   write(join(dir, 'stub.ts'), stub);
   return { id, dir, file: `${id}.ts` };

@@ -1,5 +1,5 @@
-// Bundled and run as a process of its own, to be killed or to work beside another one.
-// argv: what to do, the workspace, the course's contents as JSON, how often.
+// A child process for the crash and concurrency tests. Its arguments are the action, the workspace
+// directory, the course contents as JSON and the number of iterations.
 import { writeFileSync } from 'node:fs';
 import { resetExercise, undo } from '../backups/backups.ts';
 import { type CourseContents, createWorkspace } from '../create-workspace.ts';
@@ -7,27 +7,27 @@ import { openProgress } from '../progress/progress.ts';
 import { recordGrading } from '../progress/progress-state.ts';
 import { findWorkspace, learnerFile } from '../workspace.ts';
 
-const [action = '', dir = '', course = '', often = '1'] = process.argv.slice(2);
+const [action = '', dir = '', course = '', iterations = '1'] = process.argv.slice(2);
 const contents = JSON.parse(course) as CourseContents;
 const exercise = contents.exercises[0]!;
 
 const open = () => findWorkspace({ from: dir, flag: dir });
 
-const actions: Readonly<Record<string, (turn: number) => unknown>> = {
-  create: (turn) => createWorkspace(`${dir} ${turn}`, contents),
+const actions: Readonly<Record<string, (iteration: number) => unknown>> = {
+  create: (iteration) => createWorkspace(`${dir} ${iteration}`, contents),
   grade: () => {
     const verdict = { exercise: exercise.id, status: 'failed', points: 0, maxPoints: 1 } as const;
     openProgress(open()).update((progress) => recordGrading(progress, verdict, 0));
   },
-  'edit, reset, undo': (turn) => {
-    writeFileSync(learnerFile(open(), exercise), `work ${turn}`);
+  'edit, reset, undo': (iteration) => {
+    writeFileSync(learnerFile(open(), exercise), `work ${iteration}`);
     resetExercise(open(), exercise);
-    if (turn % 2 === 0) undo(open());
+    if (iteration % 2 === 0) undo(open());
   },
-  find: () => process.stdout.write(messageOf(open)),
+  find: () => process.stdout.write(catchMessage(open)),
 };
 
-function messageOf(act: () => unknown): string {
+function catchMessage(act: () => unknown): string {
   try {
     act();
     return 'found';
@@ -36,7 +36,7 @@ function messageOf(act: () => unknown): string {
   }
 }
 
-for (let turn = 1; turn <= Number(often); turn++) {
-  actions[action]!(turn);
-  if (action !== 'find') process.stdout.write(`${turn}\n`);
+for (let iteration = 1; iteration <= Number(iterations); iteration++) {
+  actions[action]!(iteration);
+  if (action !== 'find') process.stdout.write(`${iteration}\n`);
 }

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { undo } from '../backups/backups.ts';
 import { type CourseContents, createWorkspace } from '../create-workspace.ts';
 import { isUntouched } from '../saved-stub.ts';
-import { diesBeforeCall } from '../testing/power-cut.ts';
-import { smallCourse, temporaryFolder, write } from '../testing/temporary-course.ts';
+import { crashBeforeWrite } from '../testing/power-cut.ts';
+import { createTempDir, createTestCourse, write } from '../testing/temporary-course.ts';
 import type { Workspace } from '../workspace.ts';
 import { planUpdate, updateWorkspace } from './update-workspace.ts';
 
@@ -21,15 +21,19 @@ const id = 'etcd/mvcc-store';
  * a newer stub.
  */
 function createOldWorkspace(learnerText: string | null = oldStub) {
-  const dir = temporaryFolder();
-  const before = smallCourse(dir);
+  const dir = createTempDir();
+  const before = createTestCourse(dir);
   const stub = join(before.exercises[0]!.dir, 'stub.ts');
   write(stub, oldStub);
   const { workspace } = createWorkspace(join(dir, 'my cluster'), before);
   const path = join(workspace.dir, `${id}.ts`);
   if (learnerText === null) rmSync(path);
   else write(path, learnerText);
-  const contents = smallCourse(dir, '1.1.0', [id, 'proxy/proxy-rules', 'kubelet/probe-worker']);
+  const contents = createTestCourse(dir, '1.1.0', [
+    id,
+    'proxy/proxy-rules',
+    'kubelet/probe-worker',
+  ]);
   write(stub, newStub);
   const text = () => readFileSync(path, 'utf8');
   return { workspace, contents, path, text };
@@ -88,7 +92,7 @@ it.each([
   (_, learnerText, after) => {
     for (let crashPoint = 1, crashed = true; crashed; crashPoint++) {
       const { workspace, contents, text } = createOldWorkspace(learnerText);
-      crashed = diesBeforeCall(crashPoint, () => updateWorkspace(workspace, contents));
+      crashed = crashBeforeWrite(crashPoint, () => updateWorkspace(workspace, contents));
       expect([learnerText, after]).toContain(text());
       updateWorkspace(workspace, contents);
       expect(text()).toBe(after);

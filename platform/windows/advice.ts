@@ -1,18 +1,18 @@
-// What people are told to type on Windows, in place of the commands of Linux and macOS.
-import { installWsl, quoteWindowsWord } from './windows.ts';
+// Advice for Windows users, in place of the Linux and macOS commands.
+import { installWslAdvice, quoteWindowsArg } from './windows.ts';
 
 export const windowsAdvice = {
   editor: 'Set your editor with setx EDITOR code, then open a new terminal.',
   temporaryFolder: 'free up some space, or set TEMP to another directory',
-  heldFile: 'Close any programs that have it open, or choose a directory that you own',
-  rights: (path: string): string =>
-    `close any programs that have it open, or run: attrib -r ${quoteWindowsWord(path)}`,
+  lockedFile: 'Close any programs that have it open, or choose a directory that you own',
+  permissions: (path: string): string =>
+    `close any programs that have it open, or run: attrib -r ${quoteWindowsArg(path)}`,
 } as const;
 
-/** What `doctor` says in place of all that it finds out about the cluster. */
-export const clusterFinding = {
+/** The result that `doctor` shows on Windows in place of all its cluster checks. */
+export const windowsClusterFinding = {
   name: 'cluster',
   state: 'note',
   found: 'requires WSL. Lessons, exercises, debug and hand-in work without it',
-  advice: installWsl,
+  advice: installWslAdvice,
 } as const;

@@ -4,32 +4,36 @@ import { sleep } from '../sleep.ts';
 
 type Rename = typeof fs.renameSync;
 
-/** What Windows says while another program has the file open. */
-const held = new Set(['EPERM', 'EACCES', 'EBUSY']);
-/** Milliseconds between the tries: about two seconds in all. */
-const pausesMs = [10, 20, 50, 100, 200, 400, 600, 600];
+/** The error codes that Windows returns while another process has the file open. */
+const lockedFileCodes = new Set(['EPERM', 'EACCES', 'EBUSY']);
+/** The delays between retries, about two seconds in total. */
+const retryDelaysMs = [10, 20, 50, 100, 200, 400, 600, 600];
 
-/** A virus scanner or OneDrive opens each new file for a moment. From now on each rename waits for that, also in packages. */
-export function makeRenamesPatient(): void {
-  fs.renameSync = withPatience(fs.renameSync, sleep);
+/**
+ * Patches `fs.renameSync` to retry, for dependencies too, because virus scanners and OneDrive
+ * briefly open every new file.
+ */
+export function enableRenameRetries(): void {
+  fs.renameSync = withRenameRetries(fs.renameSync, sleep);
   syncBuiltinESMExports();
 }
 
-/** A rename that tries again while the file is held. */
-export function withPatience(rename: Rename, pause: (ms: number) => void): Rename {
+/** Wraps `rename` so that it retries while the file is locked. */
+export function withRenameRetries(rename: Rename, pause: (ms: number) => void): Rename {
   return (from, to) => {
-    for (const ms of pausesMs)
+    for (const ms of retryDelaysMs)
       try {
         return rename(from, to);
       } catch (error) {
-        if (!held.has((error as NodeJS.ErrnoException).code ?? '') || isFolder(to)) throw error;
+        if (!lockedFileCodes.has((error as NodeJS.ErrnoException).code ?? '') || isFolder(to))
+          throw error;
         pause(ms);
       }
     return rename(from, to);
   };
 }
 
-/** A rename onto a folder fails with the same code, and for good. */
+/** Renaming onto a directory fails with the same error code, but permanently. */
 function isFolder(path: fs.PathLike): boolean {
   return fs.existsSync(path) && fs.statSync(path).isDirectory();
 }

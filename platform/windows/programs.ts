@@ -1,22 +1,36 @@
-// How Windows names programs.
+// Handles the differences in how Windows names and finds executables.
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The files that the name of a program can mean: `code` is `code.cmd`. */
-export function withEndings(path: string, { PATHEXT = '.EXE;.CMD' }: Environment): string[] {
-  return [path, ...PATHEXT.split(';').map((ending) => path + ending)];
+/**
+ * Lists the files that a command name can refer to, based on PATHEXT. For example, `code` may be
+ * `code.cmd`.
+ */
+export function withExecutableExtensions(
+  path: string,
+  { PATHEXT = '.EXE;.CMD' }: Environment,
+): string[] {
+  return [path, ...PATHEXT.split(';').map((extension) => path + extension)];
 }
 
-/** The words of a command line. A backslash is part of a path, and only double quotes hold words together. */
-export function splitWindowsWords(text: string): string[] {
+/**
+ * Splits a Windows command line into arguments. Backslashes are literal, and only double quotes
+ * group words.
+ */
+export function splitWindowsArgs(text: string): string[] {
   return (text.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ''));
 }
 
-/** The environment without the Notepad that npm sets for people who chose no editor. Names are in capitals, because Windows writes `Path`. */
-export function withoutNpmsEditor(env: Environment): Environment {
-  const all = Object.fromEntries(
+/**
+ * Removes the EDITOR=notepad.exe that npm sets for users who chose no editor. In that case,
+ * variable names are also uppercased, because Windows uses `Path`.
+ */
+export function withoutNpmDefaultEditor(env: Environment): Environment {
+  const uppercased = Object.fromEntries(
     Object.entries(env).map(([name, value]) => [name.toUpperCase(), value]),
   );
-  const isNpms = all.NPM_COMMAND !== undefined && all.EDITOR === `${all.SYSTEMROOT}\\notepad.exe`;
-  return isNpms ? { ...all, EDITOR: undefined } : env;
+  const isNpmDefault =
+    uppercased.NPM_COMMAND !== undefined &&
+    uppercased.EDITOR === `${uppercased.SYSTEMROOT}\\notepad.exe`;
+  return isNpmDefault ? { ...uppercased, EDITOR: undefined } : env;
 }

@@ -1,21 +1,27 @@
-/** True on Windows itself. Inside WSL, the computer is a Linux. */
+/** True on native Windows. WSL counts as Linux. */
 export const isWindows: boolean = process.platform === 'win32';
 
-/** The way to all that needs Linux. */
-export const installWsl =
+/** Advice for any feature that requires Linux. */
+export const installWslAdvice =
   'In PowerShell, run: wsl --install. Then open Ubuntu and install Node and the course there.';
 
-/** A word for PowerShell and for the Command Prompt, which knows only double quotes. No path of Windows has such a quote. */
-export function quoteWindowsWord(text: string): string {
+/**
+ * Quotes an argument for both PowerShell and the Command Prompt, which only supports double quotes.
+ * Windows paths can't contain them, so nothing needs escaping.
+ */
+export function quoteWindowsArg(text: string): string {
   return /^[\w.\\/:-]+$/.test(text) ? text : `"${text}"`;
 }
 
-/** `C:\code\a.ts` as the path of an address: `/C:/code/a.ts`. */
-export function toAddressPath(path: string): string {
+/** Converts a path to a URL path: `C:\code\a.ts` becomes `/C:/code/a.ts`. */
+export function toUrlPath(path: string): string {
   return path.replaceAll('\\', '/').replace(/^(?=\w:)/, '/');
 }
 
-/** True for a name that means a device in each folder of Windows, whatever its ending: `con`, `nul.html`. */
+/**
+ * Returns whether Windows reserves the name for a device, in any directory and with any extension,
+ * such as `con` or `nul.html`.
+ */
 export function isDeviceName(name: string): boolean {
   return /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i.test(name);
 }

@@ -15,15 +15,16 @@ beforeAll(async () => {
 });
 afterAll(() => workspace.remove());
 
-it('a cluster of references does what the official tests ask for', async () => {
+it('passes the conformance tests with the reference solutions', async () => {
   const { certificates, cluster } = workspace;
   const { apiserver: port, request } = cluster;
   const compact = (revision: number) => request({ etcd: { call: 'compact', revision } });
   const areas = conformanceAreas.map((area) =>
     selectRunnableChecks(area, getHostCapabilities(findIsolation().isAvailable)),
   );
-  const lacks = areas.flatMap(({ leftOut }) => leftOut.filter(({ notHere }) => notHere));
-  for (const why of new Set(lacks.map((each) => each.why))) console.warn(`SKIPPED: ${why}`);
+  const unsupported = areas.flatMap(({ leftOut }) => leftOut.filter(({ notHere }) => notHere));
+  for (const reason of new Set(unsupported.map((each) => each.why)))
+    console.warn(`SKIPPED: ${reason}`);
   const checks = areas.flatMap((area) => area.checks);
   const failed: object[] = [];
   await runConformanceChecks({ port, certificates, compact }, checks, ({ check, mismatch }) => {

@@ -14,7 +14,7 @@ afterAll(() => rmSync(copy, { recursive: true, force: true }));
  * A controller that creates a ConfigMap for each Service. It also tries to delete the Service,
  * which its role forbids.
  */
-const greeter = `
+const greeterSource = `
 import { splitKey } from 'course/kit';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
@@ -38,7 +38,7 @@ export const component = defineController({
   },
 });`;
 
-const life = `
+const scenarioSource = `
 ${partNames.map((id, i) => `import * as part${i} from './grader/answer-keys/${id}/reference.ts';`).join('\n')}
 import { TestCluster } from './cluster/kubernetes/testing/test-cluster.ts';
 
@@ -63,8 +63,8 @@ it('runs, authorizes and narrates a new component after adding only its director
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   const folder = join(copy, 'cluster', 'kubernetes', 'components', 'greeting');
   mkdirSync(folder);
-  writeFileSync(join(folder, 'component.ts'), greeter);
-  writeFileSync(join(copy, 'life.ts'), life);
+  writeFileSync(join(folder, 'component.ts'), greeterSource);
+  writeFileSync(join(copy, 'life.ts'), scenarioSource);
   findClusterParts(copy);
 
   const outfile = join(copy, 'life.mjs');

@@ -11,12 +11,15 @@ if (missing) console.error(`\n*** SKIPPED: recordings are not checked, because $
 
 const subjects = listSubjects().map(readSubject);
 
-/** A definition, a policy or a webhook needs seconds to come into force. */
-function waits({ settleSeconds, needs }: Subject): boolean {
+/**
+ * Returns whether a subject is slow, because CRDs, policies and webhooks take seconds to take
+ * effect.
+ */
+function isSlow({ settleSeconds, needs }: Subject): boolean {
   return Boolean(settleSeconds) || needs.some(({ kind }) => kind === 'CustomResourceDefinition');
 }
 
-describe.skipIf(missing)('the real apiserver still answers as recorded', () => {
+describe.skipIf(missing)('the real apiserver still matches the recordings', () => {
   let apiserver: KubeApiserver;
   let server: Server;
 
@@ -28,13 +31,17 @@ describe.skipIf(missing)('the real apiserver still answers as recorded', () => {
 
   async function check(subject: Subject, sample?: number): Promise<void> {
     const differences = await compareSubject(server, subject, sample);
-    // Go walks through a map in a new order each time.
-    const lasting = differences.filter(({ kind }) => kind !== 'order');
-    expect(formatDifferences(lasting, 5), '"real" is the recording, "ours" is now').toBe('');
+    // Ignore ordering, because Go randomizes map iteration.
+    const significant = differences.filter(({ kind }) => kind !== 'order');
+    expect(
+      formatDifferences(significant, 5),
+      '"real" is the recording, "ours" is the current response',
+    ).toBe('');
   }
 
   for (const subject of subjects) {
-    if (!waits(subject)) it(`to some requests about ${subject.name}`, () => check(subject, 8));
-    it(`to all requests about ${subject.name}`, nightly, () => check(subject));
+    if (!isSlow(subject))
+      it(`for a sample of requests about ${subject.name}`, () => check(subject, 8));
+    it(`for all requests about ${subject.name}`, nightly, () => check(subject));
   }
 });

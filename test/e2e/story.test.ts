@@ -13,8 +13,9 @@ const catalog = readCatalog(courseRoot);
 const parts = listSimulationParts(getStoryOwner(courseRoot).id);
 
 /**
- * A named mutant of an exercise: a learner's mistake. Each costs a quarter of a minute. The story's transactions have one
- * condition and one operation, so only the cluster's tour shows the finer mistakes with those.
+ * Mutants that simulate learner mistakes. Each takes about 15 seconds. The story's transactions
+ * have only one condition and one operation, so subtler transaction bugs only show up in the
+ * cluster's diagnosis.
  */
 const mistakes: [exercise: string, mutant: string][] = [
   ['etcd/mvcc-store', 'shows-what-was-deleted'],
@@ -30,25 +31,25 @@ const mistakes: [exercise: string, mutant: string][] = [
 ];
 
 let folder: string;
-const mine = (id: string) => join(folder, 'my-cluster', exercise(id).file);
+const learnerPath = (id: string) => join(folder, 'my-cluster', exercise(id).file);
 const exercise = (id: string) => catalog.find((each) => each.id === id)!;
-const putRight = (id: string) =>
-  copyFileSync(join(exercise(id).answerKey, 'reference.ts'), mine(id));
+const copyReference = (id: string) =>
+  copyFileSync(join(exercise(id).answerKey, 'reference.ts'), learnerPath(id));
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'course-story-'));
   course(folder, ['init']);
-  for (const id of parts) putRight(id);
+  for (const id of parts) copyReference(id);
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('a mistake in one of the learner’s files is blamed on that file', () => {
+describe("the story blames a bug on the learner's file that contains it", () => {
   for (const [[id, name], tier] of splitCases(mistakes, 2))
     it(`${id} ${name}`, tier, async () => {
       const mutant = (await readKillableMutants(exercise(id))).find((each) => each.name === name)!;
-      writeFileSync(mine(id), applyMutant(exercise(id), mutant));
+      writeFileSync(learnerPath(id), applyMutant(exercise(id), mutant));
       const { code, out, err } = course(folder, ['story', '--bisect', '--with', ...parts]);
-      putRight(id);
+      copyReference(id);
       expect(code).toBe(1);
       expect(err).toContain(`Your ${id} breaks the story:`);
       expect(err.match(/breaks the story:/g)).toHaveLength(1);

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../platform/index.ts';
+import { quoteShellArg } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal } from './change-class.ts';
 
@@ -26,7 +26,7 @@ export async function classExtend(
       percentOff > 0 && `The work was submitted after that, so the late penalty is ${percentOff}%.`,
       `${id} has ${await describeTotal(course, id)}.`,
       cells.some(({ held }) => held) &&
-        `If this resolves the open question, run: npx course class grade --out ${quoteWord(out)}`,
+        `If this resolves the open question, run: npx course class grade --out ${quoteShellArg(out)}`,
       teammates.length > 0 && `The rest of the team isn't affected: ${teammates.join(', ')}.`,
     ];
   });

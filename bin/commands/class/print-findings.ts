@@ -1,5 +1,5 @@
 import type { Findings } from '../../../classroom/index.ts';
-import { quoteWord } from '../../../platform/index.ts';
+import { quoteShellArg } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 
 const maxAnswers = 10;
@@ -38,7 +38,7 @@ export function printFindings(
     'To skip one of these, run the command again with the matching answer',
     ignorable
       .slice(0, maxAnswers)
-      .map((names) => names.map((name) => `--answer ${quoteWord(`${name}=ignore`)}`).join(' ')),
+      .map((names) => names.map((name) => `--answer ${quoteShellArg(`${name}=ignore`)}`).join(' ')),
     ignorable.length > maxAnswers
       ? `The other ${ignorable.length - maxAnswers} work the same way.`
       : '',

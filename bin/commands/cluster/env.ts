@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../platform/index.ts';
+import { quoteShellArg } from '../../../platform/index.ts';
 import { type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { getClusterEnvironment, prependPath } from './environment.ts';
 import { getNoProxyVariables } from './no-proxy.ts';
@@ -11,7 +11,7 @@ export async function env(options: ClusterOptions): Promise<void> {
     ...getClusterEnvironment(cluster),
     ...getNoProxyVariables(process.env, await cluster.listReachable(), cluster.services),
   });
-  const lines = variables.map(([name, value]) => `export ${name}=${quoteWord(value)}\n`);
+  const lines = variables.map(([name, value]) => `export ${name}=${quoteShellArg(value)}\n`);
   const wrapperDir = wrapEtcdctl(cluster);
   if (wrapperDir) lines.push(`${prependPath(wrapperDir)}\n`);
   process.stdout.write(lines.join(''));

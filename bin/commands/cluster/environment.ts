@@ -1,5 +1,5 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
-import { quoteWord } from '../../../platform/index.ts';
+import { quoteShellArg } from '../../../platform/index.ts';
 import { needsEtcdctlApiVariable } from './etcdctl-version.ts';
 
 /**
@@ -28,5 +28,5 @@ export function getClusterEnvironment(cluster: RunningCluster): Record<string, s
 
 /** Returns a line for sh, zsh or fish that puts this directory first on the PATH. */
 export function prependPath(folder: string): string {
-  return `export PATH=${quoteWord(folder)}:"$PATH"`;
+  return `export PATH=${quoteShellArg(folder)}:"$PATH"`;
 }

@@ -3,7 +3,7 @@ import { findCluster } from '../../../cluster/index.ts';
 import type { ResultRecord } from '../../../grader/index.ts';
 import type { Outline, Progress } from '../../../learner/index.ts';
 import {
-  assignmentLines,
+  formatAssignmentLines,
   formatEarnedPoints,
   formatPathProgress,
   isReadyToHandIn,
@@ -35,7 +35,7 @@ export function printExitSummary(
     const { workspace } = context.session;
     const next = isReadyToHandIn(outline, progress) ? null : getNextTitle(outline, progress);
     const progressLines = outline.assignment?.isActive
-      ? assignmentLines(outline, progress, (id) => keptVerdict(workspace, id))
+      ? formatAssignmentLines(outline, progress, (id) => keptVerdict(workspace, id))
       : [formatPathProgress(outline, progress)];
     const text = [...progressLines, formatExitMessage(lastVerdict, next, outline)].join('\n');
     printText(wrapExitMessage(text, getTerminalInfo().columns));

@@ -1,4 +1,4 @@
-import { addTo } from '../../../platform/index.ts';
+import { addToGroup } from '../../../platform/index.ts';
 import { CommentedFiles } from '../../adjustments/commented-files.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { type Gradebook, type GradebookRow, hasNoWork } from '../../gradebook/gradebook.ts';
@@ -116,7 +116,7 @@ function describeUnreached(unreached: readonly GradebookRow[], plan: DeliveryPla
     const hasDelivery = plan.deliveries.some(({ recipients }) => recipients.includes(row));
     const planObstacle = hasDelivery ? obstacles.team : plan.getObstacle(row);
     const obstacle = isUngraded(row) ? obstacles.ungraded : planObstacle;
-    addTo(idsByObstacle, obstacle, row.learner.id);
+    addToGroup(idsByObstacle, obstacle, row.learner.id);
   }
   return [...idsByObstacle].map(
     ([{ reason, fix }, learnerIds]) => `No file for ${learnerIds.join(', ')}. ${reason}. ${fix}`,

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { addTo } from '../../../platform/index.ts';
+import { addToGroup } from '../../../platform/index.ts';
 import type { Platform } from '../../assignment/account.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { labelCanvas } from '../../intake/downloads/canvas.ts';
@@ -65,7 +65,7 @@ function groupRowsByEntry(rows: readonly GradebookRow[], entriesJson: string | n
   for (const row of rows) {
     const { id, entry } = row.learner;
     for (const name of namesByLearner.get(id) ?? (entry === null ? [] : [basename(entry)]))
-      addTo(entries, name, row);
+      addToGroup(entries, name, row);
   }
   return entries;
 }

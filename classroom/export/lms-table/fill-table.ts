@@ -1,4 +1,4 @@
-import { addTo } from '../../../platform/index.ts';
+import { addToGroup } from '../../../platform/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isColumnMetadataRow, isTotalsRow } from '../../assignment/roster-cells.ts';
@@ -122,7 +122,7 @@ function fillColumn(target: FillTarget, grades: Gradebook, file: TableFile): Exp
     const cell = findGradeCell(target, row);
     if ('obstacle' in cell) {
       const line = `${formatLearner(row)} gets ${grade}${cell.detail ? ` (${cell.detail})` : ''}`;
-      addTo(skipped, cell.obstacle, line);
+      addToGroup(skipped, cell.obstacle, line);
     } else if (cell.before === grade) unchangedCount += 1;
     else {
       written.set(cell.rowIndex, grade);

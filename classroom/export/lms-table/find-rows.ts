@@ -1,4 +1,4 @@
-import { addTo } from '../../../platform/index.ts';
+import { addToGroup } from '../../../platform/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { parseId, stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { RosterLearner } from '../../assignment/roster-learner.ts';
@@ -67,7 +67,7 @@ export function findRows(
   const sections = findColumn(table.header, 'section');
   for (const [rowIndex, { cells }] of table.rows.entries()) {
     const { people, isSure } = matchRow(sources, rowIndex, cells[sections] ?? '');
-    for (const { id } of people) addTo(rows, id, rowIndex);
+    for (const { id } of people) addToGroup(rows, id, rowIndex);
     const label = sources.findLast(({ texts }) => texts[rowIndex])?.texts[rowIndex];
     if (people.length === 0 && label) unknown.set(rowIndex, label);
     if (people.length > 0 && !isSure) ambiguous.add(rowIndex);

@@ -1,5 +1,5 @@
 import type { MountedFile } from '#small-cluster';
-import { quoteWord } from '../../../platform/index.ts';
+import { quoteShellArg } from '../../../platform/index.ts';
 import { nameVariable } from '../shim/web/agnhost-ports.ts';
 import type { Image } from './image.ts';
 
@@ -45,5 +45,5 @@ export function scriptFile(path: string, text: string): MountedFile {
 
 /** Returns a shell line that execs a command with the script's arguments. */
 export function execLine(words: readonly string[]): string {
-  return `exec ${words.map(quoteWord).join(' ')} "$@"`;
+  return `exec ${words.map(quoteShellArg).join(' ')} "$@"`;
 }

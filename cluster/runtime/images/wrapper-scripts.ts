@@ -1,5 +1,5 @@
 import type { MountedFile } from '#small-cluster';
-import { quoteWord } from '../../../platform/index.ts';
+import { quoteShellArg } from '../../../platform/index.ts';
 import { locateProgram } from './has-program.ts';
 import type { Image } from './image.ts';
 
@@ -19,8 +19,10 @@ export function createWrapperScripts(
   return Object.entries(shims).flatMap(([name, script]) => {
     const real = locateProgram(name, folders);
     if (!real) return [];
-    const lease = `lease_port() { ${leasePort.map(quoteWord).join(' ')} "$1"; }`;
-    const text = ['#!/bin/sh', 'set -e', `real=${quoteWord(real)}`, lease, script, ''].join('\n');
+    const lease = `lease_port() { ${leasePort.map(quoteShellArg).join(' ')} "$1"; }`;
+    const text = ['#!/bin/sh', 'set -e', `real=${quoteShellArg(real)}`, lease, script, ''].join(
+      '\n',
+    );
     return [{ path: `${wrapperFolder}/${name}`, text, mode: 0o755 }];
   });
 }

@@ -1,6 +1,6 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, readlinkSync } from 'node:fs';
-import { quoteWord } from '../../../platform/index.ts';
+import { quoteShellArg } from '../../../platform/index.ts';
 import type { ProcessEntry } from './process-table.ts';
 
 /**
@@ -20,7 +20,7 @@ export function withTerminal(command: readonly string[]): string[] {
       'a terminal needs the "script" program, which isn\'t installed. Leave out -t, or install it: sudo apt install bsdutils',
     );
   if (status !== 0) return ['bash', '--norc', '-c', bsdScript, 'bash', ...command];
-  return ['script', '-qefc', `exec ${command.map(quoteWord).join(' ')}`, '/dev/null'];
+  return ['script', '-qefc', `exec ${command.map(quoteShellArg).join(' ')}`, '/dev/null'];
 }
 
 /** Sets the window size of these processes' terminal. Returns false if they don't have one yet. */
@@ -32,7 +32,11 @@ export function resizeTerminal(
   const terminal = tree.map(findTerminal).find((path) => path !== null);
   if (!terminal) return false;
   // Redirect stdin, because the stty flag that selects a terminal differs between systems.
-  execFile('sh', ['-c', `stty rows ${+rows} cols ${+columns} < ${quoteWord(terminal)}`], () => {});
+  execFile(
+    'sh',
+    ['-c', `stty rows ${+rows} cols ${+columns} < ${quoteShellArg(terminal)}`],
+    () => {},
+  );
   return true;
 }
 

@@ -3,14 +3,14 @@ import type { Random } from '../../../exercises/kit/random.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { listDescendants } from '../../../grader/sandbox/process-tree.ts';
 
-/** How a command ended, and what it said. */
-export interface Ended {
+/** A finished command's exit code and output. */
+export interface ExitResult {
   readonly code: number | null;
   readonly out: string;
   readonly err: string;
 }
 
-/** Starts a command of the course in a clean environment. */
+/** Spawns a course command in a clean environment. */
 export function startCourse(...args: readonly string[]): ChildProcess {
   const { PATH, HOME } = process.env;
   return spawn(process.execPath, [builtFile('course.js'), ...args], {
@@ -19,7 +19,7 @@ export function startCourse(...args: readonly string[]): ChildProcess {
   });
 }
 
-export async function waitForEnd(child: ChildProcess): Promise<Ended> {
+export async function waitForExit(child: ChildProcess): Promise<ExitResult> {
   const read = async (stream: NodeJS.ReadableStream | null) => {
     const chunks: Buffer[] = [];
     for await (const chunk of stream ?? []) chunks.push(Buffer.from(chunk));
@@ -30,8 +30,11 @@ export async function waitForEnd(child: ChildProcess): Promise<Ended> {
   return { code: await code, out, err };
 }
 
-/** Kills the process, or one that it has started. False when that has ended by itself in the meantime. */
-export function killOneOf({ pid }: ChildProcess, random: Random): boolean {
+/**
+ * Kills the process or one of its descendants, chosen at random. Returns false if that process has
+ * already exited.
+ */
+export function killRandomProcess({ pid }: ChildProcess, random: Random): boolean {
   const victims = [pid!, ...listDescendants(pid!)];
   try {
     return process.kill(victims[random.intn(victims.length)]!, 'SIGKILL');

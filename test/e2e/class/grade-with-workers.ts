@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TestPostgres } from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
-import { type Ended, killOneOf, startCourse, waitForEnd } from './course-process.ts';
+import { type ExitResult, killRandomProcess, startCourse, waitForExit } from './course-process.ts';
 
 /** The faults to inject while a class is being graded. */
 export interface FaultOptions {
@@ -18,7 +18,7 @@ class GraderPool {
   readonly #commands: readonly (readonly string[])[];
   readonly #running: ChildProcess[];
   /** The last exit result of the teacher's command, or undefined while it's running. */
-  teacherExit: Ended | undefined;
+  teacherExit: ExitResult | undefined;
 
   constructor(teacher: readonly string[], server: TestPostgres) {
     const database = ['--database', server.address, '--jobs', '1'];
@@ -29,7 +29,7 @@ class GraderPool {
 
   /** Kills a random process belonging to one of the three commands. */
   kill(random: Random): boolean {
-    return killOneOf(this.#running[random.intn(this.#running.length)]!, random);
+    return killRandomProcess(this.#running[random.intn(this.#running.length)]!, random);
   }
 
   restartExited(): void {
@@ -48,7 +48,7 @@ class GraderPool {
 
   #start(index: number): ChildProcess {
     const child = startCourse(...this.#commands[index]!);
-    const end = waitForEnd(child);
+    const end = waitForExit(child);
     if (index === 0) {
       this.teacherExit = undefined;
       end.then((exit) => {
@@ -66,7 +66,7 @@ class GraderPool {
 export async function gradeWithWorkers(
   teacher: readonly string[],
   { server, kills, restarts, seed }: FaultOptions,
-): Promise<{ readonly kills: number; readonly restarts: number; readonly end: Ended }> {
+): Promise<{ readonly kills: number; readonly restarts: number; readonly end: ExitResult }> {
   const random = seededRandom(seed);
   const graders = new GraderPool(teacher, server);
   let [killed, restarted] = [0, 0];
@@ -89,6 +89,6 @@ export async function gradeWithWorkers(
  * Checks whether grading ran to completion. Broken submissions and an interruption both exit with
  * code 1, so only the output can tell them apart.
  */
-function isFinished(exit: Ended | undefined): exit is Ended {
+function isFinished(exit: ExitResult | undefined): exit is ExitResult {
   return exit !== undefined && /Class report: .*\n/.test(exit.out);
 }

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { startCourse, waitForEnd } from './course-process.ts';
+import { startCourse, waitForExit } from './course-process.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'term '));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 const at = (path: string) => join(dir, path);
-const run = (...args: readonly string[]) => waitForEnd(startCourse('class', ...args));
+const run = (...args: readonly string[]) => waitForExit(startCourse('class', ...args));
 const grade = (week: number, out: string, ...extraArgs: readonly string[]) =>
   run('grade', at(`in-${week}`), '--out', at(out), '--sandbox', 'auto', ...extraArgs);
 

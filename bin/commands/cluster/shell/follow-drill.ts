@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { getThrowawayCluster, type RunningCluster } from '../../../../cluster/index.ts';
-import { quoteWord } from '../../../../platform/index.ts';
+import { quoteShellArg } from '../../../../platform/index.ts';
 import { isInstalled } from '../installed-programs.ts';
 
 /**
@@ -17,8 +17,8 @@ export async function followDrill(
 ): Promise<{ readonly KUBECONFIG: string }> {
   const envCommand = [process.execPath, process.argv[1]!, 'cluster', 'env', '--workspace', root];
   const script = `#!/bin/sh
-PATH=${quoteWord(process.env.PATH ?? '')}
-settings=$(${envCommand.map(quoteWord).join(' ')}) && eval "$settings" && exec etcdctl "$@"
+PATH=${quoteShellArg(process.env.PATH ?? '')}
+settings=$(${envCommand.map(quoteShellArg).join(' ')}) && eval "$settings" && exec etcdctl "$@"
 `;
   if (isInstalled('etcdctl')) writeFileSync(join(folder, 'etcdctl'), script, { mode: 0o755 });
   return {

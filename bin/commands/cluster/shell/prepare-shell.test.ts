@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { quoteWord } from '../../../../platform/shell-quote.ts';
+import { quoteShellArg } from '../../../../platform/shell-quote.ts';
 import { prepareShell } from './prepare-shell.ts';
 
 let home: string;
@@ -69,7 +69,7 @@ for (const shell of ['bash', 'zsh', 'fish']) {
       const folder = mkdtempSync(join(home, 'start-'));
       const { args, env } = prepareShell(`/bin/${shell}`, { KUBECONFIG: '/own' }, folder);
       const lines = ['echo "1=$KUBECONFIG"', 'cd /; echo "2=$KUBECONFIG"', 'exit', ''];
-      const command = [shell, ...args, '-i'].map(quoteWord).join(' ');
+      const command = [shell, ...args, '-i'].map(quoteShellArg).join(' ');
       const { stdout } = spawnSync('script', ['-qefc', command, '/dev/null'], {
         env: { PATH: process.env.PATH, HOME: home, TERM: 'dumb', ...env },
         input: lines.join('\n'),

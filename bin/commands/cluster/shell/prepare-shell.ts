@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { quoteWord } from '../../../../platform/index.ts';
+import { quoteShellArg } from '../../../../platform/index.ts';
 import { prependPath } from '../environment.ts';
 
 /** The arguments and environment for starting a shell. */
@@ -22,7 +22,7 @@ export function prepareShell(
   binDir?: string,
 ): ShellInvocation {
   const exports = Object.entries(variables).map(
-    ([name, value]) => `export ${name}=${quoteWord(value)}`,
+    ([name, value]) => `export ${name}=${quoteShellArg(value)}`,
   );
   const restoreFunction = `__course_keep() { local code=$?; ${exports.join('; ')}; return $code; }`;
   const path = binDir ? prependPath(binDir) : '';
@@ -85,7 +85,7 @@ function sourceUserZshFile(file: string, next?: string): string {
   return [
     'ZDOTDIR="$COURSE_ZDOTDIR"; [ -n "$ZDOTDIR" ] || ZDOTDIR="$HOME"',
     `[ -f "$ZDOTDIR/${file}" ] && . "$ZDOTDIR/${file}"`,
-    ...(next ? [`COURSE_ZDOTDIR="$ZDOTDIR"; ZDOTDIR=${quoteWord(next)}`] : []),
+    ...(next ? [`COURSE_ZDOTDIR="$ZDOTDIR"; ZDOTDIR=${quoteShellArg(next)}`] : []),
     '',
   ].join('\n');
 }

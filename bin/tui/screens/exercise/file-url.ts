@@ -1,6 +1,6 @@
-import { isWindows, toAddressPath } from '../../../../platform/index.ts';
+import { isWindows, toUrlPath } from '../../../../platform/index.ts';
 
 /** Converts an absolute path to a `file://` URL. */
 export function toFileUrl(path: string): string {
-  return `file://${encodeURI(isWindows ? toAddressPath(path) : path)}`;
+  return `file://${encodeURI(isWindows ? toUrlPath(path) : path)}`;
 }

@@ -6,7 +6,7 @@ import {
   type Probe,
   type Stored,
 } from 'course/kit';
-import { quoteWord } from '../../../../platform/index.ts';
+import { quoteShellArg } from '../../../../platform/index.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { cacheTrial } from './cache-trial.ts';
 import { CannotTestError } from './cannot-test.ts';
@@ -108,7 +108,7 @@ export async function probeDetectsFailure(
         { pod: copy },
         probeCommand,
       );
-      const line = probeCommand.map(quoteWord).join(' ');
+      const line = probeCommand.map(quoteShellArg).join(' ');
       const { exitCode, isConfined } = await runInContainer(cluster, { pod: copy }, line);
       if (exitCode === null)
         throw new CannotTestError('test the probe, because its Pod has terminated.');
