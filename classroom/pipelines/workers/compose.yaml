@@ -1,4 +1,4 @@
-# Runs PostgreSQL and workers on this computer. See the README for usage.
+# Runs PostgreSQL and workers on this computer. See docs/workers.md in the course package.
 name: course
 services:
   database:

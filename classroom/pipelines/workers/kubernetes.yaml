@@ -1,4 +1,5 @@
-# Runs workers on Kubernetes 1.33 or later. Change the database address and the image. See the README for usage.
+# Runs workers on Kubernetes 1.33 or later. Change the database address and the image.
+# See docs/workers.md in the course package.
 apiVersion: v1
 kind: Secret
 metadata:
