@@ -6,8 +6,8 @@ import { type CourseContents, createWorkspace, refreshWorkspace } from './create
 import { openProgress } from './progress/progress.ts';
 import { exerciseProgress, recordGrading, revealHint } from './progress/progress-state.ts';
 import { edit, readAllVersions, readExerciseFile, reset } from './testing/learner-texts.ts';
-import { crashBeforeWrite } from './testing/power-cut.ts';
 import { prepareWorker, runWorker } from './testing/run-worker.ts';
+import { crashBeforeWrite } from './testing/simulate-crash.ts';
 import {
   createTempDir,
   createTestCourse,

@@ -8,10 +8,10 @@ export { sum } from './sum.ts';
 export { UsageError } from './usage-error.ts';
 export { getUserDirectory } from './user-directory.ts';
 export { windowsAdvice, windowsClusterFinding } from './windows/advice.ts';
-export { enableRenameRetries } from './windows/patient-rename.ts';
 export {
   splitWindowsArgs,
   withExecutableExtensions,
   withoutNpmDefaultEditor,
 } from './windows/programs.ts';
+export { enableRenameRetries } from './windows/retry-rename.ts';
 export { installWslAdvice, isDeviceName, isWindows, toUrlPath } from './windows/windows.ts';

@@ -11,7 +11,7 @@ const files: Readonly<Record<string, string>> = {
   'cluster/supervisor/core-code.ts': 'web/scenes/core-code.ts',
   'cluster/supervisor/core-process.ts': 'web/scenes/core-process.ts',
   'grader/hosting.ts': 'web/scenes/hosting.ts',
-  'platform/windows/patient-rename.ts': 'web/node/absent.cjs',
+  'platform/windows/retry-rename.ts': 'web/node/absent.cjs',
 };
 
 /** Modules of Node for which a package stands in. For any other it is the file of that name in web/node/. */

@@ -2,7 +2,7 @@ import { readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { crashBeforeWrite } from '../testing/power-cut.ts';
+import { crashBeforeWrite } from '../testing/simulate-crash.ts';
 import { createTempDir } from '../testing/temporary-course.ts';
 import { breakLock, withLock } from './lock.ts';
 

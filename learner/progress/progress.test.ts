@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../platform/usage-error.ts';
-import { whileReadOnly } from '../testing/ordinary-user.ts';
 import { createTestWorkspace } from '../testing/temporary-course.ts';
+import { whileReadOnly } from '../testing/unprivileged-user.ts';
 import type { Workspace } from '../workspace.ts';
 import { openProgress } from './progress.ts';
 import {

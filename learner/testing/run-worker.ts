@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll } from 'vitest';
 import type { CourseContents } from '../create-workspace.ts';
-import { nobodyUid } from './ordinary-user.ts';
+import { nobodyUid } from './unprivileged-user.ts';
 
 /** The task for a worker process (see worker.ts). */
 export interface WorkerTask {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { undo } from '../backups/backups.ts';
 import { type CourseContents, createWorkspace } from '../create-workspace.ts';
 import { isUntouched } from '../saved-stub.ts';
-import { crashBeforeWrite } from '../testing/power-cut.ts';
+import { crashBeforeWrite } from '../testing/simulate-crash.ts';
 import { createTempDir, createTestCourse, write } from '../testing/temporary-course.ts';
 import type { Workspace } from '../workspace.ts';
 import { planUpdate, updateWorkspace } from './update-workspace.ts';

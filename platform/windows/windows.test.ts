@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { expect, it, vi } from 'vitest';
-import { withRenameRetries } from './patient-rename.ts';
 import { splitWindowsArgs, withExecutableExtensions, withoutNpmDefaultEditor } from './programs.ts';
+import { withRenameRetries } from './retry-rename.ts';
 import { isDeviceName, quoteWindowsArg, toUrlPath } from './windows.ts';
 
 function createFailingRename(code: string, times: number) {
