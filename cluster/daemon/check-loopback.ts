@@ -3,8 +3,8 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { MachineFault } from '../../grader/index.ts';
 
 /**
- * Throws if 127.0.0.1 is unreachable, as it is in some containers. The cluster would start, but no
- * client could connect to it.
+ * Throws MachineFault if 127.0.0.1 is unreachable, as it is in some containers. The cluster would
+ * start, but no client could connect to it.
  */
 export async function checkLoopback(): Promise<void> {
   const server = createServer((socket) => socket.destroy());

@@ -132,12 +132,12 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
       },
     },
     {
-      onCommands: (orders) => machines.carryOut(orders),
+      onCommands: (commands) => machines.carryOut(commands),
       onWrites: (writes) => {
         activity.recordWrites(writes);
         machines.policies.onWrites(writes);
       },
-      onCallCounts: (work) => activity.recordCallCounts(work),
+      onCallCounts: (callCounts) => activity.recordCallCounts(callCounts),
       onFailures: recordFailures,
     },
   );
@@ -198,11 +198,11 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   );
   machines.setApiServerPort(web.port);
   if (ports.etcd && !existsSync(folder.etcd)) remarks.push(etcdCertificateWarning);
-  const etcd = await openOnPreviousPorts(ports.etcd, remarks, (own) =>
+  const etcd = await openOnPreviousPorts(ports.etcd, remarks, (previousPorts) =>
     openEtcdServer({
       ...coreEtcd(startedCore),
       certificates: ensureEtcdCertificates(folder.etcd, Date.now()),
-      ...(own && { ports: own }),
+      ...(previousPorts && { ports: previousPorts }),
     }),
   );
   const openedAddons = await openAddons(addons, {

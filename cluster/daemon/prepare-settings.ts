@@ -28,8 +28,8 @@ const warnings = {
 /**
  * Loads a cluster's settings, or creates them for a new cluster with `nodes` nodes. The directory
  * must exist.
- * Renews the certificates if they aren't valid at `now`, or if the workspace is a copy. Otherwise,
- * clients of one cluster would mistake the other for it.
+ * Renews the certificates if they aren't valid at `now`. A copied workspace also gets new ones, so
+ * that clients can't mistake it for the original.
  */
 export function prepareSettings(
   folder: ClusterFolder,

@@ -1,8 +1,8 @@
 /**
  * A shell script that runs a command and restarts it after a crash. Its first argument is the lock
  * file, and it only restarts while that file exists: a clean shutdown removes it, and so does
- * anyone who kills the daemon on purpose. It gives up after three restarts, unless a run lasts over
- * a minute.
+ * anyone who kills the daemon on purpose. It gives up after three restarts in a row. A run that
+ * lasts over a minute resets the count.
  */
 const restartScript = `
 claim=$1

@@ -108,7 +108,7 @@ export interface ClusterView {
   /** Explains why there are no nodes when the apiserver isn't responding. */
   readonly trouble?: string;
   /**
-   * Set while a debugger has paused the cluster. Only `parts` and `happenings` are filled in then.
+   * Set while a debugger has paused the cluster. `nodes`, `members` and `objects` are empty then.
    */
   readonly halt?: PauseLocation;
   readonly members: readonly MemberView[];
