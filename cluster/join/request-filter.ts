@@ -38,8 +38,8 @@ export interface RequestFilterOptions {
 }
 
 /**
- * Thrown when the namespace hasn't opted in, or no longer does. It's fatal, and is never returned
- * to the sandbox.
+ * Thrown when the namespace hasn't opted in, or has since opted out. It's fatal, and is never
+ * returned to the sandbox.
  */
 export class NoConsentError extends Error {
   override readonly name = 'NoConsentError';

@@ -29,7 +29,10 @@ const maxFailures = 3;
  * timeout, so counting calls is how we catch an endless loop.
  */
 const maxCallsPerTurn = 20;
-/** The turn's timeout grows by its base value for every this many changes. */
+/**
+ * Scales a turn's timeout with its input: each batch of this many changes adds one more base
+ * timeout.
+ */
 const changesPerTimeout = 1000;
 
 /**

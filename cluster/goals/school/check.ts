@@ -29,7 +29,10 @@ async function sizeContainer(cluster: GoalCluster, { millis, bytes }: Size): Pro
   };
 }
 
-/** Dry-runs a Pod. Returns it as admission mutated it, or the rejection message. */
+/**
+ * Creates a Pod in dry-run mode. Returns the Pod after admission, or the error message if it's
+ * rejected.
+ */
 function dryRunPod(
   cluster: GoalCluster,
   containerResources: readonly Resources[],
