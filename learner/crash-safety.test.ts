@@ -151,8 +151,8 @@ describe('kill -9', () => {
         action: 'grade',
         dir: workspace.dir,
         contents,
-        often: 1e6,
-        killAfterTurn: killAfterIteration,
+        iterations: 1e6,
+        killAfterIteration,
       } as const;
       reported += (await runWorker(task)).trim().split('\n').length;
       const file = openProgress(workspace);
@@ -170,8 +170,8 @@ describe('kill -9', () => {
         action: 'edit, reset, undo',
         dir: workspace.dir,
         contents,
-        often: 1e6,
-        killAfterTurn: killAfterIteration,
+        iterations: 1e6,
+        killAfterIteration,
       } as const;
       const iterations = (await runWorker(task)).trim().split('\n');
       const texts = readAllVersions(workspace);
@@ -184,7 +184,7 @@ describe('kill -9', () => {
 
   it('during workspace creation is repaired by a second run', async () => {
     const { dir, contents } = prepareEmptyDir();
-    const task = { action: 'create', dir, contents, often: 1e6, killAfterTurn: 3 } as const;
+    const task = { action: 'create', dir, contents, iterations: 1e6, killAfterIteration: 3 } as const;
     const iterations = (await runWorker(task)).trim().split('\n');
     expectRepairable({ dir: `${dir} ${iterations.length + 1}`, contents });
   });
@@ -193,7 +193,7 @@ describe('kill -9', () => {
 describe('two concurrent processes', () => {
   it('lose no progress updates', async () => {
     const { workspace, contents } = createTestWorkspace();
-    const task = { action: 'grade', dir: workspace.dir, contents, often: 60 } as const;
+    const task = { action: 'grade', dir: workspace.dir, contents, iterations: 60 } as const;
     await Promise.all([runWorker(task), runWorker(task)]);
     const progress = openProgress(workspace).read();
     expect(exerciseProgress(progress, exercise).attempts).toBe(120);
