@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { HttpsBackend } from '../cluster/client/https-backend.ts';
 import { courseRoot } from '../grader/index.ts';
-import { LivingWorkspace } from '../test/support/living-workspace.ts';
+import { LiveWorkspace } from '../test/support/living-workspace.ts';
 import { countNoun } from '../text/words.ts';
 import { measureThroughput, median, runSync, timeInterleaved, timeRuns } from './measure.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
@@ -20,7 +20,7 @@ const listRequests = 1000;
  * Upstream: kubernetes/community, sig-scalability/slos/pod_startup_latency.md.
  */
 export async function* benchCluster(): AsyncGenerator<Row> {
-  const workspace = new LivingWorkspace();
+  const workspace = new LiveWorkspace();
   try {
     const bareNodeTimes = await timeRuns(10, () => runSync(process.execPath, ['-e', '0']));
     reportWaitingFor('a cluster that starts and stops');
@@ -38,7 +38,7 @@ export async function* benchCluster(): AsyncGenerator<Row> {
 }
 
 /** Measures the time from a Pod's create request until its phase is `Running`. */
-async function benchPodStartup(workspace: LivingWorkspace): Promise<Row> {
+async function benchPodStartup(workspace: LiveWorkspace): Promise<Row> {
   const { api } = workspace;
   let created = 0;
   const { ours, bare } = await timeInterleaved(podCount - 1, {
@@ -55,7 +55,7 @@ async function benchPodStartup(workspace: LivingWorkspace): Promise<Row> {
   return compareWithBareNode('from a Pod to Running', ours, bare, 10);
 }
 
-async function* benchPodLists(workspace: LivingWorkspace): AsyncGenerator<Row> {
+async function* benchPodLists(workspace: LiveWorkspace): AsyncGenerator<Row> {
   reportWaitingFor('lists of Pods');
   const body = JSON.stringify(await workspace.api.request('GET', podsPath));
   const plainServer = fork(join(courseRoot, 'bench', 'plain-server.mjs'));

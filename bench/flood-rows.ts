@@ -5,8 +5,8 @@ import type { Lease, Node } from 'course/kit';
 import { execa } from 'execa';
 import { courseRoot } from '../grader/index.ts';
 import { findClients, newest } from '../test/support/clients/find-clients.ts';
-import { createAccount, Flood } from '../test/support/flood.ts';
-import { LivingWorkspace } from '../test/support/living-workspace.ts';
+import { createServiceAccount, Flood } from '../test/support/flood.ts';
+import { LiveWorkspace } from '../test/support/living-workspace.ts';
 import { measureThroughput, median } from './measure.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
@@ -44,7 +44,7 @@ export async function benchFlood(): Promise<Row[]> {
 }
 
 async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
-  const workspace = new LivingWorkspace();
+  const workspace = new LiveWorkspace();
   let flood: Flood | undefined;
   try {
     reportWaitingFor('a cluster with many ConfigMaps');
@@ -54,8 +54,8 @@ async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
     const object = { metadata: { generateName: 'c-' }, data: { text: 'x' } };
     await measureThroughput(configMapCount, 32, () => api.request('POST', configMapsPath, object));
     const [floodToken, quietToken] = [
-      await createAccount(api, 'loud'),
-      await createAccount(api, 'quiet'),
+      await createServiceAccount(api, 'loud'),
+      await createServiceAccount(api, 'quiet'),
     ];
     const quietGet = await prepareKubectl(workspace, quietToken);
     reportWaitingFor('the end of a flood');
@@ -96,7 +96,7 @@ async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
  * kubectl's discovery cache.
  */
 async function prepareKubectl(
-  { root, cluster, certificates }: LivingWorkspace,
+  { root, cluster, certificates }: LiveWorkspace,
   token: string,
 ): Promise<() => Promise<unknown>> {
   const { kubectl } = (await findClients(newest))!;

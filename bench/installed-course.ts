@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findOnPath } from '../grader/sandbox/host.ts';
-import { readPacked } from '../test/support/packed.ts';
+import { parseNpmPackOutput } from '../test/support/packed.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 
 const npmFlags = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
@@ -23,7 +23,9 @@ export function installCourse(folder: string): InstalledCourse {
   const course = locateCourse(join(folder, 'node_modules'));
   if (existsSync(course.program)) return course;
   mkdirSync(folder, { recursive: true });
-  const [tarball] = readPacked(npm(['pack', '--json', ...npmFlags, '--pack-destination', folder]));
+  const [tarball] = parseNpmPackOutput(
+    npm(['pack', '--json', ...npmFlags, '--pack-destination', folder]),
+  );
   writeFileSync(join(folder, 'package.json'), '{ "private": true }');
   npm(['install', '--omit=dev', ...npmFlags, `./${tarball.filename}`], folder);
   return course;

@@ -6,11 +6,11 @@ import {
 } from '../../cluster/conformance/host-requirements.ts';
 import { runConformanceChecks } from '../../cluster/conformance/run-checks.ts';
 import { findIsolation } from '../../cluster/runtime/isolation/find-isolation.ts';
-import { LivingWorkspace } from '../support/living-workspace.ts';
+import { LiveWorkspace } from '../support/living-workspace.ts';
 
-let workspace: LivingWorkspace;
+let workspace: LiveWorkspace;
 beforeAll(async () => {
-  workspace = new LivingWorkspace();
+  workspace = new LiveWorkspace();
   await workspace.up();
 });
 afterAll(() => workspace.remove());

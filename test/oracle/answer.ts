@@ -1,20 +1,23 @@
 import { applyChanges, isTree, type Tree } from './changes.ts';
 import type { Response } from './server.ts';
 
-/** What is compared of a response. */
-export interface Answer {
+/** The parts of an apiserver response that the oracle compares, with run-specific values masked. */
+export interface NormalizedResponse {
   readonly code: number;
   readonly reason?: string;
-  /** Those of the causes, sorted. */
+  /** The field paths in `details.causes`, sorted. */
   readonly fields?: readonly string[];
   readonly message?: string;
   readonly warnings?: readonly string[];
-  /** The body of a success. */
+  /** The body of a successful response. */
   readonly object?: unknown;
 }
 
-/** What differs from run to run, unless the subject itself has said it. */
-const passing: readonly (readonly [RegExp, string])[] = [
+/**
+ * Values that vary between runs, and their placeholders. A value that appears in the subject itself
+ * isn't masked.
+ */
+const volatilePatterns: readonly (readonly [RegExp, string])[] = [
   [/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, '<uid>'],
   [/\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, '<time>'],
   [/\b10\.96\.\d+\.\d+\b/g, '<address>'],
@@ -27,46 +30,56 @@ const passing: readonly (readonly [RegExp, string])[] = [
   [/\u00a0/g, ' '],
 ];
 
-const longestMessage = 1500;
+const maxMessageLength = 1500;
 
-/** `said` is the text of all that was sent, and `ignore` has paths of the object. */
-export function readAnswer(response: Response, said: string, ignore: readonly string[]): Answer {
+/**
+ * Reduces a response to its comparable parts. `sentText` is the text of everything that was sent,
+ * and `ignore` lists paths to drop from the object.
+ */
+export function normalizeResponse(
+  response: Response,
+  sentText: string,
+  ignore: readonly string[],
+): NormalizedResponse {
   const { code } = response;
-  const body = parseBody(steady(response.body, said));
-  const quoted = steady(response.warning, said).match(/(?<=299 - )"(?:[^"\\]|\\.)*"/g);
+  const body = parseBody(maskVolatileValues(response.body, sentText));
+  const quoted = maskVolatileValues(response.warning, sentText).match(
+    /(?<=299 - )"(?:[^"\\]|\\.)*"/g,
+  );
   const warnings = quoted && { warnings: quoted.map((text) => String(parseBody(text))) };
-  if (code < 300) return { code, ...warnings, object: leaveOut(body, ignore) };
-  const { reason, details, message = '' } = (isTree(body) ? body : { message: body }) as Refusal;
+  if (code < 300) return { code, ...warnings, object: omitPaths(body, ignore) };
+  const { reason, details, message = '' } = (isTree(body) ? body : { message: body }) as StatusBody;
   const fields = details?.causes?.flatMap(({ field }) => field ?? []).sort() ?? [];
   return {
     code,
     ...(reason && { reason }),
     ...(fields.length > 0 && { fields }),
-    message: message.slice(0, longestMessage),
+    message: message.slice(0, maxMessageLength),
     ...warnings,
   };
 }
 
-interface Refusal {
+interface StatusBody {
   readonly reason?: string;
   readonly message?: string;
   readonly details?: { readonly causes?: readonly { readonly field?: string }[] };
 }
 
-function steady(text: string, said: string): string {
-  const shortened = text.replace(/([a-z0-9])\1{59,}/g, (run, one) => `<${run.length} ${one}>`);
-  return passing.reduce(
-    (at, [pattern, sign]) => at.replace(pattern, (found) => (isSaid(found, said) ? found : sign)),
+function maskVolatileValues(text: string, sentText: string): string {
+  const shortened = text.replace(/([a-z0-9])\1{59,}/g, (run, char) => `<${run.length} ${char}>`);
+  return volatilePatterns.reduce(
+    (masked, [pattern, placeholder]) =>
+      masked.replace(pattern, (match) => (wasSent(match, sentText) ? match : placeholder)),
     shortened,
   );
 }
 
-function isSaid(found: string, said: string): boolean {
-  // Another number can be in a text by chance.
-  return /\D.|^3\d{4}$/.test(found) && said.includes(found);
+function wasSent(match: string, sentText: string): boolean {
+  // Other numbers could appear in the sent text by coincidence.
+  return /\D.|^3\d{4}$/.test(match) && sentText.includes(match);
 }
 
-/** JSON, or else the text itself. */
+/** Parses JSON, falling back to the trimmed text. */
 export function parseBody(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -75,9 +88,9 @@ export function parseBody(text: string): unknown {
   }
 }
 
-function leaveOut(body: unknown, paths: readonly string[]): unknown {
+function omitPaths(body: unknown, paths: readonly string[]): unknown {
   if (!isTree(body)) return body;
   const rest: Tree = applyChanges(body, Object.fromEntries(paths.map((path) => [path, null])));
-  if (Array.isArray(rest.items)) rest.items = rest.items.map((item) => leaveOut(item, paths));
+  if (Array.isArray(rest.items)) rest.items = rest.items.map((item) => omitPaths(item, paths));
   return JSON.parse(JSON.stringify(rest));
 }

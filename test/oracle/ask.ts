@@ -1,141 +1,151 @@
-import { type Answer, readAnswer } from './answer.ts';
+import { type NormalizedResponse, normalizeResponse } from './answer.ts';
 import { applyChanges, type Tree } from './changes.ts';
 import type { Response, Server } from './server.ts';
 import type { Case, Manifest, Subject } from './subject.ts';
-import { findCollection, Visit } from './visit.ts';
+import { ApiSession, getCollectionUrl } from './visit.ts';
 
 const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: '$namespace' } };
 const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } };
 
-/** Sends the cases of a subject to a server, and gives the answers by the cases' names. */
-export async function ask(
+/** Sends a subject's cases to a server and returns the responses by case name. */
+export async function runCases(
   server: Server,
   subject: Subject,
   cases: ReadonlyMap<string, Case>,
-): Promise<Map<string, Answer>> {
-  const visit = new Visit(server);
+): Promise<Map<string, NormalizedResponse>> {
+  const session = new ApiSession(server);
   try {
-    for (const needed of [namespace, account, ...subject.needs]) {
-      await createNeeded(visit, needed);
-      if (needed.kind === 'CustomResourceDefinition') await server.settle(3);
+    for (const prerequisite of [namespace, account, ...subject.needs]) {
+      await createPrerequisite(session, prerequisite);
+      if (prerequisite.kind === 'CustomResourceDefinition') await server.settle(3);
     }
     await server.settle(subject.settleSeconds ?? 0);
-    const asker = new Asker(server, visit, subject);
-    const answers = new Map<string, Answer>();
+    const runner = new CaseRunner(server, session, subject);
+    const responses = new Map<string, NormalizedResponse>();
     for (const [name, each] of cases) {
-      const answer = await asker.ask(each).catch((cause: Error) => {
-        // The real server hangs up when a request makes it panic.
-        throw new Error(`${subject.name}, "${name}" got no answer: ${cause.message}`, { cause });
+      const response = await runner.run(each).catch((cause: Error) => {
+        // The real server closes the connection when a request makes it panic.
+        throw new Error(`${subject.name}, "${name}" got no response: ${cause.message}`, { cause });
       });
-      answers.set(name, answer);
+      responses.set(name, response);
     }
-    return answers;
+    return responses;
   } finally {
-    await visit.removeAllBut(0);
+    await session.deleteAllExcept(0);
   }
 }
 
-async function createNeeded(visit: Visit, needed: Manifest): Promise<void> {
-  const url = findCollection(needed);
-  const stored = await visit.demand('POST', url, needed);
-  if (!needed.status) return;
-  await visit.demand('PUT', `${url}/${needed.metadata.name}/status`, {
+async function createPrerequisite(session: ApiSession, prerequisite: Manifest): Promise<void> {
+  const url = getCollectionUrl(prerequisite);
+  const stored = await session.sendOrThrow('POST', url, prerequisite);
+  if (!prerequisite.status) return;
+  await session.sendOrThrow('PUT', `${url}/${prerequisite.metadata.name}/status`, {
     ...stored,
-    status: needed.status,
+    status: prerequisite.status,
   });
 }
 
-/** Keeps the subject's object from case to case, as long as they want the same and change nothing. */
-class Asker {
+/**
+ * Runs cases one at a time, reusing the stored object as long as they need the same initial state
+ * and don't modify it.
+ */
+class CaseRunner {
   readonly #server: Server;
-  readonly #visit: Visit;
+  readonly #session: ApiSession;
   readonly #subject: Subject;
   readonly #collection: string;
-  readonly #needed: number;
-  readonly #said: string;
-  /** Describes what is stored; absent when a case may have changed it. */
+  readonly #prerequisiteCount: number;
+  readonly #subjectJson: string;
+  /** Identifies the stored object's state. Undefined if a case may have changed it. */
   #state: string | undefined;
   #stored: Tree = {};
 
-  constructor(server: Server, visit: Visit, subject: Subject) {
+  constructor(server: Server, session: ApiSession, subject: Subject) {
     this.#server = server;
-    this.#visit = visit;
+    this.#session = session;
     this.#subject = subject;
-    this.#collection = subject.path ?? findCollection(subject.manifest);
-    this.#needed = visit.created.length;
-    this.#said = JSON.stringify(subject);
+    this.#collection = subject.path ?? getCollectionUrl(subject.manifest);
+    this.#prerequisiteCount = session.created.length;
+    this.#subjectJson = JSON.stringify(subject);
   }
 
-  async ask(asked: Case): Promise<Answer> {
-    const refusal = await this.#prepare(asked);
-    if (refusal) return { code: 0, message: `What is given was refused: ${refusal}` };
-    for (const step of asked.before ?? []) {
+  async run(testCase: Case): Promise<NormalizedResponse> {
+    const setupError = await this.#prepare(testCase);
+    if (setupError) return { code: 0, message: `The initial state was rejected: ${setupError}` };
+    for (const step of testCase.before ?? []) {
       await this.#send(step, false);
-      const now = await this.#visit.send('GET', this.#object);
-      if (now.code === 200) this.#stored = JSON.parse(now.body);
+      const current = await this.#session.send('GET', this.#objectUrl);
+      if (current.code === 200) this.#stored = JSON.parse(current.body);
     }
-    const response = await this.#sendFresh(asked);
-    if (asked.before || /^(?!GET)/.test(asked.request ?? 'GET')) this.#state = undefined;
-    return readAnswer(response, this.#said, [...this.#subject.ignore, ...(asked.ignore ?? [])]);
+    const response = await this.#sendWithRetry(testCase);
+    if (testCase.before || /^(?!GET)/.test(testCase.request ?? 'GET')) this.#state = undefined;
+    return normalizeResponse(response, this.#subjectJson, [
+      ...this.#subject.ignore,
+      ...(testCase.ignore ?? []),
+    ]);
   }
 
-  get #object(): string {
+  get #objectUrl(): string {
     const { name = this.#subject.manifest.metadata.name } = (this.#stored.metadata ?? {}) as Tree;
     return `${this.#collection}/${name}`;
   }
 
-  /** Gives the server's words if it refuses. */
+  /** Sets up the case's initial state. Returns the server's error message if that's rejected. */
   async #prepare({ create, given, givenStatus }: Case): Promise<string | undefined> {
     const { manifest, status } = this.#subject;
     const isStored = manifest.metadata.name && (given || !create);
     const state = JSON.stringify(isStored ? [given, givenStatus] : []);
     if (state === this.#state) return undefined;
     [this.#state, this.#stored] = [undefined, {}];
-    await this.#visit.removeAllBut(this.#needed);
+    await this.#session.deleteAllExcept(this.#prerequisiteCount);
     const steps = [isStored && { create: given ?? {} }, givenStatus && { status: givenStatus }];
     for (const step of steps.filter((each) => typeof each === 'object')) {
       const response = await this.#send(step, false);
       if (response.code >= 300)
-        return readAnswer(response, JSON.stringify(status) ?? '', []).message;
+        return normalizeResponse(response, JSON.stringify(status) ?? '', []).message;
       this.#stored = JSON.parse(response.body);
     }
     if (isStored && manifest.kind === 'CustomResourceDefinition') {
-      // The real server writes its status a moment later.
+      // The real server writes a CRD's status shortly after it's created.
       await this.#server.settle(3);
-      this.#stored = JSON.parse((await this.#visit.send('GET', this.#object)).body);
+      this.#stored = JSON.parse((await this.#session.send('GET', this.#objectUrl)).body);
     }
     this.#state = state;
     return undefined;
   }
 
-  /** The real server itself writes the status of some kinds, at a moment of its own. So a conflict is tried once more. */
-  async #sendFresh(asked: Case): Promise<Response> {
-    const response = await this.#send(asked, true);
-    if (response.code !== 409 || !(asked.update ?? asked.status)) return response;
-    this.#stored = await this.#visit.demand('GET', this.#object);
-    return this.#send(asked, true);
+  /**
+   * Retries once on a conflict, because the real server updates the status of some kinds
+   * asynchronously.
+   */
+  async #sendWithRetry(testCase: Case): Promise<Response> {
+    const response = await this.#send(testCase, true);
+    if (response.code !== 409 || !(testCase.update ?? testCase.status)) return response;
+    this.#stored = await this.#session.sendOrThrow('GET', this.#objectUrl);
+    return this.#send(testCase, true);
   }
 
-  #send(step: Case, isDry: boolean): Promise<Response> {
-    const [method, path, body] = this.#describe(step);
-    const query = [isDry && !step.request && 'dryRun=All', step.query].filter(Boolean).join('&');
+  #send(step: Case, isDryRun: boolean): Promise<Response> {
+    const [method, path, body] = this.#buildRequest(step);
+    const query = [isDryRun && !step.request && 'dryRun=All', step.query].filter(Boolean).join('&');
     const url = query ? `${path}${path.includes('?') ? '&' : '?'}${query}` : path;
-    return this.#visit.send(method, url, body, step.headers);
+    return this.#session.send(method, url, body, step.headers);
   }
 
-  #describe(step: Case): [method: string, path: string, body: unknown] {
+  #buildRequest(step: Case): [method: string, path: string, body: unknown] {
     const { manifest, status } = this.#subject;
     const stored = applyChanges(this.#stored, { 'metadata.managedFields': null });
-    const made = step.create && applyChanges(manifest, step.create);
-    const changed = step.update && applyChanges(stored, step.update);
+    const created = step.create && applyChanges(manifest, step.create);
+    const updated = step.update && applyChanges(stored, step.update);
     if (step.request) {
       const [method = '', path = ''] = step.request.split(' ');
-      const url = path.replace('$object', this.#object).replace('$collection', this.#collection);
-      return [method, url, step.body ?? made ?? changed];
+      const url = path.replace('$object', this.#objectUrl).replace('$collection', this.#collection);
+      return [method, url, step.body ?? created ?? updated];
     }
-    if (made) return ['POST', this.#collection, made];
-    if (changed) return ['PUT', [this.#object, step.subresource ?? []].flat().join('/'), changed];
-    const reported = applyChanges({ ...stored, status: status ?? stored.status }, step.status);
-    return ['PUT', `${this.#object}/${step.subresource ?? 'status'}`, reported];
+    if (created) return ['POST', this.#collection, created];
+    if (updated)
+      return ['PUT', [this.#objectUrl, step.subresource ?? []].flat().join('/'), updated];
+    const withStatus = applyChanges({ ...stored, status: status ?? stored.status }, step.status);
+    return ['PUT', `${this.#objectUrl}/${step.subresource ?? 'status'}`, withStatus];
   }
 }

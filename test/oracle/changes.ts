@@ -1,16 +1,19 @@
 import { isDeepStrictEqual } from 'node:util';
 
-/** New values by their paths: `spec.ports[0].name`, `metadata.labels["a.b/c"]`. `null` takes a field out, and `$null` is JSON's null. */
+/**
+ * New values keyed by path, such as `spec.ports[0].name` or `metadata.labels["a.b/c"]`. `null`
+ * removes a field, and `$null` stands for JSON null.
+ */
 export type Changes = Readonly<Record<string, unknown>>;
 
-/** An object or a list of JSON. */
+/** A JSON object or array. */
 export type Tree = Record<string, unknown>;
 
 export function isTree(value: unknown): value is Tree {
   return typeof value === 'object' && value !== null;
 }
 
-/** The path of a field or an item of `parent`, which is at `path`. */
+/** Returns the path of a field or item of `parent`, whose own path is `path`. */
 export function joinPath(path: string, parent: Tree, key: string): string {
   if (Array.isArray(parent)) return `${path}[${key}]`;
   if (!/^[\w$-]+$/.test(key)) return `${path}[${JSON.stringify(key)}]`;
@@ -26,39 +29,44 @@ export function readPath(value: unknown, path: string): unknown {
   return splitPath(path).reduce((at, step) => (isTree(at) ? at[step] : undefined), value);
 }
 
-/** A copy with the changes. What is missing on the way to a field is made. */
+/** Returns a copy with the changes applied, creating missing parents as needed. */
 export function applyChanges<T>(value: T, changes: Changes = {}): T {
   const entries = Object.entries(changes);
-  return entries.reduce((at, [path, next]) => change(at, splitPath(path), next) as T, value);
+  return entries.reduce((at, [path, next]) => setAtPath(at, splitPath(path), next) as T, value);
 }
 
-function change(at: unknown, [step, ...rest]: (string | number)[], next: unknown): unknown {
+function setAtPath(at: unknown, [step, ...rest]: (string | number)[], next: unknown): unknown {
   if (step === undefined) return next === '$null' ? null : next;
   if (next === null && !isTree(at)) return at;
   const isRemoved = next === null && rest.length === 0;
   if (typeof step === 'number') {
     const items = Array.isArray(at) ? [...at] : [];
-    items.splice(step, 1, ...(isRemoved ? [] : [change(items[step], rest, next)]));
+    items.splice(step, 1, ...(isRemoved ? [] : [setAtPath(items[step], rest, next)]));
     return items;
   }
   const fields = { ...(at as Tree) };
   if (isRemoved) delete fields[step];
-  else fields[step] = change(fields[step], rest, next);
+  else fields[step] = setAtPath(fields[step], rest, next);
   return fields;
 }
 
-/** The changes that make `after` of `before`. A list of another length changes as a whole. */
+/**
+ * Returns the changes that turn `before` into `after`. An array whose length differs is replaced
+ * entirely.
+ */
 export function findChanges(before: unknown, after: unknown, path = ''): Changes {
   if (isDeepStrictEqual(before, after)) return {};
   const lengthOf = (tree: Tree) => (Array.isArray(tree) ? tree.length : -1);
   if (!isTree(before) || !isTree(after) || lengthOf(before) !== lengthOf(after))
     return { [path]: after === null ? '$null' : (after ?? null) };
   const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])].sort();
-  const found = keys.map((key) => findChanges(before[key], after[key], joinPath(path, after, key)));
-  return Object.assign({}, ...found);
+  const changesByKey = keys.map((key) =>
+    findChanges(before[key], after[key], joinPath(path, after, key)),
+  );
+  return Object.assign({}, ...changesByKey);
 }
 
-/** Each field and item below a value, with its path. */
+/** Recursively lists every field and item in a value, with its path. */
 export function listFields(value: unknown, path = ''): [path: string, value: unknown][] {
   if (!isTree(value)) return [];
   return Object.entries(value).flatMap(([key, inner]): [string, unknown][] => {

@@ -1,11 +1,14 @@
-import { ask } from './ask.ts';
-import { compare, type Difference } from './compare.ts';
-import { makeCases } from './make-cases.ts';
+import { runCases } from './ask.ts';
+import { type Difference, findDifferences } from './compare.ts';
+import { generateCases } from './make-cases.ts';
 import { baseCases, readRecording } from './recording.ts';
 import type { Server } from './server.ts';
 import type { Subject } from './subject.ts';
 
-/** How a server's answers differ from the recorded ones. With `sample`, only about so many cases are asked, always the same ones. */
+/**
+ * Compares a server's responses with the recorded ones. With `sample`, runs only a deterministic
+ * subset of roughly that many cases.
+ */
 export async function compareSubject(
   server: Server,
   subject: Subject,
@@ -13,8 +16,8 @@ export async function compareSubject(
 ): Promise<Difference[]> {
   const recorded = readRecording(subject);
   const step = Math.max(1, Math.ceil(recorded.size / sample));
-  const cases = [...makeCases(subject)].filter(
+  const cases = [...generateCases(subject)].filter(
     ([name], i) => i % step === 0 || baseCases.includes(name),
   );
-  return compare(subject.name, recorded, await ask(server, subject, new Map(cases)));
+  return findDifferences(subject.name, recorded, await runCases(server, subject, new Map(cases)));
 }

@@ -2,44 +2,44 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Answer } from './answer.ts';
+import type { NormalizedResponse } from './answer.ts';
 import { applyChanges, findChanges } from './changes.ts';
-import { compare } from './compare.ts';
+import { findDifferences } from './compare.ts';
 import { openKubeconfig } from './real-server.ts';
 import { readRecording } from './recording.ts';
 import { readSubject } from './subject.ts';
 
-const taken = { code: 201, object: { spec: { replicas: 1 } } };
-const refused = { code: 422, reason: 'Invalid', fields: ['a', 'b'], message: '[a: no, b: no]' };
+const accepted = { code: 201, object: { spec: { replicas: 1 } } };
+const rejected = { code: 422, reason: 'Invalid', fields: ['a', 'b'], message: '[a: no, b: no]' };
 
-it.each<[string, Answer, Answer]>([
-  ['taken', refused, taken],
-  ['refused', taken, refused],
-  ['object', taken, { ...taken, object: { spec: {} } }],
-  ['code', refused, { ...refused, reason: 'BadRequest' }],
-  ['fields', refused, { ...refused, fields: ['a'] }],
-  ['message', refused, { ...refused, message: '[a: no, b: never]' }],
-  ['order', refused, { ...refused, message: '[b: no, a: no]' }],
-  ['help', refused, { ...refused, message: '[a: no, b: no]. Try c.' }],
-  ['warnings', { ...taken, warnings: ['old'] }, taken],
-])('notices a difference of the kind %s', (kind, real, ours) => {
-  expect(compare('pod', new Map([['one', real]]), new Map([['one', ours]]))).toMatchObject([
+it.each<[string, NormalizedResponse, NormalizedResponse]>([
+  ['taken', rejected, accepted],
+  ['refused', accepted, rejected],
+  ['object', accepted, { ...accepted, object: { spec: {} } }],
+  ['code', rejected, { ...rejected, reason: 'BadRequest' }],
+  ['fields', rejected, { ...rejected, fields: ['a'] }],
+  ['message', rejected, { ...rejected, message: '[a: no, b: never]' }],
+  ['order', rejected, { ...rejected, message: '[b: no, a: no]' }],
+  ['help', rejected, { ...rejected, message: '[a: no, b: no]. Try c.' }],
+  ['warnings', { ...accepted, warnings: ['old'] }, accepted],
+])('detects a difference of kind %s', (kind, real, ours) => {
+  expect(findDifferences('pod', new Map([['one', real]]), new Map([['one', ours]]))).toMatchObject([
     { kind },
   ]);
 });
 
-it('writes an object as changes of another one, and loses nothing', () => {
+it('applyChanges reproduces an object from the output of findChanges', () => {
   const before = { labels: { 'a.b/c': 'x', d: 'y' }, ports: [{ port: 1 }, { port: 2 }], list: [1] };
   const after = { labels: { 'a.b/c': 'z' }, ports: [{ port: 1 }, { name: null }], list: [] };
   expect(applyChanges<unknown>(before, findChanges(before, after))).toEqual(after);
 });
 
-it('refuses a recording that is older than its subject', () => {
+it('rejects a recording that is older than its subject', () => {
   const subject = { ...readSubject('metadata'), skip: ['metadata.labels'] };
   expect(() => readRecording(subject)).toThrow('npm run oracle -- --record metadata');
 });
 
-it('records from no apiserver but one on 127.0.0.1', () => {
+it('only records from an apiserver on 127.0.0.1', () => {
   const folder = mkdtempSync(join(tmpdir(), 'oracle-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const cluster = { server: 'https://cluster.invalid:6443', 'certificate-authority': 'none' };

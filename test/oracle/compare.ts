@@ -1,9 +1,12 @@
-import type { Answer } from './answer.ts';
+import type { NormalizedResponse } from './answer.ts';
 import { findChanges, readPath } from './changes.ts';
-import { type Answers, baseCases } from './recording.ts';
+import { baseCases, type ResponsesByCase } from './recording.ts';
 
-/** How two answers can differ, the worst first. */
-export const kinds = {
+/**
+ * The ways in which two responses can differ, most severe first. The keys are matched by meant.yaml
+ * and `--kind`. `taken` means accepted.
+ */
+export const differenceKinds = {
   taken: 'invalid, but taken',
   refused: 'valid, but refused',
   object: 'another object',
@@ -15,57 +18,67 @@ export const kinds = {
   warnings: 'other warnings',
 } as const;
 
-export type Kind = keyof typeof kinds;
+export type DifferenceKind = keyof typeof differenceKinds;
 
 export interface Difference {
   readonly subject: string;
   readonly request: string;
-  readonly kind: Kind;
+  readonly kind: DifferenceKind;
   readonly real: string;
   readonly ours: string;
 }
 
-type Found = Pick<Difference, 'kind' | 'real' | 'ours'>;
+type Mismatch = Pick<Difference, 'kind' | 'real' | 'ours'>;
 
-/** A difference of the objects of a case that changes nothing is told once, and not for each case. */
-export function compare(subject: string, real: Answers, ours: Answers): Difference[] {
-  const told = new Set<string>();
-  return [...ours].flatMap(([request, answer]) => {
-    const found = compareAnswers(real.get(request)!, answer).filter(
-      (each) => !told.has(JSON.stringify(each)),
+/**
+ * Lists the differences between two sets of responses. Object and warning differences in a base
+ * case are reported once, not repeated for every other case.
+ */
+export function findDifferences(
+  subject: string,
+  real: ResponsesByCase,
+  ours: ResponsesByCase,
+): Difference[] {
+  const reported = new Set<string>();
+  return [...ours].flatMap(([request, response]) => {
+    const mismatches = compareResponses(real.get(request)!, response).filter(
+      (each) => !reported.has(JSON.stringify(each)),
     );
-    for (const each of baseCases.includes(request) ? found : [])
-      if (each.kind === 'object' || each.kind === 'warnings') told.add(JSON.stringify(each));
-    return found.map((each) => ({ subject, request, ...each }));
+    for (const each of baseCases.includes(request) ? mismatches : [])
+      if (each.kind === 'object' || each.kind === 'warnings') reported.add(JSON.stringify(each));
+    return mismatches.map((each) => ({ subject, request, ...each }));
   });
 }
 
-const isTaken = ({ code }: Answer) => code >= 200 && code < 300;
-const describe = ({ code, reason, message }: Answer) =>
+const isAccepted = ({ code }: NormalizedResponse) => code >= 200 && code < 300;
+const summarize = ({ code, reason, message }: NormalizedResponse) =>
   [code, reason, message].filter((part) => part !== undefined).join(' ');
 
-function compareAnswers(real: Answer, ours: Answer): Found[] {
+function compareResponses(real: NormalizedResponse, ours: NormalizedResponse): Mismatch[] {
   const kind = findKind(real, ours);
-  const whole = kind ? [{ kind, real: describe(real), ours: describe(ours) }] : [];
-  if (isTaken(real) !== isTaken(ours)) return whole;
-  return [...whole, ...compareObjects(real.object, ours.object), ...compareWarnings(real, ours)];
+  const overall = kind ? [{ kind, real: summarize(real), ours: summarize(ours) }] : [];
+  if (isAccepted(real) !== isAccepted(ours)) return overall;
+  return [...overall, ...compareObjects(real.object, ours.object), ...compareWarnings(real, ours)];
 }
 
-/** The real server names a field twice when two of its checks have the same rule. */
-const listFields = ({ fields }: Answer) => [...new Set(fields)].join();
+/**
+ * Deduplicates, because the real server reports a field twice when two of its checks enforce the
+ * same rule.
+ */
+const listFields = ({ fields }: NormalizedResponse) => [...new Set(fields)].join();
 
-function findKind(real: Answer, ours: Answer): Kind | undefined {
-  if (isTaken(real) !== isTaken(ours)) return isTaken(ours) ? 'taken' : 'refused';
+function findKind(real: NormalizedResponse, ours: NormalizedResponse): DifferenceKind | undefined {
+  if (isAccepted(real) !== isAccepted(ours)) return isAccepted(ours) ? 'taken' : 'refused';
   if (real.code !== ours.code || real.reason !== ours.reason) return 'code';
   if (listFields(real) !== listFields(ours)) return 'fields';
-  const [wanted = '', given = ''] = [real.message, ours.message];
-  if (wanted === given) return undefined;
-  if (given.startsWith(wanted)) return 'help';
+  const [expected = '', actual = ''] = [real.message, ours.message];
+  if (expected === actual) return undefined;
+  if (actual.startsWith(expected)) return 'help';
   const sortWords = (text: string) => `${text.split(/[\s,[\]]+/).sort()}`;
-  return sortWords(wanted) === sortWords(given) ? 'order' : 'message';
+  return sortWords(expected) === sortWords(actual) ? 'order' : 'message';
 }
 
-function compareObjects(real: unknown, ours: unknown): Found[] {
+function compareObjects(real: unknown, ours: unknown): Mismatch[] {
   const [realKind, ourKind] = [readPath(real, 'kind'), readPath(ours, 'kind')];
   const paths = realKind === ourKind ? Object.keys(findChanges(real, ours)) : ['kind'];
   const show = (object: unknown, path: string) =>
@@ -74,9 +87,9 @@ function compareObjects(real: unknown, ours: unknown): Found[] {
 }
 
 function compareWarnings(
-  { warnings: real = [] }: Answer,
-  { warnings: ours = [] }: Answer,
-): Found[] {
+  { warnings: real = [] }: NormalizedResponse,
+  { warnings: ours = [] }: NormalizedResponse,
+): Mismatch[] {
   const kind = 'warnings';
   return [
     ...real.filter((text) => !ours.includes(text)).map((text) => ({ real: text, ours: 'none' })),

@@ -7,10 +7,13 @@ import type { ClusterParts } from '../../cluster/kubernetes/parts.ts';
 import { yaml } from '../../cluster/kubernetes/yaml/read-yaml.ts';
 import type { Server } from './server.ts';
 
-/** The apiserver of a new cluster without nodes. Its controllers have turns only while it settles. */
+/**
+ * Returns the course's apiserver in a new cluster without nodes. Controllers only run during
+ * `settle`.
+ */
 export function openCourseServer(parts: ClusterParts): Server {
   const clock = manualClock();
-  let uids = 0;
+  let uidCount = 0;
   const cluster = new Cluster({
     parts,
     clock,
@@ -18,24 +21,24 @@ export function openCourseServer(parts: ClusterParts): Server {
     users: testAccess.tokens,
     bindings: [],
     access: testAccess,
-    newUid: () => `00000000-0000-4000-8000-${String(++uids).padStart(12, '0')}`,
+    newUid: () => `00000000-0000-4000-8000-${String(++uidCount).padStart(12, '0')}`,
     loadExpressions: () => expressions,
     loadYaml: () => yaml,
   });
-  const front = new ApiFrontend(cluster.apiserver);
+  const frontend = new ApiFrontend(cluster.apiserver);
   return {
     async send({ method, url, headers, body }) {
-      const all = Object.entries({ authorization: 'Bearer you', ...headers });
-      const answer = front.handle({
+      const allHeaders = Object.entries({ authorization: 'Bearer you', ...headers });
+      const response = frontend.handle({
         method,
         url,
-        headers: Object.fromEntries(all.map(([name, value]) => [name, [value]])),
+        headers: Object.fromEntries(allHeaders.map(([name, value]) => [name, [value]])),
         body: Buffer.from(body).toString('latin1'),
       });
-      const streamed = answer.stream?.read() ?? '';
-      answer.stream?.stop();
-      const { warning = '' } = answer.headers;
-      return { code: answer.status, body: answer.body + streamed, warning };
+      const streamed = response.stream?.read() ?? '';
+      response.stream?.stop();
+      const { warning = '' } = response.headers;
+      return { code: response.status, body: response.body + streamed, warning };
     },
     async settle(seconds) {
       for (let second = 0; second < seconds; second++) {

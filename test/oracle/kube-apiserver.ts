@@ -9,51 +9,54 @@ import { findFreePorts } from '../../cluster/servers/etcd/testing/real-etcd.ts';
 import { openRealServer } from './real-server.ts';
 import type { Server } from './server.ts';
 
-const program = process.env.KUBE_APISERVER || 'kube-apiserver';
+const binary = process.env.KUBE_APISERVER || 'kube-apiserver';
 
-/** Another version has other messages, even when it emulates the course's. scripts/install-programs.sh names it, too. */
+/**
+ * Other versions have different messages, even when emulating the course's version. Keep in sync
+ * with scripts/install-programs.sh.
+ */
 const recordedVersion = 'v1.34.3';
 
-const patienceMs = 240_000;
+const startupTimeoutMs = 240_000;
 
-/** Why the real apiserver cannot be started here; undefined if it can. */
+/** Returns the reason why the real apiserver can't be started here, or undefined if it can. */
 export function findMissingProgram(): string | undefined {
-  const how = 'Run scripts/install-programs.sh on a computer with micromamba';
-  if (spawnSync('etcd', ['--version']).status !== 0) return `etcd is missing. ${how}.`;
-  const { stdout } = spawnSync(program, ['--version'], { encoding: 'utf8' });
+  const advice = 'Run scripts/install-programs.sh on a machine with micromamba';
+  if (spawnSync('etcd', ['--version']).status !== 0) return `etcd is missing. ${advice}.`;
+  const { stdout } = spawnSync(binary, ['--version'], { encoding: 'utf8' });
   if (stdout?.includes(recordedVersion)) return undefined;
-  const found = stdout ? `is ${stdout.trim()}, and not ${recordedVersion}` : 'is missing';
-  return `${program} ${found}. ${how}, or set KUBE_APISERVER to the program.`;
+  const problem = stdout ? `is ${stdout.trim()}, and not ${recordedVersion}` : 'is missing';
+  return `${binary} ${problem}. ${advice}, or set KUBE_APISERVER to the program.`;
 }
 
-/** A real kube-apiserver with its etcd on free ports of 127.0.0.1. It has no controllers and no nodes. */
+/** Runs a real kube-apiserver and etcd on free ports of 127.0.0.1, without controllers or nodes. */
 export class KubeApiserver {
   readonly #folder = mkdtempSync(join(tmpdir(), 'kube-apiserver-'));
   readonly #token = randomUUID();
-  readonly #programs: ChildProcess[] = [];
+  readonly #processes: ChildProcess[] = [];
   #port = 0;
   #flags: Flags = {};
 
-  /** Gives the server when it is ready. Call `close` even if this throws. */
+  /** Starts both and resolves once the apiserver is ready. Call `close` even if this throws. */
   async start(): Promise<Server> {
     const missing = findMissingProgram();
     if (missing) throw new Error(missing);
     const [port = 0, ...others] = await findFreePorts(3);
     const [client = '', peer = ''] = others.map((each) => `http://127.0.0.1:${each}`);
-    this.#run('etcd', this.#describeEtcd(client, peer));
+    this.#spawn('etcd', this.#etcdFlags(client, peer));
     this.#port = port;
-    this.#flags = this.#describeApiserver(port, client);
+    this.#flags = this.#apiserverFlags(port, client);
     return this.resume();
   }
 
-  /** Kills the apiserver. Its etcd goes on. */
+  /** Kills the apiserver and leaves etcd running. */
   async pause(): Promise<void> {
-    const apiserver = this.#programs.pop()!;
+    const apiserver = this.#processes.pop()!;
     apiserver.kill('SIGKILL');
     await once(apiserver, 'exit');
   }
 
-  /** Writes a kubeconfig of the administrator, and gives its path. */
+  /** Writes an admin kubeconfig and returns its path. */
   writeKubeconfig(): string {
     const server = `https://127.0.0.1:${this.#port}`;
     const authority = join(this.#folder, 'apiserver.crt');
@@ -68,23 +71,27 @@ export class KubeApiserver {
     return this.#write('kubeconfig', JSON.stringify(config));
   }
 
-  /** Starts the apiserver after `pause`, and gives it when it is ready. */
+  /** Starts the apiserver again after `pause`, and resolves once it's ready. */
   async resume(): Promise<Server> {
-    this.#run(program, this.#flags);
-    for (const end = Date.now() + patienceMs; Date.now() < end; await setTimeout(250)) {
-      if (this.#programs.some(hasEnded)) break;
+    this.#spawn(binary, this.#flags);
+    for (
+      const deadline = Date.now() + startupTimeoutMs;
+      Date.now() < deadline;
+      await setTimeout(250)
+    ) {
+      if (this.#processes.some(hasExited)) break;
       const server = await this.#openIfReady(this.#port).catch(() => undefined);
       if (server) return server;
     }
     const log = readFileSync(join(this.#folder, 'log'), 'utf8').slice(-2000);
-    throw new Error(`${program} did not become ready. Its log ends with:\n${log}`);
+    throw new Error(`${binary} did not become ready. Its log ends with:\n${log}`);
   }
 
   async close(): Promise<void> {
-    const running = this.#programs.filter((each) => !hasEnded(each));
-    const ends = running.map((each) => once(each, 'exit'));
+    const running = this.#processes.filter((each) => !hasExited(each));
+    const exits = running.map((each) => once(each, 'exit'));
     for (const each of running) each.kill('SIGKILL');
-    await Promise.all(ends);
+    await Promise.all(exits);
     rmSync(this.#folder, { recursive: true });
   }
 
@@ -95,12 +102,12 @@ export class KubeApiserver {
     return code === 200 ? server : undefined;
   }
 
-  #run(command: string, flags: Flags): void {
+  #spawn(command: string, flags: Flags): void {
     const log = openSync(join(this.#folder, 'log'), 'a');
     const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
-    // Without the user's variables, so that neither a proxy nor another etcd is asked.
+    // Drop the user's environment, which could point to a proxy or another etcd.
     const env = { PATH: process.env.PATH };
-    this.#programs.push(spawn(command, args, { env, stdio: ['ignore', log, log] }));
+    this.#processes.push(spawn(command, args, { env, stdio: ['ignore', log, log] }));
     closeSync(log);
   }
 
@@ -109,7 +116,7 @@ export class KubeApiserver {
     return join(this.#folder, name);
   }
 
-  #describeEtcd(client: string, peer: string): Flags {
+  #etcdFlags(client: string, peer: string): Flags {
     return {
       'data-dir': join(this.#folder, 'etcd'),
       'listen-client-urls': client,
@@ -120,7 +127,7 @@ export class KubeApiserver {
     };
   }
 
-  #describeApiserver(port: number, etcd: string): Flags {
+  #apiserverFlags(port: number, etcd: string): Flags {
     const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
     const key = this.#write(
       'accounts.key',
@@ -147,6 +154,6 @@ export class KubeApiserver {
 
 type Flags = Readonly<Record<string, string | number | boolean>>;
 
-function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
+function hasExited({ exitCode, signalCode }: ChildProcess): boolean {
   return exitCode !== null || signalCode !== null;
 }

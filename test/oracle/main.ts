@@ -1,12 +1,12 @@
 import { parseArgs } from 'node:util';
 import { loadReferences } from '../../cluster/client/load-references.ts';
-import { ask } from './ask.ts';
+import { runCases } from './ask.ts';
 import type { Difference } from './compare.ts';
 import { compareSubject } from './compare-subject.ts';
 import { openCourseServer } from './course-server.ts';
 import { KubeApiserver } from './kube-apiserver.ts';
-import { makeCases } from './make-cases.ts';
-import { explains, readMeant } from './meant.ts';
+import { generateCases } from './make-cases.ts';
+import { matchesKnownDifference, readKnownDifferences } from './meant.ts';
 import { openKubeconfig } from './real-server.ts';
 import { writeRecording } from './recording.ts';
 import { countRequests, formatDifferences } from './report.ts';
@@ -22,34 +22,39 @@ const options = {
   meant: { type: 'boolean' },
 } as const;
 
-/** `npm run oracle`: test/README.md has its options. */
+/**
+ * The entry point of `npm run oracle`, which compares the course's apiserver with recordings of the
+ * real one. See test/README.md for the options.
+ */
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
   const subjects = chooseSubjects(positionals);
   if (values.record && values.kubeconfig) await record(openKubeconfig(values.kubeconfig), subjects);
-  else if (values.record) await recordFromOwn(subjects);
+  else if (values.record) await recordFromNewApiserver(subjects);
   const differences = await compareAll(subjects);
-  const requests = subjects.reduce((sum, subject) => sum + makeCases(subject).size, 0);
-  const taken = differences.filter(({ kind }) => kind === 'taken').length;
-  const meant = readMeant();
-  const open = differences.filter((each) => !meant.some((entry) => explains(entry, each)));
-  const shown = (values.meant ? differences : open).filter(
+  const requests = subjects.reduce((sum, subject) => sum + generateCases(subject).size, 0);
+  const wronglyAccepted = differences.filter(({ kind }) => kind === 'taken').length;
+  const knownDifferences = readKnownDifferences();
+  const unexpected = differences.filter(
+    (each) => !knownDifferences.some((entry) => matchesKnownDifference(entry, each)),
+  );
+  const shown = (values.meant ? differences : unexpected).filter(
     ({ kind, request }) => kind.match(values.kind) && request.match(values.request),
   );
   console.log(formatDifferences(shown, Number(values.most)));
   console.log(
-    `${subjects.length} subjects, ${requests} requests. ${countRequests(differences)} answers differ, ${countRequests(open)} of them in a way that is not meant. ${taken} invalid requests are taken.`,
+    `${subjects.length} subjects, ${requests} requests. ${countRequests(differences)} answers differ, ${countRequests(unexpected)} of them in a way that is not meant. ${wronglyAccepted} invalid requests are taken.`,
   );
-  process.exitCode = open.length > 0 ? 1 : 0;
+  process.exitCode = unexpected.length > 0 ? 1 : 0;
 }
 
-/** A name can end in `*`. */
+/** Selects subjects by name. A trailing `*` matches any suffix. */
 function chooseSubjects(names: readonly string[]): Subject[] {
   const all = listSubjects();
   const chosen = (names.length > 0 ? names : ['*']).flatMap((name) => {
-    const isMeant = (each: string) =>
+    const matches = (each: string) =>
       name.endsWith('*') ? each.startsWith(name.slice(0, -1)) : each === name;
-    if (all.some(isMeant)) return all.filter(isMeant);
+    if (all.some(matches)) return all.filter(matches);
     throw new Error(`There is no subject "${name}". Choose from: ${all.join(', ')}.`);
   });
   return chosen.map(readSubject);
@@ -57,15 +62,15 @@ function chooseSubjects(names: readonly string[]): Subject[] {
 
 async function record(server: Server, subjects: readonly Subject[]): Promise<void> {
   for (const subject of subjects) {
-    const answers = await ask(server, subject, makeCases(subject));
-    for (const [name, { code, message }] of answers)
+    const responses = await runCases(server, subject, generateCases(subject));
+    for (const [name, { code, message }] of responses)
       if (code === 0 || (code >= 300 && ['create', 'status'].includes(name)))
         throw new Error(`${subject.name}, "${name}" must start from a valid object: ${message}`);
-    writeRecording(subject, answers);
+    writeRecording(subject, responses);
   }
 }
 
-async function recordFromOwn(subjects: readonly Subject[]): Promise<void> {
+async function recordFromNewApiserver(subjects: readonly Subject[]): Promise<void> {
   const apiserver = new KubeApiserver();
   try {
     await record(await apiserver.start(), subjects);

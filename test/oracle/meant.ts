@@ -4,26 +4,32 @@ import { parse } from 'yaml';
 import type { Difference } from './compare.ts';
 import { oracleFolder } from './subject.ts';
 
-const parts = ['subject', 'request', 'kind', 'real', 'ours'] as const;
-const pattern = v.optional(
+const matchedFields = ['subject', 'request', 'kind', 'real', 'ours'] as const;
+const patternSchema = v.optional(
   v.pipe(
     v.string(),
     v.transform((text) => new RegExp(text, 's')),
   ),
 );
-const entry = v.strictObject({ why: v.string(), ...v.entriesFromList(parts, pattern) });
+const entrySchema = v.strictObject({
+  why: v.string(),
+  ...v.entriesFromList(matchedFields, patternSchema),
+});
 
-/** A kind of difference that is meant: each of its patterns has to match. */
-export type Meant = v.InferOutput<typeof entry>;
+/**
+ * An intentional difference from the real apiserver, listed in meant.yaml. All of its patterns must
+ * match.
+ */
+export type KnownDifference = v.InferOutput<typeof entrySchema>;
 
-export function readMeant(): Meant[] {
+export function readKnownDifferences(): KnownDifference[] {
   const file = `${oracleFolder}/meant.yaml`;
-  const sections = v.record(v.string(), v.nullable(v.array(entry), []));
-  const read = v.safeParse(sections, parse(readFileSync(file, 'utf8')));
-  if (!read.success) throw new Error(`${file} has a mistake:\n${v.summarize(read.issues)}`);
-  return Object.values(read.output).flat();
+  const sections = v.record(v.string(), v.nullable(v.array(entrySchema), []));
+  const result = v.safeParse(sections, parse(readFileSync(file, 'utf8')));
+  if (!result.success) throw new Error(`${file} is invalid:\n${v.summarize(result.issues)}`);
+  return Object.values(result.output).flat();
 }
 
-export function explains(meant: Meant, difference: Difference): boolean {
-  return parts.every((part) => meant[part]?.test(difference[part]) ?? true);
+export function matchesKnownDifference(known: KnownDifference, difference: Difference): boolean {
+  return matchedFields.every((field) => known[field]?.test(difference[field]) ?? true);
 }

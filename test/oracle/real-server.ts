@@ -6,7 +6,10 @@ import { setTimeout } from 'node:timers/promises';
 import { parse } from 'yaml';
 import type { Server } from './server.ts';
 
-/** The apiserver of a kubeconfig with one cluster, on this computer, and one user with a token. */
+/**
+ * Connects using a kubeconfig, which must have exactly one cluster, on 127.0.0.1, and a user with a
+ * token.
+ */
 export function openKubeconfig(file: string): Server {
   const { clusters, users } = parse(readFileSync(file, 'utf8')) ?? {};
   const { server, 'certificate-authority': authority } = clusters?.[0]?.cluster ?? {};
@@ -21,21 +24,28 @@ export function openKubeconfig(file: string): Server {
   return openRealServer(Number(new URL(server).port), ca, token);
 }
 
-/** The kube-apiserver on a port of 127.0.0.1. */
+/** Connects to a kube-apiserver on a port of 127.0.0.1. */
 export function openRealServer(port: number, ca: string, token: string): Server {
   const agent = new Agent({ keepAlive: true, ca });
   return {
     send: ({ method, url, headers, body }) =>
-      new Promise((answer, fail) => {
+      new Promise((resolveResponse, reject) => {
         const length = Buffer.byteLength(body);
-        const all = { authorization: `Bearer ${token}`, 'content-length': length, ...headers };
-        const options = { agent, host: '127.0.0.1', port, method, path: url, headers: all };
-        const sent = request(options, (incoming) => {
+        const allHeaders = {
+          authorization: `Bearer ${token}`,
+          'content-length': length,
+          ...headers,
+        };
+        const options = { agent, host: '127.0.0.1', port, method, path: url, headers: allHeaders };
+        const outgoing = request(options, (incoming) => {
           const { warning = '' } = incoming.headers;
           const code = incoming.statusCode ?? 0;
-          text(incoming).then((whole) => answer({ code, body: whole, warning }), fail);
+          text(incoming).then(
+            (responseBody) => resolveResponse({ code, body: responseBody, warning }),
+            reject,
+          );
         });
-        sent.on('error', fail).end(body);
+        outgoing.on('error', reject).end(body);
       }),
     settle: (seconds) => setTimeout(seconds * 1000),
   };

@@ -1,58 +1,71 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import type { Answer } from './answer.ts';
+import type { NormalizedResponse } from './answer.ts';
 import { applyChanges, type Changes, findChanges, readPath } from './changes.ts';
-import { makeCases } from './make-cases.ts';
+import { generateCases } from './make-cases.ts';
 import { oracleFolder, type Subject } from './subject.ts';
 
-/** The answers of one server by the names of the cases. */
-export type Answers = ReadonlyMap<string, Answer>;
+/** One server's responses, keyed by case name. */
+export type ResponsesByCase = ReadonlyMap<string, NormalizedResponse>;
 
-/** The cases that change nothing. The objects of other answers are written as changes of theirs. */
+/**
+ * The cases that send the manifest unchanged. Other responses' objects are stored as diffs against
+ * theirs.
+ */
 export const baseCases = ['create', 'update', 'status'];
 
-/** An answer as it is written. */
-type Line = Answer & { readonly like?: string; readonly but?: Changes };
+/**
+ * A response as stored in a recording. `like` names a base case, and `but` holds the changes to its
+ * object.
+ */
+type RecordedResponse = NormalizedResponse & { readonly like?: string; readonly but?: Changes };
 
-const fileOf = ({ name }: Subject) => `${oracleFolder}/recordings/${name}.txt`;
+const getRecordingPath = ({ name }: Subject) => `${oracleFolder}/recordings/${name}.txt`;
 
-function writeHeading(subject: Subject): string {
-  const asked = JSON.stringify([subject, [...makeCases(subject).keys()]]);
-  return `# kube-apiserver's answers to ${createHash('sha256').update(asked).digest('hex').slice(0, 12)}`;
+/**
+ * Returns a recording's first line. It contains a hash of the subject and its case names, to detect
+ * stale recordings.
+ */
+function formatHeading(subject: Subject): string {
+  const fingerprint = JSON.stringify([subject, [...generateCases(subject).keys()]]);
+  return `# kube-apiserver's answers to ${createHash('sha256').update(fingerprint).digest('hex').slice(0, 12)}`;
 }
 
-/** Writes a line for each case: its name, a tab, and the answer. */
-export function writeRecording(subject: Subject, answers: Answers): void {
+/** Writes one line per case: its name, a tab, and the response. */
+export function writeRecording(subject: Subject, responses: ResponsesByCase): void {
   const bases = new Map<string, unknown>();
-  const lines = [...answers].map(([name, answer]) => {
-    const line = `${name}\t${JSON.stringify(shorten(answer, bases))}`;
-    if (baseCases.includes(name)) bases.set(name, answer.object);
+  const lines = [...responses].map(([name, response]) => {
+    const line = `${name}\t${JSON.stringify(toShortestForm(response, bases))}`;
+    if (baseCases.includes(name)) bases.set(name, response.object);
     return line;
   });
-  writeFileSync(fileOf(subject), `${[writeHeading(subject), ...lines].join('\n')}\n`);
+  writeFileSync(getRecordingPath(subject), `${[formatHeading(subject), ...lines].join('\n')}\n`);
 }
 
-function shorten(answer: Answer, bases: ReadonlyMap<string, unknown>): Line {
-  const { object, ...rest } = answer;
+function toShortestForm(
+  response: NormalizedResponse,
+  bases: ReadonlyMap<string, unknown>,
+): RecordedResponse {
+  const { object, ...rest } = response;
   const lines = [...bases]
     .filter(([, base]) => object && readPath(base, 'kind') === readPath(object, 'kind'))
     .map(([like, base]) => ({ ...rest, like, but: findChanges(base, object) }));
-  const sizeOf = (line: Line) => JSON.stringify(line).length;
-  return [answer, ...lines].sort((a, b) => sizeOf(a) - sizeOf(b))[0]!;
+  const sizeOf = (line: RecordedResponse) => JSON.stringify(line).length;
+  return [response, ...lines].sort((a, b) => sizeOf(a) - sizeOf(b))[0]!;
 }
 
-export function readRecording(subject: Subject): Answers {
-  const file = fileOf(subject);
+export function readRecording(subject: Subject): ResponsesByCase {
+  const file = getRecordingPath(subject);
   const [heading, ...lines] = existsSync(file) ? readFileSync(file, 'utf8').trim().split('\n') : [];
-  if (heading !== writeHeading(subject))
+  if (heading !== formatHeading(subject))
     throw new Error(
       `${file} is missing, or older than its subject. Run: npm run oracle -- --record ${subject.name}`,
     );
-  const answers = new Map<string, Answer>();
+  const responses = new Map<string, NormalizedResponse>();
   for (const [name = '', text = ''] of lines.map((line) => line.split('\t'))) {
-    const { like, but, ...answer }: Line = JSON.parse(text);
-    const object = like && { object: applyChanges(answers.get(like)?.object, but) };
-    answers.set(name, { ...answer, ...object });
+    const { like, but, ...response }: RecordedResponse = JSON.parse(text);
+    const object = like && { object: applyChanges(responses.get(like)?.object, but) };
+    responses.set(name, { ...response, ...object });
   }
-  return answers;
+  return responses;
 }

@@ -1,18 +1,26 @@
-import { type Difference, kinds } from './compare.ts';
+import { type Difference, differenceKinds } from './compare.ts';
 
-/** The differences by their kinds, at most `most` of each. Those that read alike are shown once. */
-export function formatDifferences(differences: readonly Difference[], most: number): string {
-  const sections = Object.entries(kinds).flatMap(([kind, title]) => {
-    const own = differences.filter((each) => each.kind === kind);
-    if (own.length === 0) return [];
-    const groups = groupAlike(own);
-    const rest = groups.length > most ? [`  ... and ${groups.length - most} more`] : [];
-    return [`${kind}: ${title} (${own.length})`, ...groups.slice(0, most).map(format), ...rest, ''];
+/**
+ * Formats differences grouped by kind, with at most `limit` per kind. Similar differences are shown
+ * once.
+ */
+export function formatDifferences(differences: readonly Difference[], limit: number): string {
+  const sections = Object.entries(differenceKinds).flatMap(([kind, title]) => {
+    const ofKind = differences.filter((each) => each.kind === kind);
+    if (ofKind.length === 0) return [];
+    const groups = groupSimilar(ofKind);
+    const rest = groups.length > limit ? [`  ... and ${groups.length - limit} more`] : [];
+    return [
+      `${kind}: ${title} (${ofKind.length})`,
+      ...groups.slice(0, limit).map(formatGroup),
+      ...rest,
+      '',
+    ];
   });
   return sections.join('\n');
 }
 
-function groupAlike(differences: readonly Difference[]): Difference[][] {
+function groupSimilar(differences: readonly Difference[]): Difference[][] {
   const groups = new Map<string, Difference[]>();
   for (const each of differences) {
     const key = `${each.real}\n${each.ours}`.replace(/\[\d+\]|value: ("[^"]*"|-?\d+)/g, '');
@@ -21,15 +29,15 @@ function groupAlike(differences: readonly Difference[]): Difference[][] {
   return [...groups.values()];
 }
 
-function format([first, ...alike]: Difference[]): string {
+function formatGroup([first, ...similar]: Difference[]): string {
   const { subject, request, real, ours } = first!;
   const [heading = ''] = real.match(/^422 Invalid \S+ "[^"]*" is invalid: /) ?? [];
-  const same = ours.startsWith(heading) ? heading : '';
-  const more = alike.length > 0 ? ` (and ${alike.length} alike)` : '';
-  return `  ${subject}: ${request}${more}\n    real  ${real.replace(same, '')}\n    ours  ${ours.replace(same, '')}`;
+  const commonPrefix = ours.startsWith(heading) ? heading : '';
+  const more = similar.length > 0 ? ` (and ${similar.length} alike)` : '';
+  return `  ${subject}: ${request}${more}\n    real  ${real.replace(commonPrefix, '')}\n    ours  ${ours.replace(commonPrefix, '')}`;
 }
 
-/** How many requests have at least one of the differences. */
+/** Counts the requests that have at least one difference. */
 export function countRequests(differences: readonly Difference[]): number {
   return new Set(differences.map(({ subject, request }) => `${subject} ${request}`)).size;
 }

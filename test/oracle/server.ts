@@ -1,4 +1,4 @@
-/** An HTTP request to an apiserver, as its administrator. */
+/** An HTTP request to an apiserver, sent as its admin. */
 export interface Request {
   readonly method: string;
   readonly url: string;
@@ -9,13 +9,13 @@ export interface Request {
 export interface Response {
   readonly code: number;
   readonly body: string;
-  /** The header `Warning`. */
+  /** The `Warning` header. */
   readonly warning: string;
 }
 
-/** One of the two apiservers that are compared. */
+/** One of the two apiservers being compared: the course's or the real one. */
 export interface Server {
   send(request: Request): Promise<Response>;
-  /** Gives definitions, policies and webhooks the time to come into force. */
+  /** Waits for CRDs, policies and webhooks to take effect. */
   settle(seconds: number): Promise<void>;
 }

@@ -5,65 +5,92 @@ import { applyChanges, readPath, type Tree } from './changes.ts';
 import type { Request, Response, Server } from './server.ts';
 import type { Manifest } from './subject.ts';
 
-/** What the namespace of each visit is called in the answers. */
-const shownNamespace = 'oracle-000000';
+/** Replaces each session's random namespace in responses. */
+const placeholderNamespace = 'oracle-000000';
 
-/** Requests to a server in a namespace of their own, which leave nothing behind. */
-export class Visit {
+/**
+ * Sends requests to a server in a fresh namespace, and tracks the objects they create so they can
+ * be deleted.
+ */
+export class ApiSession {
   readonly #server: Server;
   readonly #namespace = `oracle-${randomBytes(3).toString('hex')}`;
-  /** The URLs of what was created, oldest first. */
+  /** The URLs of the created objects, oldest first. */
   readonly created: string[] = [];
 
   constructor(server: Server) {
     this.#server = server;
   }
 
-  async send(method: string, url: string, body?: unknown, more = {}): Promise<Response> {
+  async send(method: string, url: string, body?: unknown, extraHeaders = {}): Promise<Response> {
     const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
-    const headers: Request['headers'] = { 'user-agent': 'oracle', 'content-type': type, ...more };
+    const headers: Request['headers'] = {
+      'user-agent': 'oracle',
+      'content-type': type,
+      ...extraHeaders,
+    };
     const text = typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
-    const request = { method, url: this.#fill(url), headers, body: this.#fill(text) };
+    const request = {
+      method,
+      url: this.#expandPlaceholders(url),
+      headers,
+      body: this.#expandPlaceholders(text),
+    };
     const response = await this.#server.send(request);
-    if (response.code === 201 && !url.includes('dryRun=All')) this.#note(request, response);
-    const hide = (shown: string) => shown.replaceAll(this.#namespace, shownNamespace);
-    return { ...response, body: hide(response.body), warning: hide(response.warning) };
+    if (response.code === 201 && !url.includes('dryRun=All')) this.#trackCreated(request, response);
+    const maskNamespace = (value: string) =>
+      value.replaceAll(this.#namespace, placeholderNamespace);
+    return {
+      ...response,
+      body: maskNamespace(response.body),
+      warning: maskNamespace(response.warning),
+    };
   }
 
-  /** Sends what has to succeed, and gives the object of the answer. */
-  async demand(method: string, url: string, body?: unknown): Promise<Tree> {
+  /** Sends a request that must succeed, and returns the parsed body. */
+  async sendOrThrow(method: string, url: string, body?: unknown): Promise<Tree> {
     const response = await this.send(method, url, body);
-    if (response.code >= 300) throw new Error(`${method} ${url} was refused: ${response.body}`);
+    if (response.code >= 300) throw new Error(`${method} ${url} was rejected: ${response.body}`);
     return JSON.parse(response.body);
   }
 
-  /** Removes what was created, but for the oldest. No controller is there to take finalizers away. */
-  async removeAllBut(kept: number): Promise<void> {
-    for (const url of this.created.splice(kept).reverse()) {
+  /**
+   * Deletes all but the oldest `keepCount` objects. Also removes their finalizers, since no
+   * controller is running to do it.
+   */
+  async deleteAllExcept(keepCount: number): Promise<void> {
+    for (const url of this.created.splice(keepCount).reverse()) {
       await this.send('DELETE', `${url}?gracePeriodSeconds=0`);
-      const left = await this.send('PATCH', url, { metadata: { finalizers: null } });
-      if (left.code !== 200 || !/^\/api\/v1\/namespaces\/[^/]+$/.test(url)) continue;
-      await this.send('PUT', `${url}/finalize`, applyChanges(JSON.parse(left.body), { spec: {} }));
+      const remaining = await this.send('PATCH', url, { metadata: { finalizers: null } });
+      if (remaining.code !== 200 || !/^\/api\/v1\/namespaces\/[^/]+$/.test(url)) continue;
+      await this.send(
+        'PUT',
+        `${url}/finalize`,
+        applyChanges(JSON.parse(remaining.body), { spec: {} }),
+      );
     }
   }
 
-  #fill(text: string): string {
+  #expandPlaceholders(text: string): string {
     return text
       .replace(/\$repeat\(([^,]+),(\d+)\)/g, (_, part, times) => part.repeat(Number(times)))
       .replaceAll('$namespace', this.#namespace)
-      .replaceAll(shownNamespace, this.#namespace);
+      .replaceAll(placeholderNamespace, this.#namespace);
   }
 
-  #note({ url }: Request, { body }: Response): void {
+  #trackCreated({ url }: Request, { body }: Response): void {
     const [path = ''] = url.split('?');
     const { name, uid } = (readPath(parseBody(body), 'metadata') ?? {}) as Tree;
-    const end = `/${encodeURIComponent(`${name}`)}`;
-    if (uid) this.created.push(path.endsWith(end) ? path : path + end);
+    const suffix = `/${encodeURIComponent(`${name}`)}`;
+    if (uid) this.created.push(path.endsWith(suffix) ? path : path + suffix);
   }
 }
 
-/** Where objects of a manifest's kind are created. A kind that is not built in is taken to be in a namespace. */
-export function findCollection({ apiVersion, kind, metadata }: Manifest): string {
+/**
+ * Returns the collection URL for a manifest's kind. Kinds that aren't built in are assumed to be
+ * namespaced.
+ */
+export function getCollectionUrl({ apiVersion, kind, metadata }: Manifest): string {
   const { resource, namespaced } = builtInResources.find(
     (each) => each.apiVersion === apiVersion && each.kind === kind,
   ) ?? { resource: `${kind.toLowerCase()}s`, namespaced: true };

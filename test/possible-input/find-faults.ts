@@ -8,29 +8,37 @@ import {
 import { findErrors } from '../../cluster/kubernetes/testing/simulate-write.ts';
 import { inferKind, isPlainObject } from '../../grader/verdict/short-form/api-object.ts';
 
-/** Something in an input that no cluster can have. */
-export interface Fault {
-  /** The same for all faults of one sort: `Pod spec.containers[].name: Duplicate`. */
+/** Something in a test input that can't occur in a real cluster. */
+export interface Violation {
+  /** Identifies the type of violation, such as `Pod spec.containers[].name: Duplicate`. */
   readonly rule: string;
   readonly example: string;
 }
 
-interface Found {
+interface FoundObject {
   readonly object: Unstructured;
   readonly kind: string;
-  /** Where it is in the value, without the places in lists. */
+  /** The object's path within the value, without array indexes. */
   readonly path: string;
 }
 
-/** What the apiserver would refuse of the API objects in a value, as far as their fields are there. */
-export function findFaults(value: unknown): Fault[] {
-  const found = findObjects(value, '', new Set());
-  return [...findTwins(found), ...found.flatMap(findInvalid), ...found.flatMap(findStatusTwins)];
+/**
+ * Finds the API objects in a value and reports what the apiserver would reject about them. Missing
+ * fields are ignored.
+ */
+export function findViolations(value: unknown): Violation[] {
+  const objects = findObjects(value, '', new Set());
+  return [
+    ...findDuplicates(objects),
+    ...objects.flatMap(findInvalid),
+    ...objects.flatMap(findDuplicateStatuses),
+  ];
 }
 
-function findObjects(value: unknown, path: string, above: ReadonlySet<unknown>): Found[] {
-  if (typeof value !== 'object' || value === null || above.has(value)) return [];
-  const inner = (item: unknown, at: string) => findObjects(item, at, new Set([...above, value]));
+function findObjects(value: unknown, path: string, ancestors: ReadonlySet<unknown>): FoundObject[] {
+  if (typeof value !== 'object' || value === null || ancestors.has(value)) return [];
+  const inner = (item: unknown, at: string) =>
+    findObjects(item, at, new Set([...ancestors, value]));
   if (Array.isArray(value) || value instanceof Map || value instanceof Set)
     return [...value.values()].flatMap((item) => inner(item, `${path}[]`));
   if (!isPlainObject(value)) return [];
@@ -38,30 +46,38 @@ function findObjects(value: unknown, path: string, above: ReadonlySet<unknown>):
   if (parts.length === 0)
     return Object.entries(value).flatMap(([key, item]) => inner(item, `${path}.${key}`));
   const keys = [value, ...parts].flatMap(Object.keys);
-  const holder = /(\w*)(\[\])*$/.exec(path)![1]!;
-  const kind = String(value.kind ?? inferKind(keys, holder) ?? 'object');
+  const parentKey = /(\w*)(\[\])*$/.exec(path)![1]!;
+  const kind = String(value.kind ?? inferKind(keys, parentKey) ?? 'object');
   return [{ object: value as Unstructured, kind, path }];
 }
 
-/** Only objects in the same role are compared: the Pod that is placed can be an argument, and on a node as well. */
-function findTwins(found: readonly Found[]): Fault[] {
+/**
+ * Only compares objects at the same path, because the Pod being scheduled may be both an argument
+ * and listed on a node.
+ */
+function findDuplicates(objects: readonly FoundObject[]): Violation[] {
   const seen = new Set<string>();
-  return found.flatMap(
-    ({ object: { apiVersion = '', kind: said = '', metadata = {} }, kind, path }) => {
+  return objects.flatMap(
+    ({ object: { apiVersion = '', kind: declaredKind = '', metadata = {} }, kind, path }) => {
       const { namespace, name, uid } = metadata;
-      const marks = { name: name && `${namespace || 'default'}/${name}`, uid };
+      const identifiers = { name: name && `${namespace || 'default'}/${name}`, uid };
       const group = apiVersion.replace(/\/?v\d\w*$/, '');
-      return Object.entries(marks).flatMap(([what, mark]) => {
-        const key = [path, what, mark, ...(what === 'name' ? [group, said] : [])].join(' ');
-        if (!mark || seen.size < seen.add(key).size) return [];
-        return { rule: `${kind} metadata.${what}: Duplicate`, example: mark };
+      return Object.entries(identifiers).flatMap(([field, identifier]) => {
+        const key = [
+          path,
+          field,
+          identifier,
+          ...(field === 'name' ? [group, declaredKind] : []),
+        ].join(' ');
+        if (!identifier || seen.size < seen.add(key).size) return [];
+        return { rule: `${kind} metadata.${field}: Duplicate`, example: identifier };
       });
     },
   );
 }
 
-/** The validation of a new Pod does not look at its status. */
-function findStatusTwins({ object }: Found): Fault[] {
+/** Checked separately, because validation of a new Pod ignores its status. */
+function findDuplicateStatuses({ object }: FoundObject): Violation[] {
   const names = (object as Pod).status?.containerStatuses?.map(({ name }) => name) ?? [];
   return names
     .filter((name, i) => names.indexOf(name) < i)
@@ -71,26 +87,27 @@ function findStatusTwins({ object }: Found): Fault[] {
 const resources = new Map(
   Object.entries(apiResources).map(([resource, { kind }]) => [kind, resource as ResourceName]),
 );
-/** No Map, because `countLeft` would take its entries for those of the reference. */
-const judged: Record<string, Fault[]> = {};
+/** Not a Map, because `countLeft` would count its entries as the reference solution's. */
+const validationCache: Record<string, Violation[]> = {};
 
-function findInvalid({ object, kind }: Found): Fault[] {
+function findInvalid({ object, kind }: FoundObject): Violation[] {
   const key = kind + JSON.stringify(object);
-  judged[key] ??= validate(object, kind);
-  return judged[key];
+  validationCache[key] ??= validate(object, kind);
+  return validationCache[key];
 }
 
-function validate(object: Unstructured, kind: string): Fault[] {
+function validate(object: Unstructured, kind: string): Violation[] {
   const resource = resources.get(kind);
-  const { namespace, ...about } = object.metadata ?? {};
+  const { namespace, ...otherMetadata } = object.metadata ?? {};
   const metadata =
     resource && !apiResources[resource].namespaced
-      ? about
-      : { ...about, namespace: namespace || 'default' };
+      ? otherMetadata
+      : { ...otherMetadata, namespace: namespace || 'default' };
   try {
-    // Of an unknown kind only the metadata can be judged. No kind takes more names than a role does.
+    // For an unknown kind, only validate the metadata. Treat it as a Role, which has the most
+    // permissive name rules.
     return findErrors(resource ?? 'roles', { ...(resource && object), metadata })
-      .filter((error) => !isMissing(error) && !isOfThisCluster(error))
+      .filter((error) => !isMissing(error) && !isClusterSpecific(error))
       .map(({ type, field, badValue, detail }) => ({
         rule: `${kind} ${field.replace(/\[.*?\]/g, '[]')}: ${type.replace('FieldValue', '')}`,
         example: `${JSON.stringify(badValue) ?? ''} ${detail}`.trim(),
@@ -100,12 +117,12 @@ function validate(object: Unstructured, kind: string): Fault[] {
   }
 }
 
-/** A suite leaves out, or leaves empty, the fields that its exercise does not read. */
+/** Suites omit fields that their exercise doesn't read, or leave them empty. */
 function isMissing({ type, badValue }: FieldError): boolean {
   return type === 'FieldValueRequired' || /^(""|null|\[\]|\{\})$/.test(JSON.stringify(badValue));
 }
 
-/** Another cluster has other ranges of addresses. */
-function isOfThisCluster({ detail }: FieldError): boolean {
+/** Ignores errors that depend on this cluster's IP ranges. */
+function isClusterSpecific({ detail }: FieldError): boolean {
   return /^failed to allocate IP|is not configured on this cluster/.test(detail);
 }

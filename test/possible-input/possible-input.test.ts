@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { findFaults } from './find-faults.ts';
-import { takeFaults, watchInput } from './watch-input.ts';
+import { findViolations } from './find-faults.ts';
+import { takeViolations, watchInput } from './watch-input.ts';
 
 const pod = (metadata: object, ...containers: object[]) => ({ metadata, spec: { containers } });
 const web = pod({ name: 'web' });
@@ -15,20 +15,20 @@ it.each<[string, unknown]>([
   ['Node metadata.taints[]: Duplicate', { spec: { taints: [taint, taint] } }],
   ['object metadata.labels: Invalid', { metadata: { labels: { 'no key': '' } } }],
 ])('finds %s', (rule, input) => {
-  expect(findFaults(input).map((fault) => fault.rule)).toEqual([rule]);
+  expect(findViolations(input).map((violation) => violation.rule)).toEqual([rule]);
 });
 
-it('takes partial objects, and one name in two namespaces or roles', () => {
+it('accepts partial objects, and the same name in two namespaces or at two paths', () => {
   const pods = [web, pod({ name: 'web', namespace: 'dev' }, {})];
-  expect(findFaults({ pod: web, pods })).toEqual([]);
+  expect(findViolations({ pod: web, pods })).toEqual([]);
 });
 
-it('sees the arguments of a reference, and what its listers answer', () => {
+it("checks a reference solution's arguments and its listers' results", () => {
   const count = (lister: { list(): unknown[] }, _: unknown) => lister.list().length;
   const watched = watchInput({ count }).count as typeof count;
   expect(watched({ list: () => [web, web] }, pod({ name: 'Web' }))).toBe(2);
-  expect(takeFaults().map(({ example }) => example.replace(/.*, in /, ''))).toEqual([
+  expect(takeViolations().map(({ example }) => example.replace(/.*, in /, ''))).toEqual([
     'argument 2 of count',
-    'the answer of list',
+    'the result of list',
   ]);
 });

@@ -1,34 +1,38 @@
-// Fails each test of a suite that gives the reference impossible input. vitest.suites.config.ts loads it, so no learner waits for it.
+// Fails any suite test that passes the reference solution input that can't occur in a real cluster.
+// Only vitest.suites.config.ts loads this, so it doesn't slow down learners.
 import type fastCheck from 'fast-check';
 import { afterEach, vi } from 'vitest';
 import { takeSeedAsked } from '../../grader/engine/tools/suite-tools.ts';
 import { exemptions } from './exemptions.ts';
-import { setDrawing, takeFaults } from './watch-input.ts';
+import { setGenerating, takeViolations } from './watch-input.ts';
 
 type Property = fastCheck.IProperty<unknown>;
 
 vi.mock('fast-check', async (importOriginal) => {
   const { default: fc } = await importOriginal<{ default: typeof fastCheck }>();
   const assert = (property: Property, parameters?: fastCheck.Parameters<unknown>) => {
-    setDrawing(true);
+    setGenerating(true);
     try {
       fc.assert(property, parameters);
-      fc.check(failNowAndThen(property), { numRuns: 1 });
+      fc.check(forceShrinking(property), { numRuns: 1 });
     } finally {
-      setDrawing(false);
+      setGenerating(false);
     }
   };
   return { default: { ...fc, assert } };
 });
 
-/** A learner's mistake is shown with shrunk input, which the reference would never get. */
-function failNowAndThen(property: Property): Property {
-  const mostShrunk = 60;
-  let tried = 0;
+/**
+ * Forces fast-check to shrink. Learners see failures with shrunk input, which the reference
+ * solution would otherwise never receive.
+ */
+function forceShrinking(property: Property): Property {
+  const maxShrinkRuns = 60;
+  let runs = 0;
   const run = (input: unknown) => {
-    if (tried > mostShrunk) return null;
+    if (runs > maxShrinkRuns) return null;
     property.run(input);
-    return tried++ % 3 === 0 ? { error: 'to be shrunk' } : null;
+    return runs++ % 3 === 0 ? { error: 'to be shrunk' } : null;
   };
   return Object.create(property, { run: { value: run } });
 }
@@ -36,14 +40,14 @@ function failNowAndThen(property: Property): Property {
 afterEach(({ task }) => {
   const isSeeded = takeSeedAsked();
   const id = task.file.filepath.split('/').slice(-3, -1).join('/');
-  // A fixed test can ask about an odd value on purpose, but never needs one name twice.
-  const faults = takeFaults()
-    .filter(({ rule, isDrawn }) => isDrawn || isSeeded || rule.endsWith('Duplicate'))
-    .filter(({ rule }) => !exemptions[id]?.rules.some((start) => rule.startsWith(start)));
-  if (faults.length === 0) return;
+  // A handwritten test may use an odd value on purpose, but it never needs a duplicate name.
+  const violations = takeViolations()
+    .filter(({ rule, isGenerated }) => isGenerated || isSeeded || rule.endsWith('Duplicate'))
+    .filter(({ rule }) => !exemptions[id]?.rules.some((prefix) => rule.startsWith(prefix)));
+  if (violations.length === 0) return;
   const lines = [
-    `The test "${task.name}" of ${id} gives input that no cluster can have:`,
-    ...faults.map(({ rule, example }) => `  ${rule}: ${example}`),
+    `The test "${task.name}" of ${id} uses input that can't occur in a real cluster:`,
+    ...violations.map(({ rule, example }) => `  ${rule}: ${example}`),
     'Change its generator. If the brief has a rule for such input, add a record to test/possible-input/exemptions.ts.',
   ];
   throw new Error(lines.join('\n'));

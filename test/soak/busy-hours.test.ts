@@ -4,21 +4,21 @@ import { expect, it } from 'vitest';
 import { loadReferences } from '../../cluster/client/load-references.ts';
 import { simulateCluster } from '../../cluster/client/simulate-cluster.ts';
 import { FakeMachine } from '../../cluster/kubernetes/node/runtime/fake-machine.ts';
-import { type Workplace, WorkScript } from './work-script.ts';
+import { RandomWorkload, type WorkloadTarget } from './work-script.ts';
 
-/** `SOAK_HOURS=48` takes some minutes. */
+/** Simulated hours. `SOAK_HOURS=48` takes a few minutes. */
 const hours = Number(process.env.SOAK_HOURS ?? 1);
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-function measureHeap(): number {
+function measureHeapMb(): number {
   collectGarbage();
   return process.memoryUsage().heapUsed / 2 ** 20;
 }
 
-/** A container is known by its node and its id. */
-function workOn(api: ReturnType<typeof simulateCluster<FakeMachine>>): Workplace {
+/** Adapts a simulated cluster. Containers are identified by node and id. */
+function createTarget(api: ReturnType<typeof simulateCluster<FakeMachine>>): WorkloadTarget {
   const { machines } = api.backend;
   const nodes = Object.keys(machines);
   return {
@@ -35,26 +35,26 @@ function workOn(api: ReturnType<typeof simulateCluster<FakeMachine>>): Workplace
 }
 
 it(
-  'after hours of creating, scaling, rolling out, killing and draining, everything is as it was asked for',
+  'converges to the desired state after hours of creating, scaling, rolling out, killing and draining',
   async () => {
     const cluster = simulateCluster(await loadReferences(), FakeMachine);
-    const script = new WorkScript(workOn(cluster), 1);
+    const workload = new RandomWorkload(createTarget(cluster), 1);
     const heaps: number[] = [];
     for (let hour = 0; hour < hours; hour++) {
       const started = process.cpuUsage();
       for (let minute = 0; minute < 48; minute++) {
-        await script.work();
+        await workload.step();
         await cluster.backend.advance(60);
       }
-      await script.rest();
+      await workload.uncordonAll();
       await cluster.backend.advance(12 * 60);
       expect(cluster.backend.failures).toEqual([]);
-      expect(await script.findDifferences()).toEqual([]);
+      expect(await workload.findDifferences()).toEqual([]);
       for (const machine of Object.values(cluster.backend.machines)) machine.commands.length = 0;
-      heaps.push(Math.round(measureHeap()));
+      heaps.push(Math.round(measureHeapMb()));
       const { user, system } = process.cpuUsage(started);
       console.log(
-        `hour ${hour + 1}: ${heaps.at(-1)} MB, ${((user + system) / 1e6).toFixed(1)} s of CPU, ${script.told}`,
+        `hour ${hour + 1}: ${heaps.at(-1)} MB, ${((user + system) / 1e6).toFixed(1)} s of CPU, ${workload.summary}`,
       );
     }
   },

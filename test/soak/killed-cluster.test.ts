@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { deploy, listPods } from '../support/deployments.ts';
-import { LivingWorkspace } from '../support/living-workspace.ts';
+import { deploy, listPodStates } from '../support/deployments.ts';
+import { LiveWorkspace } from '../support/living-workspace.ts';
 import { Writers } from './writers.ts';
 
-/** `SOAK_KILLS=30` takes some minutes. */
+/** `SOAK_KILLS=30` takes a few minutes. */
 const kills = Number(process.env.SOAK_KILLS ?? 4);
 const victims = ['daemon', 'core', 'pod', 'core'] as const;
 
-let workspace: LivingWorkspace;
+let workspace: LiveWorkspace;
 let writers: Writers;
 beforeAll(async () => {
-  workspace = new LivingWorkspace();
+  workspace = new LiveWorkspace();
   writers = new Writers(workspace);
   await workspace.up();
 });
@@ -19,24 +19,25 @@ afterAll(async () => {
   await workspace.remove();
 });
 
-const isOf = {
+const commandPatterns = {
   daemon: /cluster-program/,
   core: /node.*(box\.cjs|fd\/4)/,
   pod: /^\S*node .* (keep|web) /,
 };
 
-async function kill(victim: keyof typeof isOf): Promise<void> {
-  const find = () => workspace.processes.filter(({ command }) => isOf[victim].test(command));
-  // One that was killed in the last round can still be on its way back.
+async function kill(victim: keyof typeof commandPatterns): Promise<void> {
+  const find = () =>
+    workspace.processes.filter(({ command }) => commandPatterns[victim].test(command));
+  // A process killed in the previous round may still be restarting.
   await expect.poll(find, { timeout: 20_000 }).not.toHaveLength(0);
-  const found = find();
-  const { pid } = found[Math.floor(Math.random() * found.length)]!;
+  const candidates = find();
+  const { pid } = candidates[Math.floor(Math.random() * candidates.length)]!;
   await workspace.kill(pid);
   if (victim === 'daemon') await workspace.up();
 }
 
 it.skipIf(process.platform !== 'linux')(
-  'whatever is killed while clients write, nothing that was acknowledged is lost, and nothing is left over',
+  'loses no acknowledged write and leaks no process, whichever process is killed during writes',
   async () => {
     await deploy(workspace.api, 'web', 3);
     for (let round = 0; round < kills; round++) {
@@ -48,17 +49,18 @@ it.skipIf(process.platform !== 'linux')(
       await kill(victim);
       await writers.stop();
       expect(await writers.findLosses(), `after the ${victim} was killed`).toEqual([]);
-      const took = Math.round(performance.now() - started);
+      const elapsedMs = Math.round(performance.now() - started);
       console.log(
-        `${victim} killed after ${writers.acknowledged - before} writes, back after ${took} ms`,
+        `${victim} killed after ${writers.acknowledged - before} writes, back after ${elapsedMs} ms`,
       );
     }
-    // Of a Pod that was killed just now, the apiserver has not heard yet: its process is what counts.
-    const keepers = () =>
+    // The apiserver doesn't know yet about a Pod that was just killed, so check the processes
+    // first.
+    const listShims = () =>
       workspace.processes.filter(({ command }) => /^\S*node .* keep /.test(command));
-    await expect.poll(keepers, { timeout: 60_000 }).toHaveLength(3);
+    await expect.poll(listShims, { timeout: 60_000 }).toHaveLength(3);
     await expect
-      .poll(() => listPods(workspace.api), { timeout: 60_000 })
+      .poll(() => listPodStates(workspace.api), { timeout: 60_000 })
       .toEqual(['ready', 'ready', 'ready']);
     await expect.poll(() => workspace.survivors, { timeout: 10_000 }).toEqual([]);
     expect(workspace.runFolders).toHaveLength(1);

@@ -4,47 +4,50 @@ import type { ClusterClient, Json } from '../../cluster/client/cluster-client.ts
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 const services = '/api/v1/namespaces/default/services';
 const pods = '/api/v1/namespaces/default/pods';
-const most = 8;
-const strategic = { contentType: 'application/strategic-merge-patch+json' };
+const maxDeployments = 8;
+const strategicMerge = { contentType: 'application/strategic-merge-patch+json' };
 
-/** A cluster on which a script works: on paper, or a real one. */
-export interface Workplace {
+/** The cluster that a workload runs against, either simulated or live. */
+export interface WorkloadTarget {
   readonly nodes: readonly string[];
   readonly api: ClusterClient;
-  /** The containers that run, each by something that `kill` knows. */
+  /** The running containers, as ids that `kill` accepts. */
   readonly containers: readonly string[];
   kill(container: string): unknown;
 }
 
-/** What a Deployment was last asked to be. */
-interface Wish {
+/** A Deployment's most recently requested state. */
+interface DesiredState {
   readonly replicas: number;
   readonly version: string;
 }
 
-/** Somebody who works on a cluster without a break, and knows at each moment what must become of it. */
-export class WorkScript {
-  readonly #cluster: Workplace;
+/**
+ * Performs random operations on a cluster, and tracks the state that the cluster should converge
+ * to.
+ */
+export class RandomWorkload {
+  readonly #cluster: WorkloadTarget;
   readonly #random: Random;
-  readonly #wishes = new Map<string, Wish>();
-  readonly #done: Record<string, number> = {};
-  #made = 0;
+  readonly #desired = new Map<string, DesiredState>();
+  readonly #operationCounts: Record<string, number> = {};
+  #createdCount = 0;
 
-  constructor(cluster: Workplace, seed: number) {
+  constructor(cluster: WorkloadTarget, seed: number) {
     this.#cluster = cluster;
     this.#random = seededRandom(seed);
   }
 
-  /** How often what was done. */
-  get told(): string {
-    return Object.entries(this.#done)
-      .map(([what, times]) => `${times} ${what}`)
+  /** The number of times each operation ran, as text. */
+  get summary(): string {
+    return Object.entries(this.#operationCounts)
+      .map(([label, times]) => `${times} ${label}`)
       .join(', ');
   }
 
-  /** Does one thing. */
-  async work(): Promise<void> {
-    const deeds = {
+  /** Performs one random operation. */
+  async step(): Promise<void> {
+    const operations = {
       create: () => this.#create(),
       scale: () => this.#change({ replicas: this.#random.intn(6) }),
       'roll out': () => this.#change({ version: `v${this.#random.intn(1000)}` }),
@@ -53,84 +56,90 @@ export class WorkScript {
       drain: () => this.#drain(),
       delete: () => this.#delete(),
     };
-    const what = this.#pick(Object.keys(deeds)) as keyof typeof deeds;
-    await deeds[what]();
-    this.#done[what] = (this.#done[what] ?? 0) + 1;
+    const label = this.#pick(Object.keys(operations)) as keyof typeof operations;
+    await operations[label]();
+    this.#operationCounts[label] = (this.#operationCounts[label] ?? 0) + 1;
   }
 
-  /** All nodes take Pods again. */
-  async rest(): Promise<void> {
+  /** Makes all nodes schedulable again. */
+  async uncordonAll(): Promise<void> {
     for (const node of this.#cluster.nodes) await this.#cordon(node, false);
   }
 
-  /** Where the cluster is not as it was asked to be. */
+  /** Describes every difference between the cluster and the desired state. */
   async findDifferences(): Promise<string[]> {
-    const found = await this.#list(pods);
-    const wrong: string[] = [];
-    const compare = (what: string, is: unknown, wanted: unknown) => {
-      if (JSON.stringify(is) !== JSON.stringify(wanted))
-        wrong.push(`${what}: ${JSON.stringify(is)} instead of ${JSON.stringify(wanted)}`);
+    const allPods = await this.#list(pods);
+    const differences: string[] = [];
+    const compare = (label: string, actual: unknown, expected: unknown) => {
+      if (JSON.stringify(actual) !== JSON.stringify(expected))
+        differences.push(
+          `${label}: ${JSON.stringify(actual)} instead of ${JSON.stringify(expected)}`,
+        );
     };
     const slices = await this.#list('/apis/discovery.k8s.io/v1/namespaces/default/endpointslices');
-    for (const [name, { replicas, version }] of this.#wishes) {
-      const own = found.filter(({ metadata }) => metadata.labels?.app === name);
-      const well = own.filter(
+    for (const [name, { replicas, version }] of this.#desired) {
+      const ownedPods = allPods.filter(({ metadata }) => metadata.labels?.app === name);
+      const readyPods = ownedPods.filter(
         ({ spec, status }) =>
           spec.containers[0].env[0].value === version &&
           status.conditions.some(
             (each: Condition) => each.type === 'Ready' && each.status === 'True',
           ),
       );
-      compare(`ready Pods of ${name}`, [own.length, well.length], [replicas, replicas]);
+      compare(`ready Pods of ${name}`, [ownedPods.length, readyPods.length], [replicas, replicas]);
       const ready = slices
         .filter(({ metadata }) => metadata.labels['kubernetes.io/service-name'] === name)
         .flatMap(({ endpoints }) => endpoints ?? [])
         .map(({ addresses }) => addresses[0]);
-      const ips = own.map(({ status }) => status.podIP);
+      const ips = ownedPods.map(({ status }) => status.podIP);
       compare(`endpoints of ${name}`, ready.sort(), ips.sort());
     }
-    const wanted = [...this.#wishes.values()].reduce((sum, { replicas }) => sum + replicas, 0);
-    compare('Pods', found.length, wanted);
-    compare('addresses', new Set(found.map(({ status }) => status.podIP)).size, wanted);
-    compare('containers', this.#cluster.containers.length, wanted);
-    compare('Deployments', names(await this.#list(deployments)), [...this.#wishes.keys()].sort());
+    const expected = [...this.#desired.values()].reduce((sum, { replicas }) => sum + replicas, 0);
+    compare('Pods', allPods.length, expected);
+    compare('addresses', new Set(allPods.map(({ status }) => status.podIP)).size, expected);
+    compare('containers', this.#cluster.containers.length, expected);
+    compare(
+      'Deployments',
+      sortedNames(await this.#list(deployments)),
+      [...this.#desired.keys()].sort(),
+    );
     const sets = await this.#list('/apis/apps/v1/namespaces/default/replicasets');
     compare(
       'ReplicaSets without an owner',
-      names(sets.filter((set) => !this.#wishes.has(set.metadata.ownerReferences[0].name))),
+      sortedNames(sets.filter((set) => !this.#desired.has(set.metadata.ownerReferences[0].name))),
       [],
     );
-    return wrong;
+    return differences;
   }
 
   async #create(): Promise<void> {
-    if (this.#wishes.size === most) return;
-    const name = `d${++this.#made}`;
-    const wish = { replicas: 1 + this.#random.intn(4), version: 'v1' };
+    if (this.#desired.size === maxDeployments) return;
+    const name = `d${++this.#createdCount}`;
+    const desired = { replicas: 1 + this.#random.intn(4), version: 'v1' };
     const labels = { app: name };
     const containers = [
-      { name: 'web', image: 'web', env: [{ name: 'VERSION', value: wish.version }] },
+      { name: 'web', image: 'web', env: [{ name: 'VERSION', value: desired.version }] },
     ];
     const template = { metadata: { labels }, spec: { containers } };
-    const spec = { replicas: wish.replicas, selector: { matchLabels: labels }, template };
+    const spec = { replicas: desired.replicas, selector: { matchLabels: labels }, template };
     await this.#cluster.api.request('POST', deployments, { metadata: { name }, spec });
     const port = { port: 80, targetPort: 8080 };
     await this.#cluster.api.request('POST', services, {
       metadata: { name },
       spec: { selector: labels, ports: [port] },
     });
-    this.#wishes.set(name, wish);
+    this.#desired.set(name, desired);
   }
 
-  async #change(change: Partial<Wish>): Promise<void> {
-    const name = this.#pick([...this.#wishes.keys()]);
+  async #change(change: Partial<DesiredState>): Promise<void> {
+    const name = this.#pick([...this.#desired.keys()]);
     if (!name) return;
-    const wish = { ...this.#wishes.get(name)!, ...change };
-    const env = [{ name: 'VERSION', value: wish.version }];
+    const desired = { ...this.#desired.get(name)!, ...change };
+    const env = [{ name: 'VERSION', value: desired.version }];
     const template = { spec: { containers: [{ name: 'web', env }] } };
-    const spec = { replicas: wish.replicas, template };
-    await this.#cluster.api.request('PATCH', `${deployments}/${name}`, { spec }, strategic);
-    this.#wishes.set(name, wish);
+    const spec = { replicas: desired.replicas, template };
+    await this.#cluster.api.request('PATCH', `${deployments}/${name}`, { spec }, strategicMerge);
+    this.#desired.set(name, desired);
   }
 
   async #kill(): Promise<void> {
@@ -139,33 +148,33 @@ export class WorkScript {
   }
 
   async #deletePod(): Promise<void> {
-    const name = this.#pick(names(await this.#list(pods)));
-    if (name) await this.#unlessGone('DELETE', `${pods}/${name}`);
+    const name = this.#pick(sortedNames(await this.#list(pods)));
+    if (name) await this.#sendIgnoringNotFound('DELETE', `${pods}/${name}`);
   }
 
-  /** `kubectl drain` of one node, and `kubectl uncordon` of the others. */
+  /** Does the equivalent of `kubectl drain` on one node and `kubectl uncordon` on the others. */
   async #drain(): Promise<void> {
     const node = this.#pick(this.#cluster.nodes)!;
-    await this.rest();
+    await this.uncordonAll();
     await this.#cordon(node, true);
     for (const { metadata, spec } of await this.#list(pods)) {
       const { name, namespace, deletionTimestamp } = metadata;
       if (spec.nodeName !== node || deletionTimestamp) continue;
       const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } };
-      await this.#unlessGone('POST', `${pods}/${name}/eviction`, eviction);
+      await this.#sendIgnoringNotFound('POST', `${pods}/${name}/eviction`, eviction);
     }
   }
 
   async #delete(): Promise<void> {
-    const name = this.#pick([...this.#wishes.keys()]);
-    if (!name || this.#wishes.size < most / 2) return;
+    const name = this.#pick([...this.#desired.keys()]);
+    if (!name || this.#desired.size < maxDeployments / 2) return;
     await this.#cluster.api.request('DELETE', `${deployments}/${name}`);
     await this.#cluster.api.request('DELETE', `${services}/${name}`);
-    this.#wishes.delete(name);
+    this.#desired.delete(name);
   }
 
-  /** A Pod can go between the list and the request. */
-  async #unlessGone(method: string, url: string, body?: object): Promise<void> {
+  /** Tolerates a 404, because a Pod may disappear between the list and the request. */
+  async #sendIgnoringNotFound(method: string, url: string, body?: object): Promise<void> {
     const { api } = this.#cluster;
     const { status, text } = await api.send(method, url, { body });
     if (status >= 300 && status !== 404) throw api.fail('success', text);
@@ -179,8 +188,8 @@ export class WorkScript {
     return (await this.#cluster.api.get(path)).items;
   }
 
-  #pick<T>(among: readonly T[]): T | undefined {
-    return among[this.#random.intn(Math.max(1, among.length))];
+  #pick<T>(items: readonly T[]): T | undefined {
+    return items[this.#random.intn(Math.max(1, items.length))];
   }
 }
 
@@ -189,6 +198,8 @@ interface Condition {
   readonly status: string;
 }
 
-function names(objects: readonly { readonly metadata: { readonly name: string } }[]): string[] {
+function sortedNames(
+  objects: readonly { readonly metadata: { readonly name: string } }[],
+): string[] {
   return objects.map(({ metadata }) => metadata.name).sort();
 }

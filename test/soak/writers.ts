@@ -2,43 +2,49 @@ import type { Message } from '../../cluster/servers/etcd/protobuf/message-types.
 import { readMessage } from '../../cluster/servers/etcd/protobuf/read-message.ts';
 import { writeMessage } from '../../cluster/servers/etcd/protobuf/write-message.ts';
 import { RawClient } from '../../cluster/servers/etcd/testing/raw-client.ts';
-import type { LivingWorkspace } from '../support/living-workspace.ts';
+import type { LiveWorkspace } from '../support/living-workspace.ts';
 
-/** Two clients that write without a break, and remember what was acknowledged: one through the apiserver, one through etcd. */
+/**
+ * Two clients that write continuously and record what was acknowledged: one through the apiserver,
+ * the other directly to etcd.
+ */
 export class Writers {
-  readonly #workspace: LivingWorkspace;
+  readonly #workspace: LiveWorkspace;
   readonly #configMaps = new Map<string, string>();
   readonly #keys = new Map<string, string>();
-  /** The newest revision that each client has heard of. */
+  /** The latest revision that each client has seen. */
   #revisions = { api: 0, etcd: 0 };
-  readonly #wentBack: string[] = [];
-  #isOver = false;
-  #tried = 0;
-  #work: Promise<unknown> | undefined;
+  readonly #revisionRegressions: string[] = [];
+  #isStopped = false;
+  #attempts = 0;
+  #loops: Promise<unknown> | undefined;
 
-  constructor(workspace: LivingWorkspace) {
+  constructor(workspace: LiveWorkspace) {
     this.#workspace = workspace;
   }
 
-  /** How many writes were acknowledged. */
+  /** The number of acknowledged writes. */
   get acknowledged(): number {
     return this.#configMaps.size + this.#keys.size;
   }
 
   start(): void {
-    this.#isOver = false;
-    this.#work = Promise.all([
+    this.#isStopped = false;
+    this.#loops = Promise.all([
       this.#repeat((number) => this.#writeConfigMap(`c-${number}`)),
       this.#repeat((number) => this.#writeKey(`/stamina/${number}`)),
     ]);
   }
 
   async stop(): Promise<void> {
-    this.#isOver = true;
-    await this.#work;
+    this.#isStopped = true;
+    await this.#loops;
   }
 
-  /** Looks for all that was acknowledged: names what is missing or has another value, and each revision that went back. */
+  /**
+   * Lists acknowledged writes that are missing or have a different value, and any revision that
+   * went backward.
+   */
   async findLosses(): Promise<string[]> {
     const { api } = this.#workspace;
     const { items } = await api.request('GET', '/api/v1/namespaces/default/configmaps');
@@ -48,31 +54,31 @@ export class Writers {
     return [
       ...[...this.#configMaps].filter(([name, value]) => maps.get(name) !== value),
       ...[...this.#keys].filter(([key, value]) => keys.get(key) !== value),
-      ...this.#wentBack,
+      ...this.#revisionRegressions,
     ].map(String);
   }
 
   async #repeat(write: (number: number) => Promise<void>): Promise<void> {
-    while (!this.#isOver)
-      // Without an answer, nobody knows whether it was written, so no number comes twice.
-      await write(++this.#tried).catch(() => new Promise((resolve) => setTimeout(resolve, 20)));
+    while (!this.#isStopped)
+      // A failed write may still have been applied, so never reuse a number.
+      await write(++this.#attempts).catch(() => new Promise((resolve) => setTimeout(resolve, 20)));
   }
 
   async #writeConfigMap(name: string): Promise<void> {
     const value = String(Math.random());
     const path = '/api/v1/namespaces/default/configmaps';
-    const made = await this.#workspace.api.request('POST', path, {
+    const created = await this.#workspace.api.request('POST', path, {
       metadata: { name },
       data: { value },
     });
-    this.#note('api', Number(made.metadata.resourceVersion));
+    this.#recordRevision('api', Number(created.metadata.resourceVersion));
     this.#configMaps.set(name, value);
   }
 
   async #writeKey(key: string): Promise<void> {
     const value = String(Math.random());
     const bytes = await this.#call('Put', writeMessage('PutRequest', { key, value }));
-    this.#note('etcd', readMessage('PutResponse', bytes).header!.revision!);
+    this.#recordRevision('etcd', readMessage('PutResponse', bytes).header!.revision!);
     this.#keys.set(key, value);
   }
 
@@ -93,9 +99,10 @@ export class Writers {
     }
   }
 
-  #note(client: 'api' | 'etcd', revision: number): void {
+  #recordRevision(client: 'api' | 'etcd', revision: number): void {
     const before = this.#revisions[client];
-    if (revision <= before) this.#wentBack.push(`${client}: revision ${revision} after ${before}`);
+    if (revision <= before)
+      this.#revisionRegressions.push(`${client}: revision ${revision} after ${before}`);
     this.#revisions[client] = revision;
   }
 }

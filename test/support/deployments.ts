@@ -2,7 +2,7 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 
 const path = '/apis/apps/v1/namespaces/default/deployments';
 
-/** Creates a Deployment of the supplied web server. */
+/** Creates a Deployment of the built-in `web` image. */
 export async function deploy(api: ClusterClient, name: string, replicas: number): Promise<void> {
   const labels = { app: name };
   const template = {
@@ -13,8 +13,8 @@ export async function deploy(api: ClusterClient, name: string, replicas: number)
   await api.request('POST', path, { metadata: { name }, spec });
 }
 
-/** How each Pod is: `ready`, or its phase. */
-export async function listPods(api: ClusterClient): Promise<string[]> {
+/** Returns each Pod's state: `ready`, `leaving` (terminating), or its phase. */
+export async function listPodStates(api: ClusterClient): Promise<string[]> {
   const { items } = await api.request('GET', '/api/v1/namespaces/default/pods');
   return items.map(({ metadata, status }: Pod) => {
     const isReady = status.conditions?.some(

@@ -1,9 +1,9 @@
 import { Agent, get } from 'node:https';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import type { LivingWorkspace } from './living-workspace.ts';
+import type { LiveWorkspace } from './living-workspace.ts';
 
-/** Creates a ServiceAccount in `default` that can read ConfigMaps. Gives its token. */
-export async function createAccount(api: ClusterClient, name: string): Promise<string> {
+/** Creates a ServiceAccount in `default` that can read ConfigMaps, and returns its token. */
+export async function createServiceAccount(api: ClusterClient, name: string): Promise<string> {
   const metadata = { name };
   const accounts = '/api/v1/namespaces/default/serviceaccounts';
   const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces/default';
@@ -27,14 +27,17 @@ interface FloodOptions {
   readonly connections: number;
 }
 
-/** Connections to a workspace's own cluster that ask again as soon as they have an answer. After a 429, each waits as it is told. */
+/**
+ * Floods a workspace's cluster: each connection sends its next request as soon as it gets a
+ * response. After a 429, it honors Retry-After.
+ */
 export class Flood {
   served = 0;
-  refused = 0;
+  rejected = 0;
   readonly #agent: Agent;
-  #isOver = false;
+  #isStopped = false;
 
-  constructor({ cluster, certificates }: LivingWorkspace, options: FloodOptions) {
+  constructor({ cluster, certificates }: LiveWorkspace, options: FloodOptions) {
     const agent = new Agent({
       keepAlive: true,
       maxFreeSockets: options.connections,
@@ -49,21 +52,21 @@ export class Flood {
       agent,
       headers,
     };
-    const ask = () => {
-      if (this.#isOver) return;
-      get(request, (answer) => {
-        if (answer.statusCode === 200) this.served++;
-        if (answer.statusCode === 429) this.refused++;
-        const ms = Number(answer.headers['retry-after'] ?? 0) * 1000;
-        answer.on('error', () => {}).on('close', () => setTimeout(ask, ms));
-        answer.resume();
-      }).on('error', () => setTimeout(ask, 1000));
+    const sendNext = () => {
+      if (this.#isStopped) return;
+      get(request, (response) => {
+        if (response.statusCode === 200) this.served++;
+        if (response.statusCode === 429) this.rejected++;
+        const delayMs = Number(response.headers['retry-after'] ?? 0) * 1000;
+        response.on('error', () => {}).on('close', () => setTimeout(sendNext, delayMs));
+        response.resume();
+      }).on('error', () => setTimeout(sendNext, 1000));
     };
-    for (let opened = 0; opened < options.connections; opened++) ask();
+    for (let opened = 0; opened < options.connections; opened++) sendNext();
   }
 
   stop(): void {
-    this.#isOver = true;
+    this.#isStopped = true;
     this.#agent.destroy();
   }
 }

@@ -13,22 +13,25 @@ import { ensureEtcdCertificates } from '../../cluster/servers/certificates/etcd-
 import { listDescendants } from '../../grader/sandbox/process-tree.ts';
 import { reserveNetwork } from './own-network.ts';
 
-/** A workspace for tests whose cluster really runs in the background. All that the cluster makes lies below one folder. */
-export class LivingWorkspace {
+/**
+ * A test workspace with a live cluster running in the background. All of the cluster's files are
+ * under one temporary directory.
+ */
+export class LiveWorkspace {
   readonly #home = mkdtempSync(join(tmpdir(), 'stamina-'));
-  /** The workspace's folder. */
+  /** The workspace directory. */
   readonly root = join(this.#home, 'w');
   readonly #runFolders = join(this.#home, 'course');
   #cluster: RunningCluster | undefined;
   #api: ClusterClient<HttpsBackend> | undefined;
-  #started: number[] = [];
+  #seenPids: number[] = [];
 
   constructor() {
     mkdirSync(this.root);
     reserveNetwork(this.#home);
   }
 
-  /** The cluster as its commands see it. */
+  /** The cluster, as the CLI commands see it. */
   get cluster(): RunningCluster {
     return this.#cluster!;
   }
@@ -45,7 +48,10 @@ export class LivingWorkspace {
     return ensureEtcdCertificates(new ClusterFolder(this.root).etcd, Date.now());
   }
 
-  /** `course cluster up`, with the workspace's files for the exercises `own`. Gives its remarks. */
+  /**
+   * Does what `course cluster up` does, using the workspace's files for the exercises in `own`.
+   * Returns the startup notices.
+   */
   async up(own: readonly string[] = []): Promise<readonly string[]> {
     const before = process.env.XDG_STATE_HOME;
     process.env.XDG_STATE_HOME = this.#home;
@@ -62,15 +68,15 @@ export class LivingWorkspace {
     return remarks;
   }
 
-  /** `course cluster down`. */
+  /** Does what `course cluster down` does. */
   async down(): Promise<void> {
-    this.#noteProcesses();
+    this.#recordProcesses();
     if (this.#cluster) await stopCluster(this.root);
     this.#cluster = undefined;
     this.#api?.backend.close();
   }
 
-  /** Its processes, the daemon first, each with its command line. */
+  /** The cluster's processes and their command lines, daemon first. */
   get processes(): { readonly pid: number; readonly command: string }[] {
     const { pid } = this.cluster;
     return [pid, ...listDescendants(pid)]
@@ -78,45 +84,52 @@ export class LivingWorkspace {
       .filter(({ command }) => command !== '');
   }
 
-  /** Ends a process as `kill -9` does. All that the cluster has started by then must be gone one day. The daemon stays down until `up`. */
+  /**
+   * Kills a process with SIGKILL, after recording the cluster's current processes for `survivors`.
+   * A killed daemon stays down until `up`.
+   */
   async kill(pid: number): Promise<void> {
-    this.#noteProcesses();
-    // Its shell would start it again after a second, beside the start of `up`.
+    this.#recordProcesses();
+    // Kill the daemon's parent shell too. It would restart the daemon after a second and race with
+    // `up`.
     if (pid === this.cluster.pid) process.kill(Number(readStatus(pid, 'PPid')), 'SIGKILL');
     process.kill(pid, 'SIGKILL');
-    while (!hasEnded(pid)) await new Promise((resolve) => setTimeout(resolve, 5));
+    while (!hasExited(pid)) await new Promise((resolve) => setTimeout(resolve, 5));
   }
 
-  /** Processes that were the cluster's, and still live although they should not. */
+  /** Leaked processes: those that once belonged to the cluster and should have exited. */
   get survivors(): number[] {
-    const wanted = new Set(this.#cluster ? this.processes.map(({ pid }) => pid) : []);
-    return this.#started.filter((pid) => !wanted.has(pid) && readCommand(pid) !== '');
+    const current = new Set(this.#cluster ? this.processes.map(({ pid }) => pid) : []);
+    return this.#seenPids.filter((pid) => !current.has(pid) && readCommand(pid) !== '');
   }
 
-  /** What lies in the folder for sockets and the files of Pods. */
+  /** The runtime directories, which hold sockets and Pod files. */
   get runFolders(): string[] {
     return readdirSync(this.#runFolders).filter((name) => name.startsWith('course-'));
   }
 
-  /** Stops the cluster if it runs, and removes all. */
+  /** Stops the cluster if it's running, and deletes all files. */
   async remove(): Promise<void> {
     await this.down();
     rmSync(this.#home, { recursive: true, force: true });
   }
 
-  #noteProcesses(): void {
+  #recordProcesses(): void {
     if (!this.#cluster) return;
-    this.#started = [...new Set([...this.#started, ...this.processes.map(({ pid }) => pid)])];
+    this.#seenPids = [...new Set([...this.#seenPids, ...this.processes.map(({ pid }) => pid)])];
   }
 }
 
-/** Its first thread can have ended while another one still holds its sockets. */
-function hasEnded(pid: number): boolean {
+/**
+ * Also checks the thread count, because the main thread may be a zombie while another thread still
+ * holds the sockets.
+ */
+function hasExited(pid: number): boolean {
   const state = readStatus(pid, 'State');
   return state === undefined || (state === 'Z' && readStatus(pid, 'Threads') === '1');
 }
 
-/** Undefined for a process that is gone. */
+/** Returns a field of /proc/PID/status, or undefined if the process is gone. */
 function readStatus(pid: number, field: string): string | undefined {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'latin1');
@@ -126,7 +139,7 @@ function readStatus(pid: number, field: string): string | undefined {
   }
 }
 
-/** The command line; '' for a process that has ended, even if its parent has not noticed it yet. */
+/** Returns the command line, or '' if the process has exited, even if it hasn't been reaped yet. */
 function readCommand(pid: number): string {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, 'latin1').replaceAll('\0', ' ');

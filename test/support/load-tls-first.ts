@@ -1,3 +1,4 @@
-// In Node 20, `toLegacyObject` of a certificate loads a part of node:tls. If that happens first, node:tls stays broken in this
-// process, and unit tests share processes. The daemon imports its servers before it reads a certificate.
+// In Node 20, a certificate's `toLegacyObject` loads part of node:tls. If that happens before
+// node:tls is imported, the module stays broken for the whole process, which unit tests share. The
+// daemon isn't affected, because it imports its servers before it reads a certificate.
 import 'node:tls';

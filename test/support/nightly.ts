@@ -1,9 +1,14 @@
 import type { TestOptions } from 'vitest';
 
-/** For a test that only `npm run test:all` runs, and whoever names its file. */
+/**
+ * Options for a test that only runs in `npm run test:all`, or when its file is named explicitly.
+ */
 export const nightly: TestOptions = { tags: ['nightly'] };
 
-/** The cases of a slow subject, each with the options of its test: the first ones run each time, and the others are nightly. */
-export function splitCases<T>(cases: readonly T[], always = 1): [T, TestOptions][] {
-  return cases.map((each, index) => [each, index < always ? {} : nightly]);
+/**
+ * Pairs each case with its test options, so that the first `alwaysRunCount` cases always run and
+ * the rest run nightly.
+ */
+export function splitCases<T>(cases: readonly T[], alwaysRunCount = 1): [T, TestOptions][] {
+  return cases.map((each, index) => [each, index < alwaysRunCount ? {} : nightly]);
 }

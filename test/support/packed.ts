@@ -1,10 +1,13 @@
-/** What npm says of a package that it packed. */
-export interface Packed {
+/** The result of `npm pack` for one package. */
+export interface NpmPackResult {
   readonly filename: string;
   readonly files: readonly { readonly path: string }[];
 }
 
-/** Reads `npm pack --json`: a list until npm 11, an object by the packages' names from npm 12 on. */
-export function readPacked(text: string): [Packed] {
-  return Object.values(JSON.parse(text)) as [Packed];
+/**
+ * Parses `npm pack --json` output, which is an array up to npm 11 and an object keyed by package
+ * name from npm 12.
+ */
+export function parseNpmPackOutput(text: string): [NpmPackResult] {
+  return Object.values(JSON.parse(text)) as [NpmPackResult];
 }

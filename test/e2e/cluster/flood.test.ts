@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { createAccount, Flood } from '../../support/flood.ts';
-import { LivingWorkspace } from '../../support/living-workspace.ts';
+import { createServiceAccount, Flood } from '../../support/flood.ts';
+import { LiveWorkspace } from '../../support/living-workspace.ts';
 
-let workspace: LivingWorkspace;
+let workspace: LiveWorkspace;
 beforeAll(async () => {
-  workspace = new LivingWorkspace();
+  workspace = new LiveWorkspace();
   await workspace.up();
 });
 afterAll(() => workspace.remove());
@@ -21,10 +21,13 @@ it('rejects a flood of requests while still serving the admin and a quiet client
     metadata: { name: 'large' },
     data: { text: 'x'.repeat(500_000) },
   });
-  const [loud, quiet] = [await createAccount(api, 'loud'), await createAccount(api, 'quiet')];
+  const [loud, quiet] = [
+    await createServiceAccount(api, 'loud'),
+    await createServiceAccount(api, 'quiet'),
+  ];
   const flood = new Flood(workspace, { path, token: loud, connections: 100 });
   onTestFinished(() => flood.stop());
-  await api.eventually(() => flood.refused > 0 && flood.served > 0, true, 60);
+  await api.eventually(() => flood.rejected > 0 && flood.served > 0, true, 60);
 
   for (let attempt = 0; attempt < 5; attempt++)
     expect(await api.send('GET', '/api', { token: quiet })).toMatchObject({

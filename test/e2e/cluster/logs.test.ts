@@ -3,16 +3,16 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type LineFilter, LineReader } from '../../../cluster/addons/log-collector/line-reader.ts';
 import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { LogFolder } from '../../../cluster/runtime/log/log-folder.ts';
-import { LivingWorkspace } from '../../support/living-workspace.ts';
+import { LiveWorkspace } from '../../support/living-workspace.ts';
 
 /** Enough lines to fill three log files. */
 const lineCount = 100_000;
 const script = (name: string) =>
   `seq -f '${name} %06g ${'x'.repeat(100)}' 1 ${lineCount}; printf 'the end'`;
 
-let workspace: LivingWorkspace;
+let workspace: LiveWorkspace;
 beforeAll(async () => {
-  workspace = new LivingWorkspace();
+  workspace = new LiveWorkspace();
   await workspace.up();
 });
 afterAll(() => workspace.remove());

@@ -15,10 +15,10 @@ import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
 import { nightly } from '../../support/nightly.ts';
-import { findRealProgram } from '../../support/real-programs.ts';
+import { findKubernetesBinary } from '../../support/real-programs.ts';
 
 const kubectlPath = (await findClients(newest))?.kubectl ?? '';
-const managerPath = findRealProgram(
+const managerPath = findKubernetesBinary(
   'kube-controller-manager',
   'the real apiserver on accepted solutions',
 );

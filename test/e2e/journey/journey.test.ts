@@ -10,7 +10,7 @@ import { findClients, newest } from '../../support/clients/find-clients.ts';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
-import { readPacked } from '../../support/packed.ts';
+import { parseNpmPackOutput } from '../../support/packed.ts';
 import { hasTmux, type Terminal } from '../../support/tmux.ts';
 import { emulateHost, type HostAccess } from './emulate-host.ts';
 import { type HostProfile, hostProfiles } from './host-profiles.ts';
@@ -30,7 +30,7 @@ let tarball: string;
 
 beforeAll(() => {
   const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', tarballDir];
-  const [{ filename }] = readPacked(execFileSync('npm', pack, { cwd: root }).toString());
+  const [{ filename }] = parseNpmPackOutput(execFileSync('npm', pack, { cwd: root }).toString());
   tarball = join(tarballDir, filename);
 });
 afterAll(() => rmSync(tarballDir, { recursive: true, force: true }));

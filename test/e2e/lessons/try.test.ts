@@ -5,7 +5,7 @@ import { readLessons } from '../../../content/lessons.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
 import { splitCases } from '../../support/nightly.ts';
-import { findRealProgram } from '../../support/real-programs.ts';
+import { findKubernetesBinary } from '../../support/real-programs.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 import { LessonCommand } from './lesson-command.ts';
 
@@ -17,7 +17,8 @@ const lessons = readLessons(courseRoot).flatMap(({ id, blocks }) => {
 const lessonsNeedingBubblewrap = ['proxy/pod-network'];
 const lessonsNeedingRealApiserver = ['addons/the-real-one'];
 const hasRealApiserver =
-  findRealProgram('kube-apiserver', `the commands of ${lessonsNeedingRealApiserver}`) !== undefined;
+  findKubernetesBinary('kube-apiserver', `the commands of ${lessonsNeedingRealApiserver}`) !==
+  undefined;
 const kubectl = (await findClients(newest))?.kubectl ?? '';
 const hasTools =
   spawnSync('etcdctl', ['version']).status === 0 && spawnSync('dig', ['-v']).status === 0;

@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import type { Container, Pod, Service, StringMap } from 'course/kit';
 import { isReady, type List } from '../../../cluster/diagnosis/objects.ts';
 import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
-import { LivingWorkspace } from '../../support/living-workspace.ts';
+import { LiveWorkspace } from '../../support/living-workspace.ts';
 
 /**
  * A set of policies and the expected outcome (`works` or `hangs`) of each call. A call has the form
@@ -81,7 +81,7 @@ const probes: Readonly<Record<string, { script: string; timeoutOutput: RegExp }>
 
 /** A live cluster with Pods that call each other. */
 export class PolicyCluster {
-  readonly workspace = new LivingWorkspace();
+  readonly workspace = new LiveWorkspace();
   #kubectl: ClientProgram | undefined;
   /** The values of the `$name` placeholders in calls. */
   #addresses: StringMap = {};

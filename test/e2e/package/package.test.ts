@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
-import { readPacked } from '../../support/packed.ts';
+import { parseNpmPackOutput } from '../../support/packed.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const contentsPath = join(import.meta.dirname, 'package-contents.txt');
@@ -15,7 +15,7 @@ it('the package contains exactly the committed list of files (RECORD=1 updates i
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'ignore'],
   });
-  const [{ files }] = readPacked(packed);
+  const [{ files }] = parseNpmPackOutput(packed);
   const text = `${[...new Set(files.map(({ path }) => collapseVariableNames(path)))].sort().join('\n')}\n`;
   if (process.env.RECORD) writeFileSync(contentsPath, text);
   expect(text).toBe(readFileSync(contentsPath, 'utf8'));
@@ -23,8 +23,8 @@ it('the package contains exactly the committed list of files (RECORD=1 updates i
 
 it("accepts both the array and npm 12's object as `npm pack` output", () => {
   const packed = { filename: 'course-1.tgz', files: [{ path: 'README.md' }] };
-  expect(readPacked(JSON.stringify([packed]))).toEqual([packed]);
-  expect(readPacked(JSON.stringify({ course: packed }))).toEqual([packed]);
+  expect(parseNpmPackOutput(JSON.stringify([packed]))).toEqual([packed]);
+  expect(parseNpmPackOutput(JSON.stringify({ course: packed }))).toEqual([packed]);
 });
 
 /**

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
-import { readPacked } from '../../support/packed.ts';
+import { parseNpmPackOutput } from '../../support/packed.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const solution = join(root, 'grader/answer-keys/start/warm-up/reference.ts');
@@ -33,7 +33,7 @@ it("under Yarn Plug'n'Play, grades an exercise, grades from the workspace, and g
   const modules = installFromNpm(join(folder, 'yarn'), '@yarnpkg/cli-dist', '4.19.0');
   if (!modules) return skip();
   const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', folder];
-  const [{ filename }] = readPacked(run(root, 'npm', ...pack));
+  const [{ filename }] = parseNpmPackOutput(run(root, 'npm', ...pack));
   const home = join(folder, 'home');
   mkdirSync(home);
   writeFileSync(join(home, 'package.json'), '{ "private": true }');
