@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { HttpsBackend } from '../cluster/client/https-backend.ts';
 import { courseRoot } from '../grader/index.ts';
-import { LiveWorkspace } from '../test/support/living-workspace.ts';
+import { LiveWorkspace } from '../test/support/live-workspace.ts';
 import { countNoun } from '../text/words.ts';
 import { measureThroughput, median, runSync, timeInterleaved, timeRuns } from './measure.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';

@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { courseRoot } from '../grader/index.ts';
 import { findClients, newest } from '../test/support/clients/find-clients.ts';
 import { createServiceAccount, Flood } from '../test/support/flood.ts';
-import { LiveWorkspace } from '../test/support/living-workspace.ts';
+import { LiveWorkspace } from '../test/support/live-workspace.ts';
 import { measureThroughput, median } from './measure.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';

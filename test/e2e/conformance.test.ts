@@ -6,7 +6,7 @@ import {
 } from '../../cluster/conformance/host-requirements.ts';
 import { runConformanceChecks } from '../../cluster/conformance/run-checks.ts';
 import { findIsolation } from '../../cluster/runtime/isolation/find-isolation.ts';
-import { LiveWorkspace } from '../support/living-workspace.ts';
+import { LiveWorkspace } from '../support/live-workspace.ts';
 
 let workspace: LiveWorkspace;
 beforeAll(async () => {

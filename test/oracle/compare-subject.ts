@@ -1,7 +1,7 @@
-import { runCases } from './ask.ts';
 import { type Difference, findDifferences } from './compare.ts';
-import { generateCases } from './make-cases.ts';
+import { generateCases } from './generate-cases.ts';
 import { baseCases, readRecording } from './recording.ts';
+import { runCases } from './run-cases.ts';
 import type { Server } from './server.ts';
 import type { Subject } from './subject.ts';
 

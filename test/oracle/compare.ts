@@ -1,5 +1,5 @@
-import type { NormalizedResponse } from './answer.ts';
 import { findChanges, readPath } from './changes.ts';
+import type { NormalizedResponse } from './normalize-response.ts';
 import { baseCases, type ResponsesByCase } from './recording.ts';
 
 /**

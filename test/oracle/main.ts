@@ -1,15 +1,15 @@
 import { parseArgs } from 'node:util';
 import { loadReferences } from '../../cluster/client/load-references.ts';
-import { runCases } from './ask.ts';
 import type { Difference } from './compare.ts';
 import { compareSubject } from './compare-subject.ts';
 import { openCourseServer } from './course-server.ts';
+import { generateCases } from './generate-cases.ts';
+import { matchesKnownDifference, readKnownDifferences } from './known-differences.ts';
 import { KubeApiserver } from './kube-apiserver.ts';
-import { generateCases } from './make-cases.ts';
-import { matchesKnownDifference, readKnownDifferences } from './meant.ts';
 import { openKubeconfig } from './real-server.ts';
 import { writeRecording } from './recording.ts';
 import { countRequests, formatDifferences } from './report.ts';
+import { runCases } from './run-cases.ts';
 import type { Server } from './server.ts';
 import { listSubjects, readSubject, type Subject } from './subject.ts';
 

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import type { NormalizedResponse } from './answer.ts';
 import { applyChanges, type Changes, findChanges, readPath } from './changes.ts';
-import { generateCases } from './make-cases.ts';
+import { generateCases } from './generate-cases.ts';
+import type { NormalizedResponse } from './normalize-response.ts';
 import { oracleFolder, type Subject } from './subject.ts';
 
 /** One server's responses, keyed by case name. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findViolations } from './find-faults.ts';
+import { findViolations } from './find-violations.ts';
 import { takeViolations, watchInput } from './watch-input.ts';
 
 const pod = (metadata: object, ...containers: object[]) => ({ metadata, spec: { containers } });

@@ -1,4 +1,4 @@
-import { findViolations, type Violation } from './find-faults.ts';
+import { findViolations, type Violation } from './find-violations.ts';
 
 type AnyFunction = (...args: unknown[]) => unknown;
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { loadReferences } from '../../cluster/client/load-references.ts';
 import { simulateCluster } from '../../cluster/client/simulate-cluster.ts';
 import { FakeMachine } from '../../cluster/kubernetes/node/runtime/fake-machine.ts';
-import { RandomWorkload, type WorkloadTarget } from './work-script.ts';
+import { RandomWorkload, type WorkloadTarget } from './random-workload.ts';
 
 /** Simulated hours. `SOAK_HOURS=48` takes a few minutes. */
 const hours = Number(process.env.SOAK_HOURS ?? 1);

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { LiveWorkspace } from '../support/living-workspace.ts';
-import { RandomWorkload, type WorkloadTarget } from './work-script.ts';
+import { LiveWorkspace } from '../support/live-workspace.ts';
+import { RandomWorkload, type WorkloadTarget } from './random-workload.ts';
 
 /** How long to run the workload, for example `SOAK_MINUTES=10`. */
 const minutes = Number(process.env.SOAK_MINUTES ?? 0.3);

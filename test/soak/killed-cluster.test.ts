@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { deploy, listPodStates } from '../support/deployments.ts';
-import { LiveWorkspace } from '../support/living-workspace.ts';
+import { LiveWorkspace } from '../support/live-workspace.ts';
 import { Writers } from './writers.ts';
 
 /** `SOAK_KILLS=30` takes a few minutes. */

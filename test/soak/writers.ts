@@ -2,7 +2,7 @@ import type { Message } from '../../cluster/servers/etcd/protobuf/message-types.
 import { readMessage } from '../../cluster/servers/etcd/protobuf/read-message.ts';
 import { writeMessage } from '../../cluster/servers/etcd/protobuf/write-message.ts';
 import { RawClient } from '../../cluster/servers/etcd/testing/raw-client.ts';
-import type { LiveWorkspace } from '../support/living-workspace.ts';
+import type { LiveWorkspace } from '../support/live-workspace.ts';
 
 /**
  * Two clients that write continuously and record what was acknowledged: one through the apiserver,

@@ -1,6 +1,6 @@
 import { Agent, get } from 'node:https';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import type { LiveWorkspace } from './living-workspace.ts';
+import type { LiveWorkspace } from './live-workspace.ts';
 
 /** Creates a ServiceAccount in `default` that can read ConfigMaps, and returns its token. */
 export async function createServiceAccount(api: ClusterClient, name: string): Promise<string> {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { createServiceAccount, Flood } from '../../support/flood.ts';
-import { LiveWorkspace } from '../../support/living-workspace.ts';
+import { LiveWorkspace } from '../../support/live-workspace.ts';
 
 let workspace: LiveWorkspace;
 beforeAll(async () => {

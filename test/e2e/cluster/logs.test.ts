@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type LineFilter, LineReader } from '../../../cluster/addons/log-collector/line-reader.ts';
 import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
 import { LogFolder } from '../../../cluster/runtime/log/log-folder.ts';
-import { LiveWorkspace } from '../../support/living-workspace.ts';
+import { LiveWorkspace } from '../../support/live-workspace.ts';
 
 /** Enough lines to fill three log files. */
 const lineCount = 100_000;

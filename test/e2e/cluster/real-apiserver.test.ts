@@ -14,8 +14,8 @@ import { readCatalog } from '../../../exercises/catalog.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
+import { findKubernetesBinary } from '../../support/find-kubernetes-binary.ts';
 import { nightly } from '../../support/nightly.ts';
-import { findKubernetesBinary } from '../../support/real-programs.ts';
 
 const kubectlPath = (await findClients(newest))?.kubectl ?? '';
 const managerPath = findKubernetesBinary(

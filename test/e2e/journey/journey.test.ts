@@ -10,7 +10,7 @@ import { findClients, newest } from '../../support/clients/find-clients.ts';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
-import { parseNpmPackOutput } from '../../support/packed.ts';
+import { parseNpmPackOutput } from '../../support/npm-pack.ts';
 import { hasTmux, type Terminal } from '../../support/tmux.ts';
 import { emulateHost, type HostAccess } from './emulate-host.ts';
 import { type HostProfile, hostProfiles } from './host-profiles.ts';

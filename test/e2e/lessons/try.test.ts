@@ -4,8 +4,8 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { readLessons } from '../../../content/lessons.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
+import { findKubernetesBinary } from '../../support/find-kubernetes-binary.ts';
 import { splitCases } from '../../support/nightly.ts';
-import { findKubernetesBinary } from '../../support/real-programs.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 import { LessonCommand } from './lesson-command.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import type { Container, Pod, Service, StringMap } from 'course/kit';
 import { isReady, type List } from '../../../cluster/diagnosis/objects.ts';
 import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
-import { LiveWorkspace } from '../../support/living-workspace.ts';
+import { LiveWorkspace } from '../../support/live-workspace.ts';
 
 /**
  * A set of policies and the expected outcome (`works` or `hangs`) of each call. A call has the form

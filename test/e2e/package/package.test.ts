@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
-import { parseNpmPackOutput } from '../../support/packed.ts';
+import { parseNpmPackOutput } from '../../support/npm-pack.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const contentsPath = join(import.meta.dirname, 'package-contents.txt');

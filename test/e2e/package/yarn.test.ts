@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
-import { parseNpmPackOutput } from '../../support/packed.ts';
+import { parseNpmPackOutput } from '../../support/npm-pack.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const solution = join(root, 'grader/answer-keys/start/warm-up/reference.ts');

@@ -1,8 +1,8 @@
-import { type NormalizedResponse, normalizeResponse } from './answer.ts';
+import { ApiSession, getCollectionUrl } from './api-session.ts';
 import { applyChanges, type Tree } from './changes.ts';
+import { type NormalizedResponse, normalizeResponse } from './normalize-response.ts';
 import type { Response, Server } from './server.ts';
 import type { Case, Manifest, Subject } from './subject.ts';
-import { ApiSession, getCollectionUrl } from './visit.ts';
 
 const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: '$namespace' } };
 const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } };

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { builtInResources } from '../../cluster/kubernetes/apiserver/catalog/built-in.ts';
-import { parseBody } from './answer.ts';
 import { applyChanges, readPath, type Tree } from './changes.ts';
+import { parseBody } from './normalize-response.ts';
 import type { Request, Response, Server } from './server.ts';
 import type { Manifest } from './subject.ts';
 

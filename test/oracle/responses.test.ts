@@ -3,7 +3,7 @@ import { loadReferences } from '../../cluster/client/load-references.ts';
 import type { Difference } from './compare.ts';
 import { compareSubject } from './compare-subject.ts';
 import { openCourseServer } from './course-server.ts';
-import { matchesKnownDifference, readKnownDifferences } from './meant.ts';
+import { matchesKnownDifference, readKnownDifferences } from './known-differences.ts';
 import { formatDifferences } from './report.ts';
 import { listSubjects, readSubject } from './subject.ts';
 
