@@ -44,7 +44,7 @@ export {
   isInDomain,
 } from './goals/engine/domains.ts';
 
-import { demandUnix } from './daemon/demand-unix.ts';
+import { requireUnix } from './daemon/demand-unix.ts';
 
 export type { Goal, GoalNeed } from './goals/engine/goal.ts';
 export type { GoalConnection } from './goals/engine/goal-cluster.ts';
@@ -103,11 +103,11 @@ export async function connectCluster(workspace: string): Promise<LiveCluster | u
  * responds.
  */
 export async function startCluster(request: StartClusterOptions): Promise<StartedCluster> {
-  demandUnix();
+  requireUnix();
   return (await import('./daemon/start-cluster.ts')).startInBackground(request);
 }
 
-export { demandUnix };
+export { requireUnix };
 
 /**
  * Returns a handle to the temporary cluster for goals that break the control plane, whether or not

@@ -6,7 +6,7 @@ import type { DoctorFinding } from './doctor-finding.ts';
 /** Starts a Pod and sends it an HTTP request. */
 export async function checkPods(): Promise<DoctorFinding> {
   const name = 'pods';
-  const { walls, failure } = await examinePods();
+  const { isolation, failure } = await examinePods();
   if (failure)
     return {
       name,
@@ -14,8 +14,8 @@ export async function checkPods(): Promise<DoctorFinding> {
       found: `a Pod failed to start: ${failure}`,
       advice: suggestFix(failure),
     };
-  const found = `a Pod started and responded. ${walls.description}`;
-  return { name, state: walls.isAvailable ? 'good' : 'note', found, advice: walls.advice };
+  const found = `a Pod started and responded. ${isolation.description}`;
+  return { name, state: isolation.isAvailable ? 'good' : 'note', found, advice: isolation.advice };
 }
 
 function suggestFix(failure: string): string {

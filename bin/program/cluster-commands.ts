@@ -18,7 +18,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     .description(
       'run your components as a live cluster that works with the real kubectl and etcdctl',
     )
-    .hook('preAction', async () => (await import('../../cluster/index.ts')).demandUnix());
+    .hook('preAction', async () => (await import('../../cluster/index.ts')).requireUnix());
   const command = (words: string, description: string, example: string) =>
     cluster
       .command(words)

@@ -2,8 +2,11 @@ import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { HttpReply } from '../servers/http/send-reply.ts';
 import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 
-/** Has the core answer a request that came over the network. */
-export async function answerWeb(core: CoreSupervisor, request: WebRequest): Promise<HttpReply> {
+/** Forwards an HTTP request from the network to the core and returns its reply. */
+export async function handleWebRequest(
+  core: CoreSupervisor,
+  request: WebRequest,
+): Promise<HttpReply> {
   const { response, pieces } = await core.sendStreaming({ web: request });
   if ('web' in response) return { ...response.web, ...(response.streams && { pieces }) };
   throw new Error(

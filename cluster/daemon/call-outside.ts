@@ -7,25 +7,31 @@ import type {
 } from '../kubernetes/apiserver/admission/external-calls.ts';
 import { startTls } from '../runtime/network/start-tls.ts';
 
-/** Connects with a Service of the cluster. */
+/** Opens a connection to one of the cluster's Services. */
 type DialService = (address: string, port: number) => Promise<Duplex>;
 
-/** Sends a webhook its question over HTTPS. Never rejects. */
-export async function callOutside(
+/**
+ * Calls a webhook over HTTPS on behalf of the sandboxed core. Never rejects: errors are returned in
+ * `failed`.
+ */
+export async function callWebhook(
   call: ExternalCall,
   dialService: DialService,
 ): Promise<ExternalResponse> {
   const { key, uid, url, timeoutMs } = call;
-  const whole = `${url}?timeout=${timeoutMs / 1000}s`;
+  const fullUrl = `${url}?timeout=${timeoutMs / 1000}s`;
   const signal = AbortSignal.timeout(timeoutMs);
   const startedAt = performance.now();
-  const head = () => ({ key, uid, seconds: (performance.now() - startedAt) / 1000 });
+  const getCommonFields = () => ({ key, uid, seconds: (performance.now() - startedAt) / 1000 });
   try {
-    const body = await post(call, whole, signal, dialService);
-    return { ...head(), body };
+    const body = await post(call, fullUrl, signal, dialService);
+    return { ...getCommonFields(), body };
   } catch (error) {
-    const why = signal.aborted ? 'context deadline exceeded' : tellReason(error as Error);
-    return { ...head(), failed: `failed to call webhook: Post ${JSON.stringify(whole)}: ${why}` };
+    const reason = signal.aborted ? 'context deadline exceeded' : describeError(error as Error);
+    return {
+      ...getCommonFields(),
+      failed: `failed to call webhook: Post ${JSON.stringify(fullUrl)}: ${reason}`,
+    };
   }
 }
 
@@ -36,32 +42,32 @@ async function post(
   dialService: DialService,
 ): Promise<string> {
   const { hostname } = new URL(url);
-  const trust = authority ? { ca: authority } : {};
+  const caOptions = authority ? { ca: authority } : {};
   const socket = service && (await dialService(service.address, service.port));
-  const asked = request(url, {
-    ...trust,
+  const outgoing = request(url, {
+    ...caOptions,
     method: 'POST',
     headers: { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) },
     signal,
-    // An agent, even `false`, would look for the address itself.
+    // With any `agent` option, even `false`, Node would resolve and dial the address itself.
     ...(socket
-      ? { createConnection: () => startTls(socket, { ...trust, servername: hostname }) }
+      ? { createConnection: () => startTls(socket, { ...caOptions, servername: hostname }) }
       : { agent: false }),
   });
-  const answered = new Promise<string>((resolve, reject) => {
-    asked.once('error', reject);
-    asked.once('response', (response) => {
+  const responseBody = new Promise<string>((resolve, reject) => {
+    outgoing.once('error', reject);
+    outgoing.once('response', (response) => {
       const { statusCode = 0 } = response;
-      text(response).then((answer) => {
-        if (statusCode >= 200 && statusCode < 300) resolve(answer);
+      text(response).then((responseText) => {
+        if (statusCode >= 200 && statusCode < 300) resolve(responseText);
         else reject(new Error(`the server responded with status ${statusCode}`));
       }, reject);
     });
   });
-  asked.end(body);
-  return answered;
+  outgoing.end(body);
+  return responseBody;
 }
 
-function tellReason({ message, code }: Error & { code?: string }): string {
+function describeError({ message, code }: Error & { code?: string }): string {
   return code === 'ECONNREFUSED' ? 'connect: connection refused' : message;
 }

@@ -14,35 +14,44 @@ import {
 import { hostname } from 'node:os';
 import { basename, join } from 'node:path';
 import type { ClusterFolder } from './cluster-folder.ts';
-import { type DiskPlace, findPlace, isCopyOf } from './disk-place.ts';
+import { type FileIdentity, getFileIdentity, isCopyOf } from './disk-place.ts';
 
-/** What the file `claim` says of the program that starts, runs or stops the cluster of a folder. */
-export interface ClaimNote extends DiskPlace {
+/**
+ * The contents of a cluster's lock file, `claim`. It identifies the process that is starting,
+ * running or stopping the cluster.
+ */
+export interface LockInfo extends FileIdentity {
   readonly pid: number;
-  /** Among the processes of this place it has that number. */
+  /** The machine and PID namespace in which `pid` is valid. */
   readonly place: string;
-  /** The name of its computer or container, for people. */
+  /** The host name of the machine or container, for display. */
   readonly host: string;
-  /** For sockets and the files of Pods. */
+  /** The directory for sockets and Pod files. */
   readonly runFolder: string;
 }
 
-/** Notes that this program has the cluster. Gives false, and changes nothing, if another one has it. */
-export function writeClaim({ path, claim }: ClusterFolder, runFolder: string): boolean {
-  const own = `${claim}.${process.pid}`;
-  const program = { pid: process.pid, place: thisPlace(), host: hostname(), runFolder };
-  const place = join(realpathSync(path), basename(claim));
+/**
+ * Creates the lock file for this process. Returns false without changing anything if another
+ * process holds the lock.
+ */
+export function writeLockFile({ path, lockFile }: ClusterFolder, runFolder: string): boolean {
+  const tempFile = `${lockFile}.${process.pid}`;
+  const holder = { pid: process.pid, place: getPidNamespaceId(), host: hostname(), runFolder };
+  const realLockPath = join(realpathSync(path), basename(lockFile));
   try {
-    writeFileSync(own, '', { mode: 0o600 });
-    const note: ClaimNote = { ...program, path: place, inode: statSync(own).ino };
-    writeFileSync(own, JSON.stringify(note));
-    return linkOrCopy(own, claim);
+    writeFileSync(tempFile, '', { mode: 0o600 });
+    const info: LockInfo = { ...holder, path: realLockPath, inode: statSync(tempFile).ino };
+    writeFileSync(tempFile, JSON.stringify(info));
+    return linkOrCopy(tempFile, lockFile);
   } finally {
-    rmSync(own, { force: true });
+    rmSync(tempFile, { force: true });
   }
 }
 
-/** In one step, so that nobody sees half a note. Some disks have no hard links. */
+/**
+ * Creates the file atomically, so that it's never seen half written. Falls back to copying on file
+ * systems without hard links.
+ */
 function linkOrCopy(from: string, to: string): boolean {
   try {
     if (existsSync(to)) return false;
@@ -56,23 +65,27 @@ function linkOrCopy(from: string, to: string): boolean {
 }
 
 /**
- * Reads what a claim says. A text is the folder for sockets, as older courses have noted it. Undefined for one that came with a copy
- * of the workspace, because its program runs the other one's cluster, and for half a note.
+ * Parses a lock file. Older versions stored only the run directory, which is returned as a string.
+ * Returns undefined if the file is incomplete, or if it came with a copied workspace and so belongs
+ * to the original's cluster.
  */
-export function parseClaim({ claim }: ClusterFolder, text: string): ClaimNote | string | undefined {
+export function parseLockFile(
+  { lockFile }: ClusterFolder,
+  text: string,
+): LockInfo | string | undefined {
   if (!text.startsWith('{')) return text;
   try {
-    const note = JSON.parse(text) as ClaimNote;
-    return isCopyOf(findPlace(claim), note) ? undefined : note;
+    const info = JSON.parse(text) as LockInfo;
+    return isCopyOf(getFileIdentity(lockFile), info) ? undefined : info;
   } catch {
     return undefined;
   }
 }
 
-/** The text of the claim; undefined when nobody has the cluster. */
-export function readClaim({ claim }: ClusterFolder): string | undefined {
+/** Returns the lock file's contents, or undefined if the cluster isn't locked. */
+export function readLockFile({ lockFile }: ClusterFolder): string | undefined {
   try {
-    return readFileSync(claim, 'utf8');
+    return readFileSync(lockFile, 'utf8');
   } catch (error) {
     if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? ''))
       return undefined;
@@ -80,30 +93,33 @@ export function readClaim({ claim }: ClusterFolder): string | undefined {
   }
 }
 
-/** Removes this claim and what else its program has noted, unless another one has put its own there since. */
-export function forgetClaim(folder: ClusterFolder, text: string): void {
-  const aside = `${folder.claim}.${process.pid}`;
+/**
+ * Removes a stale lock file and its process's `running.json`, unless another process has taken the
+ * lock since.
+ */
+export function removeStaleLock(folder: ClusterFolder, text: string): void {
+  const tempFile = `${folder.lockFile}.${process.pid}`;
   try {
-    renameSync(folder.claim, aside);
+    renameSync(folder.lockFile, tempFile);
   } catch {
-    // Another command has done it.
+    // Another command has already removed it.
     return;
   }
-  if (readFileSync(aside, 'utf8') !== text) return void renameSync(aside, folder.claim);
-  rmSync(aside);
+  if (readFileSync(tempFile, 'utf8') !== text) return void renameSync(tempFile, folder.lockFile);
+  rmSync(tempFile);
   rmSync(folder.running, { force: true });
 }
 
-/** Whether its process id means something here. */
-export function isHere({ place }: ClaimNote): boolean {
-  return place === thisPlace();
+/** Checks whether the lock holder's PID is valid in this process's PID namespace. */
+export function isInSamePidNamespace({ place }: LockInfo): boolean {
+  return place === getPidNamespaceId();
 }
 
-/** One computer from its start on, and on Linux one container. */
-function thisPlace(): string {
+/** Identifies this machine. On Linux, the ID is specific to the current boot and container. */
+function getPidNamespaceId(): string {
   try {
-    const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
-    return `${boot} ${readlinkSync('/proc/self/ns/pid')}`;
+    const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
+    return `${bootId} ${readlinkSync('/proc/self/ns/pid')}`;
   } catch {
     return hostname();
   }

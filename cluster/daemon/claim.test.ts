@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { claimCluster } from './claim.ts';
+import { acquireClusterLock } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 
 let root: string;
@@ -18,20 +18,20 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-it('only one program at a time can run a cluster', async () => {
-  const first = await claimCluster(folder);
-  await expect(claimCluster(folder)).rejects.toThrow('Another command');
+it('lets only one process at a time run a cluster', async () => {
+  const first = await acquireClusterLock(folder);
+  await expect(acquireClusterLock(folder)).rejects.toThrow('Another command');
   first.release();
   expect(existsSync(first.runFolder)).toBe(false);
-  (await claimCluster(folder)).release();
+  (await acquireClusterLock(folder)).release();
 });
 
-it('the folder of a program that was killed is removed, and no other folder', async () => {
-  const [left, foreign] = [join(root, 'course-left'), join(root, 'foreign')];
-  for (const path of [left, foreign]) {
+it('removes the run directory of a killed process, but not an unrelated directory', async () => {
+  const [stale, unrelated] = [join(root, 'course-left'), join(root, 'foreign')];
+  for (const path of [stale, unrelated]) {
     mkdirSync(path);
-    writeFileSync(folder.claim, path);
-    (await claimCluster(folder)).release();
+    writeFileSync(folder.lockFile, path);
+    (await acquireClusterLock(folder)).release();
   }
-  expect([existsSync(left), existsSync(foreign)]).toEqual([false, true]);
+  expect([existsSync(stale), existsSync(unrelated)]).toEqual([false, true]);
 });

@@ -1,66 +1,72 @@
 import { rmSync } from 'node:fs';
 import { MachineFault } from '../../grader/index.ts';
-import { readClaim, writeClaim } from './claim-note.ts';
+import { readLockFile, writeLockFile } from './claim-note.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
 import { acknowledgeFileSignal, readFileSignals } from './file-signal.ts';
 import { findLockHolder } from './find-lock-holder.ts';
 import { createRunFolder } from './run-folder.ts';
 import { removeRunFolder } from './running-record.ts';
 
-/** The right to run the cluster of a workspace: two programs would spoil its state. */
-export interface Claim {
-  /** For sockets and the files of Pods. */
+/** The exclusive right to run a workspace's cluster. Two processes would corrupt its state. */
+export interface ClusterLock {
+  /** The directory for sockets and Pod files. */
   readonly runFolder: string;
   /** Called once a second. */
-  onLook: () => void;
-  /** Called when the cluster must end: its folder is gone, or has come to another program, or somebody asks for it there. */
-  onEnd: () => void;
-  /** Gives the right back, and removes the folder. */
+  onPoll: () => void;
+  /**
+   * Called when the cluster must stop: its directory is gone, another process has taken the lock,
+   * or a client has requested a stop through a signal file.
+   */
+  onStop: () => void;
+  /** Releases the lock and removes the run directory. */
   release(): void;
 }
 
-const lookMs = 1000;
+const pollIntervalMs = 1000;
 
-/** Takes the right, and removes what a program that was killed has left. Rejects while another program has it. */
-export async function claimCluster(folder: ClusterFolder): Promise<Claim> {
-  if (await findLockHolder(folder)) throw taken();
+/**
+ * Acquires the lock and cleans up after a process that was killed. Rejects while another process
+ * holds the lock.
+ */
+export async function acquireClusterLock(folder: ClusterFolder): Promise<ClusterLock> {
+  if (await findLockHolder(folder)) throw lockHeldError();
   rmSync(folder.running, { force: true });
   const runFolder = await createRunFolder();
-  if (writeClaim(folder, runFolder)) return guardClaim(folder, runFolder);
+  if (writeLockFile(folder, runFolder)) return monitorLock(folder, runFolder);
   removeRunFolder(runFolder);
-  throw taken();
+  throw lockHeldError();
 }
 
-function guardClaim(folder: ClusterFolder, runFolder: string): Claim {
-  const text = readClaim(folder);
-  const claim: Claim = {
+function monitorLock(folder: ClusterFolder, runFolder: string): ClusterLock {
+  const text = readLockFile(folder);
+  const lock: ClusterLock = {
     runFolder,
-    onLook: () => {},
-    onEnd: () => process.exit(1),
+    onPoll: () => {},
+    onStop: () => process.exit(1),
     release() {
-      clearInterval(looking);
+      clearInterval(pollTimer);
       removeRunFolder(runFolder);
-      if (readClaim(folder) === text) rmSync(folder.claim, { force: true });
+      if (readLockFile(folder) === text) rmSync(folder.lockFile, { force: true });
     },
   };
-  const looking = setInterval(() => look(folder, text, claim), lookMs).unref();
-  return claim;
+  const pollTimer = setInterval(() => pollLock(folder, text, lock), pollIntervalMs).unref();
+  return lock;
 }
 
-function look(folder: ClusterFolder, text: string | undefined, claim: Claim): void {
+function pollLock(folder: ClusterFolder, text: string | undefined, lock: ClusterLock): void {
   try {
-    if (readClaim(folder) !== text) return void claim.onEnd();
-    claim.onLook();
-    for (const word of readFileSignals(folder)) {
-      acknowledgeFileSignal(folder, word);
-      if (word === 'stop') claim.onEnd();
+    if (readLockFile(folder) !== text) return void lock.onStop();
+    lock.onPoll();
+    for (const signal of readFileSignals(folder)) {
+      acknowledgeFileSignal(folder, signal);
+      if (signal === 'stop') lock.onStop();
     }
   } catch {
-    // The disk is full, or does not answer. The next look is soon.
+    // The disk is full or unresponsive. The next poll will try again.
   }
 }
 
-function taken(): MachineFault {
+function lockHeldError(): MachineFault {
   return new MachineFault(
     'Another command is starting or stopping your cluster right now.',
     'Try again in a few seconds: npx course cluster up',

@@ -5,31 +5,37 @@ import { type Certificates, createCertificates } from '../servers/certificates/c
 import { createDeadEndKubeconfig, isDeadEnd } from '../servers/certificates/dead-end.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
-import type { DiskPlace } from './disk-place.ts';
+import type { FileIdentity } from './disk-place.ts';
 
 const format = 'course/cluster/v1';
 
-/** What a cluster keeps from one start to the next, besides its state. */
+/** The settings that a cluster keeps across restarts, separate from its state. */
 export interface ClusterSettings {
   readonly format: typeof format;
   readonly nodes: number;
-  /** The number of its network. Older clusters have the first one, and have noted none. */
+  /** The cluster's network number. Older clusters don't store one and use the first network. */
   readonly network?: number;
-  /** What kubectl calls it: the name that its workspace had at first. Older clusters have none. */
+  /**
+   * The cluster's name in the kubeconfig, which is its workspace's original name. Missing in older
+   * clusters.
+   */
   readonly name?: string;
-  /** Where it listened last. Shells that know these ports go on working. */
+  /** The ports that the cluster last listened on. Reusing them keeps open shells working. */
   readonly ports: {
     readonly apiserver?: number;
     readonly etcd?: readonly [number, number, number];
   };
-  /** A second user, without any role at first. */
+  /** A second user, who starts without any roles. */
   readonly user: { readonly name: string; readonly token: string };
   readonly certificates: Certificates;
-  /** Where its folder lay when it started last. Older clusters have noted none. */
-  readonly place?: DiskPlace;
+  /** Where the cluster's directory was when it last started. Missing in older clusters. */
+  readonly place?: FileIdentity;
 }
 
-/** The folder of a workspace's cluster, `.course/cluster`: settings, kubeconfig, state and log. */
+/**
+ * A workspace's cluster directory, `.course/cluster`, which holds the settings, kubeconfig, state
+ * and log.
+ */
 export class ClusterFolder {
   readonly path: string;
 
@@ -37,7 +43,7 @@ export class ClusterFolder {
     this.path = join(root, '.course', 'cluster');
   }
 
-  /** What kubectl calls a cluster that is made here. */
+  /** The name that a new cluster in this workspace gets in the kubeconfig. */
   get name(): string {
     return basename(this.root);
   }
@@ -46,28 +52,30 @@ export class ClusterFolder {
     return join(this.path, 'kubeconfig');
   }
 
-  /** That of the real kube-apiserver on its etcd. */
+  /** The kubeconfig for a real kube-apiserver that runs on this cluster's etcd. */
   get realKubeconfig(): string {
     return join(this.path, 'real.kubeconfig');
   }
 
-  /** Undefined if there is none, or if it leads nowhere. */
+  /**
+   * Returns undefined if there is no kubeconfig, or only a placeholder that points to no cluster.
+   */
   readKubeconfig(): string | undefined {
     const text = existsSync(this.kubeconfig) ? readFileSync(this.kubeconfig, 'utf8') : undefined;
     return text === undefined || isDeadEnd(text) ? undefined : text;
   }
 
-  /** CURL_HOME of its shell. */
+  /** CURL_HOME for the cluster's shell. */
   get curlHome(): string {
     return join(this.path, 'curl');
   }
 
-  /** What the cluster's own program has printed. */
+  /** The daemon's log file. */
   get log(): string {
     return join(this.path, 'log');
   }
 
-  /** The certificates and keys of etcd. */
+  /** The directory with etcd's certificates and keys. */
   get etcd(): string {
     return join(this.path, 'etcd');
   }
@@ -76,59 +84,70 @@ export class ClusterFolder {
     return join(this.path, 'state');
   }
 
-  /** What the kubelets know of their containers. */
-  get books(): string {
+  /** The file in which the nodes' container runtimes save their state. */
+  get runtimeState(): string {
     return join(this.path, 'containers.json');
   }
 
-  /** Where the program lives that starts, runs or stops it. */
-  get claim(): string {
+  /**
+   * The lock file, which identifies the process that is starting, running or stopping the cluster.
+   */
+  get lockFile(): string {
     return join(this.path, 'claim');
   }
 
-  /** `/var/log/pods` of a node. It outlives the machine, as a disk does. */
+  /**
+   * Returns the directory that backs a node's `/var/log/pods`. Like a disk, it survives a restart
+   * of the machine.
+   */
   logsOf(node: string): string {
     return join(this.nodes, node, 'var', 'log', 'pods');
   }
 
-  /** The disks of the nodes, in a folder for each. */
+  /** The nodes' disks, with one subdirectory per node. */
   get nodes(): string {
     return join(this.path, 'nodes');
   }
 
-  /** What `hostPath` and persistent volumes show. */
+  /** The directory that backs `hostPath` volumes and persistent volumes. */
   get disk(): string {
     return join(this.path, 'disk');
   }
 
-  /** What add-ons keep, in a folder for each. */
+  /** The add-ons' data, with one subdirectory per add-on. */
   get addons(): string {
     return join(this.path, 'addons');
   }
 
-  /** It exists if the cluster enforced NetworkPolicies when it ran last. */
-  get policyMark(): string {
+  /** A marker file that exists if the cluster enforced NetworkPolicies when it last ran. */
+  get policyMarker(): string {
     return join(this.path, 'enforces-policies');
   }
 
-  /** The exercises whose files the cluster took while it ran. */
+  /**
+   * The file that lists the exercises whose learner files the cluster accepted while it was
+   * running.
+   */
   get ownParts(): string {
     return join(this.path, 'own-parts.json');
   }
 
-  /** They have passed, though nobody may have graded them otherwise. */
+  /**
+   * Lists the exercises in `ownParts`. They have passed their tests, even if they were never graded
+   * elsewhere.
+   */
   readOwnParts(): string[] {
     return (readJson(this.ownParts) as string[] | undefined) ?? [];
   }
 
-  /** Who runs at present. */
+  /** The file that describes the daemon that is currently running. */
   get running(): string {
     return join(this.path, 'running.json');
   }
 
   /**
-   * The settings; undefined when there never was a cluster, and when they cannot be read: then they are put aside. Throws
-   * MachineFault if a newer course has made them.
+   * Reads the settings. Returns undefined if there are none, or if they're corrupt, in which case
+   * the file is renamed. Throws MachineFault if a newer version of the course wrote them.
    */
   readSettings(): ClusterSettings | undefined {
     const path = this.#settingsPath;
@@ -144,8 +163,8 @@ export class ClusterFolder {
     return undefined;
   }
 
-  /** Makes the settings of a new cluster. */
-  makeSettings(nodes: number, token: string, network = 0): ClusterSettings {
+  /** Creates the settings for a new cluster. */
+  createSettings(nodes: number, token: string, network = 0): ClusterSettings {
     return {
       format,
       nodes,
@@ -157,21 +176,27 @@ export class ClusterFolder {
     };
   }
 
-  /** A cluster that has a new name is a copy. Its kubeconfig leads to the original, so it is put aside. */
+  /**
+   * Saves the settings. A changed name means that the cluster is a copy. Its kubeconfig still
+   * points to the original, so it's backed up and replaced.
+   */
   saveSettings(settings: ClusterSettings): void {
     mkdirSync(this.path, { recursive: true, mode: 0o700 });
-    const before = readJson(this.#settingsPath) as ClusterSettings | undefined;
-    if (before?.name !== settings.name) this.#putKubeconfigAside();
+    const previous = readJson(this.#settingsPath) as ClusterSettings | undefined;
+    if (previous?.name !== settings.name) this.#backUpKubeconfig();
     replaceFile(this.#settingsPath, JSON.stringify(settings));
   }
 
-  /** A shell can be open, and the start can fail, so a file stays in its place. */
-  #putKubeconfigAside(): void {
+  /**
+   * Backs up the kubeconfig and leaves a placeholder, because a shell may still be using it and the
+   * start may fail.
+   */
+  #backUpKubeconfig(): void {
     const text = this.readKubeconfig();
     if (text === undefined) return;
     replaceFile(`${this.kubeconfig}.before`, text);
-    const why = 'This cluster has not started yet. Run: npx course cluster up';
-    replaceFile(this.kubeconfig, createDeadEndKubeconfig(why));
+    const message = 'This cluster has not started yet. Run: npx course cluster up';
+    replaceFile(this.kubeconfig, createDeadEndKubeconfig(message));
   }
 
   get #settingsPath(): string {

@@ -24,72 +24,74 @@ import { queryComponent } from '../supervisor/query-component.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
 import { PolicyUpdater } from './policy-updater.ts';
 
-/** Of what ClusterMachines are made. */
-export interface MachinesOptions {
-  /** Their names. */
+export interface ClusterMachinesOptions {
+  /** The node names. */
   readonly nodes: readonly string[];
   readonly addresses: ClusterAddresses;
-  /** For sockets and the files of Pods. */
+  /** The directory for sockets and Pod files. */
   readonly folder: string;
-  /** What volumes show of this computer. */
+  /** The host directory that backs volumes. */
   readonly disk: string;
-  /** Where curl is told the places of addresses that this computer cannot have. */
+  /**
+   * The directory for the curl config, which redirects cluster addresses that this host can't bind.
+   */
   readonly curlHome: string;
   readonly core: () => CoreSupervisor;
-  /** Where the containers of a node write. */
+  /** Returns the directory for a node's container logs. */
   readonly logs: (node: string) => LogFolder;
 }
 
-/** The machines of a cluster, their common network, and the doors through which this computer reaches it. */
+/**
+ * A cluster's machines, their shared network, and the listeners through which the host reaches it.
+ */
 export class ClusterMachines {
   readonly addresses: ClusterAddresses;
   readonly #core: () => CoreSupervisor;
   readonly #machines = new Map<string, Machine>();
-  /** By node. */
+  /** The log directories, by node name. */
   readonly logs = new Map<string, LogFolder>();
   readonly #network: PodNetwork;
   readonly #firewall: Firewall;
   readonly policies: PolicyUpdater;
-  readonly #doors: ServiceListeners;
+  readonly #listeners: ServiceListeners;
   readonly #curlrc: Curlrc;
   #isClosed = false;
   #services: readonly NetworkService[] = [];
   #apiServerPort: number | undefined;
-  /** Where Services and Pods can be reached from this computer. */
+  /** The addresses at which Services and Pods are reachable from the host. */
   reachable: readonly HostEndpoint[] = [];
 
-  constructor({ nodes, addresses, folder, disk, curlHome, core, logs }: MachinesOptions) {
+  constructor({ nodes, addresses, folder, disk, curlHome, core, logs }: ClusterMachinesOptions) {
     this.#curlrc = new Curlrc(curlHome);
     this.#core = core;
     this.addresses = addresses;
-    const places = nodes.map((_, index) => addresses.nodeOf(index + 1));
+    const nodeAddresses = nodes.map((_, index) => addresses.nodeOf(index + 1));
     this.#firewall = new Firewall(
-      (question) =>
-        queryComponent(core(), 'network plugin', question) as Promise<PolicyQueryResult>,
+      (query) => queryComponent(core(), 'network plugin', query) as Promise<PolicyQueryResult>,
     );
     const dialService: DialService = (uid, address, port, client) =>
       this.dialService(address, port, client, uid);
     this.#network = new PodNetwork(dialService, {
-      nodes: places,
+      nodes: nodeAddresses,
       firewall: this.#firewall,
-      routeDatagrams: (uid, door) => this.#route(door, uid),
+      routeDatagrams: (uid, serviceAddress) => this.#route(serviceAddress, uid),
     });
-    this.#doors = new ServiceListeners((...call) => this.#dialFromOutside(...call));
+    this.#listeners = new ServiceListeners((...call) => this.#dialFromHost(...call));
     this.policies = new PolicyUpdater(this.#firewall, () => this.#network.applyPolicies());
     this.#network.onChange = () => {
-      void this.#showDoors();
+      void this.#syncListeners();
       this.policies.refresh();
     };
     for (const [index, node] of nodes.entries()) {
-      const own = logs(node);
-      this.logs.set(node, own);
+      const logFolder = logs(node);
+      this.logs.set(node, logFolder);
       const machine = openMachine({
         node,
-        address: places[index]!,
+        address: nodeAddresses[index]!,
         folder,
         disk,
         network: this.#network,
-        logs: own,
+        logs: logFolder,
       });
       machine.onEvents = () => core().addMachineEvents(node, machine.takeEvents());
       this.#machines.set(node, machine);
@@ -101,8 +103,9 @@ export class ClusterMachines {
   }
 
   /**
-   * Connects with a Service, as a Pod or as a program of this computer. Kube-proxy's rules choose the Pod behind it. Rejects with
-   * NoPodError if there is none, and with DroppedError if policies deny it to `client`. Without a client, the cluster itself calls.
+   * Connects to a Service from a Pod or a host process, using kube-proxy's rules to pick a backend
+   * Pod. Rejects with NoPodError if there is none, or with DroppedError if a NetworkPolicy blocks
+   * `client`. Without `client`, the connection comes from the cluster itself.
    */
   async dialService(
     address: string,
@@ -116,33 +119,46 @@ export class ClusterMachines {
       await once(stream, 'connect');
       return stream;
     }
-    const end = await this.#route({ address, port }, fromPodUid);
-    return this.#network.dialPod(end.address, end.port, this.#findAddress(fromPodUid), client);
+    const backend = await this.#route({ address, port }, fromPodUid);
+    return this.#network.dialPod(
+      backend.address,
+      backend.port,
+      this.#findAddress(fromPodUid),
+      client,
+    );
   }
 
-  /** Asks kube-proxy's rules for the Pod behind a Service's address. Rejects with NoPodError if there is none. */
-  async #route(door: PeerPort, fromPodUid?: string): Promise<PeerPort> {
+  /**
+   * Resolves a Service address to a Pod using kube-proxy's rules. Rejects with NoPodError if there
+   * is none.
+   */
+  async #route(serviceAddress: PeerPort, fromPodUid?: string): Promise<PeerPort> {
     const source = this.#findAddress(fromPodUid);
-    const answer = await this.#core().send({ dial: { ...door, ...(source && { source }) } });
-    const end = 'dial' in answer ? answer.dial : 'dropped';
-    if (typeof end !== 'string') return end;
-    throw new NoPodError(`${door.address}:${door.port}: the connection was ${end}`);
+    const response = await this.#core().send({
+      dial: { ...serviceAddress, ...(source && { source }) },
+    });
+    const backend = 'dial' in response ? response.dial : 'dropped';
+    if (typeof backend !== 'string') return backend;
+    throw new NoPodError(
+      `${serviceAddress.address}:${serviceAddress.port}: the connection was ${backend}`,
+    );
   }
 
   #findAddress(podUid?: string): string | undefined {
     return this.#network.pods.find(({ uid }) => uid === podUid)?.address;
   }
 
-  /** Connects with a Pod as the apiserver does, past all Services. */
+  /** Connects directly to a Pod, bypassing Services, as the apiserver does. */
   dialPod(address: string, port: number): Promise<Duplex> {
     return this.#network.dialPod(address, port);
   }
 
-  carryOut(orders: CoreOutput['commands']): void {
-    for (const [node, list] of Object.entries(orders)) this.#machines.get(node)?.execute(list);
+  executeCommands(commandsByNode: CoreOutput['commands']): void {
+    for (const [node, commands] of Object.entries(commandsByNode))
+      this.#machines.get(node)?.execute(commands);
   }
 
-  /** What the containers of each node use now. */
+  /** Measures the current resource usage of each node's containers. */
   measure(): Promise<UsageReport[]> {
     return Promise.all(
       Array.from(this.#machines, async ([node, machine]) => {
@@ -157,12 +173,12 @@ export class ClusterMachines {
     this.#network.setServices(services);
   }
 
-  /** On this port of 127.0.0.1 the apiserver listens; Pods reach it by its Service. */
+  /** Sets the apiserver's port on 127.0.0.1. Pods reach it through the `kubernetes` Service. */
   setApiServerPort(port: number): void {
     this.#apiServerPort = port;
   }
 
-  /** Pods ask this server for names from now on. */
+  /** Sets the DNS server that Pods use from now on. */
   setNameServer(server: NameServer): void {
     this.#network.setNameServer(server);
   }
@@ -170,12 +186,12 @@ export class ClusterMachines {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.policies.close();
-    this.#doors.close();
+    this.#listeners.close();
     this.#curlrc.remove();
     await Promise.all(Array.from(this.#machines.values(), (machine) => machine.close()));
   }
 
-  /** Each node has the NodePorts of all Services. */
+  /** Every node exposes the NodePorts of all Services. */
   get #nodePorts(): (NetworkService & { readonly kind: string })[] {
     const nodes = Array.from(this.#machines, (_, index) => this.addresses.nodeOf(index + 1));
     return this.#services.flatMap((service) =>
@@ -188,15 +204,15 @@ export class ClusterMachines {
     );
   }
 
-  async #showDoors(): Promise<void> {
-    const places = [
-      // People have a shorter way to the apiserver.
+  async #syncListeners(): Promise<void> {
+    const destinations = [
+      // The host reaches the apiserver directly, so its Service needs no listener.
       ...this.#services
         .filter((each) => !isApiServer(each))
         .map((each) => ({ ...each, kind: 'Service' })),
       ...this.#network.pods.map((each) => ({ ...each, kind: 'Pod' })),
     ];
-    const targets = [...places, ...this.#nodePorts].flatMap(
+    const targets = [...destinations, ...this.#nodePorts].flatMap(
       ({ kind, namespace, name, address, ports }) =>
         ports.map((port): Target => ({ name: `${kind} ${namespace}/${name}`, address, port })),
     );
@@ -205,15 +221,18 @@ export class ClusterMachines {
         .filter(({ address, protocol }) => address === node && !protocol)
         .map(({ address, port }): Target => ({ name: `Pod ${namespace}/${name}`, address, port })),
     );
-    const all = [...targets, ...hostPorts].filter(({ address }) => address !== '');
-    this.reachable = await this.#doors.sync(all);
+    const allTargets = [...targets, ...hostPorts].filter(({ address }) => address !== '');
+    this.reachable = await this.#listeners.sync(allTargets);
     if (!this.#isClosed) this.#curlrc.update(this.reachable);
   }
 
-  /** Services are for everybody. A Pod's own address can be called only from inside a cluster, so only by its owner here. */
-  async #dialFromOutside({ address, port }: Target, caller: Socket): Promise<Duplex> {
-    const behind = findHostPort(this.#network.pods, { address, port });
-    if (behind) return this.#network.connectToPod(behind, undefined, hostClient);
+  /**
+   * Services are open to every user of the host. A Pod's IP is normally reachable only from inside
+   * the cluster, so only the cluster's owner may connect to it.
+   */
+  async #dialFromHost({ address, port }: Target, caller: Socket): Promise<Duplex> {
+    const hostPortTarget = findHostPort(this.#network.pods, { address, port });
+    if (hostPortTarget) return this.#network.connectToPod(hostPortTarget, undefined, hostClient);
     const isPod = this.#network.pods.some((pod) => pod.address === address);
     if (!isPod) return this.dialService(address, port, hostClient);
     if (await isFromCurrentUser(caller))
@@ -222,7 +241,7 @@ export class ClusterMachines {
   }
 }
 
-/** It is no Pod, so kube-proxy has nobody behind its address. */
+/** The apiserver isn't a Pod, so kube-proxy has no backend for its Service. */
 function isApiServer({ namespace, name }: NetworkService): boolean {
   return namespace === 'default' && name === 'kubernetes';
 }

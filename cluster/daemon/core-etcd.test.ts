@@ -1,15 +1,15 @@
 import { expect, it, vi } from 'vitest';
-import { coreEtcd } from './core-etcd.ts';
+import { createEtcdBackend } from './core-etcd.ts';
 
 it.each(['while it opens', 'later'])(
-  'a watch that is given up %s ends in the core',
+  "stops the watch in the core when it's aborted %s",
   async (when) => {
     const pieces = { return: vi.fn() };
     const core = { sendStreaming: async () => ({ response: { etcd: {} }, pieces }) };
-    const watcher = new AbortController();
-    const opened = coreEtcd(core as never).watch({} as never, watcher.signal);
+    const controller = new AbortController();
+    const opened = createEtcdBackend(core as never).watch({} as never, controller.signal);
     if (when === 'later') await opened;
-    watcher.abort();
+    controller.abort();
     await opened;
     expect(pieces.return).toHaveBeenCalledOnce();
   },

@@ -4,27 +4,27 @@ import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { EtcdBackend } from '../servers/etcd/etcd-backend.ts';
 import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 
-/** The etcd of a live cluster, for its door. */
-export function coreEtcd(core: CoreSupervisor): EtcdBackend {
+/** Adapts the etcd in a live cluster's core to the backend that the etcd server uses. */
+export function createEtcdBackend(core: CoreSupervisor): EtcdBackend {
   return {
-    call: async (etcd) => readAnswer(await core.send({ etcd })),
+    call: async (etcd) => toEtcdResponse(await core.send({ etcd })),
     async watch(etcd, signal) {
       const { response, pieces } = await core.sendStreaming({ etcd });
-      const end = () => void pieces.return?.();
-      if (signal.aborted) end();
-      else signal.addEventListener('abort', end, { once: true });
-      return { answer: readAnswer(response), responses: readResponses(pieces) };
+      const stop = () => void pieces.return?.();
+      if (signal.aborted) stop();
+      else signal.addEventListener('abort', stop, { once: true });
+      return { answer: toEtcdResponse(response), responses: parseWatchResponses(pieces) };
     },
   };
 }
 
-/** What is no answer of etcd's means that it cannot answer now. */
-function readAnswer(answer: CoreResponse): EtcdResponse {
-  if ('etcd' in answer) return answer.etcd;
-  return { unavailable: 'failed' in answer ? answer.failed : 'no response' };
+/** Treats anything other than an etcd response as etcd being unavailable. */
+function toEtcdResponse(response: CoreResponse): EtcdResponse {
+  if ('etcd' in response) return response.etcd;
+  return { unavailable: 'failed' in response ? response.failed : 'no response' };
 }
 
-async function* readResponses(pieces: AsyncIterable<string>): AsyncGenerator<WatchResponse> {
-  for await (const piece of pieces)
-    for (const line of piece.split('\n')) if (line) yield JSON.parse(line) as WatchResponse;
+async function* parseWatchResponses(chunks: AsyncIterable<string>): AsyncGenerator<WatchResponse> {
+  for await (const chunk of chunks)
+    for (const line of chunk.split('\n')) if (line) yield JSON.parse(line) as WatchResponse;
 }

@@ -6,32 +6,46 @@ import { releaseNetwork } from './choose-network.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { getThrowawayLink } from './throwaway-info.ts';
 
-const told = {
+const deletedMessages = {
   own: 'This cluster was deleted. To create a new one, run: npx course cluster up',
   real: 'This server was deleted with its cluster. To start a new one, run: npx course cluster real-apiserver',
   throwaway: 'The throwaway cluster for this goal no longer exists. To leave this shell, run: exit',
 };
 
-/** Deletes all that the cluster of a workspace has left on disk. It must not run. Its kubeconfigs stay as dead ends, for open shells. */
+/**
+ * Deletes a stopped cluster's files. Its kubeconfigs are replaced with placeholders that tell any
+ * open shells what happened.
+ */
 export function deleteCluster(root: string): void {
   const { path, kubeconfig, realKubeconfig } = new ClusterFolder(root);
-  deleteAllBut(path, [...close(kubeconfig, told.own), ...close(realKubeconfig, told.real)]);
+  deleteAllBut(path, [
+    ...invalidateKubeconfig(kubeconfig, deletedMessages.own),
+    ...invalidateKubeconfig(realKubeconfig, deletedMessages.real),
+  ]);
   releaseNetwork(path);
 }
 
-/** The same for a throwaway cluster, with all else in its folder. */
+/**
+ * Deletes a throwaway cluster and everything else in its directory, leaving only placeholder
+ * kubeconfigs.
+ */
 export function deleteThrowaway(root: string): void {
   const { path, kubeconfig, realKubeconfig } = new ClusterFolder(root);
   rmSync(getThrowawayLink(root), { force: true });
-  const kept = [kubeconfig, realKubeconfig].flatMap((file) => close(file, told.throwaway));
+  const kept = [kubeconfig, realKubeconfig].flatMap((file) =>
+    invalidateKubeconfig(file, deletedMessages.throwaway),
+  );
   deleteAllBut(root, kept);
   releaseNetwork(path);
 }
 
-/** Gives the file, if there is one. */
-function close(kubeconfig: string, why: string): string[] {
+/**
+ * Replaces a kubeconfig with a placeholder. Returns its path in an array, which is empty if the
+ * file doesn't exist.
+ */
+function invalidateKubeconfig(kubeconfig: string, message: string): string[] {
   if (!existsSync(kubeconfig)) return [];
-  replaceFile(kubeconfig, createDeadEndKubeconfig(why));
+  replaceFile(kubeconfig, createDeadEndKubeconfig(message));
   return [kubeconfig];
 }
 

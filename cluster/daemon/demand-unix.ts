@@ -1,8 +1,11 @@
 import { MachineFault } from '../../grader/index.ts';
 import { installWslAdvice, isWindows } from '../../platform/index.ts';
 
-/** Throws MachineFault on Windows, which has neither the sockets nor the signals that the daemon and the Pods need. */
-export function demandUnix(): void {
+/**
+ * Throws MachineFault on Windows, which lacks the sockets and signals that the daemon and Pods
+ * need.
+ */
+export function requireUnix(): void {
   if (isWindows)
     throw new MachineFault(
       'On Windows, the cluster needs WSL. Lessons and exercises work without it.',

@@ -2,20 +2,20 @@ import { existsSync, readFileSync } from 'node:fs';
 import { arch, platform, release, type } from 'node:os';
 import type { MachineDescription } from '../kubernetes/components/kubelet/node-description.ts';
 
-/** Names that Go has for what node calls otherwise. */
-const goNames: Readonly<Record<string, string>> = { x64: 'amd64', ia32: '386' };
+/** Maps Node's architecture names to Go's, where they differ. */
+const goArchitectures: Readonly<Record<string, string>> = { x64: 'amd64', ia32: '386' };
 
-/** This computer as a kubelet tells it. */
-export function describeComputer(): MachineDescription {
+/** Describes this host the way a kubelet reports it in a node's status. */
+export function describeHost(): MachineDescription {
   return {
     operatingSystem: platform(),
-    architecture: goNames[arch()] ?? arch(),
+    architecture: goArchitectures[arch()] ?? arch(),
     kernelVersion: release(),
     osImage: readDistribution() ?? type(),
   };
 }
 
-/** The name that a Linux distribution gives itself. */
+/** Returns the name of the Linux distribution, if any. */
 function readDistribution(): string | undefined {
   const path = '/etc/os-release';
   if (!existsSync(path)) return undefined;

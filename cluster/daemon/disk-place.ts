@@ -1,17 +1,20 @@
 import { realpathSync, statSync } from 'node:fs';
 
-/** Where a file or folder lies, and its number on that disk. What is moved keeps its number, and a copy has neither. */
-export interface DiskPlace {
+/**
+ * The path and inode of a file or directory. A moved file keeps its inode, while a copy has both a
+ * new path and a new inode.
+ */
+export interface FileIdentity {
   readonly path: string;
   readonly inode: number;
 }
 
-export function findPlace(path: string): DiskPlace {
+export function getFileIdentity(path: string): FileIdentity {
   return { path: realpathSync(path), inode: statSync(path).ino };
 }
 
-/** Whether this is a copy of what lay at that place. */
-export function isCopyOf({ path, inode }: DiskPlace, original: DiskPlace): boolean {
-  // Some network drives give new numbers.
+/** Checks whether a file is a copy of the one recorded in `original`. */
+export function isCopyOf({ path, inode }: FileIdentity, original: FileIdentity): boolean {
+  // A new inode alone isn't enough, because some network drives renumber their inodes.
   return path !== original.path && inode !== original.inode;
 }

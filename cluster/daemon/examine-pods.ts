@@ -3,17 +3,17 @@ import { tryPod } from '../runtime/try-pod.ts';
 import { createRunFolder } from './run-folder.ts';
 import { removeRunFolder } from './running-record.ts';
 
-/** How Pods fare on this computer. */
+/** Whether Pods work on this host, and how they're isolated. */
 export interface PodReport {
-  readonly walls: Isolation;
-  /** Why a Pod did not start or answer, in one line. */
+  readonly isolation: Isolation;
+  /** A one-line reason why the test Pod didn't start or respond. */
   readonly failure: string | undefined;
 }
 
-/** Starts a Pod where a cluster would start it, and removes it again. */
+/** Starts a test Pod the way a cluster would, then removes it. */
 export async function examinePods(): Promise<PodReport> {
   const failure = await tryInRunFolder().catch((error: Error) => error.message);
-  return { walls: findIsolation(), failure: failure?.replace(/\s+/g, ' ').slice(0, 300) };
+  return { isolation: findIsolation(), failure: failure?.replace(/\s+/g, ' ').slice(0, 300) };
 }
 
 async function tryInRunFolder(): Promise<string | undefined> {

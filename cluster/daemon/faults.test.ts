@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Faults } from './faults.ts';
+import { FailureLog } from './faults.ts';
 
 const recordError = (error: string, request: string) =>
-  new Faults().note({ at: 0, component: 'log collector', error, request }, undefined);
+  new FailureLog().record({ at: 0, component: 'log collector', error, request }, undefined);
 
 it("includes the request in the message, unless it is an add-on's query", () => {
   expect(recordError('Error: no', 'GET /api/v1/pods')).toBe('Error: no (GET /api/v1/pods)');

@@ -1,48 +1,56 @@
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import type { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 
-/** A fault as people read it. */
-export interface ToldFault {
+/** A component failure, formatted for display. */
+export interface FailureRecord {
   readonly at: number;
   readonly component: string;
   readonly message: string;
-  /** What was asked of it. */
+  /** The request that the component was handling. */
   readonly request?: string;
 }
 
-const most = 100;
+const maxRecords = 100;
 
-/** What an add-on asks is data that people cannot read. `npx course cluster blame` shows them a short one. */
-const isQuestion = /^a question: /;
+/**
+ * Requests from add-ons are raw data that users can't read, so they're left out of the message.
+ * `npx course cluster blame` shows a short one.
+ */
+const addonQueryPattern = /^a question: /;
 
-/** What the parts of a cluster did wrong, with the place in the learner's own files where there is one. */
-export class Faults {
-  #all: ToldFault[] = [];
+/**
+ * Records the recent failures of a cluster's components, with the location in the learner's files
+ * when it's known.
+ */
+export class FailureLog {
+  #records: FailureRecord[] = [];
   readonly #counts = new Map<string, number>();
 
-  /** Gives it in a sentence. */
-  note(fault: ComponentFailure, core: CoreSupervisor | undefined): string {
-    const { at, component, error, request } = fault;
-    const place = core?.locate(error);
-    // A name of ours tells a learner nothing; that of an error which their code throws does.
-    const [said = ''] = error.replace(/^(SubmissionProblem|CoreLost): /, '').split('\n');
+  /** Records a failure and returns its one-line message. */
+  record(failure: ComponentFailure, core: CoreSupervisor | undefined): string {
+    const { at, component, error, request } = failure;
+    const location = core?.locate(error);
+    // Strip our own error names, which mean nothing to a learner. Names of errors from their code
+    // are kept.
+    const [firstLine = ''] = error.replace(/^(SubmissionProblem|CoreLost): /, '').split('\n');
     const message = [
-      said,
-      place && `in ${place.file}, line ${place.line}`,
-      request && !isQuestion.test(request) && `(${request})`,
+      firstLine,
+      location && `in ${location.file}, line ${location.line}`,
+      request && !addonQueryPattern.test(request) && `(${request})`,
     ]
       .filter(Boolean)
       .join(' ');
-    this.#all = [...this.#all, { at, component, message, ...(request && { request }) }].slice(
-      -most,
-    );
+    this.#records = [
+      ...this.#records,
+      { at, component, message, ...(request && { request }) },
+    ].slice(-maxRecords);
     this.#counts.set(component, this.countOf(component) + 1);
     return message;
   }
 
-  /** The component has got another part: what was, no longer counts. */
-  forget(component: string): void {
-    this.#all = this.#all.filter((each) => each.component !== component);
+  /** Clears a component's failures after its code has been replaced. */
+  clear(component: string): void {
+    this.#records = this.#records.filter((each) => each.component !== component);
     this.#counts.delete(component);
   }
 
@@ -50,7 +58,7 @@ export class Faults {
     return this.#counts.get(component) ?? 0;
   }
 
-  lastOf(component: string): ToldFault | undefined {
-    return this.#all.findLast((each) => each.component === component);
+  lastOf(component: string): FailureRecord | undefined {
+    return this.#records.findLast((each) => each.component === component);
   }
 }

@@ -23,7 +23,7 @@ export async function findLegacyHolder(
   const pid = readRunningRecord(folder)?.pid;
   const socket = getControlSocketPath({ runFolder });
   const isReachable = await isListening(socket, folder.running);
-  const isStarting = !isReachable && (await isListening(join(runFolder, 'life'), folder.claim));
+  const isStarting = !isReachable && (await isListening(join(runFolder, 'life'), folder.lockFile));
   const hasStateOpen = pid === undefined ? undefined : hasOpenFileIn(pid, folder.state);
   if (!(hasStateOpen ?? isReachable) && !isStarting) {
     if (!isReachable) removeRunFolder(runFolder);

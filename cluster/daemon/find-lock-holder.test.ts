@@ -15,14 +15,14 @@ import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { type Claim, claimCluster } from './claim.ts';
+import { acquireClusterLock, type ClusterLock } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { findLockHolder } from './find-lock-holder.ts';
 import { getControlSocketPath } from './running-record.ts';
 
 let root: string;
 let folder: ClusterFolder;
-let lock: Claim | undefined;
+let lock: ClusterLock | undefined;
 const servers: Server[] = [];
 
 function createFolder(name: string): ClusterFolder {
@@ -51,9 +51,9 @@ afterEach(() => {
 });
 
 it('finds a daemon whose sockets were deleted, and makes it recreate them', async () => {
-  lock = await claimCluster(folder);
+  lock = await acquireClusterLock(folder);
   const socket = getControlSocketPath(lock);
-  lock.onLook = () => {
+  lock.onPoll = () => {
     if (existsSync(socket)) return;
     mkdirSync(lock!.runFolder, { recursive: true });
     listen(socket);
@@ -63,7 +63,7 @@ it('finds a daemon whose sockets were deleted, and makes it recreate them', asyn
 });
 
 it('finds no holder for a copied workspace, but still finds the holder of a moved one', async () => {
-  lock = await claimCluster(folder);
+  lock = await acquireClusterLock(folder);
   await listen(getControlSocketPath(lock));
   const copy = new ClusterFolder(join(root, 'copy'));
   cpSync(join(root, 'w'), join(root, 'copy'), { recursive: true });
@@ -75,14 +75,14 @@ it('finds no holder for a copied workspace, but still finds the holder of a move
 });
 
 it('signals the daemon to exit when a stop file appears or its directory is deleted', async () => {
-  lock = await claimCluster(folder);
+  lock = await acquireClusterLock(folder);
   const ended = new Promise<void>((resolve) => {
-    lock!.onEnd = resolve;
+    lock!.onStop = resolve;
   });
   writeFileSync(join(folder.path, 'stop'), '');
   await ended;
   const endedAgain = new Promise<void>((resolve) => {
-    lock!.onEnd = resolve;
+    lock!.onStop = resolve;
   });
   rmSync(join(root, 'w'), { recursive: true });
   await endedAgain;
@@ -90,7 +90,7 @@ it('signals the daemon to exit when a stop file appears or its directory is dele
 
 it("ignores a lock from another host whose daemon doesn't respond", async () => {
   const lockInfo = { pid: process.pid, place: 'elsewhere', host: 'there', runFolder: '/none' };
-  writeFileSync(folder.claim, JSON.stringify({ ...lockInfo, path: folder.claim, inode: 1 }));
+  writeFileSync(folder.lockFile, JSON.stringify({ ...lockInfo, path: folder.lockFile, inode: 1 }));
   expect(await findLockHolder(folder)).toBeUndefined();
 });
 
@@ -101,7 +101,7 @@ it.skipIf(process.platform !== 'linux')(
     const log = openSync(join(folder.state, 'log.0'), 'a');
     const daemon = spawn('sleep', ['60'], { stdio: ['ignore', log, 'ignore'] });
     for (const target of [folder, copy]) {
-      writeFileSync(target.claim, staleRunFolder);
+      writeFileSync(target.lockFile, staleRunFolder);
       writeFileSync(target.running, JSON.stringify({ pid: daemon.pid, runFolder: staleRunFolder }));
     }
     const holder = await findLockHolder(folder);
@@ -126,7 +126,7 @@ it.skipIf(process.platform !== 'linux')(
     const log = openSync(join(folder.state, 'log.0'), 'a');
     for (const spare of spares) closeSync(spare);
     const staleRunFolder = join(root, 'course-gone');
-    writeFileSync(folder.claim, staleRunFolder);
+    writeFileSync(folder.lockFile, staleRunFolder);
     writeFileSync(folder.running, JSON.stringify({ pid: process.pid, runFolder: staleRunFolder }));
     const holder = await findLockHolder(folder).finally(() => closeSync(log));
     expect(holder).toMatchObject({ isReachable: false });

@@ -1,4 +1,10 @@
-import { type ClaimNote, forgetClaim, isHere, parseClaim, readClaim } from './claim-note.ts';
+import {
+  isInSamePidNamespace,
+  type LockInfo,
+  parseLockFile,
+  readLockFile,
+  removeStaleLock,
+} from './claim-note.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
 import { sendControlRequest } from './control/control-client.ts';
 import { sendFileSignal } from './file-signal.ts';
@@ -17,14 +23,14 @@ import {
  * the stale lock and sockets of a daemon that was killed.
  */
 export async function findLockHolder(folder: ClusterFolder): Promise<LockHolder | undefined> {
-  const lockText = readClaim(folder);
+  const lockText = readLockFile(folder);
   if (lockText === undefined) return findWithoutLockFile(folder);
-  const lock = parseClaim(folder, lockText);
+  const lock = parseLockFile(folder, lockText);
   const holder =
     typeof lock === 'string'
       ? await findLegacyHolder(folder, lock)
       : lock && (await findLiveHolder(folder, lock));
-  if (!holder) forgetClaim(folder, lockText);
+  if (!holder) removeStaleLock(folder, lockText);
   return holder;
 }
 
@@ -36,31 +42,27 @@ function findWithoutLockFile(folder: ClusterFolder): Promise<LockHolder | undefi
 
 async function findLiveHolder(
   folder: ClusterFolder,
-  lock: ClaimNote,
+  lock: LockInfo,
 ): Promise<LockHolder | undefined> {
   const socket = getControlSocketPath(lock);
-  if (await isListening(socket, folder.claim)) return createLockHolder(folder, lock, true);
-  const mayBeAlive = !isHere(lock) || isAlive(lock.pid);
+  if (await isListening(socket, folder.lockFile)) return createLockHolder(folder, lock, true);
+  const mayBeAlive = !isInSamePidNamespace(lock) || isAlive(lock.pid);
   // The daemon's socket may have been deleted. It recreates the socket before it acknowledges the
   // ping.
   if (mayBeAlive && (await sendFileSignal(folder, 'knock')))
-    return createLockHolder(folder, lock, await isListening(socket, folder.claim));
+    return createLockHolder(folder, lock, await isListening(socket, folder.lockFile));
   removeRunFolder(lock.runFolder);
   return undefined;
 }
 
-function createLockHolder(
-  folder: ClusterFolder,
-  lock: ClaimNote,
-  isReachable: boolean,
-): LockHolder {
+function createLockHolder(folder: ClusterFolder, lock: LockInfo, isReachable: boolean): LockHolder {
   const { pid, host } = lock;
-  const isLocal = isHere(lock);
-  const lockText = readClaim(folder);
+  const isLocal = isInSamePidNamespace(lock);
+  const lockText = readLockFile(folder);
   return {
     isReachable,
     unreachableReason: `Your cluster is running in another container or on another computer (${host}) that shares this directory.`,
-    isAlive: () => (isLocal ? isAlive(pid) : readClaim(folder) === lockText),
+    isAlive: () => (isLocal ? isAlive(pid) : readLockFile(folder) === lockText),
     stop: () =>
       isReachable
         ? sendControlRequest(getControlSocketPath(lock), { ask: 'stop' })

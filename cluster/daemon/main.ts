@@ -6,7 +6,7 @@ import { DebugPort, loadEsbuild } from '../../grader/hosting.ts';
 import { courseVersion, MachineFault } from '../../grader/index.ts';
 import { findIsolation } from '../runtime/isolation/find-isolation.ts';
 import { checkLoopback } from './check-loopback.ts';
-import { type Claim, claimCluster } from './claim.ts';
+import { acquireClusterLock, type ClusterLock } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { ControlServer } from './control/control-server.ts';
 import { deleteThrowaway } from './delete-cluster.ts';
@@ -32,7 +32,7 @@ export type DaemonStartResult =
 async function start(options: DaemonOptions): Promise<DaemonStartResult> {
   await checkLoopback();
   const folder = new ClusterFolder(options.root);
-  const lock = await claimCluster(folder);
+  const lock = await acquireClusterLock(folder);
   try {
     return await startWithLock(options, folder, lock);
   } catch (error) {
@@ -44,7 +44,7 @@ async function start(options: DaemonOptions): Promise<DaemonStartResult> {
 async function startWithLock(
   { root, own, debugPort }: DaemonOptions,
   folder: ClusterFolder,
-  lock: Claim,
+  lock: ClusterLock,
 ): Promise<DaemonStartResult> {
   const { runFolder } = lock;
   const settings = folder.readSettings()!;
@@ -87,7 +87,7 @@ async function serveUntilShutdown(
   cluster: OpenCluster,
   root: string,
   record: RunningRecord,
-  lock: Claim,
+  lock: ClusterLock,
 ): Promise<void> {
   const folder = new ClusterFolder(root);
   let isShuttingDown = false;
@@ -107,12 +107,12 @@ async function serveUntilShutdown(
   const control = new ControlServer(cluster, getControlSocketPath(record), () => void shutDown());
   await control.open();
   writeRunningRecord(folder, record);
-  lock.onLook = () => {
+  lock.onPoll = () => {
     if (isShuttingDown) return;
     if (cluster.state.isLost || isAbandoned(root)) void shutDown();
     else control.repair();
   };
-  lock.onEnd = () => void shutDown();
+  lock.onStop = () => void shutDown();
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
     process.on(signal, () => void shutDown());
 }

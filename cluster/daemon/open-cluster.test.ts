@@ -20,7 +20,7 @@ beforeAll(() => {
   root = mkdtempSync(join(tmpdir(), 'course-live-'));
   mkdirSync(dirname(learnerFile()), { recursive: true });
   copyFileSync(join(answerKeyFolder, 'reference.ts'), learnerFile());
-  settings = new ClusterFolder(root).makeSettings(1, 'token');
+  settings = new ClusterFolder(root).createSettings(1, 'token');
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 afterEach(() => cluster.close());

@@ -28,15 +28,15 @@ import { findLastWrite } from '../supervisor/store/generations.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { RuntimeStateFile } from '../supervisor/store/runtime-state-file.ts';
 import { StateFiles } from '../supervisor/store/state-files.ts';
-import { answerWeb } from './answer-web.ts';
-import { callOutside } from './call-outside.ts';
+import { handleWebRequest } from './answer-web.ts';
+import { callWebhook } from './call-outside.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 import { ClusterMachines } from './cluster-machines.ts';
 import { ActivityLog } from './control/activity-log.ts';
 import { watchEvents } from './control/watch-events.ts';
-import { coreEtcd } from './core-etcd.ts';
-import { describeComputer } from './describe-computer.ts';
-import { Faults } from './faults.ts';
+import { createEtcdBackend } from './core-etcd.ts';
+import { describeHost } from './describe-computer.ts';
+import { FailureLog } from './faults.ts';
 import { reclaimVolumes } from './reclaim-volumes.ts';
 import { signRequests } from './sign-requests.ts';
 import { readThrowawayInfo } from './throwaway-info.ts';
@@ -75,7 +75,7 @@ export interface OpenCluster {
   readonly addons: RunningAddons;
   readonly debugServer?: DebugPort | undefined;
   readonly activity: ActivityLog;
-  readonly faults: Faults;
+  readonly faults: FailureLog;
   /** For each exercise, the reason its most recently saved file isn't running. */
   readonly partProblems: ReadonlyMap<string, string>;
   /** Startup warnings to show the user. */
@@ -93,7 +93,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const code = await readCoreCode();
   const files = new LearnerFileCache(root, debugServer !== undefined);
   const activity = new ActivityLog((part) => core?.learnerIds.includes(part) ?? false);
-  const faults = new Faults();
+  const faults = new FailureLog();
   resumeClockFrom(findLastWrite(folder.state));
   const state = new StateFiles(folder.state);
   let core: CoreSupervisor | undefined;
@@ -108,20 +108,20 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     logs: (node) => new LogFolder(folder.logsOf(node), true),
   });
   const recordFailures = (failures: readonly ComponentFailure[]) => {
-    for (const failure of failures) activity.recordFailure(failure, faults.note(failure, core));
+    for (const failure of failures) activity.recordFailure(failure, faults.record(failure, core));
   };
   core = await CoreSupervisor.start(
     {
       files: state,
-      runtimeStateFile: new RuntimeStateFile(folder.books),
+      runtimeStateFile: new RuntimeStateFile(folder.runtimeState),
       buildBundle: (ids) => buildCoreBundle(code, { exercises, learnerIds: ids, files, mistake }),
       learnerIds,
       debugPort: debugServer,
-      callExternal: (call) => callOutside(call, (...target) => machines.dialService(...target)),
+      callExternal: (call) => callWebhook(call, (...target) => machines.dialService(...target)),
       clusterOptions: {
         nodes,
         network,
-        machine: describeComputer(),
+        machine: describeHost(),
         hasUnconfinedPods: !findIsolation().isAvailable,
         access: {
           tokens: { [user.token]: { name: user.name, groups: [] } },
@@ -132,7 +132,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
       },
     },
     {
-      onCommands: (commands) => machines.carryOut(commands),
+      onCommands: (commands) => machines.executeCommands(commands),
       onWrites: (writes) => {
         activity.recordWrites(writes);
         machines.policies.onWrites(writes);
@@ -169,7 +169,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
         partProblems.delete(id);
         replaceFile(folder.ownParts, JSON.stringify(startedCore.learnerIds));
         for (const { name, parts } of startedCore.components)
-          if (parts.includes(id as never)) faults.forget(name);
+          if (parts.includes(id as never)) faults.clear(name);
       }
       const message = problem ?? 'the cluster is now using your new file';
       const [warning, reason] = [problem !== undefined, problem ? 'NotExchanged' : 'Exchanged'];
@@ -186,12 +186,12 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     async () => startedCore.setUsage(await machines.measure()),
     metricsIntervalMs,
   );
-  const remarks = [...state.remarks, ...(await getEnforcementWarnings(admin, folder.policyMark))];
+  const remarks = [...state.remarks, ...(await getEnforcementWarnings(admin, folder.policyMarker))];
   const web = await openOnPreviousPorts(ports.apiserver, remarks, (port) =>
     openHttpsServer({
       certificates,
       ...(port && { port }),
-      handle: (httpRequest) => answerWeb(startedCore, httpRequest),
+      handle: (httpRequest) => handleWebRequest(startedCore, httpRequest),
       getMachine: (node) => machines.find(node),
       dial: (address, port) => machines.dialPod(address, port),
     }),
@@ -200,7 +200,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   if (ports.etcd && !existsSync(folder.etcd)) remarks.push(etcdCertificateWarning);
   const etcd = await openOnPreviousPorts(ports.etcd, remarks, (previousPorts) =>
     openEtcdServer({
-      ...coreEtcd(startedCore),
+      ...createEtcdBackend(startedCore),
       certificates: ensureEtcdCertificates(folder.etcd, Date.now()),
       ...(previousPorts && { ports: previousPorts }),
     }),

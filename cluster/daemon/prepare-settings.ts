@@ -5,9 +5,9 @@ import {
   createSigner,
   renewCertificates,
 } from '../servers/certificates/certificates.ts';
-import { chooseNetwork, claimNetwork } from './choose-network.ts';
+import { chooseNetwork, reserveNetwork } from './choose-network.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
-import { findPlace, isCopyOf } from './disk-place.ts';
+import { getFileIdentity, isCopyOf } from './disk-place.ts';
 
 /** The settings to start a cluster with, and any warnings to show the user. */
 export interface PreparedSettings {
@@ -41,8 +41,8 @@ export function prepareSettings(
     const remarks = existsSync(folder.state) ? [warnings.damaged] : [];
     return { settings: createSettings(folder, nodes ?? countNodes(folder)), remarks };
   }
-  claimNetwork(folder.path, saved.network ?? 0);
-  const location = findPlace(folder.path);
+  reserveNetwork(folder.path, saved.network ?? 0);
+  const location = getFileIdentity(folder.path);
   const isCopy = saved.place !== undefined && isCopyOf(location, saved.place);
   const certificatesAreValid = areCertificatesValid(saved.certificates, now);
   const isEmpty = saved.ports.apiserver !== undefined && !existsSync(folder.state);
@@ -65,12 +65,12 @@ export function prepareSettings(
 }
 
 function createSettings(folder: ClusterFolder, nodes: number): ClusterSettings {
-  const settings = folder.makeSettings(
+  const settings = folder.createSettings(
     nodes,
     randomBytes(16).toString('hex'),
     chooseNetwork(folder.path),
   );
-  return { ...settings, place: findPlace(folder.path) };
+  return { ...settings, place: getFileIdentity(folder.path) };
 }
 
 /** Returns the previous node count of a cluster that lost its settings, or else the default. */

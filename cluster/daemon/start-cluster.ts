@@ -64,7 +64,7 @@ function spawnDaemon(folder: ClusterFolder, options: DaemonOptions): Promise<Dae
   const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
   const debugPortArg = String(options.debugPort ?? '');
   const command = [process.execPath, builtFile('cluster-program.js'), options.root, debugPortArg];
-  const [shell, ...args] = withRestartOnCrash(folder.claim, command);
+  const [shell, ...args] = withRestartOnCrash(folder.lockFile, command);
   const child = spawn(shell!, args, {
     detached: true,
     cwd: '/',

@@ -24,7 +24,7 @@ export async function stopCluster(root: string): Promise<boolean> {
   holder.stop().catch(() => {});
   if (await exitsWithin(gracePeriodMs, holder)) return true;
   // Remove the lock first, or the daemon would be restarted.
-  rmSync(folder.claim, { force: true });
+  rmSync(folder.lockFile, { force: true });
   holder.kill();
   if (await exitsWithin(killTimeoutMs, holder)) return true;
   throw new MachineFault(

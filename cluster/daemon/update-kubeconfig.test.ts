@@ -12,7 +12,7 @@ let [root, folder, settings] = [] as unknown as [string, ClusterFolder, ClusterS
 beforeEach(async () => {
   root = mkdtempSync(join(tmpdir(), 'kubeconfig-'));
   folder = new ClusterFolder(root);
-  settings = { ...folder.makeSettings(1, 'secret'), name: 'home' };
+  settings = { ...folder.createSettings(1, 'secret'), name: 'home' };
   await start(settings, 6443);
 });
 afterEach(() => rmSync(root, { recursive: true }));

@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import type { PrivateJwk } from 'course/kit';
-import { describeComputer } from '../daemon/describe-computer.ts';
+import { describeHost } from '../daemon/describe-computer.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 
 /**
@@ -19,7 +19,7 @@ export function createDiagnosisClusterOptions(now: number): LiveClusterOptions {
     saved: { snapshot: [], log: [] },
     runtimeStates: {},
     rebooted: false,
-    machine: describeComputer(),
+    machine: describeHost(),
     access: {
       tokens: { [adminToken]: { name: 'tourist', groups: ['system:masters'] } },
       authorities: [],

@@ -9,7 +9,7 @@ import { getInstallCommand, type LessonTool } from './lesson-tools.ts';
 export function formatClusterStarted(
   { parts, addons }: Pick<ClusterView, 'parts' | 'addons'>,
   kubectlHint: string | null,
-  { walls, failure }: PodReport,
+  { isolation, failure }: PodReport,
 ): string {
   if (failure)
     return `Your cluster started, but Pods can't start on this computer: ${failure}\nTo find out how to fix this, run: npx course doctor\n`;
@@ -19,9 +19,9 @@ export function formatClusterStarted(
       ? 'For now, every component is a reference solution.\nEach exercise you pass replaces one of them with your code.'
       : `It uses your code for ${countNoun(ownCount, 'component')}.`;
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
-  if (!walls.isAvailable)
+  if (!isolation.isAvailable)
     notes.push(
-      `${walls.description}\nkubectl will warn you when this matters. For details, run \`npx course doctor\`.\n`,
+      `${isolation.description}\nkubectl will warn you when this matters. For details, run \`npx course doctor\`.\n`,
     );
   const nextSteps = kubectlHint
     ? [

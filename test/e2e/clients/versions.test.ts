@@ -17,7 +17,7 @@ let cluster: OpenCluster;
 let kubeconfig: string;
 beforeAll(async () => {
   const folder = new ClusterFolder(root);
-  const settings = folder.makeSettings(1, 'token');
+  const settings = folder.createSettings(1, 'token');
   cluster = await openCluster({ folder, settings, root, own: [], runFolder: join(root, 'run') });
   kubeconfig = formatKubeconfig({ ...settings, port: cluster.web.port });
 });

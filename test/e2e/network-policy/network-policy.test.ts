@@ -113,7 +113,7 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
       const { workspace } = cluster;
       await cluster.runScenario({ policies: [denyIngress], calls: {} });
       await workspace.down();
-      rmSync(new ClusterFolder(workspace.root).policyMark);
+      rmSync(new ClusterFolder(workspace.root).policyMarker);
       expect(await workspace.up()).toContainEqual(
         expect.stringMatching(/may block traffic: default\/policy-0\./),
       );

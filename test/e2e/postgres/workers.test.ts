@@ -30,7 +30,7 @@ describe('applying kubernetes.yaml to a cluster', async () => {
   let kubectl: ClientProgram;
   beforeAll(async () => {
     const clusterFolder = new ClusterFolder(root);
-    const settings = clusterFolder.makeSettings(1, 'token');
+    const settings = clusterFolder.createSettings(1, 'token');
     const runFolder = join(root, 'run');
     cluster = await openCluster({ folder: clusterFolder, settings, root, own: [], runFolder });
     kubectl = new ClientProgram(

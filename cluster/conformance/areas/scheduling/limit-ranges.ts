@@ -6,52 +6,55 @@ import { withSecondNamespace } from '../../second-namespace.ts';
 
 const min = { cpu: '50m', memory: '100Mi', 'ephemeral-storage': '100Gi' };
 const max = { cpu: '500m', memory: '500Mi', 'ephemeral-storage': '500Gi' };
-const usual = { cpu: '100m', memory: '200Mi', 'ephemeral-storage': '200Gi' };
-const lower = { cpu: '9m', memory: '49Mi', 'ephemeral-storage': '49Gi' };
-const limit = { type: 'Container', min, max, default: max, defaultRequest: usual };
+const defaultRequest = { cpu: '100m', memory: '200Mi', 'ephemeral-storage': '200Gi' };
+const loweredMin = { cpu: '9m', memory: '49Mi', 'ephemeral-storage': '49Gi' };
+const limit = { type: 'Container', min, max, default: max, defaultRequest };
 
-const little = { cpu: '10m', memory: '50Mi', 'ephemeral-storage': '50Gi' };
-const much = { cpu: '600m', memory: '600Mi', 'ephemeral-storage': '600Gi' };
+const belowMin = { cpu: '10m', memory: '50Mi', 'ephemeral-storage': '50Gi' };
+const aboveMax = { cpu: '600m', memory: '600Mi', 'ephemeral-storage': '600Gi' };
 
 type Requests = NonNullable<ResourceRequirements['requests']>;
 
-async function limitPods(cluster: ConformanceClient): Promise<void> {
+async function verifyDefaultsAndLimits(cluster: ConformanceClient): Promise<void> {
   const url = cluster.url('limitranges', 'limits');
-  const changes = await cluster.watch(cluster.url('limitranges'));
+  const events = await cluster.watch(cluster.url('limitranges'));
   const metadata = { name: 'limits' };
   await cluster.create('limitranges', { metadata, spec: { limits: [limit] } });
-  await cluster.eventually(() => changes.some(({ type }) => type === 'ADDED'), true, 10);
-  const give = async (name: string, resources: ResourceRequirements) => {
+  await cluster.eventually(() => events.some(({ type }) => type === 'ADDED'), true, 10);
+  const tryCreatePod = async (name: string, resources: ResourceRequirements) => {
     const body = makePod(name, { image: pause, resources });
     return cluster.send('POST', cluster.url('pods'), { body });
   };
-  const isRefused = async (requests: Requests) =>
-    (await give('extreme', { requests })).status >= 400;
-  const plain = await give('plain', {});
-  cluster.expect(plain.body.spec?.containers[0].resources, { limits: max, requests: usual });
-  // What a container may use at most is what it asks for, if it does not say anything else.
-  const partly = await give('partly', {
+  const isRejected = async (requests: Requests) =>
+    (await tryCreatePod('extreme', { requests })).status >= 400;
+  const withoutResources = await tryCreatePod('plain', {});
+  cluster.expect(withoutResources.body.spec?.containers[0].resources, {
+    limits: max,
+    requests: defaultRequest,
+  });
+  // A container that sets only a limit gets that limit as its request.
+  const withSomeResources = await tryCreatePod('partly', {
     requests: { memory: '150Mi', 'ephemeral-storage': '150Gi' },
     limits: { cpu: '300m' },
   });
-  cluster.expect(partly.body.spec?.containers[0].resources, {
+  cluster.expect(withSomeResources.body.spec?.containers[0].resources, {
     requests: { cpu: '300m', memory: '150Mi', 'ephemeral-storage': '150Gi' },
     limits: { ...max, cpu: '300m' },
   });
-  cluster.expect(await isRefused(little), true);
-  cluster.expect(await isRefused(much), true);
+  cluster.expect(await isRejected(belowMin), true);
+  cluster.expect(await isRejected(aboveMax), true);
 
   const changed = await cluster.get(url);
-  changed.spec.limits[0].min = lower;
+  changed.spec.limits[0].min = loweredMin;
   await cluster.request('PUT', url, changed);
-  await cluster.eventually(() => isRefused(little), false, 20);
+  await cluster.eventually(() => isRejected(belowMin), false, 20);
   await cluster.request('DELETE', cluster.url('pods', 'extreme'), { gracePeriodSeconds: 0 });
-  cluster.expect(await isRefused(much), true);
+  cluster.expect(await isRejected(aboveMax), true);
   await cluster.request('DELETE', url);
-  await cluster.eventually(() => isRefused(much), false, 30);
+  await cluster.eventually(() => isRejected(aboveMax), false, 30);
 }
 
-async function selectLimits(cluster: ConformanceClient): Promise<void> {
+async function verifyCollectionOperations(cluster: ConformanceClient): Promise<void> {
   const { namespace } = cluster;
   await withSecondNamespace(cluster, async (second) => {
     const url = cluster.url('limitranges');
@@ -66,11 +69,11 @@ async function selectLimits(cluster: ConformanceClient): Promise<void> {
     cluster.expect(await countAll(), 2);
     const patch = {
       metadata: { labels: { patched: namespace } },
-      spec: { limits: [{ ...limit, min: lower }] },
+      spec: { limits: [{ ...limit, min: loweredMin }] },
     };
     const contentType = 'application/strategic-merge-patch+json';
     const patched = await cluster.request('PATCH', `${url}/limits`, patch, { contentType });
-    cluster.expect(patched.spec.limits[0].min, lower);
+    cluster.expect(patched.spec.limits[0].min, loweredMin);
     await cluster.request('DELETE', `${url}?labelSelector=patched%3D${namespace}`);
     await cluster.eventually(countAll, 1, 10);
   });
@@ -80,10 +83,10 @@ async function selectLimits(cluster: ConformanceClient): Promise<void> {
 export const limitRangeChecks: readonly ConformanceCheck[] = [
   {
     name: 'LimitRange should create a LimitRange with defaults and ensure pod has those defaults applied.',
-    run: limitPods,
+    run: verifyDefaultsAndLimits,
   },
   {
     name: 'LimitRange should list, patch and delete a LimitRange by collection',
-    run: selectLimits,
+    run: verifyCollectionOperations,
   },
 ];

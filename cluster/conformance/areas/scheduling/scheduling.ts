@@ -1,10 +1,10 @@
 import type { ConformanceArea } from '../../conformance-check.ts';
 import { limitRangeChecks } from './limit-ranges.ts';
-import { placingChecks } from './placing.ts';
+import { predicateChecks } from './placing.ts';
 import { preemptionChecks } from './preemption.ts';
 
 export const scheduling: ConformanceArea = {
   name: 'sig-scheduling',
-  checks: [...limitRangeChecks, ...placingChecks, ...preemptionChecks],
+  checks: [...limitRangeChecks, ...predicateChecks, ...preemptionChecks],
   leftOut: [],
 };

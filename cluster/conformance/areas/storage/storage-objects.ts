@@ -4,8 +4,11 @@ import type { ConformanceCheck } from '../../conformance-check.ts';
 import type { ConformanceClient } from '../../conformance-client.ts';
 import { busybox, makePod } from '../../pods.ts';
 
-/** What only is stored, with an object of it, by the official test. */
-const stored: Readonly<Record<string, readonly [ResourceName, object]>> = {
+/**
+ * Resources that are only stored and never acted on, each with a sample object, keyed by
+ * conformance test name.
+ */
+const storedOnlyResources: Readonly<Record<string, readonly [ResourceName, object]>> = {
   'CSIInlineVolumes should run through the lifecycle of a CSIDriver': [
     'csidrivers',
     { spec: { volumeLifecycleModes: ['Ephemeral'], fsGroupPolicy: 'ReadWriteOnceWithFSType' } },
@@ -33,7 +36,7 @@ function makeAttachment() {
   return { spec: { attacher: 'e2e-test.storage.k8s.io', nodeName: 'node-1', source } };
 }
 
-async function changeAttachment(cluster: ConformanceClient): Promise<void> {
+async function verifyAttachmentStatus(cluster: ConformanceClient): Promise<void> {
   const url = cluster.url('volumeattachments', cluster.namespace);
   const metadata = { name: cluster.namespace };
   await cluster.create('volumeattachments', { metadata, ...makeAttachment() });
@@ -47,8 +50,11 @@ async function changeAttachment(cluster: ConformanceClient): Promise<void> {
   await cluster.eventually(async () => (await cluster.send('GET', url)).status, 404);
 }
 
-/** The driver does not exist, so the Pod waits. */
-async function nameDriver(cluster: ConformanceClient): Promise<void> {
+/**
+ * Verifies that the Pod API accepts inline CSI volumes. The driver doesn't exist, so the Pod never
+ * starts.
+ */
+async function verifyInlineCsiVolumes(cluster: ConformanceClient): Promise<void> {
   const driver = 'e2e.example.com';
   const volumes = [
     { name: 'one', csi: { driver } },
@@ -56,34 +62,37 @@ async function nameDriver(cluster: ConformanceClient): Promise<void> {
   ];
   const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/mnt/${name}` }));
   const pod = makePod('inline', { image: busybox, volumeMounts }, { volumes });
-  const made = await cluster.create('pods', pod);
+  const created = await cluster.create('pods', pod);
   cluster.expect((await cluster.send('POST', cluster.url('pods'), { body: pod })).status, 409);
   const url = cluster.url('pods', 'inline');
-  const found = await cluster.get(url);
-  cluster.expect(found.metadata.uid, made.metadata.uid);
-  cluster.expect(found.spec.volumes.slice(0, 2), volumes);
+  const fetched = await cluster.get(url);
+  cluster.expect(fetched.metadata.uid, created.metadata.uid);
+  cluster.expect(fetched.spec.volumes.slice(0, 2), volumes);
   const patched = await cluster.request('PATCH', url, {
     metadata: { annotations: { patched: 'true' } },
   });
   cluster.expect(patched.metadata.annotations.patched, 'true');
   await cluster.request('DELETE', url);
-  const isLeaving = async () => {
+  const isTerminatingOrGone = async () => {
     const { status, body } = await cluster.send('GET', url);
     return status === 404 || body.metadata.deletionTimestamp !== undefined;
   };
-  cluster.expect(await isLeaving(), true);
+  cluster.expect(await isTerminatingOrGone(), true);
 }
 
 /** Upstream: test/e2e/storage/csi_inline.go, csi_node.go, csistoragecapacity.go, storageclass.go, volume_attachment.go. */
 export const storageObjectChecks: readonly ConformanceCheck[] = [
-  ...Object.entries(stored).map(([test, [resource, object]]) => ({
+  ...Object.entries(storedOnlyResources).map(([test, [resource, object]]) => ({
     name: test,
     run: (cluster: ConformanceClient) =>
       verifyApiOperations(cluster, { url: cluster.url(resource), build: () => object }),
   })),
   {
     name: 'VolumeAttachment Conformance should apply changes to a volumeattachment status',
-    run: changeAttachment,
+    run: verifyAttachmentStatus,
   },
-  { name: 'CSIInlineVolumes should support CSIVolumeSource in Pod API', run: nameDriver },
+  {
+    name: 'CSIInlineVolumes should support CSIVolumeSource in Pod API',
+    run: verifyInlineCsiVolumes,
+  },
 ];

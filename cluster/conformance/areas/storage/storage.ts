@@ -3,24 +3,24 @@ import { requireIsolation } from '../../host-requirements.ts';
 import { immutableChecks } from './immutable-objects.ts';
 import { persistentVolumeChecks } from './persistent-volumes.ts';
 import { storageObjectChecks } from './storage-objects.ts';
-import { allSourcesCheck } from './volumes/all-sources.ts';
+import { projectedCombinedCheck } from './volumes/all-sources.ts';
 import { emptyDirChecks } from './volumes/empty-dirs.ts';
-import { followChecks } from './volumes/follow-volumes.ts';
+import { volumeUpdateChecks } from './volumes/follow-volumes.ts';
 import { manyVolumeChecks } from './volumes/many-volumes.ts';
-import { ownFieldChecks } from './volumes/own-fields.ts';
-import { readChecks } from './volumes/read-volumes.ts';
+import { downwardApiVolumeChecks } from './volumes/own-fields.ts';
+import { volumeReadChecks } from './volumes/read-volumes.ts';
 import { subPathChecks } from './volumes/sub-paths.ts';
 
 export const storage: ConformanceArea = {
   name: 'sig-storage',
   checks: [
-    ...requireIsolation(readChecks),
-    ...requireIsolation(followChecks),
+    ...requireIsolation(volumeReadChecks),
+    ...requireIsolation(volumeUpdateChecks),
     ...immutableChecks,
-    ...requireIsolation(ownFieldChecks),
+    ...requireIsolation(downwardApiVolumeChecks),
     ...requireIsolation(emptyDirChecks),
     ...requireIsolation(subPathChecks),
-    ...requireIsolation([allSourcesCheck]),
+    ...requireIsolation([projectedCombinedCheck]),
     ...manyVolumeChecks,
     ...persistentVolumeChecks,
     ...storageObjectChecks,

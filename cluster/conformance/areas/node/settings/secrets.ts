@@ -45,10 +45,10 @@ export const secretChecks: readonly ConformanceCheck[] = [
     async run(cluster) {
       const labels = { constant: cluster.namespace };
       await cluster.create('secrets', { metadata: { name: 'words', labels }, data });
-      const everywhere = `/api/v1/secrets?labelSelector=constant%3D${cluster.namespace}`;
-      const names = async () =>
-        (await cluster.get(everywhere)).items.map((each: Named) => each.metadata.name);
-      cluster.expect(await names(), ['words']);
+      const allNamespacesUrl = `/api/v1/secrets?labelSelector=constant%3D${cluster.namespace}`;
+      const listNames = async () =>
+        (await cluster.get(allNamespacesUrl)).items.map((each: NamedObject) => each.metadata.name);
+      cluster.expect(await listNames(), ['words']);
       const url = cluster.url('secrets', 'words');
       const patch = { metadata: { labels: { patched: 'true' } }, data: { 'data-1': btoa('new') } };
       const contentType = 'application/strategic-merge-patch+json';
@@ -57,11 +57,11 @@ export const secretChecks: readonly ConformanceCheck[] = [
       cluster.expect(patched.data, { ...data, 'data-1': btoa('new') });
       cluster.expect(patched.metadata.labels, { ...labels, patched: 'true' });
       await cluster.request('DELETE', `${cluster.url('secrets')}?labelSelector=patched%3Dtrue`);
-      cluster.expect(await names(), []);
+      cluster.expect(await listNames(), []);
     },
   },
 ];
 
-interface Named {
+interface NamedObject {
   readonly metadata: { readonly name: string };
 }

@@ -2,8 +2,8 @@ import type { Container, Pod, VolumeMount } from 'course/kit';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod, runPod, shellCommand, startPod } from '../../../pods.ts';
 
-const testValue = { env: [{ name: 'TEST_VAR', value: 'test-value' }] };
-const print = 'TEST_VAR=wrong echo "$(TEST_VAR)"';
+const testEnv = { env: [{ name: 'TEST_VAR', value: 'test-value' }] };
+const echoScript = 'TEST_VAR=wrong echo "$(TEST_VAR)"';
 
 /** Upstream: test/e2e/common/node/expansion.go. */
 export const variableExpansionChecks: readonly ConformanceCheck[] = [
@@ -22,14 +22,14 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     },
   },
   ...Object.entries({
-    command: { command: shellCommand(print) },
-    args: { command: ['sh', '-c'], args: [print] },
+    command: { command: shellCommand(echoScript) },
+    args: { command: ['sh', '-c'], args: [echoScript] },
   }).map(
-    ([where, words]): ConformanceCheck => ({
-      name: `Variable Expansion should allow substituting values in a container's ${where}`,
+    ([field, overrides]): ConformanceCheck => ({
+      name: `Variable Expansion should allow substituting values in a container's ${field}`,
       suspect: 'kubelet/compute-pod-actions',
       async run(cluster) {
-        const log = await runPod(cluster, makePod('reader', { ...testValue, ...words }));
+        const log = await runPod(cluster, makePod('reader', { ...testEnv, ...overrides }));
         cluster.expect(log, 'test-value\n');
       },
     }),
@@ -39,23 +39,23 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
-      const pod = mountPart('$(POD_NAME)', 'test -d /whole/reader; echo $?', [
+      const pod = makeSubPathPod('$(POD_NAME)', 'test -d /whole/reader; echo $?', [
         { name: 'POD_NAME', value: 'reader' },
       ]);
       cluster.expect(await runPod(cluster, pod), '0\n');
     },
   },
   ...Object.entries({ backticks: '..', 'absolute path': '/tmp' }).map(
-    ([what, value]): ConformanceCheck => ({
-      name: `Variable Expansion should fail substituting values in a volume subpath with ${what}`,
+    ([title, value]): ConformanceCheck => ({
+      name: `Variable Expansion should fail substituting values in a volume subpath with ${title}`,
       suspect: 'kubelet/compute-pod-actions',
       async run(cluster) {
         const env = [{ name: 'POD_NAME', value }];
-        await cluster.create('pods', mountPart('$(POD_NAME)', 'true', env));
+        await cluster.create('pods', makeSubPathPod('$(POD_NAME)', 'true', env));
         const url = cluster.url('pods', 'reader');
-        const reason = async () =>
+        const getWaitingReason = async () =>
           (await cluster.get(url)).status.containerStatuses?.[0]?.state.waiting?.reason;
-        await cluster.eventually(reason, 'CreateContainerConfigError');
+        await cluster.eventually(getWaitingReason, 'CreateContainerConfigError');
       },
     }),
   ),
@@ -63,13 +63,13 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     name: 'Variable Expansion should verify that a failing subpath expansion can be modified during the lifecycle of a container',
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
-      const { metadata, spec } = mountOfAnnotation();
+      const { metadata, spec } = makeAnnotationSubPathPod();
       await cluster.create('pods', { metadata: { ...metadata, annotations: { not: 'it' } }, spec });
       const url = cluster.url('pods', 'reader');
-      const phase = async () => (await cluster.get(url)).status.phase;
-      await cluster.consistently(phase, 'Pending');
+      const getPhase = async () => (await cluster.get(url)).status.phase;
+      await cluster.consistently(getPhase, 'Pending');
       await cluster.request('PATCH', url, { metadata: { annotations: { part: 'mypath' } } });
-      await cluster.eventually(phase, 'Running');
+      await cluster.eventually(getPhase, 'Running');
     },
   },
   {
@@ -77,9 +77,11 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
-      await startPod(cluster, mountOfAnnotation());
-      const write = shellCommand('touch /whole/mypath/foo/test.log && test -f /part/test.log');
-      cluster.expect((await cluster.exec('reader', write)).status, 'Success');
+      await startPod(cluster, makeAnnotationSubPathPod());
+      const writeCommand = shellCommand(
+        'touch /whole/mypath/foo/test.log && test -f /part/test.log',
+      );
+      cluster.expect((await cluster.exec('reader', writeCommand)).status, 'Success');
       const url = cluster.url('pods', 'reader');
       await cluster.request('PATCH', url, { metadata: { annotations: { part: 'mynewpath' } } });
       await cluster.consistently(async () => (await cluster.get(url)).status.phase, 'Running', 1);
@@ -89,8 +91,11 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
   },
 ];
 
-/** A Pod that sees a volume as a whole, and a part of it that its variables name. */
-function mountPart(subPathExpr: string, command: string, env: Container['env']): Pod {
+/**
+ * Builds a Pod that mounts a volume twice: in full at `/whole`, and through `subPathExpr` at
+ * `/part`.
+ */
+function makeSubPathPod(subPathExpr: string, command: string, env: Container['env']): Pod {
   const volumeMounts: VolumeMount[] = [
     { name: 'work', mountPath: '/part', subPathExpr },
     { name: 'work', mountPath: '/whole' },
@@ -99,12 +104,12 @@ function mountPart(subPathExpr: string, command: string, env: Container['env']):
   return makePod('reader', { command: shellCommand(command), env, volumeMounts }, { volumes });
 }
 
-function mountOfAnnotation(): Pod {
+function makeAnnotationSubPathPod(): Pod {
   const fieldRef = { fieldPath: "metadata.annotations['part']" };
   const env = [
     { name: 'POD_NAME', value: 'foo' },
     { name: 'ANNOTATION', valueFrom: { fieldRef } },
   ];
-  const { metadata, spec } = mountPart('$(ANNOTATION)/$(POD_NAME)', 'tail -f /dev/null', env);
+  const { metadata, spec } = makeSubPathPod('$(ANNOTATION)/$(POD_NAME)', 'tail -f /dev/null', env);
   return { metadata: { ...metadata, annotations: { part: 'mypath' } }, spec };
 }

@@ -1,16 +1,16 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod, runPod, shellCommand } from '../../../pods.ts';
-import { configMapVolume, keep, secretVolume } from './keyed-volumes.ts';
+import { configMapVolume, createSourceObject, secretVolume } from './keyed-volumes.ts';
 
 /** Upstream: test/e2e/common/storage/projected_combined.go. */
-export const allSourcesCheck: ConformanceCheck = {
+export const projectedCombinedCheck: ConformanceCheck = {
   name: 'Projected combined should project all components that make up the projection API',
   async run(cluster) {
-    await keep(cluster, configMapVolume, 'map', { 'map-data': 'map-value' });
-    await keep(cluster, secretVolume, 'secret', { 'secret-data': 'secret-value' });
-    const own = [{ path: 'podname', fieldRef: { fieldPath: 'metadata.name' } }];
+    await createSourceObject(cluster, configMapVolume, 'map', { 'map-data': 'map-value' });
+    await createSourceObject(cluster, secretVolume, 'secret', { 'secret-data': 'secret-value' });
+    const downwardItems = [{ path: 'podname', fieldRef: { fieldPath: 'metadata.name' } }];
     const sources = [
-      { downwardAPI: { items: own } },
+      { downwardAPI: { items: downwardItems } },
       { secret: { name: 'secret' } },
       { configMap: { name: 'map' } },
     ];

@@ -1,61 +1,70 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { makePod, readLog, shellCommand } from '../../../pods.ts';
-import { expectLines, lookInto, place } from './mount-test.ts';
+import { expectLines, runMountTest, testMountPath } from './mount-test.ts';
 
-/** By their names in the official tests. */
+/** These tables are keyed by the words that upstream's test names use. */
 const mediums = { default: '', tmpfs: 'Memory' };
 const users = { root: undefined, 'non-root': 1001 };
 const modes = { '0644': '-rw-r--r--', '0666': '-rw-rw-rw-', '0777': '-rwxrwxrwx' };
 
-const file = `${place}/new`;
+const file = `${testMountPath}/new`;
 
-async function look(
+async function verifyEmptyDir(
   cluster: ConformanceClient,
   medium: string,
   flags: readonly string[],
-  lines: readonly string[],
+  expectedLines: readonly string[],
   runAsUser?: number,
 ): Promise<void> {
   const spec = { securityContext: { ...(runAsUser !== undefined && { runAsUser }) } };
-  const log = await lookInto(
+  const log = await runMountTest(
     cluster,
     { emptyDir: { medium } },
-    [`fs_type=${place}`, ...flags],
+    [`fs_type=${testMountPath}`, ...flags],
     spec,
   );
-  const type = medium === 'Memory' ? [`mount type of "${place}": tmpfs`] : [];
-  expectLines(cluster, log, [...type, ...lines]);
+  const typeLines = medium === 'Memory' ? [`mount type of "${testMountPath}": tmpfs`] : [];
+  expectLines(cluster, log, [...typeLines, ...expectedLines]);
 }
 
-const writing: readonly ConformanceCheck[] = Object.entries(users).flatMap(([who, user]) =>
-  Object.entries(modes).flatMap(([mode, shown]) =>
-    Object.entries(mediums).map(([where, medium]) => ({
-      name: `EmptyDir volumes should support (${who},${mode},${where})`,
-      run: (cluster: ConformanceClient) =>
-        look(
-          cluster,
-          medium,
-          [`new_file_${mode}=${file}`, `file_perm=${file}`],
-          [`content of file "${file}": mount-tester new file`, `perms of file "${file}": ${shown}`],
-          user,
-        ),
-    })),
-  ),
+const filePermissionChecks: readonly ConformanceCheck[] = Object.entries(users).flatMap(
+  ([userName, user]) =>
+    Object.entries(modes).flatMap(([mode, permissions]) =>
+      Object.entries(mediums).map(([mediumName, medium]) => ({
+        name: `EmptyDir volumes should support (${userName},${mode},${mediumName})`,
+        run: (cluster: ConformanceClient) =>
+          verifyEmptyDir(
+            cluster,
+            medium,
+            [`new_file_${mode}=${file}`, `file_perm=${file}`],
+            [
+              `content of file "${file}": mount-tester new file`,
+              `perms of file "${file}": ${permissions}`,
+            ],
+            user,
+          ),
+      })),
+    ),
 );
 
-const beingThere: readonly ConformanceCheck[] = Object.entries({
+const volumeModeChecks: readonly ConformanceCheck[] = Object.entries({
   'default medium': '',
   tmpfs: 'Memory',
-}).map(([where, medium]) => ({
-  name: `EmptyDir volumes volume on ${where} should have the correct mode`,
+}).map(([mediumName, medium]) => ({
+  name: `EmptyDir volumes volume on ${mediumName} should have the correct mode`,
   run: (cluster) =>
-    look(cluster, medium, [`file_perm=${place}`], [`perms of file "${place}": -rwxrwxrwx`]),
+    verifyEmptyDir(
+      cluster,
+      medium,
+      [`file_perm=${testMountPath}`],
+      [`perms of file "${testMountPath}": -rwxrwxrwx`],
+    ),
 }));
 
-async function share(cluster: ConformanceClient): Promise<void> {
-  const makeContainer = (name: string, text: string) => ({
-    ...makePod(name, { name, command: shellCommand(text) }).spec!.containers[0]!,
+async function verifySharedVolume(cluster: ConformanceClient): Promise<void> {
+  const makeContainer = (name: string, script: string) => ({
+    ...makePod(name, { name, command: shellCommand(script) }).spec!.containers[0]!,
     volumeMounts: [{ name: 'shared', mountPath: `/${name}` }],
   });
   const pod = makePod(
@@ -75,7 +84,10 @@ async function share(cluster: ConformanceClient): Promise<void> {
 
 /** Upstream: test/e2e/common/storage/empty_dir.go. */
 export const emptyDirChecks: readonly ConformanceCheck[] = [
-  ...writing,
-  ...beingThere,
-  { name: 'EmptyDir volumes pod should support shared volumes between containers', run: share },
+  ...filePermissionChecks,
+  ...volumeModeChecks,
+  {
+    name: 'EmptyDir volumes pod should support shared volumes between containers',
+    run: verifySharedVolume,
+  },
 ];

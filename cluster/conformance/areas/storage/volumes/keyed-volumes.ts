@@ -1,69 +1,68 @@
 import { base64, type KeyToPath, type Volume } from 'course/kit';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 
-/** What is wanted of the files of a volume. */
-export interface FileWishes {
+/** Options for the files in a volume. */
+export interface VolumeFileOptions {
   readonly items?: KeyToPath[];
   readonly defaultMode?: number;
   readonly optional?: boolean;
 }
 
-/** A kind of volume whose files are the keys of an object. */
+/** A volume type whose files are the keys of a ConfigMap or Secret. */
 export interface KeyedVolume {
-  /** How the official names of its tests begin. */
-  readonly called: string;
+  /** The start of upstream's test names for this type. */
+  readonly namePrefix: string;
   readonly resource: 'configmaps' | 'secrets';
-  /** The volume with the files of this object. */
-  readonly of: (name: string, wishes?: FileWishes) => Partial<Volume>;
+  /** Builds a volume source for the named object. */
+  readonly makeSource: (name: string, options?: VolumeFileOptions) => Partial<Volume>;
 }
 
 export const configMapVolume: KeyedVolume = {
-  called: 'ConfigMap',
+  namePrefix: 'ConfigMap',
   resource: 'configmaps',
-  of: (name, wishes) => ({ configMap: { name, ...wishes } }),
+  makeSource: (name, options) => ({ configMap: { name, ...options } }),
 };
 
 export const secretVolume: KeyedVolume = {
-  called: 'Secrets',
+  namePrefix: 'Secrets',
   resource: 'secrets',
-  of: (secretName, wishes) => ({ secret: { secretName, ...wishes } }),
+  makeSource: (secretName, options) => ({ secret: { secretName, ...options } }),
 };
 
 export const projectedConfigMap: KeyedVolume = {
-  called: 'Projected configMap',
+  namePrefix: 'Projected configMap',
   resource: 'configmaps',
-  of: (name, { defaultMode, ...wishes } = {}) => ({
-    projected: { defaultMode, sources: [{ configMap: { name, ...wishes } }] },
+  makeSource: (name, { defaultMode, ...options } = {}) => ({
+    projected: { defaultMode, sources: [{ configMap: { name, ...options } }] },
   }),
 };
 
 export const projectedSecret: KeyedVolume = {
-  called: 'Projected secret',
+  namePrefix: 'Projected secret',
   resource: 'secrets',
-  of: (name, { defaultMode, ...wishes } = {}) => ({
-    projected: { defaultMode, sources: [{ secret: { name, ...wishes } }] },
+  makeSource: (name, { defaultMode, ...options } = {}) => ({
+    projected: { defaultMode, sources: [{ secret: { name, ...options } }] },
   }),
 };
 
-/** All four. */
 export const keyedVolumes = [configMapVolume, secretVolume, projectedConfigMap, projectedSecret];
 
-/** Makes a ConfigMap or a Secret with these texts. */
-export function keep(
+/** Creates the ConfigMap or Secret that backs a volume. */
+export function createSourceObject(
   cluster: ConformanceClient,
   { resource }: KeyedVolume,
   name: string,
-  texts: Readonly<Record<string, string>>,
+  values: Readonly<Record<string, string>>,
 ) {
-  return cluster.create(resource, { metadata: { name }, data: encode(resource, texts) });
+  return cluster.create(resource, { metadata: { name }, data: encodeData(resource, values) });
 }
 
-/** Texts as the data of such an object. */
-export function encode(
+/** Encodes values for the object's `data` field, which means base64 for a Secret. */
+export function encodeData(
   resource: KeyedVolume['resource'],
-  texts: Readonly<Record<string, string>>,
+  values: Readonly<Record<string, string>>,
 ): Record<string, string> {
   const isSecret = resource === 'secrets';
-  const entries = Object.entries(texts);
+  const entries = Object.entries(values);
   return Object.fromEntries(entries.map(([key, text]) => [key, isSecret ? base64(text) : text]));
 }

@@ -2,31 +2,39 @@ import type { DownwardAPIVolumeFile, DownwardAPIVolumeSource, Volume } from 'cou
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, runPod, startPod } from '../../../pods.ts';
-import { awaitLog, makeFollower } from './follow-volumes.ts';
-import { expectLines, lookInto, place } from './mount-test.ts';
+import { makeFileWatcher, waitForLog } from './follow-volumes.ts';
+import { expectLines, runMountTest, testMountPath } from './mount-test.ts';
 
 type MakeVolume = (source: DownwardAPIVolumeSource) => Partial<Volume>;
 
-/** Volumes with the Pod's own fields, by the beginning of the official names. */
-const kinds: Readonly<Record<string, MakeVolume>> = {
+/**
+ * The volume types that expose the Pod's own fields, keyed by the start of upstream's test names.
+ */
+const volumeTypes: Readonly<Record<string, MakeVolume>> = {
   'Downward API volume': (downwardAPI) => ({ downwardAPI }),
   'Projected downwardAPI': ({ defaultMode, items }) => ({
     projected: { defaultMode, sources: [{ downwardAPI: { items } }] },
   }),
 };
 
-const file = `${place}/told`;
-const name: DownwardAPIVolumeFile = { path: 'told', fieldRef: { fieldPath: 'metadata.name' } };
+const file = `${testMountPath}/told`;
+const podNameItem: DownwardAPIVolumeFile = {
+  path: 'told',
+  fieldRef: { fieldPath: 'metadata.name' },
+};
 
-/** What a container can read of its own limits, and what it must find there. */
-const amounts: readonly (readonly [test: string, resource: string, told: RegExp])[] = [
+/**
+ * Each case has the end of the test name, a resource field, and the value that the container must
+ * read.
+ */
+const resourceCases: readonly (readonly [test: string, resource: string, told: RegExp])[] = [
   ["container's cpu limit", 'limits.cpu', /^2$/],
   ["container's cpu request", 'requests.cpu', /^1$/],
   ["container's memory limit", 'limits.memory', /^67108864$/],
   ["container's memory request", 'requests.memory', /^33554432$/],
 ];
 
-const defaults = ['cpu', 'memory'].map(
+const defaultLimitCases = ['cpu', 'memory'].map(
   (resource) =>
     [
       `node allocatable (${resource}) as default ${resource} limit if the limit is not set`,
@@ -40,78 +48,93 @@ const resources = {
   limits: { cpu: '1250m', memory: '64Mi' },
 };
 
-async function readAmount(
+async function verifyResourceField(
   cluster: ConformanceClient,
-  make: MakeVolume,
+  makeVolume: MakeVolume,
   resource: string,
-  told: RegExp,
-  own: object,
+  expected: RegExp,
+  containerFields: object,
 ): Promise<void> {
   const resourceFieldRef = { containerName: 'main', resource };
-  const volumes = [{ name: 'own', ...make({ items: [{ path: 'told', resourceFieldRef }] }) }];
+  const volumes = [{ name: 'own', ...makeVolume({ items: [{ path: 'told', resourceFieldRef }] }) }];
   const args = ['mounttest', `--file_content=${file}`];
-  const volumeMounts = [{ name: 'own', mountPath: place }];
-  const pod = makePod('reader', { image: agnhost, args, volumeMounts, ...own }, { volumes });
+  const volumeMounts = [{ name: 'own', mountPath: testMountPath }];
+  const pod = makePod(
+    'reader',
+    { image: agnhost, args, volumeMounts, ...containerFields },
+    { volumes },
+  );
   const log = await runPod(cluster, pod);
   const amount = /: (.*)\n/.exec(log)?.[1] ?? log;
-  if (!told.test(amount)) throw cluster.fail(`the value ${told.source.slice(1, -1)}`, amount);
+  if (!expected.test(amount))
+    throw cluster.fail(`the value ${expected.source.slice(1, -1)}`, amount);
 }
 
-async function followMap(
+async function verifyMetadataUpdate(
   cluster: ConformanceClient,
-  make: MakeVolume,
-  map: 'labels' | 'annotations',
+  makeVolume: MakeVolume,
+  field: 'labels' | 'annotations',
 ): Promise<void> {
-  const fieldRef = { fieldPath: `metadata.${map}` };
-  const volumes = [{ name: 'own', ...make({ items: [{ path: 'told', fieldRef }] }) }];
-  const pod = makePod('follower', makeFollower('own', 'told'), { volumes });
-  await startPod(cluster, { ...pod, metadata: { name: 'follower', [map]: { key1: 'value1' } } });
-  await awaitLog(cluster, 'own', 'key1="value1"\n');
+  const fieldRef = { fieldPath: `metadata.${field}` };
+  const volumes = [{ name: 'own', ...makeVolume({ items: [{ path: 'told', fieldRef }] }) }];
+  const pod = makePod('follower', makeFileWatcher('own', 'told'), { volumes });
+  await startPod(cluster, { ...pod, metadata: { name: 'follower', [field]: { key1: 'value1' } } });
+  await waitForLog(cluster, 'own', 'key1="value1"\n');
   await cluster.request('PATCH', cluster.url('pods', 'follower'), {
-    metadata: { [map]: { key1: 'changed', key3: 'value3' } },
+    metadata: { [field]: { key1: 'changed', key3: 'value3' } },
   });
-  await awaitLog(cluster, 'own', 'key1="changed"\nkey3="value3"\n');
+  await waitForLog(cluster, 'own', 'key1="changed"\nkey3="value3"\n');
 }
 
-async function readMode(
+async function verifyFileMode(
   cluster: ConformanceClient,
-  make: MakeVolume,
+  makeVolume: MakeVolume,
   source: DownwardAPIVolumeSource,
 ): Promise<void> {
-  const log = await lookInto(cluster, make(source), [`file_mode=${file}`]);
+  const log = await runMountTest(cluster, makeVolume(source), [`file_mode=${file}`]);
   expectLines(cluster, log, [`mode of file "${file}": -r--------`]);
 }
 
-function checkKind(called: string, make: MakeVolume): ConformanceCheck[] {
+function makeChecks(namePrefix: string, makeVolume: MakeVolume): ConformanceCheck[] {
   return [
-    ...[...amounts, ...defaults].map(([test, resource, told]) => ({
-      name: `${called} should provide ${test}`,
+    ...[...resourceCases, ...defaultLimitCases].map(([test, resource, expected]) => ({
+      name: `${namePrefix} should provide ${test}`,
       run: (cluster: ConformanceClient) =>
-        readAmount(cluster, make, resource, told, test.startsWith('node') ? {} : { resources }),
+        verifyResourceField(
+          cluster,
+          makeVolume,
+          resource,
+          expected,
+          test.startsWith('node') ? {} : { resources },
+        ),
     })),
     {
-      name: `${called} should provide podname only`,
+      name: `${namePrefix} should provide podname only`,
       async run(cluster) {
-        const log = await lookInto(cluster, make({ items: [name] }), [`file_content=${file}`]);
+        const log = await runMountTest(cluster, makeVolume({ items: [podNameItem] }), [
+          `file_content=${file}`,
+        ]);
         expectLines(cluster, log, [`content of file "${file}": reader`]);
       },
     },
     {
-      name: `${called} should set DefaultMode on files`,
-      run: (cluster) => readMode(cluster, make, { defaultMode: 0o400, items: [name] }),
+      name: `${namePrefix} should set DefaultMode on files`,
+      run: (cluster) =>
+        verifyFileMode(cluster, makeVolume, { defaultMode: 0o400, items: [podNameItem] }),
     },
     {
-      name: `${called} should set mode on item file`,
-      run: (cluster) => readMode(cluster, make, { items: [{ ...name, mode: 0o400 }] }),
+      name: `${namePrefix} should set mode on item file`,
+      run: (cluster) =>
+        verifyFileMode(cluster, makeVolume, { items: [{ ...podNameItem, mode: 0o400 }] }),
     },
-    ...(['labels', 'annotations'] as const).map((map) => ({
-      name: `${called} should update ${map} on modification`,
-      run: (cluster: ConformanceClient) => followMap(cluster, make, map),
+    ...(['labels', 'annotations'] as const).map((field) => ({
+      name: `${namePrefix} should update ${field} on modification`,
+      run: (cluster: ConformanceClient) => verifyMetadataUpdate(cluster, makeVolume, field),
     })),
   ];
 }
 
 /** Upstream: test/e2e/common/storage/downwardapi_volume.go and projected_downwardapi.go. */
-export const ownFieldChecks: readonly ConformanceCheck[] = Object.entries(kinds).flatMap(
-  ([called, make]) => checkKind(called, make),
-);
+export const downwardApiVolumeChecks: readonly ConformanceCheck[] = Object.entries(
+  volumeTypes,
+).flatMap(([namePrefix, makeVolume]) => makeChecks(namePrefix, makeVolume));

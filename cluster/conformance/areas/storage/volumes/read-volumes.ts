@@ -5,44 +5,44 @@ import { agnhost, makePod, runPod } from '../../../pods.ts';
 import { withSecondNamespace } from '../../../second-namespace.ts';
 import {
   configMapVolume,
+  createSourceObject,
   type KeyedVolume,
-  keep,
   keyedVolumes,
   projectedConfigMap,
   projectedSecret,
   secretVolume,
 } from './keyed-volumes.ts';
-import { expectLines, lookInto, place } from './mount-test.ts';
+import { expectLines, runMountTest, testMountPath } from './mount-test.ts';
 
-/** How a test reads a key of an object as a file. */
-interface Reading {
+/** A test case that reads one key of a ConfigMap or Secret as a file. */
+interface ReadCase {
   readonly test: string;
-  /** The file gets another name than its key. */
+  /** Set if the key is mapped to a different path. */
   readonly mapped?: true;
-  /** Of all files, or of the one that gets another name. */
+  /** The mode of the mapped file if there is one, and otherwise of all files. */
   readonly mode?: number;
-  /** As `ls` shows it. */
-  readonly shown?: string;
+  /** The expected mode, as `ls` shows it. */
+  readonly permissions?: string;
   readonly user?: PodSecurityContext;
 }
 
-const usual: readonly Reading[] = [
+const commonCases: readonly ReadCase[] = [
   { test: 'should be consumable from pods in volume' },
   { test: 'should be consumable from pods in volume with mappings', mapped: true },
   {
     test: 'should be consumable from pods in volume with defaultMode set',
     mode: 0o400,
-    shown: '-r--------',
+    permissions: '-r--------',
   },
 ];
 
-const ofConfigMaps: readonly Reading[] = [
-  ...usual,
+const configMapCases: readonly ReadCase[] = [
+  ...commonCases,
   {
     test: 'should be consumable from pods in volume with mappings and Item mode set',
     mapped: true,
     mode: 0o400,
-    shown: '-r--------',
+    permissions: '-r--------',
   },
   { test: 'should be consumable from pods in volume as non-root', user: { runAsUser: 1000 } },
   {
@@ -52,44 +52,55 @@ const ofConfigMaps: readonly Reading[] = [
   },
 ];
 
-const ofSecrets: readonly Reading[] = [
-  ...usual,
+const secretCases: readonly ReadCase[] = [
+  ...commonCases,
   {
     test: 'should be consumable from pods in volume with mappings and Item Mode set',
     mapped: true,
     mode: 0o400,
-    shown: '-r--------',
+    permissions: '-r--------',
   },
   {
     test: 'should be consumable from pods in volume as non-root with defaultMode and fsGroup set',
     mode: 0o440,
-    shown: '-r--r-----',
+    permissions: '-r--r-----',
     user: { runAsUser: 1000, fsGroup: 1001 },
   },
 ];
 
-async function readKey(
+async function verifyReadKey(
   cluster: ConformanceClient,
   volume: KeyedVolume,
-  { mapped, mode, shown = '-rw-r--r--', user }: Reading,
+  { mapped, mode, permissions = '-rw-r--r--', user }: ReadCase,
 ): Promise<void> {
-  await keep(cluster, volume, 'texts', { 'data-1': 'value-1\n', 'data-2': 'value-2\n' });
+  await createSourceObject(cluster, volume, 'texts', {
+    'data-1': 'value-1\n',
+    'data-2': 'value-2\n',
+  });
   const path = mapped ? 'new/path-1' : 'data-1';
   const items = [{ key: 'data-1', path, ...(mode !== undefined && { mode }) }];
-  const source = volume.of('texts', mapped ? { items } : { ...(mode && { defaultMode: mode }) });
-  const file = `${place}/${path}`;
+  const source = volume.makeSource(
+    'texts',
+    mapped ? { items } : { ...(mode && { defaultMode: mode }) },
+  );
+  const file = `${testMountPath}/${path}`;
   const flags = [`file_content=${file}`, `file_mode=${file}`];
-  const log = await lookInto(cluster, source, flags, { ...(user && { securityContext: user }) });
+  const log = await runMountTest(cluster, source, flags, {
+    ...(user && { securityContext: user }),
+  });
   expectLines(cluster, log, [
     `content of file "${file}": value-1`,
-    `mode of file "${file}": ${shown}`,
+    `mode of file "${file}": ${permissions}`,
   ]);
 }
 
-async function readTwice(cluster: ConformanceClient, volume: KeyedVolume): Promise<void> {
-  await keep(cluster, volume, 'texts', { 'data-1': 'value-1' });
+async function verifyMultipleMounts(
+  cluster: ConformanceClient,
+  volume: KeyedVolume,
+): Promise<void> {
+  await createSourceObject(cluster, volume, 'texts', { 'data-1': 'value-1' });
   const names = ['one', 'two'];
-  const volumes = names.map((name) => ({ name, ...volume.of('texts') }));
+  const volumes = names.map((name) => ({ name, ...volume.makeSource('texts') }));
   const volumeMounts = names.map((name) => ({ name, mountPath: `/etc/${name}` }));
   const args = ['mounttest', '--file_content=/etc/one/data-1'];
   const container = { image: agnhost, args, volumeMounts };
@@ -97,20 +108,20 @@ async function readTwice(cluster: ConformanceClient, volume: KeyedVolume): Promi
   expectLines(cluster, log, ['content of file "/etc/one/data-1": value-1']);
 }
 
-function checkReadings(volume: KeyedVolume, readings: readonly Reading[]): ConformanceCheck[] {
-  return readings.map((reading) => ({
-    name: `${volume.called} ${reading.test}`,
-    run: (cluster) => readKey(cluster, volume, reading),
+function makeReadChecks(volume: KeyedVolume, cases: readonly ReadCase[]): ConformanceCheck[] {
+  return cases.map((readCase) => ({
+    name: `${volume.namePrefix} ${readCase.test}`,
+    run: (cluster) => verifyReadKey(cluster, volume, readCase),
   }));
 }
 
 /** Upstream: test/e2e/common/storage/configmap_volume.go, secrets_volume.go, projected_configmap.go, projected_secret.go. */
-export const readChecks: readonly ConformanceCheck[] = [
-  ...[configMapVolume, projectedConfigMap].flatMap((each) => checkReadings(each, ofConfigMaps)),
-  ...[secretVolume, projectedSecret].flatMap((each) => checkReadings(each, ofSecrets)),
+export const volumeReadChecks: readonly ConformanceCheck[] = [
+  ...[configMapVolume, projectedConfigMap].flatMap((each) => makeReadChecks(each, configMapCases)),
+  ...[secretVolume, projectedSecret].flatMap((each) => makeReadChecks(each, secretCases)),
   ...keyedVolumes.map((volume) => ({
-    name: `${volume.called} should be consumable in multiple volumes in ${volume.resource === 'secrets' ? 'a' : 'the same'} pod`,
-    run: (cluster: ConformanceClient) => readTwice(cluster, volume),
+    name: `${volume.namePrefix} should be consumable in multiple volumes in ${volume.resource === 'secrets' ? 'a' : 'the same'} pod`,
+    run: (cluster: ConformanceClient) => verifyMultipleMounts(cluster, volume),
   })),
   {
     name: 'Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace',
@@ -121,9 +132,11 @@ export const readChecks: readonly ConformanceCheck[] = [
           metadata: { name: 'texts' },
           data: { 'data-1': 'b3RoZXI=' },
         });
-        await keep(cluster, secretVolume, 'texts', { 'data-1': 'own' });
-        const file = `${place}/data-1`;
-        const log = await lookInto(cluster, secretVolume.of('texts'), [`file_content=${file}`]);
+        await createSourceObject(cluster, secretVolume, 'texts', { 'data-1': 'own' });
+        const file = `${testMountPath}/data-1`;
+        const log = await runMountTest(cluster, secretVolume.makeSource('texts'), [
+          `file_content=${file}`,
+        ]);
         expectLines(cluster, log, [`content of file "${file}": own`]);
       }),
   },

@@ -1,62 +1,69 @@
 import type { Volume } from 'course/kit';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { agnhost, makePod, runPod } from '../../../pods.ts';
-import { configMapVolume, keep, projectedConfigMap, secretVolume } from './keyed-volumes.ts';
+import {
+  configMapVolume,
+  createSourceObject,
+  projectedConfigMap,
+  secretVolume,
+} from './keyed-volumes.ts';
 
-/** One file of a volume, mounted alone. */
-interface SubPath {
-  /** How the official name ends. */
+/** A test case that mounts a single file of a volume. */
+interface SubPathCase {
+  /** The end of upstream's test name. */
   readonly test: string;
   readonly volume: Partial<Volume>;
   readonly subPath: string;
   readonly text: string;
-  /** Where it is mounted, if not at a new place. */
-  readonly over?: string;
+  /** An existing file to mount over. By default, the file is mounted at a new path. */
+  readonly mountPath?: string;
 }
 
-const ownName = { path: 'downward/podname', fieldRef: { fieldPath: 'metadata.name' } };
+const podNameItem = { path: 'downward/podname', fieldRef: { fieldPath: 'metadata.name' } };
 
-const subPaths: readonly SubPath[] = [
+const subPathCases: readonly SubPathCase[] = [
   {
     test: 'secret pod',
-    volume: secretVolume.of('secret'),
+    volume: secretVolume.makeSource('secret'),
     subPath: 'key',
     text: 'secret-value',
   },
   {
     test: 'configmap pod',
-    volume: configMapVolume.of('map'),
+    volume: configMapVolume.makeSource('map'),
     subPath: 'key',
     text: 'map-value',
   },
   {
     test: 'configmap pod with mountPath of existing file',
-    volume: configMapVolume.of('map'),
+    volume: configMapVolume.makeSource('map'),
     subPath: 'key',
     text: 'map-value',
-    over: '/etc/resolv.conf',
+    mountPath: '/etc/resolv.conf',
   },
   {
     test: 'downward pod',
-    volume: { downwardAPI: { items: [ownName] } },
-    subPath: ownName.path,
+    volume: { downwardAPI: { items: [podNameItem] } },
+    subPath: podNameItem.path,
     text: 'reader',
   },
   {
     test: 'projected pod',
-    volume: projectedConfigMap.of('map', { items: [{ key: 'key', path: 'projected/key' }] }),
+    volume: projectedConfigMap.makeSource('map', {
+      items: [{ key: 'key', path: 'projected/key' }],
+    }),
     subPath: 'projected/key',
     text: 'map-value',
   },
 ];
 
 /** Upstream: test/e2e/storage/subpath.go. */
-export const subPathChecks: readonly ConformanceCheck[] = subPaths.map(
-  ({ test, volume, subPath, text, over: mountPath = '/test-volume' }) => ({
+export const subPathChecks: readonly ConformanceCheck[] = subPathCases.map(
+  ({ test, volume, subPath, text, mountPath = '/test-volume' }) => ({
     name: `Subpath Atomic writer volumes should support subpaths with ${test}`,
     async run(cluster) {
-      await keep(cluster, secretVolume, 'secret', { key: 'secret-value' });
-      await keep(cluster, configMapVolume, 'map', { key: 'map-value' });
+      await createSourceObject(cluster, secretVolume, 'secret', { key: 'secret-value' });
+      await createSourceObject(cluster, configMapVolume, 'map', { key: 'map-value' });
       const args = ['mounttest', `--file_content=${mountPath}`];
       const volumeMounts = [{ name: 'tested', mountPath, subPath }];
       const volumes = [{ name: 'tested', ...volume }];
