@@ -44,7 +44,7 @@ export {
   isInDomain,
 } from './goals/engine/domains.ts';
 
-import { requireUnix } from './daemon/demand-unix.ts';
+import { requireUnix } from './daemon/require-unix.ts';
 
 export type { Goal, GoalNeed } from './goals/engine/goal.ts';
 export type { GoalConnection } from './goals/engine/goal-cluster.ts';

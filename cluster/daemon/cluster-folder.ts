@@ -5,7 +5,7 @@ import { type Certificates, createCertificates } from '../servers/certificates/c
 import { createDeadEndKubeconfig, isDeadEnd } from '../servers/certificates/dead-end.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
-import type { FileIdentity } from './disk-place.ts';
+import type { FileIdentity } from './file-identity.ts';
 
 const format = 'course/cluster/v1';
 

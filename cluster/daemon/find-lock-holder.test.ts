@@ -15,8 +15,8 @@ import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { acquireClusterLock, type ClusterLock } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
+import { acquireClusterLock, type ClusterLock } from './cluster-lock.ts';
 import { findLockHolder } from './find-lock-holder.ts';
 import { getControlSocketPath } from './running-record.ts';
 

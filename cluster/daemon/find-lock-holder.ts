@@ -1,15 +1,15 @@
+import type { ClusterFolder } from './cluster-folder.ts';
+import { sendControlRequest } from './control/control-client.ts';
+import { sendFileSignal } from './file-signal.ts';
+import { findLegacyHolder } from './find-legacy-holder.ts';
+import { isAlive } from './is-alive.ts';
 import {
   isInSamePidNamespace,
   type LockInfo,
   parseLockFile,
   readLockFile,
   removeStaleLock,
-} from './claim-note.ts';
-import type { ClusterFolder } from './cluster-folder.ts';
-import { sendControlRequest } from './control/control-client.ts';
-import { sendFileSignal } from './file-signal.ts';
-import { findLegacyHolder } from './find-legacy-holder.ts';
-import { isAlive } from './is-alive.ts';
+} from './lock-file.ts';
 import type { LockHolder } from './lock-holder.ts';
 import {
   getControlSocketPath,

@@ -7,7 +7,7 @@ import {
 } from '../servers/certificates/certificates.ts';
 import { chooseNetwork, reserveNetwork } from './choose-network.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
-import { getFileIdentity, isCopyOf } from './disk-place.ts';
+import { getFileIdentity, isCopyOf } from './file-identity.ts';
 
 /** The settings to start a cluster with, and any warnings to show the user. */
 export interface PreparedSettings {

@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import type { PrivateJwk } from 'course/kit';
-import { describeHost } from '../daemon/describe-computer.ts';
+import { describeHost } from '../daemon/describe-host.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 
 /**

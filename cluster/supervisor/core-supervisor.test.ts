@@ -8,7 +8,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { DebugPort } from '../../grader/debugging/debug-port.ts';
 import { DevtoolsClient } from '../../grader/debugging/testing/devtools-client.ts';
 import { Submission } from '../../grader/engine/submission/submission.ts';
-import { describeHost } from '../daemon/describe-computer.ts';
+import { describeHost } from '../daemon/describe-host.ts';
 import { largeState } from '../kubernetes/testing/large-state.ts';
 import { createCertificates } from '../servers/certificates/certificates.ts';
 import { buildCoreBundle } from './core-bundle.ts';

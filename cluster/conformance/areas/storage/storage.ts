@@ -3,13 +3,13 @@ import { requireIsolation } from '../../host-requirements.ts';
 import { immutableChecks } from './immutable-objects.ts';
 import { persistentVolumeChecks } from './persistent-volumes.ts';
 import { storageObjectChecks } from './storage-objects.ts';
-import { projectedCombinedCheck } from './volumes/all-sources.ts';
+import { downwardApiVolumeChecks } from './volumes/downward-api-volumes.ts';
 import { emptyDirChecks } from './volumes/empty-dirs.ts';
-import { volumeUpdateChecks } from './volumes/follow-volumes.ts';
 import { manyVolumeChecks } from './volumes/many-volumes.ts';
-import { downwardApiVolumeChecks } from './volumes/own-fields.ts';
+import { projectedCombinedCheck } from './volumes/projected-combined.ts';
 import { volumeReadChecks } from './volumes/read-volumes.ts';
 import { subPathChecks } from './volumes/sub-paths.ts';
+import { volumeUpdateChecks } from './volumes/volume-updates.ts';
 
 export const storage: ConformanceArea = {
   name: 'sig-storage',

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { createEtcdBackend } from './core-etcd.ts';
+import { createEtcdBackend } from './etcd-backend.ts';
 
 it.each(['while it opens', 'later'])(
   "stops the watch in the core when it's aborted %s",

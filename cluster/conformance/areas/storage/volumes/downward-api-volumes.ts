@@ -2,8 +2,8 @@ import type { DownwardAPIVolumeFile, DownwardAPIVolumeSource, Volume } from 'cou
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import type { ConformanceClient } from '../../../conformance-client.ts';
 import { agnhost, makePod, runPod, startPod } from '../../../pods.ts';
-import { makeFileWatcher, waitForLog } from './follow-volumes.ts';
 import { expectLines, runMountTest, testMountPath } from './mount-test.ts';
+import { makeFileWatcher, waitForLog } from './volume-updates.ts';
 
 type MakeVolume = (source: DownwardAPIVolumeSource) => Partial<Volume>;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FailureLog } from './faults.ts';
+import { FailureLog } from './failure-log.ts';
 
 const recordError = (error: string, request: string) =>
   new FailureLog().record({ at: 0, component: 'log collector', error, request }, undefined);

@@ -14,7 +14,7 @@ import {
 import { hostname } from 'node:os';
 import { basename, join } from 'node:path';
 import type { ClusterFolder } from './cluster-folder.ts';
-import { type FileIdentity, getFileIdentity, isCopyOf } from './disk-place.ts';
+import { type FileIdentity, getFileIdentity, isCopyOf } from './file-identity.ts';
 
 /**
  * The contents of a cluster's lock file, `claim`. It identifies the process that is starting,

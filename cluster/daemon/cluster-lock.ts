@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
 import { MachineFault } from '../../grader/index.ts';
-import { readLockFile, writeLockFile } from './claim-note.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
 import { acknowledgeFileSignal, readFileSignals } from './file-signal.ts';
 import { findLockHolder } from './find-lock-holder.ts';
+import { readLockFile, writeLockFile } from './lock-file.ts';
 import { createRunFolder } from './run-folder.ts';
 import { removeRunFolder } from './running-record.ts';
 

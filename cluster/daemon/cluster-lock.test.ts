@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { acquireClusterLock } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
+import { acquireClusterLock } from './cluster-lock.ts';
 
 let root: string;
 let folder: ClusterFolder;
