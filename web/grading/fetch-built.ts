@@ -1,17 +1,19 @@
 import { assetUrl } from '../frame/site-url.ts';
 
-const known = new Map<string, unknown>();
+const cache = new Map<string, unknown>();
 
-/** A JSON file of the site, loaded once. Rejects with what is to be said to the learner. */
-export async function fetchBuilt<T>(path: string): Promise<T> {
-  if (!known.has(path)) {
-    const answer = await fetch(assetUrl(path)).catch(() => undefined);
-    if (!answer?.ok) throw new Error(tellNotLoaded(path));
-    known.set(path, await answer.json());
+/**
+ * Fetches and caches one of the site's JSON assets. Rejects with an error worded for the learner.
+ */
+export async function fetchJsonAsset<T>(path: string): Promise<T> {
+  if (!cache.has(path)) {
+    const response = await fetch(assetUrl(path)).catch(() => undefined);
+    if (!response?.ok) throw new Error(formatLoadError(path));
+    cache.set(path, await response.json());
   }
-  return known.get(path) as T;
+  return cache.get(path) as T;
 }
 
-export function tellNotLoaded(path: string): string {
+export function formatLoadError(path: string): string {
   return `Couldn't load ${path}. Check your connection, then reload the page.`;
 }

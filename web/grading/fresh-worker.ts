@@ -1,76 +1,81 @@
 import { assetUrl } from '../frame/site-url.ts';
 import type { Order, Progress, Result } from '../worker/protocol.ts';
-import { tellNotLoaded } from './fetch-built.ts';
+import { formatLoadError } from './fetch-built.ts';
 
-const program = 'worker.js';
-const lookEveryMs = 100;
-/** A worker may be silent for so many times the limit of a test: the suite's own work is in that, and the computer may be busy. */
-const patience = 2;
+const workerScript = 'worker.js';
+const tickMs = 100;
+/**
+ * A worker may stay silent for this multiple of a test's time limit, which allows for the suite's
+ * own work and a busy machine.
+ */
+const timeoutFactor = 2;
 
-/** How the page waits for an order. */
-export interface Waiting {
+export interface SendOptions {
   readonly timeLimitMs: number;
-  readonly hear?: (progress: Progress) => void;
+  readonly onProgress?: (progress: Progress) => void;
 }
 
-/** A worker in which nothing has run. */
+/** A Web Worker that hasn't run any code yet, for a single grading or simulation run. */
 export class FreshWorker {
-  private static ahead: FreshWorker | undefined;
-  private readonly worker = new Worker(assetUrl(program));
-  /** Its time counts only when it has been loaded. */
+  private static spare: FreshWorker | undefined;
+  private readonly worker = new Worker(assetUrl(workerScript));
+  /** The timeout only starts counting once the worker has loaded. */
   private hasStarted = false;
   private failure: Result | undefined;
-  private hear: (message: Progress | Result) => void = () => {};
+  private handleMessage: (message: Progress | Result) => void = () => {};
 
   private constructor() {
     this.worker.onmessage = ({ data }: MessageEvent<Progress | Result>) => {
       this.hasStarted = true;
-      this.hear(data);
+      this.handleMessage(data);
     };
     this.worker.onerror = ({ message }) => {
       if (this.hasStarted) return;
-      this.failure = { type: 'error', message: message ?? tellNotLoaded(program) };
-      this.hear(this.failure);
+      this.failure = { type: 'error', message: message ?? formatLoadError(workerScript) };
+      this.handleMessage(this.failure);
     };
   }
 
-  /** Starts the next one, so that nobody waits for it. */
+  /** Starts the next worker in advance, so that it's ready when needed. */
   static prepare(): FreshWorker {
-    if (!FreshWorker.ahead || FreshWorker.ahead.failure) FreshWorker.ahead = new FreshWorker();
-    return FreshWorker.ahead;
+    if (!FreshWorker.spare || FreshWorker.spare.failure) FreshWorker.spare = new FreshWorker();
+    return FreshWorker.spare;
   }
 
   static take(): FreshWorker {
     const taken = FreshWorker.prepare();
-    FreshWorker.ahead = undefined;
+    FreshWorker.spare = undefined;
     return taken;
   }
 
-  /** Gives how an order has ended. A worker that falls silent is of no further use. */
-  ask(order: Order, { timeLimitMs, hear }: Waiting): Promise<Result | 'silent'> {
+  /**
+   * Sends a command and resolves with its result, or with `silent` if the worker stops responding.
+   * It can't be reused after that.
+   */
+  send(command: Order, { timeLimitMs, onProgress }: SendOptions): Promise<Result | 'silent'> {
     let timer: ReturnType<typeof setInterval> | undefined;
     return new Promise<Result | 'silent'>((resolve) => {
       if (this.failure) return resolve(this.failure);
-      // Looks are counted, and not the clock's time, which goes on while a computer sleeps.
+      // Count timer ticks instead of wall-clock time, which keeps running while the machine sleeps.
       let silentMs = 0;
       timer = setInterval(() => {
-        if (this.hasStarted) silentMs += lookEveryMs;
-        if (silentMs >= timeLimitMs * patience) resolve('silent');
-      }, lookEveryMs);
-      this.hear = (message) => {
+        if (this.hasStarted) silentMs += tickMs;
+        if (silentMs >= timeLimitMs * timeoutFactor) resolve('silent');
+      }, tickMs);
+      this.handleMessage = (message) => {
         silentMs = 0;
         if (isResult(message)) resolve(message);
-        else hear?.(message);
+        else onProgress?.(message);
       };
-      this.worker.postMessage(order);
+      this.worker.postMessage(command);
     }).finally(() => clearInterval(timer));
   }
 
-  /** Ends it wherever it stands, and with it the order that is under way. */
+  /** Terminates the worker immediately, failing any pending command. */
   stop(): void {
     this.worker.terminate();
     this.failure = { type: 'error', message: 'the worker was stopped' };
-    this.hear(this.failure);
+    this.handleMessage(this.failure);
   }
 }
 

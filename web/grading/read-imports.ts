@@ -3,18 +3,21 @@ import type { Imports } from '../worker/protocol.ts';
 
 const requireCall = /\brequire\((['"])([^'"\n]*)\1\)/g;
 
-/** All that a file can import, directly or not. What is refused only counts when the code really asks for it. */
+/**
+ * Resolves a file's transitive imports in advance. A rejected import only becomes an error if the
+ * code actually requires it.
+ */
 export async function readImports(entry: ModuleFile, files: SandboxFiles): Promise<Imports> {
   const imports: Record<string, Record<string, ModuleResponse>> = {};
-  const waiting = [entry];
-  for (const { file, code } of waiting) {
+  const queue = [entry];
+  for (const { file, code } of queue) {
     if (file in imports) continue;
     imports[file] = {};
     for (const [, , specifier = ''] of code.matchAll(requireCall)) {
       if (specifier === 'course/kit') continue;
-      const answer = await files.importModule(file, specifier);
-      imports[file][specifier] = answer;
-      if ('code' in answer) waiting.push(answer);
+      const response = await files.importModule(file, specifier);
+      imports[file][specifier] = response;
+      if ('code' in response) queue.push(response);
     }
   }
   return imports;

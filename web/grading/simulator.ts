@@ -1,7 +1,7 @@
-// Stands for grader/simulation/simulator.ts.
+// The browser's replacement for grader/simulation/simulator.ts.
 
 import type {
-  Simulator as InThread,
+  Simulator as NodeSimulator,
   PlayCommand,
   SimulationCode,
   SimulationRequest,
@@ -18,53 +18,53 @@ import {
 } from '../../grader/browser.ts';
 import type { SimulationFrame, SimulationInput } from '../../grader/index.ts';
 import type { PartOrder } from '../worker/protocol.ts';
-import { fetchBuilt } from './fetch-built.ts';
+import { fetchJsonAsset } from './fetch-built.ts';
 import { FreshWorker } from './fresh-worker.ts';
 import { readImports } from './read-imports.ts';
 
-/** Where nothing of the learner's takes part. */
+/** The time limit when no learner code is involved. */
 const referenceLimitMs = 30_000;
 
-/** Plays one simulation: each run in a fresh worker, together with the learner's code. */
-export class Simulator implements Pick<InThread, keyof InThread> {
+/** Plays a simulation. Each run gets a fresh worker, which also runs the learner's code. */
+export class Simulator implements Pick<NodeSimulator, keyof NodeSimulator> {
   readonly title: string;
   readonly about: string;
   private worker: FreshWorker | undefined;
   private queue: Promise<unknown> = Promise.resolve();
   private closed = false;
-  private last: SimulationFrame | undefined;
+  private lastFrame: SimulationFrame | undefined;
 
   private constructor(
     code: SimulationCode,
-    private readonly cast: PartPlacement,
+    private readonly placement: PartPlacement,
     readonly parts: readonly string[],
   ) {
     this.title = code.title;
     this.about = code.about;
   }
 
-  /** Makes everything ready. Throws PartMissing. */
+  /** Loads the simulation and its parts. Throws if a part is missing. */
   static async open({ owner, catalog, own }: SimulationRequest): Promise<Simulator> {
     FreshWorker.prepare();
-    const code = await fetchBuilt<SimulationCode>(`simulations/${owner.id}.json`);
+    const code = await fetchJsonAsset<SimulationCode>(`simulations/${owner.id}.json`);
     const exercises = listPartExercises(owner, code.uses, catalog);
     const parts = exercises.map(({ id }) => id);
     return new Simulator(code, await placeParts(code, exercises, own), parts);
   }
 
   begin(seed: number, inputs: readonly SimulationInput[] = []): Promise<SimulationFrame[]> {
-    return this.inTurn(async () => {
-      this.last = undefined;
+    return this.enqueue(async () => {
+      this.lastFrame = undefined;
       this.worker?.stop();
       this.worker = FreshWorker.take();
-      const begin = { simulation: this.cast.simulation, parts: await this.orders(), seed };
-      return this.waitForMoments({ begin, inputs });
+      const begin = { simulation: this.placement.simulation, parts: await this.loadParts(), seed };
+      return this.waitForFrames({ begin, inputs });
     });
   }
 
   give(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
-    return this.inTurn(async () =>
-      this.last?.over === null ? this.waitForMoments({ inputs }) : [],
+    return this.enqueue(async () =>
+      this.lastFrame?.over === null ? this.waitForFrames({ inputs }) : [],
     );
   }
 
@@ -74,50 +74,59 @@ export class Simulator implements Pick<InThread, keyof InThread> {
     await this.queue;
   }
 
-  private inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const turn = this.queue.then(() => {
+  private enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(() => {
       if (this.closed) throw new SimulationClosedError();
       return work();
     });
-    this.queue = turn.catch(() => {});
-    return turn;
+    this.queue = result.catch(() => {});
+    return result;
   }
 
-  /** In the order of `parts`: the simulation's own is the first. */
-  private async orders(): Promise<PartOrder[]> {
-    const own = this.cast.learnerParts.map(async ({ id, entry, files, timeLimitMs }) => {
-      return { id, entry, timeLimitMs, imports: await readImports(entry, files) };
-    });
+  /**
+   * Returns each part's code for the worker, in the order of `parts`, which starts with the
+   * simulation's own exercise.
+   */
+  private async loadParts(): Promise<PartOrder[]> {
+    const learnerParts = this.placement.learnerParts.map(
+      async ({ id, entry, files, timeLimitMs }) => {
+        return { id, entry, timeLimitMs, imports: await readImports(entry, files) };
+      },
+    );
     const rank = ({ id }: PartOrder) => this.parts.indexOf(id);
-    return [...this.cast.references, ...(await Promise.all(own))].sort((a, b) => rank(a) - rank(b));
+    return [...this.placement.references, ...(await Promise.all(learnerParts))].sort(
+      (a, b) => rank(a) - rank(b),
+    );
   }
 
-  private async waitForMoments(order: PlayCommand<PartOrder>): Promise<SimulationFrame[]> {
-    const limits = this.cast.learnerParts.map(({ timeLimitMs }) => timeLimitMs);
+  private async waitForFrames(command: PlayCommand<PartOrder>): Promise<SimulationFrame[]> {
+    const limits = this.placement.learnerParts.map(({ timeLimitMs }) => timeLimitMs);
     const timeLimitMs = limits.length > 0 ? Math.max(...limits) : referenceLimitMs;
-    const result = await this.worker!.ask(order, { timeLimitMs });
+    const result = await this.worker!.send(command, { timeLimitMs });
     if (this.closed) throw new SimulationClosedError();
-    if (result === 'silent') return this.giveUp();
+    if (result === 'silent') return this.handleTimeout();
     if (result.type !== 'frames')
       throw new SimulationInternalError(
         result.type === 'error' ? result.message : 'unexpected response',
       );
     const { stack } = result;
-    const moments = [...result.frames];
-    const at =
-      stack && this.cast.learnerParts.find(({ id }) => id === stack.part)?.files.locate(stack.text);
-    if (at) moments.push(withLocation(moments.pop()!, `${at.file}, line ${at.line}`));
-    this.last = moments.at(-1) ?? this.last;
-    return moments;
+    const frames = [...result.frames];
+    const location =
+      stack &&
+      this.placement.learnerParts.find(({ id }) => id === stack.part)?.files.locate(stack.text);
+    if (location)
+      frames.push(withLocation(frames.pop()!, `${location.file}, line ${location.line}`));
+    this.lastFrame = frames.at(-1) ?? this.lastFrame;
+    return frames;
   }
 
-  private giveUp(): SimulationFrame[] {
+  private handleTimeout(): SimulationFrame[] {
     this.worker?.stop();
-    if (this.cast.learnerParts.length === 0)
+    if (this.placement.learnerParts.length === 0)
       throw new SimulationInternalError('the simulation never finishes');
-    this.last = createFailureFrame(this.last, [
+    this.lastFrame = createFailureFrame(this.lastFrame, [
       `The simulation stopped: ${new SandboxLostError('timed-out').message}.`,
     ]);
-    return [this.last];
+    return [this.lastFrame];
   }
 }

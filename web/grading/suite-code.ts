@@ -1,23 +1,23 @@
-// Stands for grader/engine/suite/suite-code.ts.
+// The browser's replacement for grader/engine/suite/suite-code.ts.
 
 import type { SuiteCode } from '../../grader/browser.ts';
-import { fetchBuilt } from './fetch-built.ts';
+import { fetchJsonAsset } from './fetch-built.ts';
 
-/** A suite, and why it cannot run here, if it cannot. */
+/** A suite, with the reason it can't run in a browser, if any. */
 export interface SiteSuite extends SuiteCode {
-  readonly refusal?: string;
+  readonly unsupportedReason?: string;
 }
 
-/** What the suites of these exercises need, and no browser has. */
-const needs: Readonly<Record<string, string>> = {
-  // A browser's own cryptography is asynchronous, and reads no certificates.
+/** The features that these exercises' suites need and browsers lack. */
+const missingFeatures: Readonly<Record<string, string>> = {
+  // Web Crypto is asynchronous and can't parse certificates.
   'apiserver/authentication': 'keys and certificates',
 };
 
-/** The suite of an exercise, as the build compiled it. */
+/** Fetches an exercise's precompiled suite. */
 export async function loadSuiteCode(id: string): Promise<SiteSuite> {
-  const suite = await fetchBuilt<SuiteCode>(`suites/${id}.json`);
-  if (!needs[id]) return suite;
-  const refusal = `The tests of this exercise use ${needs[id]}, which need the installed course. Download your workspace and continue there.`;
-  return { ...suite, refusal };
+  const suite = await fetchJsonAsset<SuiteCode>(`suites/${id}.json`);
+  if (!missingFeatures[id]) return suite;
+  const unsupportedReason = `The tests of this exercise use ${missingFeatures[id]}, which need the installed course. Download your workspace and continue there.`;
+  return { ...suite, unsupportedReason };
 }

@@ -1,7 +1,7 @@
-// Stands for grader/engine/suite-runner.ts.
+// The browser's replacement for grader/engine/suite-runner.ts.
 import type {
   GradeCommand,
-  SuiteRunner as InProcesses,
+  SuiteRunner as NodeSuiteRunner,
   RawRun,
   RunOptions,
   RunOutcome,
@@ -13,7 +13,7 @@ import { readImports } from './read-imports.ts';
 import type { SiteSuite } from './suite-code.ts';
 
 /** Runs each suite in a fresh worker, together with the learner's code. */
-export class SuiteRunner implements Pick<InProcesses, keyof InProcesses> {
+export class SuiteRunner implements Pick<NodeSuiteRunner, keyof NodeSuiteRunner> {
   readonly strength = 'browser';
 
   warmUp(): void {
@@ -28,30 +28,33 @@ export class SuiteRunner implements Pick<InProcesses, keyof InProcesses> {
 
   async close(): Promise<void> {}
 
-  /** A test from which a worker does not come back counts as timed out in the next one, so that later tests can earn points. */
+  /**
+   * If a test hangs its worker, reruns the suite with that test marked as timed out, so later tests
+   * can still earn points.
+   */
   async run(
     grade: GradeCommand,
     submission: Submission,
     { timeLimitMs, onEarly }: RunOptions,
     signal: AbortSignal,
   ): Promise<RunOutcome> {
-    const { refusal, tests } = grade.suite as SiteSuite;
-    if (refusal) return { run: refuse(tests, refusal) };
+    const { unsupportedReason, tests } = grade.suite as SiteSuite;
+    if (unsupportedReason) return { run: createUnsupportedRun(tests, unsupportedReason) };
     const imports = await readImports(grade.entry, submission);
     const endless: number[] = [];
     while (!signal.aborted) {
-      const ended = await runOnce({ grade, imports, timeLimitMs, endless }, onEarly, signal);
-      if (typeof ended !== 'number') return ended;
-      if (endless.includes(ended)) return { broke: 'the suite never finishes' };
-      endless.push(ended);
+      const outcome = await runOnce({ grade, imports, timeLimitMs, endless }, onEarly, signal);
+      if (typeof outcome !== 'number') return outcome;
+      if (endless.includes(outcome)) return { broke: 'the suite never finishes' };
+      endless.push(outcome);
     }
     return 'cancelled';
   }
 }
 
-/** Gives how it ended, or the number of the test that did not. */
+/** Runs the suite in one worker. Returns the outcome, or the index of the test that hung. */
 async function runOnce(
-  order: Grading,
+  command: Grading,
   onEarly: RunOptions['onEarly'],
   signal: AbortSignal,
 ): Promise<RunOutcome | number> {
@@ -59,11 +62,11 @@ async function runOnce(
   const stop = () => worker.stop();
   signal.addEventListener('abort', stop);
   let test = 0;
-  const hear = (progress: Progress) => {
+  const onProgress = (progress: Progress) => {
     if (progress.type === 'test') test = progress.test;
     if (progress.type === 'early') onEarly?.(progress.run);
   };
-  const result = await worker.ask(order, { timeLimitMs: order.timeLimitMs, hear });
+  const result = await worker.send(command, { timeLimitMs: command.timeLimitMs, onProgress });
   signal.removeEventListener('abort', stop);
   stop();
   if (signal.aborted) return 'cancelled';
@@ -72,8 +75,15 @@ async function runOnce(
   return { broke: result.type === 'error' ? result.message : 'unexpected response' };
 }
 
-function refuse(ids: readonly string[], message: string): RawRun {
-  const nothing = { did: [], expected: null, received: null, message: '', stack: null, output: '' };
+function createUnsupportedRun(ids: readonly string[], message: string): RawRun {
+  const emptyDetails = {
+    did: [],
+    expected: null,
+    received: null,
+    message: '',
+    stack: null,
+    output: '',
+  };
   const tests = ids.map((id) => {
     const [group = '', ...rest] = id.split(' > ');
     return {
@@ -82,7 +92,7 @@ function refuse(ids: readonly string[], message: string): RawRun {
       name: rest.join(' > '),
       status: 'not-run',
       random: false,
-      ...nothing,
+      ...emptyDetails,
     } as const;
   });
   return {

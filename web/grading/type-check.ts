@@ -1,20 +1,26 @@
-// Stands for grader/type-check.ts, whose checker is a native program.
+// The browser's replacement for grader/type-check.ts, which uses a native binary.
 import { join } from 'node:path';
 import { addEnclosingFunctions, type TypeErrors } from '../../grader/browser.ts';
 import { makeVisible } from '../../text/index.ts';
 import { typeWorker } from '../types/type-worker.ts';
 
-/** A verdict that is asked for with `r` waits for its type errors, so a slow connection must not hold it up. */
-const patienceMs = 3000;
+/**
+ * A verdict requested with `r` waits for its type errors, so don't let a slow connection delay it
+ * for long.
+ */
+const loadTimeoutMs = 3000;
 
-/** What the editor's checker says of files of the workspace; null if it is off, or not loaded in time. */
-export async function typeErrors(
+/**
+ * Type-checks workspace files with the editor's checker. Returns null if it's disabled or doesn't
+ * load in time.
+ */
+export async function findTypeErrors(
   root: string,
   files: readonly string[],
 ): Promise<ReadonlyMap<string, TypeErrors> | null> {
   await Promise.race([
     typeWorker.start(),
-    new Promise((resolve) => setTimeout(resolve, patienceMs)),
+    new Promise((resolve) => setTimeout(resolve, loadTimeoutMs)),
   ]);
   const checked = new Map<string, TypeErrors>();
   for (const file of files) {

@@ -1,20 +1,23 @@
 /// <reference lib="dom" />
 import { say } from '../frame/say.ts';
 
-/** Puts the site's own address into the commands of `installMarkup`, and makes their Copy buttons work. */
+/** Fills in the site's URL in the install commands, and wires up their Copy buttons. */
 export function connectInstall(): void {
-  for (const way of document.querySelectorAll('.install')) {
-    const byFile = way.querySelector<HTMLElement>('.install-by-file')!;
-    const address = quote(byFile.querySelector('a')!.href);
-    way.querySelector('.install-source')!.textContent = `--allow-remote=root ${address}`;
-    byFile.hidden = true;
-    way.querySelectorAll('.install-commands').forEach(connectCopy);
+  for (const section of document.querySelectorAll('.install')) {
+    const downloadStep = section.querySelector<HTMLElement>('.install-by-file')!;
+    const url = quoteUrl(downloadStep.querySelector('a')!.href);
+    section.querySelector('.install-source')!.textContent = `--allow-remote=root ${url}`;
+    downloadStep.hidden = true;
+    section.querySelectorAll('.install-commands').forEach(connectCopy);
   }
 }
 
-/** A site's path can have signs that mean something to a shell. Unlike `quoteWord`, this suits sh and PowerShell at once. */
-function quote(address: string): string {
-  return /^[\w:/.~%-]+$/.test(address) ? address : `'${address.replaceAll("'", '%27')}'`;
+/**
+ * Quotes a URL, whose path may contain shell metacharacters. Unlike `quoteShellArg`, the result
+ * works in both sh and PowerShell.
+ */
+function quoteUrl(url: string): string {
+  return /^[\w:/.~%-]+$/.test(url) ? url : `'${url.replaceAll("'", '%27')}'`;
 }
 
 function connectCopy(commands: Element): void {
@@ -27,7 +30,7 @@ function connectCopy(commands: Element): void {
       await navigator.clipboard.writeText(code.textContent);
       label.textContent = say('controls.copied');
     } catch {
-      // Without https, a page has no clipboard.
+      // The Clipboard API is only available over HTTPS.
       getSelection()!.selectAllChildren(code);
       label.textContent = say('controls.selected');
     }

@@ -1,2 +1,2 @@
-// Stands for a module that is imported, but of which nothing is used in a browser.
+// An empty replacement for modules that are imported but never used in a browser.
 module.exports = {};

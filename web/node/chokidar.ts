@@ -2,7 +2,10 @@ import { EventEmitter } from 'node:events';
 import { watch as watchFolder } from 'node:fs';
 import { join } from 'node:path';
 
-/** Tells of each change in one folder of the disk in memory. */
+/**
+ * A minimal chokidar for the browser, which reports changes in one directory of the in-memory file
+ * system.
+ */
 export function watch(folder: string): EventEmitter & { close(): void } {
   const events = new EventEmitter();
   const watcher = watchFolder(folder, (kind, name) =>

@@ -3,7 +3,7 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { PrivateJwk, PublicKey } from 'course/kit';
 
-/** `crypto.randomUUID` is missing on pages without HTTPS. */
+/** Generates a version 4 UUID. `crypto.randomUUID` is only available over HTTPS. */
 export function randomUUID(): string {
   const hex = Buffer.from(crypto.getRandomValues(new Uint8Array(16))).toString('hex');
   return hex.replace(/(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-4$3-8$4-');
@@ -14,16 +14,16 @@ interface Hash {
   digest(encoding?: BufferEncoding): string | Buffer;
 }
 
-/** Knows only SHA-256. The browser's own hashes answer too late: they are asynchronous. */
+/** Supports only SHA-256. Web Crypto can't be used because it's asynchronous. */
 export function createHash(algorithm: string): Hash {
-  return beginHash(algorithm, sha256.create());
+  return wrapHash(algorithm, sha256.create());
 }
 
 export function createHmac(algorithm: string, key: string | Uint8Array): Hash {
-  return beginHash(algorithm, hmac.create(sha256, Buffer.from(key)));
+  return wrapHash(algorithm, hmac.create(sha256, Buffer.from(key)));
 }
 
-function beginHash(
+function wrapHash(
   algorithm: string,
   state: { update(data: Uint8Array): unknown; digest(): Uint8Array },
 ): Hash {
@@ -46,52 +46,56 @@ interface Key {
   readonly bytes: Uint8Array;
 }
 
-interface Signing {
+interface SignOptions {
   readonly key: Key;
   readonly dsaEncoding: 'ieee-p1363';
 }
 
-/** Knows only what the tokens of Pods need: a JSON Web Key on the curve P-256. */
+/** Supports only what Pod tokens need: a JSON Web Key on the P-256 curve. */
 export function createPrivateKey({ key }: { key: PrivateJwk }): Key {
-  return key?.crv === 'P-256' ? makeKey(Buffer.from(key.d, 'base64')) : refuse();
+  return key?.crv === 'P-256' ? createKey(Buffer.from(key.d, 'base64')) : throwUnsupported();
 }
 
 export function createPublicKey({ key }: { key: PublicKey }): Key {
-  if (typeof key !== 'object' || key.kty !== 'EC' || key.crv !== 'P-256') refuse();
-  const numbers = [key.x, key.y].map((number) => Buffer.from(number, 'base64'));
-  // The 4 says that both numbers of the point follow (SEC 1, section 2.3.3).
-  return makeKey(Buffer.concat([Buffer.from([4]), ...numbers]));
+  if (typeof key !== 'object' || key.kty !== 'EC' || key.crv !== 'P-256') throwUnsupported();
+  const coordinates = [key.x, key.y].map((component) => Buffer.from(component, 'base64'));
+  // The prefix 4 marks an uncompressed point, with both coordinates (SEC 1, section 2.3.3).
+  return createKey(Buffer.concat([Buffer.from([4]), ...coordinates]));
 }
 
 export function generateKeyPairSync(): { privateKey: { export(): PrivateJwk } } {
   const secret = p256.utils.randomSecretKey();
   const point = p256.getPublicKey(secret, false);
-  const [x, y, d] = [point.slice(1, 33), point.slice(33), secret].map((number) =>
-    Buffer.from(number).toString('base64').replaceAll('+', '-').replaceAll('/', '_').slice(0, -1),
+  const [x, y, d] = [point.slice(1, 33), point.slice(33), secret].map((component) =>
+    Buffer.from(component)
+      .toString('base64')
+      .replaceAll('+', '-')
+      .replaceAll('/', '_')
+      .slice(0, -1),
   ) as [string, string, string];
   return { privateKey: { export: () => ({ kty: 'EC', crv: 'P-256', x, y, d }) } };
 }
 
-function makeKey(bytes: Uint8Array): Key {
+function createKey(bytes: Uint8Array): Key {
   return { asymmetricKeyType: 'ec', asymmetricKeyDetails: { namedCurve: 'prime256v1' }, bytes };
 }
 
-export function sign(_hash: 'sha256', data: Uint8Array, { key }: Signing): Uint8Array {
+export function sign(_hash: 'sha256', data: Uint8Array, { key }: SignOptions): Uint8Array {
   return p256.sign(data, key.bytes);
 }
 
-/** ES256 allows both forms of a signature's second number, and Node makes both. */
+/** Accepts both low-S and high-S signatures, because ES256 allows both and Node produces both. */
 export function verify(
   _hash: 'sha256',
   data: Uint8Array,
-  { key }: Signing,
+  { key }: SignOptions,
   signature: Uint8Array,
 ): boolean {
   return signature.length === 64 && p256.verify(signature, data, key.bytes, { lowS: false });
 }
 
-function refuse(): never {
+function throwUnsupported(): never {
   throw new Error('Keys and certificates require the installed course.');
 }
 
-export { refuse as X509Certificate };
+export { throwUnsupported as X509Certificate };

@@ -1,2 +1,2 @@
-// A disk in memory, so that the course's own code needs no second version.
+// An in-memory file system, so that the course's code runs unchanged in a browser.
 module.exports = require('memfs').fs;

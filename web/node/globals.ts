@@ -1,5 +1,5 @@
-// The build puts these wherever a file uses the global of that name.
+// The build injects these wherever a file uses the Node global of the same name.
 export { Buffer } from 'node:buffer';
 export { default as process } from './process.ts';
 
-export const setImmediate = (act: () => void): unknown => setTimeout(act);
+export const setImmediate = (callback: () => void): unknown => setTimeout(callback);

@@ -1,4 +1,4 @@
-/** A closed tab leaves no terminal behind that has to be given back. */
+/** A no-op in the browser, where closing the tab leaves no terminal to restore. */
 export class TerminalWatchdog {
   start(): void {}
   stop(): void {}

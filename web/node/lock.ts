@@ -1,2 +1,4 @@
-/** Only one tab has the workspace, and it does one thing at a time. */
-export const withLock = <T>(_path: string, act: () => T): T => act();
+/**
+ * Needs no real lock in the browser, where only one tab has the workspace and it's single-threaded.
+ */
+export const withLock = <T>(_path: string, action: () => T): T => action();

@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 export const env: Record<string, string | undefined> = {};
 export const cwd = (): string => '/';
 
-/** The page adds `stdin` and `stdout`. */
+/** A minimal `process` for the browser. The page adds `stdin` and `stdout`. */
 export default Object.assign(new EventEmitter(), {
   env,
   cwd,
@@ -13,6 +13,6 @@ export default Object.assign(new EventEmitter(), {
   execPath: 'node',
   versions: {},
   kill: (): boolean => true,
-  nextTick: (act: (...values: unknown[]) => void, ...values: unknown[]): void =>
-    queueMicrotask(() => act(...values)),
+  nextTick: (callback: (...values: unknown[]) => void, ...values: unknown[]): void =>
+    queueMicrotask(() => callback(...values)),
 });

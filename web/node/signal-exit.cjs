@@ -1,3 +1,4 @@
-// A page gets no signals. The package has two shapes, and both are in use.
+// A no-op, because a page receives no signals. Dependencies use both the default and the named
+// export.
 const onExit = () => () => {};
 module.exports = Object.assign(onExit, { onExit });

@@ -1,4 +1,4 @@
-// Ink and memfs only derive from these, and ask what is an instance of them.
+// Ink and memfs only extend these classes and use them in `instanceof` checks.
 export {
   EventEmitter as PassThrough,
   EventEmitter as Readable,

@@ -1,14 +1,17 @@
 export const format = (...values: unknown[]): string => values.join(' ');
 
-/** For functions whose last parameter is called with an error or a value. */
-export function promisify(act: (...values: unknown[]) => void) {
+/** Wraps a function that takes an error-first callback. */
+export function promisify(fn: (...values: unknown[]) => void) {
   return (...values: unknown[]): Promise<unknown> =>
     new Promise((resolve, reject) =>
-      act(...values, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))),
+      fn(...values, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))),
     );
 }
 
-/** For data without cycles: plain objects, arrays, maps and sets, the last two in their order. */
+/**
+ * Compares acyclic data: plain objects, arrays, maps and sets. Unlike in Node, order matters for
+ * maps and sets.
+ */
 export function isDeepStrictEqual(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;

@@ -1,7 +1,7 @@
-// biome-ignore lint/security/noGlobalEval: `new Function` would move the lines that a stack names.
+// biome-ignore lint/security/noGlobalEval: `new Function` would shift the line numbers in stack traces.
 const evaluate = globalThis.eval;
 
-/** The head of the function shares the first line with the code, so only columns of that line are moved. */
+/** Puts the function header on the code's first line, so only that line's columns shift. */
 export function compileFunction(
   code: string,
   parameters: readonly string[],

@@ -1,4 +1,4 @@
 import { writeFileSync } from 'node:fs';
 
-/** In memory, each write is all or nothing. */
+/** Writes to the in-memory file system are already atomic. */
 export default { sync: (path: string, data: string): void => writeFileSync(path, data) };

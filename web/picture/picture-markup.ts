@@ -11,25 +11,31 @@ import {
 } from '#simulation';
 import { type Markup, markup } from '../../text/index.ts';
 
-/** With these, each Pod is a button and each node has a switch. Whoever shows the picture listens for their clicks. */
-export interface Controls {
+/**
+ * Makes the picture interactive: each Pod is a button and each node has a switch. The caller
+ * handles their clicks.
+ */
+export interface PictureControls {
   /** The nodes that are switched off. */
   readonly off: readonly string[];
 }
 
-/** What `drawCluster` draws in a terminal, as HTML. Whatever a call can reach has its name in `data-name`. */
-export function pictureMarkup(picture: ClusterPicture, controls?: Controls): Markup {
+/**
+ * Renders a cluster picture as HTML, like `drawCluster` does for a terminal. Every possible call
+ * endpoint has its name in `data-name`.
+ */
+export function pictureMarkup(picture: ClusterPicture, controls?: PictureControls): Markup {
   const { parts, nodes, waiting, call, isBrief } = picture;
-  const all = [...nodes.flatMap(({ pods }) => pods), ...waiting];
-  const most = Math.max(1, ...all.map(({ requests = 0 }) => requests));
+  const allPods = [...nodes.flatMap(({ pods }) => pods), ...waiting];
+  const maxRequests = Math.max(1, ...allPods.map(({ requests = 0 }) => requests));
   const podsMarkup = (pods: readonly PodPicture[]) =>
-    markup`<ul class="pods">${pods.map((pod) => podMarkup(pod, most, controls))}</ul>`;
+    markup`<ul class="pods">${pods.map((pod) => podMarkup(pod, maxRequests, controls))}</ul>`;
   const isInRows = parts.length > 4 || parts.some(({ items }) => items);
-  const lane = markup`<div class="lane"><span>${waiting.length > 0 && 'no node yet'}</span>${podsMarkup(waiting)}</div>`;
+  const pendingLane = markup`<div class="lane"><span>${waiting.length > 0 && 'no node yet'}</span>${podsMarkup(waiting)}</div>`;
   return markup`<div class="${classes('picture', isBrief && 'brief', isInRows && 'in-rows')}">
 <ul class="parts">${parts.map(partMarkup)}</ul>
 <p class="call">${call ? callMarkup(call) : null}</p>
-${(nodes.length > 0 || waiting.length > 0) && lane}
+${(nodes.length > 0 || waiting.length > 0) && pendingLane}
 <ul class="nodes">${nodes.map((node) => nodeMarkup(node, podsMarkup(node.pods), controls))}</ul>
 <svg class="wire" aria-hidden="true"><path pathLength="1"/><circle r="4"/></svg>
 </div>`;
@@ -50,12 +56,12 @@ function callMarkup({ from, to, label, mine }: CallPicture): Markup {
   return markup`${from} → ${to} <code class="${classes('item', mine && 'mine')}">${label}</code>`;
 }
 
-function nodeMarkup(node: NodePicture, pods: Markup, controls?: Controls): Markup {
+function nodeMarkup(node: NodePicture, pods: Markup, controls?: PictureControls): Markup {
   const { name, isReady, load } = node;
   const isOn = !controls?.off.includes(name);
-  const troubles = [!isReady && 'not ready', isOverloaded(node) && 'overloaded'].filter(Boolean);
-  const note = [...troubles, node.note].filter(Boolean).join(', ');
-  const isWrong = node.isWrong || troubles.length > 0;
+  const problems = [!isReady && 'not ready', isOverloaded(node) && 'overloaded'].filter(Boolean);
+  const note = [...problems, node.note].filter(Boolean).join(', ');
+  const isWrong = node.isWrong || problems.length > 0;
   return markup`<li class="${classes('node', isWrong && 'wrong', !isOn && 'off')}" data-name="${name}">
 <p><b>${name}</b>${controls ? markup`<button type="button" role="switch" aria-checked="${String(isOn)}" aria-label="${name}" data-node="${name}"></button>` : null}</p>
 ${load ? markup`<p class="load">${barMarkup(load.used / load.capacity)}${load.used}/${load.capacity} ${load.unit}</p>` : null}
@@ -64,15 +70,15 @@ ${noteMarkup(note, isWrong)}
 </li>`;
 }
 
-function podMarkup(pod: PodPicture, mostRequests: number, controls?: Controls): Markup {
+function podMarkup(pod: PodPicture, maxRequests: number, controls?: PictureControls): Markup {
   const { name, state, requests, note, mine } = pod;
   const { symbol, label } = podSymbols[state];
-  const [, stem = '', ending = ''] = /^(.*-)?(.*)$/.exec(shortName(name)) ?? [];
-  const face = markup`<i aria-hidden="true">${symbol}</i><span class="name"><span>${stem}</span>${ending}</span><span class="spoken"> ${label}</span>`;
+  const [, prefix = '', suffix = ''] = /^(.*-)?(.*)$/.exec(shortName(name)) ?? [];
+  const content = markup`<i aria-hidden="true">${symbol}</i><span class="name"><span>${prefix}</span>${suffix}</span><span class="spoken"> ${label}</span>`;
   return markup`<li class="${classes('pod', state, mine && 'mine')}" id="pod-${name}" data-name="${name}">
-${controls ? markup`<button type="button" data-pod="${name}" title="Delete ${shortName(name)}"><span class="spoken">Delete: </span>${face}</button>` : markup`<span>${face}</span>`}
+${controls ? markup`<button type="button" data-pod="${name}" title="Delete ${shortName(name)}"><span class="spoken">Delete: </span>${content}</button>` : markup`<span>${content}</span>`}
 ${note ? markup`<small>${note}</small>` : null}
-${requests !== undefined && markup`<small class="load">${barMarkup(requests / mostRequests)}${requests}<span class="spoken"> requests</span></small>`}
+${requests !== undefined && markup`<small class="load">${barMarkup(requests / maxRequests)}${requests}<span class="spoken"> requests</span></small>`}
 </li>`;
 }
 

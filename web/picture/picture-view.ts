@@ -1,12 +1,15 @@
 /// <reference lib="dom" />
 import morphdom from 'morphdom';
 import type { CallPicture, ClusterPicture } from '#simulation';
-import { type Controls, pictureMarkup } from './picture-markup.ts';
+import { type PictureControls, pictureMarkup } from './picture-markup.ts';
 
-const stillness = matchMedia('(prefers-reduced-motion: reduce)');
-const glide = { duration: 500, easing: 'cubic-bezier(0.3, 0, 0.2, 1)' };
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+const transition = { duration: 500, easing: 'cubic-bezier(0.3, 0, 0.2, 1)' };
 
-/** Shows one picture after another. A Pod stays the same element, so it keeps the focus and can glide to its new place. */
+/**
+ * Shows a sequence of cluster pictures. Each Pod keeps its DOM element, so it retains focus and can
+ * animate to its new position.
+ */
 export class PictureView {
   readonly #host: HTMLElement;
   #call: CallPicture | undefined;
@@ -16,7 +19,7 @@ export class PictureView {
     new ResizeObserver(() => this.#drawWire()).observe(host);
   }
 
-  show(picture: ClusterPicture, controls?: Controls): void {
+  show(picture: ClusterPicture, controls?: PictureControls): void {
     const listPods = () => [...this.#host.querySelectorAll('.pod')];
     const before = new Map(listPods().map((pod) => [pod, pod.getBoundingClientRect()]));
     for (const animation of listPods().flatMap((pod) => pod.getAnimations())) animation.cancel();
@@ -24,13 +27,13 @@ export class PictureView {
     morphdom(this.#host, `<div>${text}</div>`, { childrenOnly: true });
     this.#call = picture.call;
     const wire = this.#drawWire();
-    if (stillness.matches) return;
-    wire?.firstElementChild?.animate({ strokeDashoffset: [1, 0] }, glide);
-    wire?.lastElementChild?.animate({ opacity: [0, 0, 1] }, glide);
-    for (const pod of listPods()) move(pod, before.get(pod));
+    if (reducedMotion.matches) return;
+    wire?.firstElementChild?.animate({ strokeDashoffset: [1, 0] }, transition);
+    wire?.lastElementChild?.animate({ opacity: [0, 0, 1] }, transition);
+    for (const pod of listPods()) animatePod(pod, before.get(pod));
   }
 
-  /** Lights up both ends of the call, and joins them if they are apart. */
+  /** Highlights both ends of the current call, and connects them unless one contains the other. */
   #drawWire(): Element | undefined {
     const named = [...this.#host.querySelectorAll<HTMLElement>('[data-name]')];
     const [from, to] = [this.#call?.from, this.#call?.to].map((name) =>
@@ -41,12 +44,12 @@ export class PictureView {
     if (!from || !to || from.contains(to) || to.contains(from)) return undefined;
     const wire = this.#host.querySelector('.wire')!;
     const origin = wire.getBoundingClientRect();
-    const [start, end] = [from, to].map((each) => {
-      const { x, y, width, height } = each.getBoundingClientRect();
+    const [start, end] = [from, to].map((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
       return new DOMRect(x - origin.x, y - origin.y, width, height);
     }) as [DOMRect, DOMRect];
-    const isAmongRows = [from, to].some((each) => each.matches('.in-rows .part'));
-    const points = isAmongRows ? throughMargin(start, end) : fromEdgeToEdge(start, end);
+    const isAmongRows = [from, to].some((element) => element.matches('.in-rows .part'));
+    const points = isAmongRows ? curveThroughMargin(start, end) : curveBetweenEdges(start, end);
     wire.firstElementChild!.setAttribute('d', `M${points[0]} C${points.slice(1).join(' ')}`);
     wire.lastElementChild!.setAttribute('transform', `translate(${points[3]})`);
     wire.classList.add('drawn');
@@ -54,10 +57,10 @@ export class PictureView {
   }
 }
 
-/** The four points of a Bézier curve, each as x and y. */
+/** The four control points of a cubic Bézier curve, as [x, y] pairs. */
 type Curve = readonly (readonly [number, number])[];
 
-function throughMargin(start: DOMRect, end: DOMRect): Curve {
+function curveThroughMargin(start: DOMRect, end: DOMRect): Curve {
   const [y1, y2] = [start.y + start.height / 2, end.y + end.height / 2];
   return [
     [start.x, y1],
@@ -67,7 +70,7 @@ function throughMargin(start: DOMRect, end: DOMRect): Curve {
   ];
 }
 
-function fromEdgeToEdge(start: DOMRect, end: DOMRect): Curve {
+function curveBetweenEdges(start: DOMRect, end: DOMRect): Curve {
   const [x1, x2] = [start.x + start.width / 2, end.x + end.width / 2];
   const isLevel = start.top < end.bottom && end.top < start.bottom;
   const goesDown = start.top < end.top;
@@ -82,9 +85,9 @@ function fromEdgeToEdge(start: DOMRect, end: DOMRect): Curve {
   ];
 }
 
-function move(pod: Element, before: DOMRect | undefined): void {
-  if (!before) return void pod.animate({ opacity: [0, 1], scale: [0.5, 1] }, glide);
+function animatePod(pod: Element, before: DOMRect | undefined): void {
+  if (!before) return void pod.animate({ opacity: [0, 1], scale: [0.5, 1] }, transition);
   const now = pod.getBoundingClientRect();
-  const way = `${before.x - now.x}px ${before.y - now.y}px`;
-  if (way !== '0px 0px') pod.animate({ translate: [way, '0 0'] }, glide);
+  const offset = `${before.x - now.x}px ${before.y - now.y}px`;
+  if (offset !== '0px 0px') pod.animate({ translate: [offset, '0 0'] }, transition);
 }

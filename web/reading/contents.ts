@@ -16,14 +16,17 @@ import type { Words } from '../frame/words.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
 
-/** The core path as numbered milestones, then all parts. Its headings begin at the third level. */
+/**
+ * Renders the table of contents: the core path as numbered milestones, then every component.
+ * Headings start at h3.
+ */
 export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
-  const way = getCorePath(outline);
+  const corePath = getCorePath(outline);
   const count = (kind: string) => itemsOf(outline).filter((item) => item.kind === kind).length;
   const milestones = listMilestones(outline).map((each) => milestoneMarkup(each, words, link));
   return markup`<div class="contents">
 <h3>${words.say('contents.shortWay')}</h3>
-<p>${words.say('contents.aboutShortWay', { time: words.duration(minutesLeft(way, noProgress)) })}</p>
+<p>${words.say('contents.aboutShortWay', { time: words.duration(minutesLeft(corePath, noProgress)) })}</p>
 <ol class="short-way">${milestones}</ol>
 <h3>${words.say('contents.wholeCourse')}</h3>
 <p>${words.say('contents.aboutWholeCourse', { lessons: count('lesson'), exercises: count('exercise') })}</p>
@@ -31,7 +34,7 @@ export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
 </div>`;
 }
 
-/** `show-progress.ts` fills in the bar and the count. */
+/** Renders a milestone. `show-progress.ts` fills in its progress bar and count. */
 function milestoneMarkup({ title, items }: Milestone, words: Words, link: Link): Markup {
   const time = words.duration(minutesLeft(items, noProgress));
   const name = words.phrase(title);
@@ -48,7 +51,7 @@ function partMarkup({ title, items }: OutlineComponent, words: Words, link: Link
   return markup`<section><h4>${title}</h4><ul class="course-items">${rows}</ul></section>`;
 }
 
-/** A row in a list of the class `course-items`. */
+/** Renders a link for a row of a `.course-items` list. */
 export function itemLink(item: OutlineItem, words: Words, link: Link, isOpen = false): Markup {
   const kind =
     item.kind === 'exercise' && markup`<small>${words.say('contents.exercise')}</small> `;
@@ -63,10 +66,13 @@ export function itemTitle(item: OutlineItem, words: Words): Markup {
   return markup`<span class="item-title"${words.mark(language)}>${titleOf(item)}</span>`;
 }
 
-/** What `show-progress.ts` needs to tick an item, and to find the next one. */
+/**
+ * Renders the data attributes that `show-progress.ts` uses to check off an item and find the next
+ * one.
+ */
 export function itemAttributes(item: OutlineItem): Markup {
-  const place =
+  const exerciseAttributes =
     item.kind === 'exercise' &&
     markup` data-lesson="${item.exercise.lesson}" data-order="${item.exercise.heartOrder ?? ''}"`;
-  return markup`data-kind="${item.kind}" data-id="${item.id}"${item.heart && markup` data-heart`}${place}`;
+  return markup`data-kind="${item.kind}" data-id="${item.id}"${item.heart && markup` data-heart`}${exerciseAttributes}`;
 }

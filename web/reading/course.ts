@@ -6,17 +6,17 @@ import { courseOutline, itemsOf, type Outline } from '../../learner/index.ts';
 import { originalLanguage } from '../../text/index.ts';
 import { Words } from '../frame/words.ts';
 
-/** All that the pages are made of. */
+/** The content that the site's pages are generated from, in one language. */
 export interface Course {
   readonly outline: Outline;
   readonly lessons: readonly Lesson[];
   readonly glossary: Glossary;
   readonly words: Words;
-  /** Of a translation: the English course. */
+  /** For a translation, the English course. */
   readonly original?: Course;
 }
 
-/** Throws AuthorError. */
+/** Reads the course in the given language. Throws AuthorError. */
 export async function readCourse(language = originalLanguage, original?: Course): Promise<Course> {
   const { outline } = await courseOutline(courseRoot, language);
   const glossary = readGlossary(courseRoot, language);

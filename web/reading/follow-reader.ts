@@ -8,44 +8,50 @@ import { watchProgress } from '../storage/page-progress.ts';
 import { Quiz } from './quiz.ts';
 import { tickItems } from './tick-items.ts';
 
-/** Keeps what the reader of a lesson does, and shows what is known of them. */
-export function followReader(lesson: string): void {
-  /** What the storage has refused still counts while the page is open. */
-  const refused: Note[] = [];
+/**
+ * Records the reader's progress on a lesson page (quiz answers and reaching the end), and displays
+ * their saved progress.
+ */
+export function trackLessonProgress(lesson: string): void {
+  /** Events that couldn't be stored still count while the page is open. */
+  const unsaved: Note[] = [];
   let progress = noProgress;
   let lastAt = 0;
-  const quiz = new Quiz((question, choice) => keep({ question, choice }));
-  watchProgress((stored) => show(applyNotes(stored, refused)));
-  watchEnd(() => isRead(progress, lesson) || keep());
+  const quiz = new Quiz((question, choice) => record({ question, choice }));
+  watchProgress((stored) => show(applyNotes(stored, unsaved)));
+  watchEnd(() => isRead(progress, lesson) || record());
 
-  function keep(answer?: Note['answer']): void {
+  function record(answer?: Note['answer']): void {
     lastAt = Math.max(Date.now(), lastAt + 1);
     const note = { at: lastAt, lesson, answer };
-    if (!leaveNote(note) && refused.push(note) === 1) tellNotKept();
+    if (!leaveNote(note) && unsaved.push(note) === 1) showNotSavedWarning();
     show(applyNotes(progress, [note]));
   }
 
-  function show(now: typeof progress): void {
-    progress = now;
+  function show(updated: typeof progress): void {
+    progress = updated;
     quiz.show(resumeQuiz(lessonProgress(progress, lesson)));
     tickItems(progress);
   }
 }
 
-/** As in the terminal, a lesson is read when the reader moves to the end of its own text. To open it there is not enough. */
-function watchEnd(reached: () => void): void {
+/**
+ * Calls `onReached` when the reader scrolls to the end of the main text or follows a link onward.
+ * As in the terminal, opening the page at its end doesn't count.
+ */
+function watchEnd(onReached: () => void): void {
   const ends = document.querySelectorAll('.more > summary, .neighbors');
   let isFirst = true;
   const observer = new IntersectionObserver((entries) => {
-    if (!isFirst && entries.some(({ isIntersecting }) => isIntersecting)) reached();
+    if (!isFirst && entries.some(({ isIntersecting }) => isIntersecting)) onReached();
     isFirst = false;
   });
   for (const end of ends) observer.observe(end);
-  for (const onward of document.querySelectorAll('.neighbors :is(.next, .later)'))
-    onward.addEventListener('click', reached);
+  for (const nextLink of document.querySelectorAll('.neighbors :is(.next, .later)'))
+    nextLink.addEventListener('click', onReached);
 }
 
-function tellNotKept(): void {
+function showNotSavedWarning(): void {
   const notice = { className: 'not-kept', role: 'alert', textContent: say('progress.notKept') };
   document.querySelector('main')!.append(Object.assign(document.createElement('p'), notice));
 }

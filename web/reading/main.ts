@@ -3,11 +3,11 @@
 import { workbenchPath } from '../frame/addresses.ts';
 import { storageName } from '../storage/database.ts';
 import { watchProgress } from '../storage/page-progress.ts';
-import { followReader } from './follow-reader.ts';
+import { trackLessonProgress } from './follow-reader.ts';
 import { tickItems } from './tick-items.ts';
 
 const { lesson } = document.querySelector('main')!.dataset;
-if (lesson) followReader(lesson);
+if (lesson) trackLessonProgress(lesson);
 else watchProgress(tickItems);
 
 const side = document.querySelector<HTMLElement>('.side')!;

@@ -45,7 +45,7 @@ export class CoreProcess {
   }
 
   async #run(order: CoreOrder): Promise<unknown> {
-    const result = await this.#worker.ask(order, { timeLimitMs });
+    const result = await this.#worker.send(order, { timeLimitMs });
     if (result !== 'silent' && result.type === 'answer' && result.text)
       return JSON.parse(result.text);
     if (result !== 'silent' && result.type === 'error') throw rebuildError(result.message);

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { type Deed, indexLines, mostReplicas, writeFunction } from './moment.ts';
 import { Playground } from './playground.ts';
 
-async function play(playground: Playground, ...deeds: Deed[]) {
+async function play(playground: Playground, ...actions: Deed[]) {
   const texts: string[] = [];
-  for (const deed of deeds) texts.push((await playground.do(deed)).text);
-  for (let moment = await playground.next(); moment; moment = await playground.next())
-    texts.push(moment.text);
+  for (const action of actions) texts.push((await playground.do(action)).text);
+  for (let frame = await playground.next(); frame; frame = await playground.next())
+    texts.push(frame.text);
   return texts.map((text) => text.replace(/web-\w+/g, 'POD').replace(/node-\d/g, 'NODE'));
 }
 
@@ -15,13 +15,13 @@ const running = ({ now }: Playground) =>
 const choose = (line: string): Deed => ({ do: 'choose', code: writeFunction(line) });
 
 describe("the front page's cluster", () => {
-  it('begins the same each time, with Pods on each node', async () => {
+  it('starts the same way every time, with Pods on every node', async () => {
     const playground = await Playground.open();
     expect((await Playground.open()).now).toEqual(playground.now);
     expect(running(playground).toSorted()).toEqual([1, 1, 2]);
   });
 
-  it('tells who answers a change of the Deployment', async () => {
+  it('narrates how each component reacts to scaling the Deployment', async () => {
     expect(await play(await Playground.open(), { do: 'scale', by: 1 })).toEqual([
       'The Deployment now asks for 5 Pods.',
       'The Deployment controller scales its ReplicaSet to 5 Pods.',
@@ -31,7 +31,7 @@ describe("the front page's cluster", () => {
     ]);
   });
 
-  it('scales no further than to its limits', async () => {
+  it('clamps the replica count to its limits', async () => {
     const playground = await Playground.open();
     await play(
       playground,
@@ -43,16 +43,16 @@ describe("the front page's cluster", () => {
     expect(playground.now.picture.nodes.flatMap(({ pods }) => pods)).toEqual([]);
   });
 
-  it('replaces a Pod, also if it is deleted twice', async () => {
+  it('replaces a Pod, even if it is deleted twice', async () => {
     const playground = await Playground.open();
-    const deed: Deed = { do: 'delete', pod: playground.now.picture.nodes[0]!.pods[0]!.name };
-    const texts = await play(playground, deed, deed);
+    const action: Deed = { do: 'delete', pod: playground.now.picture.nodes[0]!.pods[0]!.name };
+    const texts = await play(playground, action, action);
     expect(texts).toContain('The ReplicaSet controller wants 4 Pods and sees 3, so it creates 1.');
     expect(texts).toContain('The kubelet on NODE stops POD.');
-    expect(await play(playground, deed)).toEqual(['You delete POD.']);
+    expect(await play(playground, action)).toEqual(['You delete POD.']);
   });
 
-  it('replaces the Pods of a node that is off, and clears them when it is back', async () => {
+  it('replaces the Pods of a node that is off, and cleans them up when it returns', async () => {
     const playground = await Playground.open();
     await play(playground, choose(indexLines['the first']!));
     const texts = await play(playground, { do: 'switch', node: 'node-1' });
@@ -62,7 +62,7 @@ describe("the front page's cluster", () => {
     expect(playground.now.picture.nodes[0]).toMatchObject({ isReady: true, pods: [] });
   });
 
-  it('lets Pods wait while all nodes are off, and places them when one is back', async () => {
+  it('keeps Pods pending while all nodes are off, and schedules them when one returns', async () => {
     const playground = await Playground.open();
     await play(playground, ...[1, 2, 3].map((n): Deed => ({ do: 'switch', node: `node-${n}` })));
     await play(playground, choose(indexLines['the last']!));
@@ -78,10 +78,10 @@ describe("the front page's cluster", () => {
     ['return ready[0];', 'returned {"name":"node-1"'],
     ['return;', 'returned undefined'],
     ['throw null;', 'failed: null'],
-  ])('says what is wrong with "%s", and goes on when it is mended', async (line, trouble) => {
+  ])('reports the error in "%s", and recovers once it is fixed', async (line, expectedError) => {
     const playground = await Playground.open();
     await play(playground, choose(line));
-    expect(playground.now.trouble).toContain(trouble);
+    expect(playground.now.trouble).toContain(expectedError);
     await play(playground, choose(indexLines['the last']!));
     expect([playground.now.trouble, running(playground)]).toEqual([undefined, [0, 0, 4]]);
   });

@@ -19,24 +19,30 @@ import {
   type Told,
   tell,
 } from './narration.ts';
-import { type ChooseNode, compileChooseNode, writeCall } from './visitors-function.ts';
+import { type ChooseNode, compileChooseNode, formatChooseNodeCall } from './visitors-function.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 const apps = '/apis/apps/v1/namespaces/default';
-const firstReplicas = 4;
-/** So long nothing has to happen, until the cluster counts as calm. A node that is off is missed after about 50. */
-const [calmSeconds, missingSeconds] = [4, 90];
+const initialReplicas = 4;
+/**
+ * How many idle seconds pass before the cluster counts as settled. The longer wait applies after a
+ * node is switched, since a node that's off takes about 50 seconds to be noticed.
+ */
+const [settleSeconds, nodeChangeSettleSeconds] = [4, 90];
 
 /**
- * The course's cluster with one Deployment, whose scheduler is the visitor's function. The cluster is much faster than a reader. So it
- * runs only when it is asked for the next moment, its components have their turns one by one, and time passes only while one waits.
+ * The front page's demo: a simulated cluster with one Deployment, scheduled by the visitor's
+ * function. So that a reader can follow along, it only runs when asked for the next frame, its
+ * components take turns, and time only passes during that call.
  */
 export class Playground {
-  readonly #off = new Set<string>();
-  #replicas = firstReplicas;
-  /** What is wrong with the visitor's newest text, and with the function that runs. */
-  #unreadable: string | undefined;
-  #thrown: string | undefined;
+  readonly #offNodes = new Set<string>();
+  #replicas = initialReplicas;
+  /**
+   * The compile error in the visitor's latest code, and the runtime error from the function in use.
+   */
+  #compileError: string | undefined;
+  #runtimeError: string | undefined;
   #lastCall = '';
   #state: State = { nodes: [], waiting: [], wanted: 0 };
   #turns = this.#takeTurns();
@@ -47,63 +53,63 @@ export class Playground {
     private chooseNode: ChooseNode,
   ) {}
 
-  /** A calm cluster, which is the same each time. */
+  /** Creates a settled cluster, which is the same every time. */
   static async open(): Promise<Playground> {
-    const start = { ...simulatedClusterOptions, nodes: 3 };
-    const core = new LiveCluster(await loadReferences(), start);
+    const options = { ...simulatedClusterOptions, nodes: 3 };
+    const core = new LiveCluster(await loadReferences(), options);
     const backend = new SimulatedBackend(core, {
-      ...start,
+      ...options,
       adminToken: 'you',
       Machine: FakeMachine,
     });
     const client = new ClusterClient(backend);
     await backend.advance(2);
-    await client.request('POST', `${apps}/deployments`, describeDeployment());
+    await client.request('POST', `${apps}/deployments`, createDemoDeployment());
     const components = core.components.map(({ name }) => name);
     const playground = new Playground(client, components, await compileChooseNode(writeFunction()));
-    await playground.#look();
+    await playground.#refreshState();
     while (await playground.next());
     return playground;
   }
 
-  /** The cluster as it is, with nobody at work. */
+  /** The current frame, with no component active. */
   get now(): Moment {
     const text =
       this.#state.waiting.length > 0
         ? 'The Pods stay pending because your function returns no node for them.'
         : 'All is well. Click a Pod to delete it, or turn off a node.';
-    return this.#show({ text });
+    return this.#createFrame({ text });
   }
 
-  async do(deed: Deed): Promise<Moment> {
-    const told = await this.#carryOut(deed);
-    await this.#look();
+  async do(action: Deed): Promise<Moment> {
+    const narration = await this.#applyAction(action);
+    await this.#refreshState();
     this.#turns = this.#takeTurns();
-    return this.#show(told);
+    return this.#createFrame(narration);
   }
 
-  /** Undefined when the cluster is calm. */
+  /** Advances to the next frame. Returns undefined once the cluster has settled. */
   async next(): Promise<Moment | undefined> {
     const { value } = await this.#turns.next();
-    return value ? this.#show(value) : undefined;
+    return value ? this.#createFrame(value) : undefined;
   }
 
-  async #carryOut(deed: Deed): Promise<Told> {
-    switch (deed.do) {
+  async #applyAction(action: Deed): Promise<Told> {
+    switch (action.do) {
       case 'scale': {
-        this.#replicas = Math.max(0, Math.min(mostReplicas, this.#replicas + deed.by));
+        this.#replicas = Math.max(0, Math.min(mostReplicas, this.#replicas + action.by));
         const scale = { metadata: { name: 'web' }, spec: { replicas: this.#replicas } };
         await this.client.request('PUT', `${apps}/deployments/web/scale`, scale);
         return { text: `The Deployment now asks for ${countNoun(this.#replicas, 'Pod')}.` };
       }
       case 'delete':
-        // It can be gone since the visitor saw it.
-        await this.client.send('DELETE', `${pods}/${deed.pod}`);
-        return { text: `You delete ${shortName(deed.pod)}.` };
+        // The Pod may already be gone, so ignore the response.
+        await this.client.send('DELETE', `${pods}/${action.pod}`);
+        return { text: `You delete ${shortName(action.pod)}.` };
       case 'switch': {
-        const { node } = deed;
-        const isOn = this.#off.delete(node);
-        if (!isOn) this.#off.add(node);
+        const { node } = action;
+        const isOn = this.#offNodes.delete(node);
+        if (!isOn) this.#offNodes.add(node);
         await this.client.backend.callCore(
           { deed: { do: isOn ? 'reconnect-node' : 'cut-node', node } },
           'done',
@@ -111,20 +117,23 @@ export class Playground {
         return { text: `You turn ${isOn ? 'on' : 'off'} ${node}. Nothing has noticed yet.` };
       }
       case 'choose':
-        return this.#takeFunction(deed.code);
+        return this.#installFunction(action.code);
     }
   }
 
-  /** A Pod never moves, so only new ones can show what the function does. */
-  async #takeFunction(code: string): Promise<Told> {
+  /**
+   * Installs the visitor's function and deletes all Pods. Pods never move, so only new ones can
+   * show its effect.
+   */
+  async #installFunction(code: string): Promise<Told> {
     try {
       this.chooseNode = await compileChooseNode(code);
     } catch (error) {
-      this.#unreadable = (error as Error).message;
+      this.#compileError = (error as Error).message;
       return { text: 'The scheduler keeps using the last version that worked.' };
     }
-    this.#unreadable = undefined;
-    this.#thrown = undefined;
+    this.#compileError = undefined;
+    this.#runtimeError = undefined;
     await this.client.request('DELETE', `${pods}?gracePeriodSeconds=0`);
     return {
       text: 'Pods never move, so the page deletes them all and your function places new ones.',
@@ -133,37 +142,37 @@ export class Playground {
 
   async *#takeTurns(): AsyncGenerator<Told, undefined> {
     const { backend } = this.client;
-    for (let calm = 0; calm < this.#patience(); calm++) {
+    for (let idleSeconds = 0; idleSeconds < this.#getSettleSeconds(); idleSeconds++) {
       for (const component of this.components) {
         const before = this.#state;
         const { writes } = await backend.exchange([], [component]);
         if (writes.some(({ resource }) => /^(pods|nodes|replicasets)/.test(resource)))
-          await this.#look();
-        const told =
+          await this.#refreshState();
+        const narration =
           component in backend.machines
             ? narrateKubelet(component, before, this.#state)
             : narrators[component]?.(before, this.#state);
-        if (told) calm = 0;
-        if (told) yield told;
+        if (narration) idleSeconds = 0;
+        if (narration) yield narration;
       }
-      for await (const told of this.#schedule()) {
-        calm = 0;
-        yield told;
+      for await (const narration of this.#schedule()) {
+        idleSeconds = 0;
+        yield narration;
       }
       backend.skipTime(1);
     }
   }
 
-  #patience(): number {
-    const isMissed = this.#state.nodes.some(
+  #getSettleSeconds(): number {
+    const isNodeChangePending = this.#state.nodes.some(
       ({ name, isReady, pods }) =>
-        isReady === this.#off.has(name) ||
+        isReady === this.#offNodes.has(name) ||
         (!isReady && pods.some(({ state }) => state !== 'leaving')),
     );
-    return isMissed ? missingSeconds : calmSeconds;
+    return isNodeChangePending ? nodeChangeSettleSeconds : settleSeconds;
   }
 
-  /** What each scheduler does: it chooses a node for a Pod that has none, and sends a Binding. */
+  /** Acts as the scheduler: picks a node for each pending Pod and posts a Binding. */
   async *#schedule(): AsyncGenerator<Told> {
     for (const { name } of this.#state.waiting) {
       const loads = this.#state.nodes.map(({ name, isReady, pods }) => ({
@@ -177,7 +186,7 @@ export class Playground {
         metadata: { name },
         target: { name: node },
       });
-      await this.#look();
+      await this.#refreshState();
       yield tell(
         `The scheduler calls your function and binds ${shortName(name)} to ${node}.`,
         speakers.scheduler,
@@ -189,24 +198,26 @@ export class Playground {
   #choose(loads: Parameters<ChooseNode>[0]): string | null {
     try {
       const chosen = this.chooseNode(loads.map((load) => ({ ...load })));
-      this.#lastCall = writeCall(loads, chosen);
-      this.#thrown = undefined;
+      this.#lastCall = formatChooseNodeCall(loads, chosen);
+      this.#runtimeError = undefined;
       return chosen;
     } catch (error) {
-      this.#thrown = (error as Error).message;
+      this.#runtimeError = (error as Error).message;
       return null;
     }
   }
 
-  async #look(): Promise<void> {
+  async #refreshState(): Promise<void> {
     const list = async <T>(url: string) => (await this.client.get<{ items: T[] }>(url)).items;
-    const [set] = await list<ReplicaSet>(`${apps}/replicasets`);
-    const byAge = (await list<Pod>(pods)).toSorted((a, b) => bornAt(a).localeCompare(bornAt(b)));
+    const [replicaSet] = await list<ReplicaSet>(`${apps}/replicasets`);
+    const byAge = (await list<Pod>(pods)).toSorted((a, b) =>
+      getCreationTime(a).localeCompare(getCreationTime(b)),
+    );
     const { nodes, waiting } = describeCluster(await list<Node>('/api/v1/nodes'), byAge);
-    this.#state = { nodes, waiting, wanted: set?.spec?.replicas ?? 0 };
+    this.#state = { nodes, waiting, wanted: replicaSet?.spec?.replicas ?? 0 };
   }
 
-  #show({ text, call }: Told): Moment {
+  #createFrame({ text, call }: Told): Moment {
     const { nodes, waiting, wanted } = this.#state;
     const parts = [
       { name: speakers.deployment, note: `web: ${countNoun(this.#replicas, 'replica')}` },
@@ -225,20 +236,23 @@ export class Playground {
       picture,
       text,
       replicas: this.#replicas,
-      off: [...this.#off],
-      trouble: this.#unreadable ?? this.#thrown,
+      off: [...this.#offNodes],
+      trouble: this.#compileError ?? this.#runtimeError,
       lastCall: this.#lastCall,
     };
   }
 }
 
-function bornAt({ metadata }: Pod): string {
+function getCreationTime({ metadata }: Pod): string {
   return String(metadata?.creationTimestamp);
 }
 
-/** Its Pods ask for another scheduler than the cluster's, and leave a lost node after seconds in place of five minutes. */
-function describeDeployment(): object {
-  const deployment = webDeployment(firstReplicas);
+/**
+ * Builds the demo Deployment. Its Pods use the visitor's scheduler, and are evicted from a lost
+ * node after seconds instead of five minutes.
+ */
+function createDemoDeployment(): object {
+  const deployment = webDeployment(initialReplicas);
   const tolerations = ['unreachable', 'not-ready'].map((taint) => ({
     key: `node.kubernetes.io/${taint}`,
     operator: 'Exists',

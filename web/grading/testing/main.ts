@@ -1,4 +1,4 @@
-// Takes the place of the page in a test: the site's grader and simulator without the screens.
+// A test entry point that exposes the site's grader and simulator without the UI.
 import { loadCourseFolder } from '../../workbench/course-folder.ts';
 
 await loadCourseFolder();

@@ -1,3 +1,4 @@
+// Functions that the site's end-to-end tests call inside the page, through `globalThis.probe`.
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { getStoryOwner } from '../../../cluster/story/story-owner.ts';
