@@ -1,6 +1,6 @@
 import { assetUrl } from '../frame/site-url.ts';
 import type { Order, Progress, Result } from '../worker/protocol.ts';
-import { formatLoadError } from './fetch-built.ts';
+import { formatLoadError } from './fetch-json-asset.ts';
 
 const workerScript = 'worker.js';
 const tickMs = 100;

@@ -18,7 +18,7 @@ import {
 } from '../../grader/browser.ts';
 import type { SimulationFrame, SimulationInput } from '../../grader/index.ts';
 import type { PartOrder } from '../worker/protocol.ts';
-import { fetchJsonAsset } from './fetch-built.ts';
+import { fetchJsonAsset } from './fetch-json-asset.ts';
 import { FreshWorker } from './fresh-worker.ts';
 import { readImports } from './read-imports.ts';
 

@@ -1,7 +1,7 @@
 // The browser's replacement for grader/engine/suite/suite-code.ts.
 
 import type { SuiteCode } from '../../grader/browser.ts';
-import { fetchJsonAsset } from './fetch-built.ts';
+import { fetchJsonAsset } from './fetch-json-asset.ts';
 
 /** A suite, with the reason it can't run in a browser, if any. */
 export interface SiteSuite extends SuiteCode {

@@ -3,8 +3,8 @@
 import { workbenchPath } from '../frame/addresses.ts';
 import { storageName } from '../storage/database.ts';
 import { watchProgress } from '../storage/page-progress.ts';
-import { trackLessonProgress } from './follow-reader.ts';
 import { tickItems } from './tick-items.ts';
+import { trackLessonProgress } from './track-lesson-progress.ts';
 
 const { lesson } = document.querySelector('main')!.dataset;
 if (lesson) trackLessonProgress(lesson);

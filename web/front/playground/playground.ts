@@ -9,6 +9,7 @@ import {
   SimulatedBackend,
   simulatedClusterOptions,
 } from '../../../cluster/browser.ts';
+import { type ChooseNode, compileChooseNode, formatChooseNodeCall } from './compile-choose-node.ts';
 import { type Deed, type Moment, mostReplicas, writeFunction } from './moment.ts';
 import {
   listStaying,
@@ -19,7 +20,6 @@ import {
   type Told,
   tell,
 } from './narration.ts';
-import { type ChooseNode, compileChooseNode, formatChooseNodeCall } from './visitors-function.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 const apps = '/apis/apps/v1/namespaces/default';
