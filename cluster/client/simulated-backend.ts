@@ -85,7 +85,7 @@ export class SimulatedBackend<M extends Machine> implements Backend {
   }
 
   /**
-   * Sends several requests at once. Those that flow control queues are sent again once they have a
+   * Sends several requests at once. Any that get queued by flow control are sent again once they have a
    * seat, so their responses come last.
    */
   async callCoreConcurrently<K extends string>(

@@ -21,7 +21,7 @@ export interface ConformanceCheck extends Check<ConformanceClient> {
 /** A conformance test that isn't run. These field names appear in `--json` output. */
 export interface SkippedTest {
   readonly test: string;
-  /** The reason shown to the user, such as `It needs a kernel parameter of the whole computer.` */
+  /** The reason shown to the user, such as `It sets a system-wide kernel parameter.` */
   readonly why: string;
   /**
    * Set if the test can never apply to a cluster whose Pods are processes. It doesn't count toward

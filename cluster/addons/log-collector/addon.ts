@@ -18,7 +18,7 @@ export const logCollector: Addon = {
     const collector = new Collector({
       folder,
       logs: machines.logs,
-      ask: async (request) =>
+      callCore: async (request) =>
         (await callComponent('log collector', request)) as CollectLogsResponse,
     });
     const abortController = new AbortController();

@@ -47,12 +47,17 @@ function openLog(restartCount: number): LogWriter {
 }
 
 function openCollector(): Collector {
-  const ask = async (request: CollectLogsRequest) => {
+  const callCore = async (request: CollectLogsRequest) => {
     await duringRequest();
     return collectLogs(references['addons/log-collector'], request, () => owner);
   };
   const folder = join(new ClusterFolder(root).addons, 'log-collector');
-  return new Collector({ ask, logs: new Map([['node-1', logs]]), folder, partialLineTimeoutMs: 0 });
+  return new Collector({
+    callCore,
+    logs: new Map([['node-1', logs]]),
+    folder,
+    partialLineTimeoutMs: 0,
+  });
 }
 
 async function print(text: string): Promise<void> {

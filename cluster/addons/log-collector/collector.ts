@@ -13,7 +13,7 @@ import { LineStore, type StoreLimits } from './line-store.ts';
 import { findNodeLogs, type NodeLog, readLogChunk } from './node-logs.ts';
 
 export interface CollectorOptions {
-  ask(request: CollectLogsRequest): Promise<CollectLogsResponse>;
+  callCore(request: CollectLogsRequest): Promise<CollectLogsResponse>;
   /** The log directories, by node name. */
   readonly logs: ReadonlyMap<string, LogFolder>;
   readonly folder: string;
@@ -54,7 +54,7 @@ export class Collector {
     let texts: readonly FileChunk[] = [];
     while (changedLogs.length > 0) {
       const logs = changedLogs.map((log) => this.#toRequestLog(log));
-      const response = await this.#options.ask({ logs, texts });
+      const response = await this.#options.callCore({ logs, texts });
       this.#applyActions(response, changedLogs);
       texts = this.#readChunks(response.wants, changedLogs);
       if (texts.length === 0) break;

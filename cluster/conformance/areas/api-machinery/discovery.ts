@@ -137,6 +137,6 @@ async function listResources(
   );
 }
 
-function findMissingResources(found: readonly string[]): string[] {
-  return expectedResources.filter((path) => !found.includes(path));
+function findMissingResources(listed: readonly string[]): string[] {
+  return expectedResources.filter((path) => !listed.includes(path));
 }

@@ -7,8 +7,8 @@ import { agnhost, makePod, readLog, runPod, startPod } from '../../../pods.ts';
  */
 const overrideCases: readonly (readonly [
   test: string,
-  own: Partial<Container>,
-  printed: string,
+  overrides: Partial<Container>,
+  expectedOutput: string,
 ])[] = [
   [
     "the image's default arguments (container cmd)",

@@ -6,10 +6,10 @@ import { busybox, makePod, pause } from '../../../pods.ts';
 /** Upstream: test/e2e/common/node/init_container.go. */
 export const initContainerChecks: readonly ConformanceCheck[] = [
   ...[
-    { restartPolicy: 'Never', own: { command: ['true'] }, phase: 'Succeeded' },
-    { restartPolicy: 'Always', own: { image: pause }, phase: 'Running' },
+    { restartPolicy: 'Never', container: { command: ['true'] }, phase: 'Succeeded' },
+    { restartPolicy: 'Always', container: { image: pause }, phase: 'Running' },
   ].map(
-    ({ restartPolicy, own: container, phase }): ConformanceCheck => ({
+    ({ restartPolicy, container, phase }): ConformanceCheck => ({
       name: `InitContainer should invoke init containers on a Restart${restartPolicy} pod`,
       suspect: 'kubelet/compute-pod-actions',
       async run(cluster) {

@@ -27,7 +27,7 @@ const podNameItem: DownwardAPIVolumeFile = {
  * Each case has the end of the test name, a resource field, and the value that the container must
  * read.
  */
-const resourceCases: readonly (readonly [test: string, resource: string, told: RegExp])[] = [
+const resourceCases: readonly (readonly [test: string, resource: string, expected: RegExp])[] = [
   ["container's cpu limit", 'limits.cpu', /^2$/],
   ["container's cpu request", 'requests.cpu', /^1$/],
   ["container's memory limit", 'limits.memory', /^67108864$/],
