@@ -14,8 +14,8 @@ const { spec: zeroReplicaSpec } = makeReplicationController('web', 0, {
  * more object than already exists.
  */
 const countedResources: readonly (readonly [
-  what: string,
-  limit: string,
+  label: string,
+  quotaKey: string,
   resource: ResourceName,
   object: object,
 ])[] = [

@@ -14,7 +14,7 @@ const rootCaConfigMap = 'kube-root-ca.crt';
 const automountCases: readonly (readonly [
   pod: boolean | undefined,
   account: string,
-  has: boolean,
+  isMounted: boolean,
 ])[] = [
   [undefined, 'default', true],
   [undefined, 'mounted', true],

@@ -12,7 +12,7 @@ while true; do sleep 1; done`;
 /** The expected restart count and Pod state for each restart policy. */
 const restartPolicyCases: readonly (readonly [
   policy: string,
-  seen: { readonly restarts: number; readonly phase: string; readonly ready: boolean },
+  expected: { readonly restarts: number; readonly phase: string; readonly ready: boolean },
 ])[] = [
   ['Always', { restarts: 2, phase: 'Running', ready: true }],
   ['OnFailure', { restarts: 1, phase: 'Succeeded', ready: false }],
@@ -30,7 +30,7 @@ const fallbackToLogs = { terminationMessagePolicy: 'FallbackToLogsOnError' };
 const terminationMessageCases: readonly (readonly [
   test: string,
   container: Partial<Container>,
-  words: string,
+  expectedMessage: string,
 ])[] = [
   [
     'as empty when pod succeeds and TerminationMessagePolicy FallbackToLogsOnError is set',
