@@ -1,4 +1,7 @@
-/** The anchors of reworded headings, by lesson, each with the anchor that its section has today. People link to them, so they stay. */
+/**
+ * Maps the old anchors of reworded headings to their current ones, by lesson, so that existing
+ * links keep working.
+ */
 export const formerAnchors: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'addons/autoscaling': {
     'only-a-ratio': 'it-s-just-a-ratio',

@@ -1,7 +1,7 @@
 import type { OutlineItem } from '../../learner/index.ts';
 import { exerciseAddress, lessonAddress } from '../frame/addresses.ts';
 
-/** Where a lesson is read, or an exercise is solved. */
+/** Returns the site path of a lesson's page or an exercise's workbench. */
 export function itemAddress({ kind, id }: Pick<OutlineItem, 'kind' | 'id'>): string {
   return kind === 'lesson' ? lessonAddress(id) : exerciseAddress(id);
 }

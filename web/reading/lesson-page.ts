@@ -6,12 +6,13 @@ import { glossaryAddress, lessonAddress } from '../frame/addresses.ts';
 import type { Link, Page } from '../frame/layout.ts';
 import type { Course } from './course.ts';
 import { formerAnchors } from './former-anchors.ts';
-import { neighborsMarkup, sideList } from './navigation.ts';
-import { cutLesson, type Part, type Section, termAnchor } from './sections.ts';
+import { neighborsMarkup, sidebarMarkup } from './navigation.ts';
+import { type Section, type SectionPart, splitLesson, termAnchor } from './sections.ts';
 import { typeset } from './typeset.ts';
-import { type Setting, termId, termTitle, typesetLine } from './typeset-line.ts';
+import { type RenderContext, termId, termTitle, typesetLine } from './typeset-line.ts';
 import { typesetQuestion } from './typeset-question.ts';
 
+/** Builds the site's page for a lesson. */
 export function lessonPage(lesson: Lesson, course: Course): Page {
   const { wording } = lesson;
   const { words } = wording ? course : (course.original ?? course);
@@ -25,25 +26,25 @@ export function lessonPage(lesson: Lesson, course: Course): Page {
   };
 }
 
-function lessonBody(lesson: Lesson, setting: Setting): Markup {
-  const { course, link, terms } = setting;
+function lessonBody(lesson: Lesson, context: RenderContext): Markup {
+  const { course, link, terms } = context;
   const { outline, words } = course;
   const item = itemsOf(outline).find(({ kind, id }) => kind === 'lesson' && id === lesson.id)!;
-  const part = outline.components.find(({ items }) => items.includes(item))!;
-  const { body, more } = cutLesson(lesson, course);
+  const component = outline.components.find(({ items }) => items.includes(item))!;
+  const { body, more } = splitLesson(lesson, course);
   const parts = [...body, ...more].flatMap((section) => section.parts);
-  const around = setting.words.mark(words.language);
+  const uiLangAttribute = context.words.mark(words.language);
   const typesetSection = (section: Section) =>
-    markup`${typesetHeading(section, lesson, setting)}${section.parts.map((each) => markup`${typesetPart(each, lesson, { ...setting, simulation: simulationFor(each, parts) })}\n`)}`;
+    markup`${typesetHeading(section, lesson, context)}${section.parts.map((each) => markup`${typesetPart(each, lesson, { ...context, simulation: simulationFor(each, parts) })}\n`)}`;
   return markup`<div class="book">
-${sideList(course, link, { item, language: lesson.language, sections: [...body, more[0]!] })}
+${sidebarMarkup(course, link, { item, language: lesson.language, sections: [...body, more[0]!] })}
 <main id="main" class="text" data-lesson="${lesson.id}">
 <article lang="${lesson.language}">
 <header>
-<p class="facts"${around}><span>${part.title}</span> <span>${words.say('lesson.toRead', { minutes: lesson.minutes })}</span> ${item.heart && markup`<span><span class="star" aria-hidden="true">★</span> ${words.say('contents.onShortWay')}</span>`}</p>
+<p class="facts"${uiLangAttribute}><span>${component.title}</span> <span>${words.say('lesson.toRead', { minutes: lesson.minutes })}</span> ${item.heart && markup`<span><span class="star" aria-hidden="true">★</span> ${words.say('contents.onShortWay')}</span>`}</p>
 <h1>${lesson.title}</h1>
 <p class="summary">${lesson.summary}</p>
-${around ? markup`<p class="translation"${around}>${words.say('lesson.notTranslated')}</p>` : words.notice}
+${uiLangAttribute ? markup`<p class="translation"${uiLangAttribute}>${words.say('lesson.notTranslated')}</p>` : words.notice}
 </header>
 ${body.map(typesetSection)}
 <details class="more">
@@ -52,7 +53,7 @@ ${[{ ...more[0]!, heading: undefined }, ...more.slice(1)].map(typesetSection)}
 </details>
 </article>
 ${neighborsMarkup(item, course, link)}
-${[...terms].map((entry) => explanation(entry, course, link))}
+${[...terms].map((entry) => definitionPopover(entry, course, link))}
 </main>
 </div>`;
 }
@@ -60,28 +61,31 @@ ${[...terms].map((entry) => explanation(entry, course, link))}
 function typesetHeading(
   { heading, anchor }: Section,
   { id }: Lesson,
-  setting: Setting,
+  context: RenderContext,
 ): Markup | null {
   if (!heading) return null;
-  const text = typesetLine(heading.text, { ...setting, isControl: true });
+  const text = typesetLine(heading.text, { ...context, isControl: true });
   const aliases = Object.entries(formerAnchors[id] ?? {})
     .filter(([, current]) => current === anchor)
     .map(([former]) => markup`<span id="${former}"></span>`);
   return markup`<h${heading.level} id="${anchor}">${aliases}<a href="#${anchor}">${text}</a></h${heading.level}>\n`;
 }
 
-function typesetPart(part: Part, lesson: Lesson, setting: Setting): Markup {
-  if (part.kind !== 'questions') return typeset(part, setting);
+function typesetPart(part: SectionPart, lesson: Lesson, context: RenderContext): Markup {
+  if (part.kind !== 'questions') return typeset(part, context);
   const all = listQuestions(lesson);
   const score =
     part.questions.at(-1) === all.at(-1) &&
-    markup`<p class="score"${setting.words.mark(setting.course.words.language)} hidden></p>`;
-  return markup`${part.questions.map((question) => typesetQuestion(question, all, setting))}${score}`;
+    markup`<p class="score"${context.words.mark(context.course.words.language)} hidden></p>`;
+  return markup`${part.questions.map((question) => typesetQuestion(question, all, context))}${score}`;
 }
 
-/** A text speaks of the simulation below it, or else of the last one above. */
-function simulationFor(part: Part, parts: readonly Part[]): string | undefined {
-  const isSimulation = (each: Part) => each.kind === 'simulation';
+/**
+ * Returns the simulation that a passage refers to: the next one in the lesson, or else the last
+ * one.
+ */
+function simulationFor(part: SectionPart, parts: readonly SectionPart[]): string | undefined {
+  const isSimulation = (each: SectionPart) => each.kind === 'simulation';
   return (parts.slice(parts.indexOf(part)).find(isSimulation) ?? parts.findLast(isSimulation))?.id;
 }
 
@@ -89,6 +93,6 @@ function listTopics(more: readonly Section[]): string {
   return more.flatMap(({ heading, title }) => (heading?.level === 3 ? [title] : [])).join(' · ');
 }
 
-function explanation(entry: GlossaryEntry, course: Course, link: Link): Markup {
+function definitionPopover(entry: GlossaryEntry, course: Course, link: Link): Markup {
   return markup`<div class="explanation" id="${termId(entry)}" popover><dfn>${termTitle(entry, course)}</dfn> <p>${entry.definition}</p> <a href="${link(glossaryAddress)}#${termAnchor(entry)}">${course.words.say('glossary.title')}</a></div>\n`;
 }

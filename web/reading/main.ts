@@ -1,22 +1,23 @@
 /// <reference lib="dom" />
-// The script of the lessons and the glossary. They can be read without it.
+// The script for lesson and glossary pages, which are also readable without it.
 import { workbenchPath } from '../frame/addresses.ts';
 import { storageName } from '../storage/database.ts';
 import { watchProgress } from '../storage/page-progress.ts';
-import { tickItems } from './tick-items.ts';
+import { markCompletedItems } from './tick-items.ts';
 import { trackLessonProgress } from './track-lesson-progress.ts';
 
 const { lesson } = document.querySelector('main')!.dataset;
 if (lesson) trackLessonProgress(lesson);
-else watchProgress(tickItems);
+else watchProgress(markCompletedItems);
 
-const side = document.querySelector<HTMLElement>('.side')!;
-side.querySelector('.sections')?.addEventListener('click', () => side.togglePopover(false));
+const sidebar = document.querySelector<HTMLElement>('.side')!;
+sidebar.querySelector('.sections')?.addEventListener('click', () => sidebar.togglePopover(false));
 
-// Only one tab can have the workspace. While the tab of a simulation has it, exercises open there, too.
-for (const moment of ['focus', 'pageshow'])
-  addEventListener(moment, async () => {
-    // This tab can have been that of a simulation.
+// Only one tab can hold the workspace. While a simulation's tab holds it, open exercises in that
+// tab too.
+for (const eventName of ['focus', 'pageshow'])
+  addEventListener(eventName, async () => {
+    // This tab may have shown a simulation earlier, so drop its name.
     if (window.name === 'workbench') window.name = '';
     const locks = await navigator.locks?.query().catch(() => undefined);
     const isHeld = locks?.held?.some(({ name }) => name === storageName());

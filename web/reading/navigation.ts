@@ -14,20 +14,27 @@ import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
 import type { Section } from './sections.ts';
 
-/** The lesson that the page shows. */
-interface Here {
+/** The lesson on the current page. */
+interface CurrentLesson {
   readonly item: OutlineItem;
   readonly language: string;
   readonly sections: readonly Section[];
 }
 
-/** The contents beside the text. On a phone, it is a popover behind a button, which needs no script. */
-export function sideList({ outline, words }: Course, link: Link, here?: Here): Markup {
+/**
+ * Renders the table of contents sidebar. On a phone it's a popover behind a button, which works
+ * without JavaScript.
+ */
+export function sidebarMarkup(
+  { outline, words }: Course,
+  link: Link,
+  current?: CurrentLesson,
+): Markup {
   return markup`<a class="skip button" href="#main">${words.say('contents.skip')}</a>
 <button type="button" class="opens-side" popovertarget="side_list">${words.say('contents.sideList')}</button>
 <nav class="side" id="side_list" aria-label="${words.say('contents.sideList')}" popover>
 <button type="button" popovertarget="side_list">${words.say('frame.close')}</button>
-${outline.components.map((part) => partList(part, words, link, here))}
+${outline.components.map((part) => partList(part, words, link, current))}
 <a href="${link(glossaryAddress)}">${words.say('glossary.title')}</a>
 </nav>`;
 }
@@ -36,17 +43,17 @@ function partList(
   { title, items }: OutlineComponent,
   words: Words,
   link: Link,
-  here?: Here,
+  current?: CurrentLesson,
 ): Markup {
   const rows = items.map((item) => {
-    const isHere = item === here?.item;
-    return markup`<li>${itemLink(item, words, link, isHere)}${isHere && sectionList(here, words)}</li>`;
+    const isCurrent = item === current?.item;
+    return markup`<li>${itemLink(item, words, link, isCurrent)}${isCurrent && sectionList(current, words)}</li>`;
   });
-  const isOpen = items.some((item) => item === here?.item);
+  const isOpen = items.some((item) => item === current?.item);
   return markup`<details${isOpen && markup` open`}><summary>${title}</summary><ul class="course-items">${rows}</ul></details>\n`;
 }
 
-function sectionList({ sections, language }: Here, words: Words): Markup {
+function sectionList({ sections, language }: CurrentLesson, words: Words): Markup {
   const rows = sections
     .filter(({ heading }) => heading?.level === 2)
     .map(({ anchor, title }) => markup`<li><a href="#${anchor}">${title}</a></li>`);
@@ -54,20 +61,21 @@ function sectionList({ sections, language }: Here, words: Words): Markup {
 }
 
 /**
- * The neighbors on the core path if the lesson is on it, else in the whole course. Where the next thing is an exercise, a
- * reader on a phone also gets the next lesson.
+ * Renders the previous and next links, along the core path if the lesson is on it and otherwise
+ * along the whole course. If the next item is an exercise, readers on a phone also get a link to
+ * the next lesson.
  */
 export function neighborsMarkup(item: OutlineItem, { outline, words }: Course, link: Link): Markup {
-  const way = item.heart ? getCorePath(outline) : itemsOf(outline);
-  const at = way.indexOf(item);
-  const next = way[at + 1];
-  const nextLesson = way.slice(at + 1).find(({ kind }) => kind === 'lesson');
-  const card = (to: OutlineItem | undefined, place: string, key: string) =>
-    to !== undefined &&
-    markup`<a class="${place}" href="${link(itemAddress(to))}" ${itemAttributes(to)}><small>${words.say(key, { kind: words.say(`neighbors.${to.kind}`) })} · ${words.duration(minutesOf(to))}</small> ${itemTitle(to, words)}</a>`;
+  const sequence = item.heart ? getCorePath(outline) : itemsOf(outline);
+  const index = sequence.indexOf(item);
+  const next = sequence[index + 1];
+  const nextLesson = sequence.slice(index + 1).find(({ kind }) => kind === 'lesson');
+  const card = (target: OutlineItem | undefined, className: string, key: string) =>
+    target !== undefined &&
+    markup`<a class="${className}" href="${link(itemAddress(target))}" ${itemAttributes(target)}><small>${words.say(key, { kind: words.say(`neighbors.${target.kind}`) })} · ${words.duration(minutesOf(target))}</small> ${itemTitle(target, words)}</a>`;
   return markup`<nav class="neighbors" aria-label="${words.say('neighbors.label')}">
 ${card(next, 'next', item.heart ? 'neighbors.nextOnShortWay' : 'neighbors.next')}
-${card(way[at - 1], 'previous', 'neighbors.previous')}
+${card(sequence[index - 1], 'previous', 'neighbors.previous')}
 ${nextLesson !== next && card(nextLesson, 'later', 'neighbors.nextLesson')}
 </nav>`;
 }

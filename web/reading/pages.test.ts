@@ -21,9 +21,12 @@ const capture = (html: string, pattern: RegExp) => [...html.matchAll(pattern)].m
 const idsOf = (html: string) => capture(html, / id="([^"]*)"/g);
 const textOf = (html: string) =>
   unescapeEntities(html.replace(/<pre [^>]*aria-label="([^"]*)">|<[^>]*>/g, '$1'));
-const withoutMarks = (text: string) => text.replace(/[\s`*_|\\[\]"'-]/g, '');
+const stripSyntax = (text: string) => text.replace(/[\s`*_|\\[\]"'-]/g, '');
 
-/** The lines of the Markdown without what only steers the parser. It shares no code with the parser. */
+/**
+ * Splits Markdown into lines with the markup syntax removed. Deliberately shares no code with the
+ * parser.
+ */
 function listLines(body: string): string[] {
   return body
     .replace(/^```simulation\n.*|^ *```.*|^ *(- id|choices|correct):.*|^[|: -]+$/gm, '')
@@ -32,12 +35,12 @@ function listLines(body: string): string[] {
     .split(/\n|Press `p`(?: to open)?|(?<=\|)/);
 }
 
-describe.each(course.lessons)('the page of $id', (lesson) => {
+describe.each(course.lessons)('the page for $id', (lesson) => {
   const html = pageOf(lesson.id);
 
-  it('has each line of the Markdown, and each block', () => {
-    const text = withoutMarks(textOf(html));
-    expect(listLines(lesson.body).filter((line) => !text.includes(withoutMarks(line)))).toEqual([]);
+  it('contains every line and block of the Markdown', () => {
+    const text = stripSyntax(textOf(html));
+    expect(listLines(lesson.body).filter((line) => !text.includes(stripSyntax(line)))).toEqual([]);
     for (const type of ['diagram', 'simulation', 'try'])
       expect(html.split(`class="${type}"`).length - 1).toBe(
         lesson.blocks.filter((block) => block.type === type).length,
@@ -45,14 +48,14 @@ describe.each(course.lessons)('the page of $id', (lesson) => {
     for (const { url } of lesson.sources) if (url) expect(html).toContain(markup`"${url}"`.text);
   });
 
-  it('has the choices in the order of the terminal', () => {
+  it('lists quiz choices in the same order as the terminal', () => {
     const choices = listQuestions(lesson).flatMap((question) => question.choices);
     expect(capture(html, /class="choice (\w+)"/g)).toEqual(
       choices.map(({ correct }) => (correct ? 'right' : 'wrong')),
     );
   });
 
-  it('explains each term, has no id twice, and does not ask for the key p', () => {
+  it('has unique ids, a popover for every term, and no prompt to press p', () => {
     const ids = idsOf(html);
     expect(ids).toEqual([...new Set(ids)]);
     expect(ids).toEqual(expect.arrayContaining(capture(html, /popovertarget="([^"]*)"/g)));
@@ -67,21 +70,21 @@ it.each(Object.entries(formerAnchors))(
   },
 );
 
-it('the key p becomes a link to the simulation', () => {
+it('turns "Press p" into a link to the simulation', () => {
   expect(pageOf('etcd/revisions')).toContain(
     '<a href="/workbench.html#simulation/etcd/mvcc-store" target="workbench">Open</a> a store with',
   );
   expect(pageOf('etcd/watch')).toContain('>Open the simulation</a>, then press Space');
 });
 
-it('a lesson links to the lessons that it names, and a goal to the installation', () => {
+it('links to mentioned lessons, and from a goal to the install instructions', () => {
   expect(pageOf('course/the-whole')).toContain(
     '<a href="/lessons/addons/overview/"><code>addons/overview</code></a>',
   );
   expect(pageOf('etcd/revisions')).toMatch(/Goals let you use .*href="\/\.\/#install"/);
 });
 
-it('Next follows the core path from a lesson on it, and else the whole course', () => {
+it('links Next along the core path for lessons on it, and otherwise along the whole course', () => {
   const neighbors = (id: string) =>
     capture(pageOf(id), /class="(?:next|previous|later)" href="\/([^"]*)"/g);
   expect(neighbors('etcd/revisions')).toEqual([
@@ -104,8 +107,8 @@ it.each([
   ['```ts\nlet a\n\nb\n```', '<span class="keyword">let</span> a\n\nb'],
   ['a [[lease]], b', 'popovertarget="term_lease">lease</button>,</span> b'],
 ])('typesets %j', (source, expected) => {
-  const setting = { course, link, words: course.words, terms: new Set<never>() };
-  expect(typeset(parseMarkdown(source)[0]!, setting).text).toContain(expected);
+  const context = { course, link, words: course.words, terms: new Set<never>() };
+  expect(typeset(parseMarkdown(source)[0]!, context).text).toContain(expected);
 });
 
 describe('the search', () => {
@@ -113,7 +116,7 @@ describe('the search', () => {
   const find = (query: string) =>
     searchDocuments(passages, query).map(({ doc }) => (doc as Passage).address);
 
-  it('finds terms, lessons, sections and exercises, but no answer of a quiz', () => {
+  it('finds terms, lessons, sections and exercises, but not quiz answers', () => {
     expect(find('tombstone')[0]).toBe('glossary/#tombstone');
     expect(find('etcd/revisions')[0]).toBe('lessons/etcd/revisions/');
     expect(find('deletions and tombstones')[0]).toBe(
@@ -123,7 +126,7 @@ describe('the search', () => {
     expect(find('ConfigMap compaction 8000')).toEqual([]);
   });
 
-  it('leads only to anchors that exist', () => {
+  it('links only to anchors that exist', () => {
     const dead = passages.filter(({ kind, address }) => {
       const [page, anchor = 'main'] = address.split('#');
       return kind !== 'exercise' && !idsOf(pages.get(page!)!).includes(anchor);

@@ -9,11 +9,11 @@ import {
 import type { Link, Page } from '../frame/layout.ts';
 import type { Course } from './course.ts';
 import { lessonPage } from './lesson-page.ts';
-import { sideList } from './navigation.ts';
+import { sidebarMarkup } from './navigation.ts';
 import { termAnchor } from './sections.ts';
 import { termTitle } from './typeset-line.ts';
 
-/** The lessons, the glossary and the search. */
+/** Lists the lesson, glossary and search pages. */
 export function listReadingPages(course: Course): Page[] {
   const lessons = course.lessons.map((lesson) => lessonPage(lesson, course));
   return [...lessons, glossaryPage(course), searchPage(course)];
@@ -21,7 +21,8 @@ export function listReadingPages(course: Course): Page[] {
 
 function glossaryPage(course: Course): Page {
   const { words } = course;
-  // Not each script has an alphabet, and readers meet the English terms elsewhere.
+  // Sort by the English term, since not every writing system has an alphabet and readers meet the
+  // English terms elsewhere.
   const english = ({ term, original = term }: GlossaryEntry) => original;
   const entries = course.glossary.entries.toSorted((a, b) =>
     english(a).localeCompare(english(b), 'en'),
@@ -37,7 +38,7 @@ function glossaryPage(course: Course): Page {
     bundle: 'reading',
     says: ['progress'],
     body: (link) => markup`<div class="book">
-${sideList(course, link)}
+${sidebarMarkup(course, link)}
 <main id="main" class="text">
 <header><h1>${words.say('glossary.title')}</h1><p class="summary">${words.say('glossary.about')}</p>${words.notice}</header>
 <nav class="letters" aria-label="${words.say('glossary.letters')}">${letters}</nav>
@@ -49,10 +50,10 @@ ${sideList(course, link)}
 
 function glossaryRow(entry: GlossaryEntry, course: Course, link: Link): Markup {
   const { lessons, glossary, words } = course;
-  const marks = (body: string) =>
+  const mentionsTerm = (body: string) =>
     [...body.matchAll(/\[\[(.+?)\]\]/g)].some(([, word]) => glossary.find(word!) === entry);
   const links = lessons
-    .filter(({ body }) => marks(body))
+    .filter(({ body }) => mentionsTerm(body))
     .slice(0, 3)
     .map(
       ({ id, title, language }, index) =>
@@ -70,7 +71,7 @@ function searchPage(course: Course): Page {
     bundle: 'search',
     says: ['progress', 'results'],
     body: (link) => markup`<div class="book">
-${sideList(course, link)}
+${sidebarMarkup(course, link)}
 <main id="main" class="text">
 <header><h1>${words.say('frame.search')}</h1></header>
 <form role="search"><input type="search" name="q" aria-label="${words.say('results.about')}" autocomplete="off" autocapitalize="off" spellcheck="false" autofocus></form>

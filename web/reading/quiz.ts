@@ -9,22 +9,25 @@ import {
 } from '../../bin/index.ts';
 import { say } from '../frame/say.ts';
 
-interface ShownQuestion extends AnswerKey {
-  readonly box: HTMLElement;
-  readonly choices: readonly { readonly correct: boolean; readonly box: HTMLDetailsElement }[];
+interface QuestionView extends AnswerKey {
+  readonly element: HTMLElement;
+  readonly choices: readonly { readonly correct: boolean; readonly element: HTMLDetailsElement }[];
 }
 
-/** The questions of the page. Only a click or a key answers, because the browser's search opens a choice, too. */
+/**
+ * Controls the quiz questions on the page. Only a click or key press counts as an answer, because
+ * the browser's find-in-page also expands choices.
+ */
 export class Quiz {
   private readonly questions = [...document.querySelectorAll<HTMLElement>('.question')].map(
     readQuestion,
   );
   private state: QuizState | undefined;
 
-  constructor(private readonly answer: (question: string, choice: number) => void) {
+  constructor(private readonly onAnswer: (question: string, choice: number) => void) {
     for (const question of this.questions)
-      question.choices.forEach(({ box }, choice) => {
-        box.firstElementChild!.addEventListener('click', (event) => {
+      question.choices.forEach(({ element }, choice) => {
+        element.firstElementChild!.addEventListener('click', (event) => {
           event.preventDefault();
           this.choose(question, choice);
         });
@@ -34,9 +37,9 @@ export class Quiz {
   show(state: QuizState): void {
     this.state = state;
     for (const question of this.questions)
-      question.choices.forEach(({ box }, choice) => {
-        box.open = isExplained(question, choice, state);
-        box.dataset.taken = String(wasTried(question, choice, state));
+      question.choices.forEach(({ element }, choice) => {
+        element.open = isExplained(question, choice, state);
+        element.dataset.taken = String(wasTried(question, choice, state));
       });
     const score = document.querySelector<HTMLElement>('.score');
     if (!score) return;
@@ -45,18 +48,18 @@ export class Quiz {
     score.textContent = say('progress.score', { right, total: this.questions.length });
   }
 
-  private choose(question: ShownQuestion, choice: number): void {
+  private choose(question: QuestionView, choice: number): void {
     if (this.state && isAnsweredCorrectly(question, this.state)) return;
-    this.answer(question.id, choice);
-    const why = question.choices[choice]!.box.lastElementChild!.textContent;
-    question.box.querySelector('[role=status]')!.textContent = why;
+    this.onAnswer(question.id, choice);
+    const why = question.choices[choice]!.element.lastElementChild!.textContent;
+    question.element.querySelector('[role=status]')!.textContent = why;
   }
 }
 
-function readQuestion(box: HTMLElement): ShownQuestion {
-  const choices = [...box.querySelectorAll('details')].map((box) => ({
-    box,
-    correct: box.matches('.right'),
+function readQuestion(element: HTMLElement): QuestionView {
+  const choices = [...element.querySelectorAll('details')].map((element) => ({
+    box: element,
+    correct: element.matches('.right'),
   }));
-  return { id: box.dataset.question!, box, choices };
+  return { id: element.dataset.question!, element, choices };
 }

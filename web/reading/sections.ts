@@ -10,41 +10,49 @@ import {
 import { line, plainText } from '../../text/index.ts';
 import type { Course } from './course.ts';
 
-export type Part = Block | { readonly kind: 'questions'; readonly questions: readonly Question[] };
+export type SectionPart =
+  | Block
+  | { readonly kind: 'questions'; readonly questions: readonly Question[] };
 
-/** A heading and what follows it, up to the next heading of any level. */
+/** A heading and its content, up to the next heading of any level. */
 export interface Section {
   /** Absent for the text before the first heading. */
   readonly heading?: Extract<Block, { kind: 'heading' }>;
   readonly title: string;
-  /** Unique in the lesson. */
+  /** Unique within the lesson. */
   readonly anchor: string;
-  readonly parts: Part[];
+  readonly parts: SectionPart[];
 }
 
-/** A lesson's own text, and More, which begins with its heading and ends with the sources. */
-export function cutLesson(lesson: Lesson, course: Course): { body: Section[]; more: Section[] } {
+/**
+ * Splits a lesson into its main text and its "More" sections, which start with that heading and end
+ * with the sources.
+ */
+export function splitLesson(lesson: Lesson, course: Course): { body: Section[]; more: Section[] } {
   const sections = listSections(lesson);
-  const at = sections.findIndex(({ heading }) => heading && isMore(heading));
+  const moreIndex = sections.findIndex(({ heading }) => heading && isMore(heading));
   const original = lesson.wording && course.original?.lessons.find(({ id }) => id === lesson.id);
   const shown = original ? translateSections(sections, lesson, listSections(original)) : sections;
-  return { body: shown.slice(0, at), more: shown.slice(at) };
+  return { body: shown.slice(0, moreIndex), more: shown.slice(moreIndex) };
 }
 
 function listSections(lesson: Lesson): Section[] {
-  const parts = lesson.blocks.flatMap((block): Part[] =>
+  const parts = lesson.blocks.flatMap((block): SectionPart[] =>
     block.type === 'quiz'
       ? [{ kind: 'questions', questions: block.questions }]
       : lessonBlocks(block),
   );
-  return cutAtHeadings([
+  return splitAtHeadings([
     ...parts,
     ...(parts.some(isMore) ? [] : [moreHeading]),
     ...referenceBlocks(lesson),
   ]);
 }
 
-/** Shows keyword headings in the lesson's language. With the original's anchors, a link keeps its place in each language. */
+/**
+ * Translates the keyword headings, and reuses the original's anchors so that links work in every
+ * language.
+ */
 function translateSections(
   sections: readonly Section[],
   { wording }: Lesson,
@@ -59,11 +67,11 @@ function translateSections(
   });
 }
 
-function isMore(part: Part): boolean {
+function isMore(part: SectionPart): boolean {
   return part.kind === 'heading' && part.level === 2 && plainText(part.text) === moreTitle;
 }
 
-function cutAtHeadings(parts: readonly Part[]): Section[] {
+function splitAtHeadings(parts: readonly SectionPart[]): Section[] {
   const sections: Section[] = [{ title: '', anchor: 'main', parts: [] }];
   for (const part of parts) {
     if (part.kind !== 'heading') {
@@ -71,20 +79,23 @@ function cutAtHeadings(parts: readonly Part[]): Section[] {
       continue;
     }
     const title = plainText(part.text);
-    let anchor = anchorOf(title);
+    let anchor = toAnchor(title);
     for (let n = 2; sections.some((other) => other.anchor === anchor); n++)
-      anchor = `${anchorOf(title)}-${n}`;
+      anchor = `${toAnchor(title)}-${n}`;
     sections.push({ heading: part, title, anchor, parts: [] });
   }
   return sections;
 }
 
-/** Letters and digits of any language, joined by `-`. The page's own ids have a `_`, so no heading can take them. */
-export function anchorOf(title: string): string {
+/**
+ * Builds an anchor from a title's letters and digits, in any script, joined by `-`. The page's own
+ * ids contain `_`, so they can't collide with it.
+ */
+export function toAnchor(title: string): string {
   return (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['section']).join('-');
 }
 
-/** It is the same in each language. */
+/** Returns a glossary term's anchor, which is the same in every language. */
 export function termAnchor({ term, original = term }: GlossaryEntry): string {
-  return anchorOf(original);
+  return toAnchor(original);
 }

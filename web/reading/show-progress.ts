@@ -9,21 +9,22 @@ import {
 import { say } from '../frame/say.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { itemAddress } from './item-address.ts';
-import { readItem, tickItems } from './tick-items.ts';
+import { markCompletedItems, readItem } from './tick-items.ts';
 
 /**
- * Ticks what is done in the page's contents, now and later. `goOn` gets where a returning learner goes on, as an address of
- * `addresses.ts`. It is not called for a newcomer, nor when all is done.
+ * Checks off completed items in the table of contents, and keeps it up to date. Calls `onResume`
+ * with where a returning learner should continue, as a site address (see `addresses.ts`). It isn't
+ * called for a new learner or when everything is done.
  */
-export function showProgress(goOn: (title: string, address: string) => void): void {
+export function showProgress(onResume: (title: string, address: string) => void): void {
   const links = [...document.querySelectorAll<HTMLElement>('.course-parts a')];
   const items = links.map(readItem);
   const titles = links.map((link) => link.querySelector('.item-title')!.textContent);
   watchProgress((progress) => {
-    tickItems(progress);
+    markCompletedItems(progress);
     showMilestones(progress);
     const next = nextItem({ components: [{ id: '', title: '', items }] }, progress);
-    if (next && !isNewLearner(progress)) goOn(titles[items.indexOf(next)]!, itemAddress(next));
+    if (next && !isNewLearner(progress)) onResume(titles[items.indexOf(next)]!, itemAddress(next));
   });
 }
 

@@ -4,8 +4,8 @@ import type { Progress } from '../../learner/index.ts';
 import { isDone, type OutlineItem } from '../../learner/index.ts';
 import { say } from '../frame/say.ts';
 
-/** Ticks each link of the page that leads to something done. */
-export function tickItems(progress: Progress): void {
+/** Adds a check mark to every link to a completed item. */
+export function markCompletedItems(progress: Progress): void {
   for (const link of document.querySelectorAll<HTMLElement>('a[data-kind]:not([data-done])')) {
     const item = readItem(link);
     if (!isDone(item, progress)) continue;
@@ -17,7 +17,10 @@ export function tickItems(progress: Progress): void {
   }
 }
 
-/** A link holds only the part of its item that decides the order of the course. */
+/**
+ * Rebuilds a partial outline item from a link's data attributes, with only the fields needed for
+ * ordering.
+ */
 export function readItem({ dataset }: HTMLElement): OutlineItem {
   const { kind, id, heart, lesson, order } = dataset;
   const exercise = { id, lesson, heartOrder: order ? Number(order) : undefined };

@@ -6,7 +6,7 @@ import { say } from '../frame/say.ts';
 import { applyNotes, leaveNote, type Note } from '../storage/page-notes.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { Quiz } from './quiz.ts';
-import { tickItems } from './tick-items.ts';
+import { markCompletedItems } from './tick-items.ts';
 
 /**
  * Records the reader's progress on a lesson page (quiz answers and reaching the end), and displays
@@ -31,7 +31,7 @@ export function trackLessonProgress(lesson: string): void {
   function show(updated: typeof progress): void {
     progress = updated;
     quiz.show(resumeQuiz(lessonProgress(progress, lesson)));
-    tickItems(progress);
+    markCompletedItems(progress);
   }
 }
 

@@ -5,33 +5,33 @@ import { readCourseFiles } from '../course-files.ts';
 import { type Course, readCourse } from './course.ts';
 import { lessonPage } from './lesson-page.ts';
 import { listPassages, type Passage } from './search/passages.ts';
-import { shorten } from './search/shorten.ts';
+import { excerptAround } from './search/shorten.ts';
 import { typeset } from './typeset.ts';
 
 const english = await readCourse();
 const course = await readCourse('zh-CN', english);
 const link = (address: string) => `/${address}`;
-const pageOf = (id: string, of: Course) =>
-  lessonPage(of.lessons.find((lesson) => lesson.id === id)!, of).body(link, 'assets').text;
+const pageOf = (id: string, source: Course) =>
+  lessonPage(source.lessons.find((lesson) => lesson.id === id)!, source).body(link, 'assets').text;
 
 describe.each(course.lessons.filter(({ wording }) => wording))(
-  'the Chinese page of $id',
+  'the Chinese page for $id',
   ({ id }) => {
-    const [own, original] = [pageOf(id, course), pageOf(id, english)];
+    const [translated, original] = [pageOf(id, course), pageOf(id, english)];
 
-    it("has the original's anchors and links to simulations", () => {
-      const places = /<h\d id="[^"]*"|#simulation\/[^"]*/g;
-      expect(own.match(places)).toEqual(original.match(places));
+    it('has the same anchors and simulation links as the original', () => {
+      const anchorPattern = /<h\d id="[^"]*"|#simulation\/[^"]*/g;
+      expect(translated.match(anchorPattern)).toEqual(original.match(anchorPattern));
     });
 
     it('says that a model translated it, and shows More in Chinese', () => {
-      expect(own).toContain('由模型译自英文');
-      expect(own).toContain('<h2 id="more">延伸阅读</h2>');
+      expect(translated).toContain('由模型译自英文');
+      expect(translated).toContain('<h2 id="more">延伸阅读</h2>');
     });
   },
 );
 
-it('a lesson that is not translated says so, and is marked as English', () => {
+it('shows a notice on an untranslated lesson and marks it as English', () => {
   const untranslated = { ...course, lessons: english.lessons };
   const html = pageOf('etcd/revisions', untranslated);
   expect(html).toMatch(/<article lang="en">.*lang="zh-CN">这一课还没有翻译.*>Open<\/a> a store/s);
@@ -44,11 +44,11 @@ it.each([
   ['一次[[监视]]，然后', 'popovertarget="term_watch">监视</button>，</span>然后'],
   ['```\n│键，a\n```', '<i>│</i><i class="wide">键</i><i class="wide">，</i>a'],
 ])('typesets %j', (source, expected) => {
-  const setting = { course, link, words: course.words, terms: new Set<never>(), simulation: 'a/b' };
-  expect(typeset(parseMarkdown(source)[0]!, setting).text).toContain(expected);
+  const context = { course, link, words: course.words, terms: new Set<never>(), simulation: 'a/b' };
+  expect(typeset(parseMarkdown(source)[0]!, context).text).toContain(expected);
 });
 
-it('the search finds a term by each of its names', () => {
+it('finds a term by any of its names', () => {
   const passages = listPassages(course);
   for (const query of ['退避', '回退', 'back-off'])
     expect((searchDocuments(passages, query)[0]!.doc as Passage).address).toBe(
@@ -56,12 +56,12 @@ it('the search finds a term by each of its names', () => {
     );
 });
 
-it('a result shows the place of the word in a long paragraph without blanks', () => {
-  const shown = shorten(`${'节点很多，'.repeat(100)}租约${'节点很多，'.repeat(100)}`, '租约');
+it('centers a search excerpt on the match in a long paragraph without spaces', () => {
+  const shown = excerptAround(`${'节点很多，'.repeat(100)}租约${'节点很多，'.repeat(100)}`, '租约');
   expect(shown).toMatch(/^… .{60,80}租约.{150,190} …$/);
 });
 
-it('the English workbench loads no translation', () => {
+it('loads no translations in the English workbench', () => {
   const listChinese = (language: string) =>
     Object.keys(readCourseFiles(language)).filter((path) => path.includes('zh-CN'));
   expect(listChinese('en')).toEqual([]);

@@ -8,22 +8,24 @@ import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
 import { termAnchor } from './sections.ts';
 
-/** What the typesetter knows about the page. */
-export interface Setting {
+/** The page context needed to render a lesson as HTML. */
+export interface RenderContext {
   readonly course: Course;
   readonly link: Link;
-  /** Those of the text's language, which can differ from the page's. */
+  /** The UI strings in the text's language, which may differ from the page's. */
   readonly words: Words;
   readonly wording?: Wording;
-  /** Collects the terms that the page has to explain. */
+  /** Collects the glossary terms that need a popover on the page. */
   readonly terms: Set<GlossaryEntry>;
-  /** The id of the simulation that the text speaks of. */
+  /** The id of the simulation that the text refers to. */
   readonly simulation?: string;
-  /** The text is itself something to click, so it holds no term and no link. */
+  /** Whether the text is inside a clickable element, and so can't contain terms or links. */
   readonly isControl?: boolean;
 }
 
-/** The element of each meaning. Null where the text looks like all others, or only screens use the meaning. */
+/**
+ * The HTML element for each span style. Null if it needs no markup or only the terminal UI uses it.
+ */
 const elements: Readonly<Record<Meaning, string | null>> = {
   strong: 'strong',
   emphasis: 'em',
@@ -56,16 +58,16 @@ const elements: Readonly<Record<Meaning, string | null>> = {
   removed: null,
 };
 
-/** Text with its looks, its links and its terms. */
-export function typesetLine(line: Line, setting: Setting): Markup {
-  if (setting.isControl) return markup`${line.map(typesetSpan)}`;
+/** Renders inline text with its styles, links and glossary terms. */
+export function typesetLine(line: Line, context: RenderContext): Markup {
+  if (context.isControl) return markup`${line.map(typesetSpan)}`;
   const spans = [...line];
   const pieces: Markup[] = [];
-  while (spans.length > 0) pieces.push(takePiece(spans, setting));
+  while (spans.length > 0) pieces.push(renderNextSpans(spans, context));
   return markup`${pieces}`;
 }
 
-/** Text with its looks alone. */
+/** Renders a span with its styles only. */
 export function typesetSpan({ text, as = [] }: Span): Markup {
   return as.reduceRight(wrap, text === '\n' ? markup`<br>` : markup`${text}`);
 }
@@ -76,39 +78,47 @@ function wrap(inner: Markup, meaning: Meaning): Markup {
   return element ? new Markup(`<${element}>${inner.text}</${element}>`) : inner;
 }
 
-function takePiece(spans: Span[], setting: Setting): Markup {
+function renderNextSpans(spans: Span[], context: RenderContext): Markup {
   const { href, as, text } = spans[0]!;
   if (href) {
     const end = spans.findIndex((span) => span.href !== href);
     return markup`<a href="${href}">${spans.splice(0, end < 0 ? spans.length : end).map(typesetSpan)}</a>`;
   }
-  const own = typesetSpan(spans.shift()!);
-  const term = as?.includes('term') && setting.course.glossary.find(text);
-  if (term) return typesetTerm(own, term, takePunctuation(spans), setting);
+  const rendered = typesetSpan(spans.shift()!);
+  const term = as?.includes('term') && context.course.glossary.find(text);
+  if (term) return typesetTerm(rendered, term, takePunctuation(spans), context);
   const item =
-    as?.includes('code') && itemsOf(setting.course.outline).find(({ id }) => id === text);
-  return item ? markup`<a href="${setting.link(itemAddress(item))}">${own}</a>` : own;
+    as?.includes('code') && itemsOf(context.course.outline).find(({ id }) => id === text);
+  return item ? markup`<a href="${context.link(itemAddress(item))}">${rendered}</a>` : rendered;
 }
 
-/** Browsers break a line behind a button, even before a comma. */
+/**
+ * Removes and returns the punctuation at the start of `spans`. Browsers allow a line break after a
+ * button, even before a comma.
+ */
 function takePunctuation(spans: Span[]): string {
   const [next] = spans;
-  const signs = next && !next.as ? /^[\p{Term}\p{Pe}\p{Pf}]*/u.exec(next.text)![0] : '';
-  if (signs) spans[0] = { text: next!.text.slice(signs.length) };
-  return signs;
+  const punctuation = next && !next.as ? /^[\p{Term}\p{Pe}\p{Pf}]*/u.exec(next.text)![0] : '';
+  if (punctuation) spans[0] = { text: next!.text.slice(punctuation.length) };
+  return punctuation;
 }
 
-function typesetTerm(word: Markup, entry: GlossaryEntry, signs: string, { terms }: Setting) {
+function typesetTerm(
+  word: Markup,
+  entry: GlossaryEntry,
+  punctuation: string,
+  { terms }: RenderContext,
+) {
   terms.add(entry);
-  return markup`<span class="unbroken"><button type="button" class="term" popovertarget="${termId(entry)}">${word}</button>${signs}</span>`;
+  return markup`<span class="unbroken"><button type="button" class="term" popovertarget="${termId(entry)}">${word}</button>${punctuation}</span>`;
 }
 
-/** The id of the box that explains a term. */
+/** Returns the id of a term's definition popover. */
 export function termId(entry: GlossaryEntry): string {
   return `term_${termAnchor(entry)}`;
 }
 
-/** A translated term has the English one beside it. */
+/** Returns a term's title, followed by the English term if it's translated. */
 export function termTitle({ term, original = term }: GlossaryEntry, { words }: Course): string {
   const isSame = term.toLowerCase() === original.toLowerCase();
   return isSame ? term : words.say('glossary.withOriginal', { term, original });

@@ -1,26 +1,27 @@
 import type { Choice, Question } from '../../content/index.ts';
 import { inlineMarkdown } from '../../content/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
-import { type Setting, typesetLine } from './typeset-line.ts';
+import { type RenderContext, typesetLine } from './typeset-line.ts';
 
 /**
- * One of the lesson's questions. A choice is a `<details>`, which answers without a script. A radio button would take
- * each choice that the arrow keys pass, and the first answer counts.
+ * Renders a quiz question. Each choice is a `<details>`, so it works without JavaScript. Radio
+ * buttons would select every choice that the arrow keys pass over, and only the first answer
+ * counts.
  */
 export function typesetQuestion(
   question: Question,
   all: readonly Question[],
-  setting: Setting,
+  context: RenderContext,
 ): Markup {
   const label = `question_${question.id}`;
   return markup`<div class="question" role="group" aria-labelledby="${label}" data-question="${question.id}">
-<p id="${label}"><small>${setting.words.say('lesson.question', { number: all.indexOf(question) + 1, total: all.length })}</small> ${typesetLine(inlineMarkdown(question.question), setting)}</p>
-${question.choices.map((choice) => typesetChoice(choice, setting))}
+<p id="${label}"><small>${context.words.say('lesson.question', { number: all.indexOf(question) + 1, total: all.length })}</small> ${typesetLine(inlineMarkdown(question.question), context)}</p>
+${question.choices.map((choice) => typesetChoice(choice, context))}
 <p class="spoken" role="status"></p>
 </div>`;
 }
 
-function typesetChoice({ text, correct, why }: Choice, setting: Setting): Markup {
-  const label = typesetLine(inlineMarkdown(text), { ...setting, isControl: true });
-  return markup`<details class="choice ${correct ? 'right' : 'wrong'}"><summary><span>${label}</span></summary><p><strong class="verdict">${setting.words.say(correct ? 'lesson.right' : 'lesson.wrong')}</strong> ${typesetLine(inlineMarkdown(why), setting)}</p></details>`;
+function typesetChoice({ text, correct, why }: Choice, context: RenderContext): Markup {
+  const label = typesetLine(inlineMarkdown(text), { ...context, isControl: true });
+  return markup`<details class="choice ${correct ? 'right' : 'wrong'}"><summary><span>${label}</span></summary><p><strong class="verdict">${context.words.say(correct ? 'lesson.right' : 'lesson.wrong')}</strong> ${typesetLine(inlineMarkdown(why), context)}</p></details>`;
 }

@@ -1,4 +1,5 @@
-// The typesetter for pages. That for terminals is content/typeset/typeset.ts, and both take the same blocks.
+// Renders Markdown blocks as HTML. content/typeset/typeset.ts renders the same blocks for
+// terminals.
 
 import stringWidth from 'string-width';
 import type { Block, ListItem, TryStep } from '../../content/index.ts';
@@ -6,32 +7,32 @@ import { deferBackgroundOutput, highlight, phrase, toneLabels } from '../../cont
 import { getSimulationTitle } from '../../grader/index.ts';
 import { type Line, Markup, markup, plainText } from '../../text/index.ts';
 import { installAddress, simulationAddress } from '../frame/addresses.ts';
-import { type Setting, typesetLine, typesetSpan } from './typeset-line.ts';
+import { type RenderContext, typesetLine, typesetSpan } from './typeset-line.ts';
 
-type Of<Kind> = Extract<Block, { kind: Kind }>;
+type BlockOf<Kind> = Extract<Block, { kind: Kind }>;
 
-export function typeset(block: Block, setting: Setting): Markup {
+export function typeset(block: Block, context: RenderContext): Markup {
   switch (block.kind) {
     case 'heading':
-      return markup`<h${block.level}>${typesetLine(block.text, setting)}</h${block.level}>`;
+      return markup`<h${block.level}>${typesetLine(block.text, context)}</h${block.level}>`;
     case 'paragraph':
-      return markup`<p>${typesetProse(block.text, setting)}${noteCommands(block.text, setting)}</p>`;
+      return markup`<p>${typesetProse(block.text, context)}${installNote(block.text, context)}</p>`;
     case 'list':
-      return typesetList(block, setting);
+      return typesetList(block, context);
     case 'table':
-      return typesetTable(block, setting);
+      return typesetTable(block, context);
     case 'code':
       return markup`<pre tabindex="0"><code>${typesetCode(block)}</code></pre>`;
     case 'diagram':
-      return markup`<pre class="diagram" tabindex="0" role="img" aria-label="${block.alt}">\n${alignSigns(block.text)}</pre>`;
+      return markup`<pre class="diagram" tabindex="0" role="img" aria-label="${block.alt}">\n${alignGlyphs(block.text)}</pre>`;
     case 'callout':
-      return markup`<div class="callout ${block.tone}" role="note"><strong>${phrase(toneLabels[block.tone], setting.wording)}</strong>${typesetAll(block.blocks, setting)}</div>`;
+      return markup`<div class="callout ${block.tone}" role="note"><strong>${phrase(toneLabels[block.tone], context.wording)}</strong>${typesetAll(block.blocks, context)}</div>`;
     case 'quote':
-      return markup`<blockquote>${typesetAll(block.blocks, setting)}</blockquote>`;
+      return markup`<blockquote>${typesetAll(block.blocks, context)}</blockquote>`;
     case 'simulation':
-      return typesetSimulation(block, setting);
+      return typesetSimulation(block, context);
     case 'try':
-      return typesetTry(block.steps, setting);
+      return typesetTry(block.steps, context);
     case 'quiz':
       throw new Error('A quiz is typeset from its questions, and only at the left margin.');
     case 'rule':
@@ -39,63 +40,75 @@ export function typeset(block: Block, setting: Setting): Markup {
   }
 }
 
-function typesetAll(blocks: readonly Block[], setting: Setting): Markup[] {
-  return blocks.map((block) => typeset(block, setting));
+function typesetAll(blocks: readonly Block[], context: RenderContext): Markup[] {
+  return blocks.map((block) => typeset(block, context));
 }
 
-/** The key `p` does nothing on a page, so "Press `p` to open" becomes a link. */
-function typesetProse(text: Line, setting: Setting): Markup {
-  const { words } = setting;
-  const pressing = new RegExp(`(?:${words.say('lesson.press')})$`);
-  const at = text.findIndex(
-    (span, index) => span.text === 'p' && pressing.test(text[index - 1]?.text ?? ''),
+/**
+ * Renders a paragraph, turning "Press `p` to open" into a link because the key does nothing on a
+ * web page.
+ */
+function typesetProse(text: Line, context: RenderContext): Markup {
+  const { words } = context;
+  const pressPattern = new RegExp(`(?:${words.say('lesson.press')})$`);
+  const keyIndex = text.findIndex(
+    (span, index) => span.text === 'p' && pressPattern.test(text[index - 1]?.text ?? ''),
   );
-  if (at < 0 || !setting.simulation) return typesetLine(text, setting);
-  const [press, , after = { text: '' }] = text.slice(at - 1);
+  if (keyIndex < 0 || !context.simulation) return typesetLine(text, context);
+  const [press, , after = { text: '' }] = text.slice(keyIndex - 1);
   const rest = after.text.replace(new RegExp(`^(?:${words.say('lesson.toOpen')})`), '');
-  const before = [...text.slice(0, at - 1), { ...press, text: press!.text.replace(pressing, '') }];
+  const before = [
+    ...text.slice(0, keyIndex - 1),
+    { ...press, text: press!.text.replace(pressPattern, '') },
+  ];
   const label = words.say(rest === after.text ? 'lesson.openSimulation' : 'lesson.open');
-  return markup`${typesetLine(before, setting)}<a ${opening(setting.simulation, setting)}>${label}</a>${typesetProse([{ ...after, text: rest }, ...text.slice(at + 2)], setting)}`;
+  return markup`${typesetLine(before, context)}<a ${simulationLinkAttributes(context.simulation, context)}>${label}</a>${typesetProse([{ ...after, text: rest }, ...text.slice(keyIndex + 2)], context)}`;
 }
 
-/** The lesson stays open, because it says what to do in the simulation. */
-function opening(simulation: string, { link }: Setting): Markup {
+/**
+ * Returns the link attributes that open a simulation in another tab, so that the lesson's
+ * instructions stay visible.
+ */
+function simulationLinkAttributes(simulation: string, { link }: RenderContext): Markup {
   return markup`href="${link(simulationAddress(simulation))}" target="workbench"`;
 }
 
-function typesetSimulation({ id, title }: Of<'simulation'>, setting: Setting): Markup {
-  return markup`<a class="simulation" ${opening(id, setting)}><strong>${setting.words.say('lesson.simulation', { title: getSimulationTitle(id) ?? title })}</strong> <small>${setting.words.say('lesson.aboutSimulation')}</small></a>`;
+function typesetSimulation({ id, title }: BlockOf<'simulation'>, context: RenderContext): Markup {
+  return markup`<a class="simulation" ${simulationLinkAttributes(id, context)}><strong>${context.words.say('lesson.simulation', { title: getSimulationTitle(id) ?? title })}</strong> <small>${context.words.say('lesson.aboutSimulation')}</small></a>`;
 }
 
-function noteCommands(text: Line, setting: Setting): Markup | false {
+function installNote(text: Line, context: RenderContext): Markup | false {
   return (
     plainText(text).includes('npx course') &&
-    markup` <small>${withInstallLink('lesson.commandsNeed', setting)}</small>`
+    markup` <small>${withInstallLink('lesson.commandsNeed', context)}</small>`
   );
 }
 
-function withInstallLink(key: string, { words, link }: Setting): Markup {
+function withInstallLink(key: string, { words, link }: RenderContext): Markup {
   return words.html(key, { install: link(installAddress) });
 }
 
-function typesetTry(steps: readonly TryStep[], setting: Setting): Markup {
+function typesetTry(steps: readonly TryStep[], context: RenderContext): Markup {
   const rows = deferBackgroundOutput(steps).map(
     ({ command, shows }) =>
       markup`<code class="command">${command}</code>${shows.length > 0 && markup`<samp>${shows.join('\n')}</samp>`}`,
   );
-  return markup`<figure class="try"><figcaption>${withInstallLink('lesson.onlyShown', setting)}</figcaption><pre tabindex="0">${rows}</pre></figure>`;
+  return markup`<figure class="try"><figcaption>${withInstallLink('lesson.onlyShown', context)}</figcaption><pre tabindex="0">${rows}</pre></figure>`;
 }
 
-function typesetCode({ text, language }: Of<'code'>): Markup {
+function typesetCode({ text, language }: BlockOf<'code'>): Markup {
   const lines = highlight(text, language);
-  if (!lines) return alignSigns(text);
+  if (!lines) return alignGlyphs(text);
   return markup`${lines.map((line, index) => [index > 0 && '\n', line.map(typesetSpan)])}`;
 }
 
-/** A font that lacks an arrow borrows it from another, with another width. So each such sign gets a cell, and a wide letter two. */
-function alignSigns(text: string): Markup {
-  const inCells = (sign: string) =>
-    stringWidth(sign) === 2 && sign > '\u2bff' ? `<i class="wide">${sign}</i>` : `<i>${sign}</i>`;
+/**
+ * Wraps special characters in fixed-width cells, double width for wide ones. Otherwise, a glyph
+ * from a fallback font would break the alignment.
+ */
+function alignGlyphs(text: string): Markup {
+  const inCells = (char: string) =>
+    stringWidth(char) === 2 && char > '\u2bff' ? `<i class="wide">${char}</i>` : `<i>${char}</i>`;
   return new Markup(
     markup`${text}`.text.replace(
       /[\u2010-\u2026\u2190-\ud7ff\uf900-\ufaff\ufe30-\uffe6]/g,
@@ -104,21 +117,21 @@ function alignSigns(text: string): Markup {
   );
 }
 
-function typesetList({ first, items }: Of<'list'>, setting: Setting): Markup {
-  const rows = items.map((item) => typesetItem(item, setting));
+function typesetList({ first, items }: BlockOf<'list'>, context: RenderContext): Markup {
+  const rows = items.map((item) => typesetItem(item, context));
   return first === null ? markup`<ul>${rows}</ul>` : markup`<ol start="${first}">${rows}</ol>`;
 }
 
-function typesetItem({ blocks, done }: ListItem, setting: Setting): Markup {
-  const box = done !== undefined && markup` class="${done ? 'checked' : 'unchecked'}"`;
-  return markup`<li${box}>${typesetAll(blocks, setting)}</li>`;
+function typesetItem({ blocks, done }: ListItem, context: RenderContext): Markup {
+  const checkboxClass = done !== undefined && markup` class="${done ? 'checked' : 'unchecked'}"`;
+  return markup`<li${checkboxClass}>${typesetAll(blocks, context)}</li>`;
 }
 
-function typesetTable({ header, rows, align }: Of<'table'>, setting: Setting): Markup {
+function typesetTable({ header, rows, align }: BlockOf<'table'>, context: RenderContext): Markup {
   const row = (cells: readonly Line[], name: 'th' | 'td') =>
     markup`<tr>${cells.map((cell, column) => {
-      const side = align[column] !== 'left' && markup` style="text-align: ${align[column]!}"`;
-      return markup`<${name}${side}>${typesetLine(cell, setting)}</${name}>`;
+      const alignStyle = align[column] !== 'left' && markup` style="text-align: ${align[column]!}"`;
+      return markup`<${name}${alignStyle}>${typesetLine(cell, context)}</${name}>`;
     })}</tr>`;
   return markup`<div class="table" tabindex="0"><table><thead>${row(header, 'th')}</thead><tbody>${rows.map((cells) => row(cells, 'td'))}</tbody></table></div>`;
 }

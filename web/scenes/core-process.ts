@@ -1,4 +1,4 @@
-// Stands for cluster/supervisor/core-process.ts.
+// The browser's replacement for cluster/supervisor/core-process.ts.
 
 import type { CoreInput, CoreOutput, LiveClusterOptions } from '../../cluster/browser.ts';
 import { type CoreBundle, entryFile } from '../../cluster/browser.ts';
@@ -7,20 +7,26 @@ import { readImports } from '../grading/read-imports.ts';
 import type { CoreOrder } from '../worker/protocol.ts';
 import { asNodeStack } from '../worker/stack.ts';
 
-/** For one exchange. The loops of an unfinished file end themselves sooner, with their line. */
+/**
+ * The time limit for one exchange. Loop guards stop a learner's infinite loop sooner, and report
+ * its line.
+ */
 const timeLimitMs = 8000;
 
-/** The worker in which a cluster's core runs, together with the learner's files. */
+/** Runs a cluster's core in a Web Worker, together with the learner's files. */
 export class CoreProcess {
   readonly #worker = FreshWorker.take();
 
-  static async start(cast: CoreBundle, beginning: LiveClusterOptions): Promise<CoreProcess> {
-    const named = (cast.parts ?? []).map((id) => `require('${id}')`).join();
-    const imports = await readImports({ file: entryFile, code: cast.entryCode + named }, cast);
-    const load = { entry: { file: entryFile, code: cast.entryCode }, imports, timeLimitMs };
+  static async start(bundle: CoreBundle, options: LiveClusterOptions): Promise<CoreProcess> {
+    const partRequires = (bundle.parts ?? []).map((id) => `require('${id}')`).join();
+    const imports = await readImports(
+      { file: entryFile, code: bundle.entryCode + partRequires },
+      bundle,
+    );
+    const load = { entry: { file: entryFile, code: bundle.entryCode }, imports, timeLimitMs };
     const core = new CoreProcess();
     try {
-      await core.#run({ command: 'begin', text: JSON.stringify(beginning), load });
+      await core.#run({ command: 'begin', text: JSON.stringify(options), load });
       return core;
     } catch (error) {
       core.kill();
@@ -33,9 +39,9 @@ export class CoreProcess {
       command: 'exchange',
       text: JSON.stringify(input),
     })) as CoreOutput;
-    const failures = output.failures?.map((fault) => ({
-      ...fault,
-      error: asNodeStack(fault.error),
+    const failures = output.failures?.map((failure) => ({
+      ...failure,
+      error: asNodeStack(failure.error),
     }));
     return failures ? { ...output, failures } : output;
   }
@@ -44,8 +50,8 @@ export class CoreProcess {
     this.#worker.stop();
   }
 
-  async #run(order: CoreOrder): Promise<unknown> {
-    const result = await this.#worker.send(order, { timeLimitMs });
+  async #run(command: CoreOrder): Promise<unknown> {
+    const result = await this.#worker.send(command, { timeLimitMs });
     if (result !== 'silent' && result.type === 'answer' && result.text)
       return JSON.parse(result.text);
     if (result !== 'silent' && result.type === 'error') throw rebuildError(result.message);
@@ -54,7 +60,7 @@ export class CoreProcess {
   }
 }
 
-/** The first line of the stack has the name and the message. */
+/** Rebuilds an error from its stack trace, whose first line has the name and message. */
 function rebuildError(stack: string): Error {
   const message = stack.split('\n')[0];
   return Object.assign(new Error(message), { name: '', stack: asNodeStack(stack) });

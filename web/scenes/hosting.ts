@@ -1,4 +1,5 @@
-// Stands for grader/hosting.ts: what of it needs no processes.
+// The browser's replacement for grader/hosting.ts, with only the exports that need no child
+// processes.
 import type { Exercise } from '../../exercises/index.ts';
 import { loadReferenceCode as compileReference } from '../../grader/browser.ts';
 
@@ -11,7 +12,10 @@ export {
 
 const references = new Map<string, string>();
 
-/** A cluster needs dozens. So each is compiled once, and the page takes keys in between. */
+/**
+ * Compiles a reference solution. A cluster needs dozens, so this caches each one and yields to the
+ * event loop to keep the page responsive.
+ */
 export async function loadReferenceCode(exercise: Exercise): Promise<string> {
   if (!references.has(exercise.id)) {
     references.set(exercise.id, await compileReference(exercise));

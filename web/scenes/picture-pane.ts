@@ -7,30 +7,33 @@ const content = markup`<p class="bar"><span>This cluster and its machines are si
 <p class="coming" role="status">Running the scene in your browser …</p>
 <div class="drawing" tabindex="0" role="group" aria-label="Picture of the cluster"><div></div></div>`;
 
-/** Shows the cluster of a scene or a simulation over the pane beside the terminal. It makes room while the editor has the focus. */
+/**
+ * Shows a scene's or simulation's cluster over the pane next to the terminal. It gets out of the
+ * way while the editor has focus.
+ */
 export class PicturePane implements PicturePort {
   readonly #pane = Object.assign(document.createElement('div'), {
     id: 'cluster',
     innerHTML: content.text,
   });
   readonly #view = new PictureView(this.#pane.querySelector('.drawing > div')!);
-  #shown: string | undefined;
+  #lastRendered: string | undefined;
 
-  constructor(edit: () => void) {
-    this.#pane.querySelector('button')!.onclick = edit;
-    // The terminal keeps the keys, because it is the player.
+  constructor(onEdit: () => void) {
+    this.#pane.querySelector('button')!.onclick = onEdit;
+    // Keep keyboard focus in the terminal, which controls playback.
     this.#pane.onmousedown = (event) => event.preventDefault();
   }
 
-  /** A narrow window has one pane at a time. */
+  /** Returns false in a narrow window, which shows only one pane at a time. */
   isVisible(): boolean {
     return findHost().offsetLeft > findHost().offsetWidth / 2;
   }
 
   show(cluster: ShownCluster): void {
-    const shown = JSON.stringify(cluster);
-    if (shown === this.#shown) return;
-    this.#shown = shown;
+    const serialized = JSON.stringify(cluster);
+    if (serialized === this.#lastRendered) return;
+    this.#lastRendered = serialized;
     if (!cluster) {
       this.#pane.remove();
       return;

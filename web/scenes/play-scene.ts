@@ -5,7 +5,10 @@ import { loadScene } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 
-/** Plays a scene with the files of the workspace `root`. Also those that pass play on a simulated cluster. The signal ends the workers. */
+/**
+ * Plays a scene with the files in the workspace at `root`. In a browser, even passing files run on
+ * a simulated cluster. Aborting `signal` stops the workers.
+ */
 export async function* playScene(
   root: string,
   id: string,

@@ -1,41 +1,45 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { storageName } from './database.ts';
 
-/** What was typed last. It may not have reached the database. */
+/** The editor's latest text, which may not have reached the database yet. */
 export interface Draft {
   readonly path: string;
-  /** The saved text that it began with. */
+  /** The saved text that the draft is based on. */
   readonly base: string;
   readonly text: string;
 }
 
 /**
- * A note that the next page finds only if this one crashes, as it does when a learner's code fills the memory. It is in
- * localStorage, which takes it at once.
+ * A marker that the next page load only finds if this one crashes, for example when a learner's
+ * code runs out of memory. It uses localStorage because writes there are synchronous.
  */
-export class CrashNote {
-  /** Did the page before this one crash? */
+export class CrashMarker {
+  /** Whether the previous page load crashed. */
   readonly hasCrashed: boolean;
-  /** While it is true, the next page finds the note in any case. */
-  isKept = false;
+  /** While true, the marker stays in place even if the page closes normally. */
+  shouldPersist = false;
   private readonly key = storageName();
   private draft: Draft | null;
 
-  /** Only for the tab that has the workspace. Puts the draft of a crashed page into its file. */
+  /**
+   * Restores the draft from a crashed page. Only the tab that holds the workspace may create one.
+   */
   constructor() {
-    const found = tryStorage(() => JSON.parse(localStorage[this.key]) as { draft: Draft | null });
-    this.hasCrashed = found !== undefined;
-    this.draft = found?.draft ?? null;
+    const previous = tryStorage(
+      () => JSON.parse(localStorage[this.key]) as { draft: Draft | null },
+    );
+    this.hasCrashed = previous !== undefined;
+    this.draft = previous?.draft ?? null;
     if (this.draft) restoreDraft(this.draft);
     this.write();
-    // Browsers end a hidden page without a word, and that is no crash.
+    // Browsers discard hidden pages without warning, and that isn't a crash.
     document.addEventListener('visibilitychange', () =>
       document.hidden ? this.remove() : this.write(),
     );
     addEventListener('pagehide', () => this.remove());
   }
 
-  keepDraft(draft: Draft): void {
+  saveDraft(draft: Draft): void {
     this.draft = draft;
     this.write();
   }
@@ -45,19 +49,25 @@ export class CrashNote {
   }
 
   private remove(): void {
-    if (!this.isKept) tryStorage(() => localStorage.removeItem(this.key));
+    if (!this.shouldPersist) tryStorage(() => localStorage.removeItem(this.key));
   }
 }
 
-/** After a power cut, the file can be newer than the draft. */
+/**
+ * Restores a draft only if the file still matches its base. After a power failure, the file may be
+ * newer.
+ */
 function restoreDraft({ path, base, text }: Draft): void {
   if (existsSync(path) && readFileSync(path, 'utf8') === base) writeFileSync(path, text);
 }
 
-/** The page works without the note, and the database tells of a storage that refuses. */
-function tryStorage<T>(use: () => T): T | undefined {
+/**
+ * Ignores storage errors. The page works without the marker, and the database reports blocked
+ * storage.
+ */
+function tryStorage<T>(action: () => T): T | undefined {
   try {
-    return use();
+    return action();
   } catch {
     return undefined;
   }

@@ -1,34 +1,37 @@
 import { siteUrl } from '../frame/site-url.ts';
 import type { Files } from './workspace-files.ts';
 
-const store = 'files';
+const storeName = 'files';
 
-/** A browser has one storage for a host, but a host can have several sites. */
+/**
+ * Returns a storage name that's unique to this site. Browser storage is per origin, and one origin
+ * can host several sites.
+ */
 export function storageName(): string {
   return `course ${new URL(siteUrl('./')).pathname}`;
 }
 
-/** The workspace's files in IndexedDB, one record for each. */
+/** Stores the workspace in IndexedDB, with one record per file. */
 export class Database {
   private constructor(private readonly connection: IDBDatabase) {}
 
-  /** Rejects where the browser forbids storage. */
+  /** Rejects if the browser blocks storage. */
   static async open(name: string): Promise<Database> {
     const request = indexedDB.open(name, 1);
-    request.onupgradeneeded = () => request.result.createObjectStore(store);
+    request.onupgradeneeded = () => request.result.createObjectStore(storeName);
     return new Database(await awaitResult(request));
   }
 
-  /** One file, for a tab that does not have the workspace. */
+  /** Reads a single file, for a tab that doesn't hold the workspace. */
   static async peek(name: string, path: string): Promise<string | undefined> {
     const { connection } = await Database.open(name);
-    const request = connection.transaction(store).objectStore(store).get(path);
+    const request = connection.transaction(storeName).objectStore(storeName).get(path);
     connection.close();
     return awaitResult(request);
   }
 
   async read(): Promise<Files> {
-    const files = this.connection.transaction(store).objectStore(store);
+    const files = this.connection.transaction(storeName).objectStore(storeName);
     const [paths, texts] = await Promise.all([
       awaitResult(files.getAllKeys()),
       awaitResult<string[]>(files.getAll()),
@@ -36,14 +39,16 @@ export class Database {
     return new Map(paths.map((path, index) => [String(path), texts[index]!]));
   }
 
-  /** Stores the files that are named, and deletes those of them that `files` lacks: all or nothing. */
+  /** Writes the given paths in one transaction, deleting those that are missing from `files`. */
   async write(paths: Iterable<string>, files: Files): Promise<void> {
-    const transaction = this.connection.transaction(store, 'readwrite', { durability: 'strict' });
+    const transaction = this.connection.transaction(storeName, 'readwrite', {
+      durability: 'strict',
+    });
     for (const path of paths) {
-      if (files.has(path)) transaction.objectStore(store).put(files.get(path), path);
-      else transaction.objectStore(store).delete(path);
+      if (files.has(path)) transaction.objectStore(storeName).put(files.get(path), path);
+      else transaction.objectStore(storeName).delete(path);
     }
-    // From here on, the browser finishes it even if the page is left.
+    // After an explicit commit, the browser finishes the write even if the page closes.
     transaction.commit();
     await new Promise((resolve, reject) => {
       transaction.oncomplete = resolve;

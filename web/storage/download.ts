@@ -3,7 +3,10 @@ import { readWorkspace, workspacePath } from './workspace-files.ts';
 
 const folder = workspacePath.slice(1);
 
-/** Gives the learner `my-cluster.zip`, from memory, so it also works when the browser cannot save. */
+/**
+ * Downloads the workspace as `my-cluster.zip`. It's built from memory, so it works even if browser
+ * storage doesn't.
+ */
 export function downloadWorkspace(): void {
   const link = document.createElement('a');
   const zip = zipWorkspace() as Uint8Array<ArrayBuffer>;

@@ -5,10 +5,10 @@ import { type Files, readWorkspace, watchDisk, writeWorkspace } from './workspac
 export { downloadWorkspace } from './download.ts';
 export { workspacePath } from './workspace-files.ts';
 
-/** Shows the learner what is wrong with the storage; null takes the text away. */
-export type Tell = (trouble: string | null) => void;
+/** Shows a storage problem to the learner, or clears it if null. */
+export type ReportStorageProblem = (problem: string | null) => void;
 
-const texts = {
+const messages = {
   waiting: 'The course is open in another tab. Continue there, or close that tab to continue here.',
   full: 'Your work is not being saved. Browser storage is probably full. Free up some space, or download your workspace before you leave.',
   forbidden:
@@ -18,52 +18,53 @@ const texts = {
 };
 
 /**
- * Resolves when the workspace is on the disk in memory and no other tab has it. From then on, whatever is written to the
- * workspace is stored. Never rejects: without a storage, the course works in memory, and `tell` says so.
+ * Resolves once this tab holds the workspace and has loaded it into the in-memory file system. From
+ * then on, every write is persisted. Never rejects: without storage, the course runs in memory and
+ * warns through `report`.
  */
-export async function openStorage(tell: Tell): Promise<void> {
-  // Browsers give a full storage different errors, so only the moment of the error tells the cause.
-  let trouble = texts.full;
-  const { files, write } = await openDatabase(tell).catch((error: unknown) => {
-    trouble = isSecureContext ? texts.forbidden : texts.insecure;
-    tell(trouble);
+export async function openStorage(report: ReportStorageProblem): Promise<void> {
+  // Browsers use different errors for full storage, so infer the cause from when the error occurs.
+  let problem = messages.full;
+  const { files, write } = await openDatabase(report).catch((error: unknown) => {
+    problem = isSecureContext ? messages.forbidden : messages.insecure;
+    report(problem);
     return { files: new Map(), write: () => Promise.reject(error) };
   });
   writeWorkspace(files);
   const saver = new Saver(write, files);
   const save = () =>
     saver.save(readWorkspace()).then(
-      (hasWritten) => hasWritten && tell(null),
-      () => tell(trouble),
+      (hasWritten) => hasWritten && report(null),
+      () => report(problem),
     );
   watchDisk(save);
-  // The learner may come back from making room.
+  // Retry on focus, in case the learner has freed up space.
   addEventListener('focus', save);
   addEventListener('beforeunload', (event) => {
     if (!saver.isSaved) event.preventDefault();
   });
 }
 
-async function openDatabase(tell: Tell): Promise<{ files: Files; write: Write }> {
+async function openDatabase(report: ReportStorageProblem): Promise<{ files: Files; write: Write }> {
   const name = storageName();
-  // A tab that waits hands its address to the one that has the workspace, so no link leads nowhere.
+  // A waiting tab forwards its URL hash to the tab that holds the workspace, so links still work.
   const tabs = new BroadcastChannel(name);
-  if (!(await takeLock(name, { ifAvailable: true }))) {
-    const handOver = () => tabs.postMessage(location.hash);
-    handOver();
-    addEventListener('hashchange', handOver);
-    tell(texts.waiting);
-    await takeLock(name, {});
-    removeEventListener('hashchange', handOver);
-    tell(null);
+  if (!(await acquireLock(name, { ifAvailable: true }))) {
+    const forwardHash = () => tabs.postMessage(location.hash);
+    forwardHash();
+    addEventListener('hashchange', forwardHash);
+    report(messages.waiting);
+    await acquireLock(name, {});
+    removeEventListener('hashchange', forwardHash);
+    report(null);
   }
   tabs.onmessage = ({ data }: MessageEvent<string>) => data && location.assign(data);
   const database = await Database.open(name);
   return { files: await database.read(), write: (paths, files) => database.write(paths, files) };
 }
 
-/** Holds the lock until the page is left. */
-function takeLock(name: string, options: LockOptions): Promise<boolean> {
+/** Acquires a Web Lock and holds it until the page closes. */
+function acquireLock(name: string, options: LockOptions): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const hold = (lock: Lock | null) => {
       resolve(lock !== null);

@@ -1,13 +1,13 @@
 import type { GraderPort, Ports } from '../../bin/index.ts';
 import { fingerprintFile } from '../../learner/index.ts';
-import type { CrashNote } from '../storage/crash-note.ts';
+import type { CrashMarker } from '../storage/crash-note.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import type { Editor } from './editor.ts';
 import { words } from './wording.ts';
 
 /** Opening an exercise runs its file. So the one that was open in a crash is not graded until the learner asks for it. */
 export function holdAfterCrash(
-  note: CrashNote,
+  note: CrashMarker,
   editor: Editor,
   { grader, progress, workspace }: Pick<Ports, 'grader' | 'progress' | 'workspace'>,
 ): GraderPort {
@@ -20,7 +20,7 @@ export function holdAfterCrash(
   const release = () => {
     if (!isHeld) return;
     isHeld = false;
-    note.isKept = false;
+    note.shouldPersist = false;
     resume?.();
   };
   watchDisk(() => fingerprintFile(file) !== crashed && !editor.hasSavedItself && release());
@@ -33,9 +33,9 @@ export function holdAfterCrash(
     watch(id, listener) {
       if (id !== held || !isHeld) return grader.watch(id, listener);
       // A reload would open this exercise again.
-      note.isKept = true;
+      note.shouldPersist = true;
       let stop = () => {
-        note.isKept = false;
+        note.shouldPersist = false;
         resume = undefined;
       };
       resume = () => {

@@ -1,7 +1,7 @@
 import { LearnerContext, runTerminalUi } from '../../bin/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { courseOutline } from '../../learner/index.ts';
-import { CrashNote } from '../storage/crash-note.ts';
+import { CrashMarker } from '../storage/crash-note.ts';
 import { followAddress, readAddress } from './address-bar.ts';
 import { surroundScreens } from './around-screens.ts';
 import { Editor } from './editor.ts';
@@ -12,7 +12,7 @@ import { words } from './wording.ts';
 
 /** Opens the terminal UI beside the editor, and again whenever it is left. */
 export async function launch(): Promise<never> {
-  const note = new CrashNote();
+  const note = new CrashMarker();
   const desk = new LearnerContext(
     await courseOutline(courseRoot, document.documentElement.lang),
     undefined,
@@ -21,7 +21,7 @@ export async function launch(): Promise<never> {
   if (!desk.hasWorkspace) desk.create();
   const editor = new Editor(
     () => terminal.focus(),
-    (draft) => note.keepDraft(draft),
+    (draft) => note.saveDraft(draft),
   );
   const terminal = openTerminal((path) => editor.open(path, null));
   const ports = await pagePorts(desk, editor, note);

@@ -15,7 +15,7 @@ import {
 } from '../../bin/index.ts';
 import { PicturePane } from '../scenes/picture-pane.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import type { CrashNote } from '../storage/crash-note.ts';
+import type { CrashMarker } from '../storage/crash-note.ts';
 import { takeNotes } from '../storage/take-notes.ts';
 import { updateStubs } from '../storage/update-stubs.ts';
 import { holdAfterCrash } from './after-crash.ts';
@@ -30,7 +30,7 @@ import { words } from './wording.ts';
 export async function pagePorts(
   desk: LearnerContext,
   editor: Editor,
-  note: CrashNote,
+  note: CrashMarker,
 ): Promise<Ports> {
   const content = createContentPort(desk);
   await content.prepare();

@@ -4,11 +4,11 @@ import { markup, originalLanguage } from '../../../text/index.ts';
 import { say } from '../../frame/say.ts';
 import { assetUrl, pageUrl } from '../../frame/site-url.ts';
 import { watchProgress } from '../../storage/page-progress.ts';
-import { tickItems } from '../tick-items.ts';
+import { markCompletedItems } from '../tick-items.ts';
 import type { Passage } from './passages.ts';
-import { shorten } from './shorten.ts';
+import { excerptAround } from './shorten.ts';
 
-const mostResults = 60;
+const maxResults = 60;
 
 const input = document.querySelector('input')!;
 const status = document.querySelector('[role=status]')!;
@@ -18,12 +18,12 @@ input.form!.addEventListener('submit', (event) => {
   event.preventDefault();
   document.querySelector<HTMLElement>('.results a')?.focus();
 });
-watchProgress(tickItems);
+watchProgress(markCompletedItems);
 try {
-  const answer = await fetch(assetUrl(`search.${document.documentElement.lang}.json`));
-  if (!answer.ok) throw new Error(`HTTP ${answer.status}`);
-  const passages: Passage[] = await answer.json();
-  // The letters from which an input method makes a word are not the query yet.
+  const response = await fetch(assetUrl(`search.${document.documentElement.lang}.json`));
+  if (!response.ok) throw new Error(`HTTP ${response.status}`);
+  const passages: Passage[] = await response.json();
+  // Don't search while an input method is still composing a word.
   input.addEventListener('input', (event) => (event as InputEvent).isComposing || search(passages));
   input.addEventListener('compositionend', () => search(passages));
   search(passages);
@@ -33,14 +33,14 @@ try {
 
 function search(passages: readonly Passage[]): void {
   const query = input.value.trim();
-  const found = searchDocuments(passages, query);
-  const rows = found.slice(0, mostResults).map(resultRow);
+  const results = searchDocuments(passages, query);
+  const rows = results.slice(0, maxResults).map(resultRow);
   document.querySelector('.results')!.innerHTML = markup`${rows}`.text;
-  const count = found.length;
-  const key = ['none', 'one'][count] ?? (count > mostResults ? 'some' : 'all');
+  const count = results.length;
+  const key = ['none', 'one'][count] ?? (count > maxResults ? 'some' : 'all');
   status.textContent = say(`results.${query ? key : 'about'}`, {
     count,
-    shown: mostResults,
+    shown: maxResults,
     query,
   });
   history.replaceState(null, '', query ? `?${new URLSearchParams({ q: query })}` : './');
@@ -48,11 +48,11 @@ function search(passages: readonly Passage[]): void {
 
 function resultRow({ doc, excerpt, words }: SearchResult) {
   const { kind, title, address, within, language } = doc as Passage;
-  // An exercise keeps its English title above a translated brief.
+  // An exercise's title stays in English even if its brief is translated.
   const titleLanguage = kind === 'exercise' ? originalLanguage : language;
   const mark = (plain: string) =>
     highlightWords([{ text: plain }], words).map((span) =>
       span.as ? markup`<mark>${span.text}</mark>` : span.text,
     );
-  return markup`<li><small>${say(`results.${kind}`)}${within ? markup` · <span lang="${language}">${within}</span>` : ''}</small> <a href="${pageUrl(address)}" lang="${titleLanguage}">${mark(title)}</a><p lang="${language}">${mark(shorten(excerpt, words[0]!))}</p></li>`;
+  return markup`<li><small>${say(`results.${kind}`)}${within ? markup` · <span lang="${language}">${within}</span>` : ''}</small> <a href="${pageUrl(address)}" lang="${titleLanguage}">${mark(title)}</a><p lang="${language}">${mark(excerptAround(excerpt, words[0]!))}</p></li>`;
 }

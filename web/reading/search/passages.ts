@@ -5,18 +5,18 @@ import { itemsOf } from '../../../learner/index.ts';
 import { plainText } from '../../../text/index.ts';
 import { exerciseAddress, glossaryAddress, lessonAddress } from '../../frame/addresses.ts';
 import type { Course } from '../course.ts';
-import { cutLesson, type Part, termAnchor } from '../sections.ts';
+import { type SectionPart, splitLesson, termAnchor } from '../sections.ts';
 import { termTitle } from '../typeset-line.ts';
 
-/** A text that the search can find, and where it is on the site. */
+/** A searchable text and its address on the site. */
 export interface Passage extends SearchDocument {
   readonly address: string;
   readonly language: string;
-  /** The title of the lesson, if this is one of its sections. */
+  /** The lesson's title, if this is one of its sections. */
   readonly within?: string;
 }
 
-/** What the terminal searches, but a lesson is cut into its sections. */
+/** Lists the same documents that the terminal searches, but with lessons split into sections. */
 export function listPassages(course: Course): Passage[] {
   const { language } = course.words;
   const terms = course.glossary.entries.map(
@@ -32,20 +32,24 @@ export function listPassages(course: Course): Passage[] {
   );
   const items = itemsOf(course.outline).flatMap((item): Passage[] => {
     if (item.kind === 'lesson')
-      return cutPassages(course.lessons.find(({ id }) => id === item.id)!, course);
+      return listLessonPassages(course.lessons.find(({ id }) => id === item.id)!, course);
     const { id, title } = item.exercise;
-    const { text, language: own } = readTextFile(item.exercise, 'brief', language);
-    return [{ kind: 'exercise', id, title, text, language: own, address: exerciseAddress(id) }];
+    const { text, language: briefLanguage } = readTextFile(item.exercise, 'brief', language);
+    return [
+      { kind: 'exercise', id, title, text, language: briefLanguage, address: exerciseAddress(id) },
+    ];
   });
   return [...terms, ...items];
 }
 
-function cutPassages(lesson: Lesson, course: Course): Passage[] {
-  const { body, more } = cutLesson(lesson, course);
+function listLessonPassages(lesson: Lesson, course: Course): Passage[] {
+  const { body, more } = splitLesson(lesson, course);
   const { language } = lesson;
   const address = lessonAddress(lesson.id);
   const passages = [...body, ...more].map(({ heading, title, anchor, parts }): Passage => {
-    const text = [...(heading ? [] : [lesson.summary]), ...parts.flatMap(textsOf)].join('\n\n');
+    const text = [...(heading ? [] : [lesson.summary]), ...parts.flatMap(extractTexts)].join(
+      '\n\n',
+    );
     return heading
       ? {
           kind: 'lesson',
@@ -61,14 +65,14 @@ function cutPassages(lesson: Lesson, course: Course): Passage[] {
   return passages.filter(({ text }) => text !== '');
 }
 
-/** A quiz is left out, because it would give its answers away. */
-function textsOf(part: Part): string[] {
+/** Extracts searchable text. Quizzes are omitted so that results don't reveal their answers. */
+function extractTexts(part: SectionPart): string[] {
   switch (part.kind) {
     case 'heading':
     case 'paragraph':
       return [plainText(part.text)];
     case 'list':
-      return part.items.flatMap(({ blocks }) => blocks.flatMap(textsOf));
+      return part.items.flatMap(({ blocks }) => blocks.flatMap(extractTexts));
     case 'table':
       return [part.header, ...part.rows].map((cells) => cells.map(plainText).join(' · '));
     case 'code':
@@ -77,7 +81,7 @@ function textsOf(part: Part): string[] {
       return [part.alt];
     case 'callout':
     case 'quote':
-      return part.blocks.flatMap(textsOf);
+      return part.blocks.flatMap(extractTexts);
     case 'try':
       return part.steps.map(({ command, shows }) => [command, ...shows].join('\n'));
     case 'simulation':
