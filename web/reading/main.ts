@@ -3,7 +3,7 @@
 import { workbenchPath } from '../frame/addresses.ts';
 import { storageName } from '../storage/database.ts';
 import { watchProgress } from '../storage/page-progress.ts';
-import { markCompletedItems } from './tick-items.ts';
+import { markCompletedItems } from './mark-completed-items.ts';
 import { trackLessonProgress } from './track-lesson-progress.ts';
 
 const { lesson } = document.querySelector('main')!.dataset;

@@ -9,7 +9,7 @@ import {
 import { say } from '../frame/say.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { itemAddress } from './item-address.ts';
-import { markCompletedItems, readItem } from './tick-items.ts';
+import { markCompletedItems, readItem } from './mark-completed-items.ts';
 
 /**
  * Checks off completed items in the table of contents, and keeps it up to date. Calls `onResume`

@@ -5,8 +5,8 @@ import { isRead, lessonProgress, noProgress } from '../../learner/index.ts';
 import { say } from '../frame/say.ts';
 import { applyNotes, leaveNote, type Note } from '../storage/page-notes.ts';
 import { watchProgress } from '../storage/page-progress.ts';
+import { markCompletedItems } from './mark-completed-items.ts';
 import { Quiz } from './quiz.ts';
-import { markCompletedItems } from './tick-items.ts';
 
 /**
  * Records the reader's progress on a lesson page (quiz answers and reaching the end), and displays

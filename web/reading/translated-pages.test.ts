@@ -4,8 +4,8 @@ import { parseMarkdown } from '../../content/typeset/parse.ts';
 import { readCourseFiles } from '../course-files.ts';
 import { type Course, readCourse } from './course.ts';
 import { lessonPage } from './lesson-page.ts';
+import { excerptAround } from './search/excerpt-around.ts';
 import { listPassages, type Passage } from './search/passages.ts';
-import { excerptAround } from './search/shorten.ts';
 import { typeset } from './typeset.ts';
 
 const english = await readCourse();

@@ -1,6 +1,6 @@
 import type { GraderPort, Ports } from '../../bin/index.ts';
 import { fingerprintFile } from '../../learner/index.ts';
-import type { CrashMarker } from '../storage/crash-note.ts';
+import type { CrashMarker } from '../storage/crash-marker.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import type { Editor } from './editor.ts';
 import { words } from './wording.ts';

@@ -6,7 +6,7 @@ import { EditorState, type Extension, type Line } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { basicSetup } from 'codemirror';
 import type { EditorPosition } from '../../bin/index.ts';
-import type { Draft } from '../storage/crash-note.ts';
+import type { Draft } from '../storage/crash-marker.ts';
 import { workspacePath } from '../storage/index.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import { typeWorker } from '../types/type-worker.ts';

@@ -1,7 +1,7 @@
 import { LearnerContext, runTerminalUi } from '../../bin/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { courseOutline } from '../../learner/index.ts';
-import { CrashMarker } from '../storage/crash-note.ts';
+import { CrashMarker } from '../storage/crash-marker.ts';
 import { followAddress, readAddress } from './address-bar.ts';
 import { surroundScreens } from './around-screens.ts';
 import { Editor } from './editor.ts';

@@ -15,7 +15,7 @@ import {
 } from '../../bin/index.ts';
 import { PicturePane } from '../scenes/picture-pane.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import type { CrashMarker } from '../storage/crash-note.ts';
+import type { CrashMarker } from '../storage/crash-marker.ts';
 import { takeNotes } from '../storage/take-notes.ts';
 import { updateStubs } from '../storage/update-stubs.ts';
 import { holdAfterCrash } from './after-crash.ts';

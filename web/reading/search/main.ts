@@ -4,9 +4,9 @@ import { markup, originalLanguage } from '../../../text/index.ts';
 import { say } from '../../frame/say.ts';
 import { assetUrl, pageUrl } from '../../frame/site-url.ts';
 import { watchProgress } from '../../storage/page-progress.ts';
-import { markCompletedItems } from '../tick-items.ts';
+import { markCompletedItems } from '../mark-completed-items.ts';
+import { excerptAround } from './excerpt-around.ts';
 import type { Passage } from './passages.ts';
-import { excerptAround } from './shorten.ts';
 
 const maxResults = 60;
 
