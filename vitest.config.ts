@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
-import { sortTests, type TestFile } from './test/support/sort-tests.ts';
+import { classifyTests, type TestFile } from './test/support/sort-tests.ts';
 
 const resolvePath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
@@ -25,10 +25,10 @@ const unitGlobs = [
   'test/*.test.ts',
   'test/{oracle,possible-input,support}/**/*.test.ts',
 ];
-const testFiles = sortTests(resolvePath('.'), [...folders, 'test/oracle']);
+const testFiles = classifyTests(resolvePath('.'), [...folders, 'test/oracle']);
 const listTests = (kind: TestFile['kind'], isolated: boolean) =>
   testFiles
-    .filter((each) => each.kind === kind && each.isLone === isolated)
+    .filter((each) => each.kind === kind && each.needsIsolation === isolated)
     .map(({ path }) => path);
 const [isolatedUnit, integration, isolatedIntegration] = [
   listTests('unit', true),

@@ -5,7 +5,7 @@ import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { HttpsBackend } from '../cluster/client/https-backend.ts';
 import { courseRoot } from '../grader/index.ts';
 import { LiveWorkspace } from '../test/support/live-workspace.ts';
-import { countNoun } from '../text/words.ts';
+import { pluralize } from '../text/words.ts';
 import { measureThroughput, median, runSync, timeInterleaved, timeRuns } from './measure.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
@@ -71,7 +71,7 @@ async function* benchPodLists(workspace: LiveWorkspace): AsyncGenerator<Row> {
     await measureThroughput(listRequests / 10, clients, () => peer.request('GET', podsPath));
     const [ours, theirs] = [await rate(workspace.api), await rate(peer)];
     yield {
-      name: `lists of ${podCount} Pods, ${countNoun(clients, 'client')}`,
+      name: `lists of ${podCount} Pods, ${pluralize(clients, 'client')}`,
       ours,
       theirs,
       peer: 'a server of the same bytes',

@@ -1,5 +1,9 @@
 import { isWindows } from '../platform/index.ts';
-import { asciiSigns, makePaintedVisible, makeVisible } from '../text/index.ts';
+import {
+  escapeControlChars,
+  escapeControlCharsExceptColors,
+  symbolsToAscii,
+} from '../text/index.ts';
 
 /** The terminal's size and capabilities. */
 export interface TerminalInfo {
@@ -42,12 +46,12 @@ export function shouldUseColor(): boolean {
  * colors.
  */
 export function printData(text: string): void {
-  process.stdout.write(process.stdout.isTTY ? makePaintedVisible(text) : text);
+  process.stdout.write(process.stdout.isTTY ? escapeControlCharsExceptColors(text) : text);
 }
 
 /** Prints a value as JSON, with terminal control characters escaped. */
 export function printJson(value: unknown): void {
-  printData(makeVisible(`${JSON.stringify(value, null, 2)}\n`));
+  printData(escapeControlChars(`${JSON.stringify(value, null, 2)}\n`));
 }
 
 /**
@@ -55,7 +59,7 @@ export function printJson(value: unknown): void {
  * characters, because the text may contain untrusted names, logs and messages.
  */
 export function printText(text: string, stream: NodeJS.WritableStream = process.stdout): void {
-  stream.write(adaptToLocale(makeVisible(text)));
+  stream.write(adaptToLocale(escapeControlChars(text)));
 }
 
 /** Like `printText`, but preserves the course's own color codes. */
@@ -65,7 +69,7 @@ export function printColored(text: string): void {
 
 /** Returns the text that `printColored` would write. */
 export function formatColored(text: string): string {
-  return adaptToLocale(makePaintedVisible(text));
+  return adaptToLocale(escapeControlCharsExceptColors(text));
 }
 
 let mentionedNpxCourse = false;
@@ -77,7 +81,7 @@ export function hasMentionedNpxCourse(): boolean {
 
 function adaptToLocale(text: string): string {
   mentionedNpxCourse ||= text.includes('npx course');
-  return isAsciiOnly(process.env) ? asciiSigns(text) : text;
+  return isAsciiOnly(process.env) ? symbolsToAscii(text) : text;
 }
 
 /**

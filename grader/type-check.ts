@@ -12,7 +12,7 @@ import { createRequire } from 'node:module';
 import { setPriority, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { isWindows } from '../platform/index.ts';
-import { makeVisible } from '../text/index.ts';
+import { escapeControlChars } from '../text/index.ts';
 import { learnerCompilerOptions } from './compiler-options.ts';
 import { courseRoot } from './course-root.ts';
 import { addEnclosingFunctions, type TypeErrors } from './enclosing-functions.ts';
@@ -119,7 +119,7 @@ export function parseTypeErrors(text: string, file: string): TypeErrors {
     if (path && (path === file || path.endsWith(`/${file}`)))
       errors.push({
         at: { file, line: Number(row), column: Number(column) },
-        message: makeVisible(message!),
+        message: escapeControlChars(message!),
       });
   }
   return errors;

@@ -1,26 +1,35 @@
-import { charactersOf, widthOf } from './width.ts';
+import { splitGraphemes, widthOf } from './width.ts';
 
-/** Signs and, at the same place below, what stands for them where only ASCII is known. Each takes one column. */
-const signs = '─━╌═│┃┆┼├┤┬┴╭╮╰╯┌┐└┘┏┓┗┛●◐○✓✗‣·▸▾▶▲▼◷…“”‘’–—→←↑↓↪›≡•▏×★△╳◂█░◌■†◀';
+/**
+ * Unicode symbols, and their ASCII replacements at the same index in the string below. Each is one
+ * column wide.
+ */
+const symbols = '─━╌═│┃┆┼├┤┬┴╭╮╰╯┌┐└┘┏┓┗┛●◐○✓✗‣·▸▾▶▲▼◷…“”‘’–—→←↑↓↪›≡•▏×★△╳◂█░◌■†◀';
 const ascii = '-=.=||:++|--++++++++####*%ovx~.>v>^vt."' + `"''--><^v>>=*_x*^X<#.@#+<`;
 
-const known = new Map([...signs].map((sign, index) => [sign, ascii[index]!]));
+const asciiBySymbol = new Map([...symbols].map((char, index) => [char, ascii[index]!]));
 
-/** The text with its frames, arrows and quotes in ASCII. Letters stay as they are: names and code are not ours to change. */
-export function asciiSigns(text: string): string {
-  return text.replace(/[\u00a0-\u{10ffff}]/gu, (sign) => known.get(sign) ?? sign);
+/**
+ * Replaces box-drawing characters, arrows and quotes with ASCII. Letters are kept, so that names
+ * and code stay intact.
+ */
+export function symbolsToAscii(text: string): string {
+  return text.replace(/[\u00a0-\u{10ffff}]/gu, (char) => asciiBySymbol.get(char) ?? char);
 }
 
-/** The text in ASCII alone, column for column; a letter that ASCII lacks becomes `?`, or two. */
-export function asciiText(text: string): string {
+/**
+ * Converts text to pure ASCII of the same width. A character with no ASCII equivalent becomes one
+ * `?` per column.
+ */
+export function toAscii(text: string): string {
   if (/^[\x20-\x7e]*$/.test(text)) return text;
-  return charactersOf(text)
-    .map((sign) => (sign <= '~' ? sign : (known.get(sign) ?? plainLetter(sign))))
+  return splitGraphemes(text)
+    .map((char) => (char <= '~' ? char : (asciiBySymbol.get(char) ?? toAsciiLetter(char))))
     .join('');
 }
 
-/** `é` is `e`. */
-function plainLetter(sign: string): string {
-  const [base = '?'] = sign.normalize('NFD');
-  return base <= '~' ? base : '?'.repeat(widthOf(sign));
+/** Strips accents (`é` becomes `e`), and falls back to question marks. */
+function toAsciiLetter(char: string): string {
+  const [base = '?'] = char.normalize('NFD');
+  return base <= '~' ? base : '?'.repeat(widthOf(char));
 }

@@ -1,9 +1,12 @@
 import { closest } from 'fastest-levenshtein';
 
-/** Of ids such as `etcd/watch` the one that was probably meant: by whole id, or by the name behind the slash when only that was typed. */
-export function closestId(typed: string, ids: readonly string[]): string | undefined {
+/**
+ * Returns the id (such as `etcd/watch`) closest to the input. If the input has no slash, only the
+ * part of each id after the slash is compared.
+ */
+export function closestId(input: string, ids: readonly string[]): string | undefined {
   if (ids.length === 0) return undefined;
-  if (typed.includes('/')) return closest(typed, [...ids]);
+  if (input.includes('/')) return closest(input, [...ids]);
   const names = ids.map((id) => id.slice(id.indexOf('/') + 1));
-  return ids[names.indexOf(closest(typed, names))];
+  return ids[names.indexOf(closest(input, names))];
 }

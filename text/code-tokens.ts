@@ -1,16 +1,19 @@
-/** A piece of TypeScript. */
+/** A token of TypeScript source. */
 export interface CodeToken {
   readonly text: string;
-  /** Counts from 0. */
+  /** Zero-based. */
   readonly line: number;
-  /** Formatters add and remove it: a comma, a semicolon, a parenthesis that begins no call, the `|` before a union. */
-  readonly isStyle: boolean;
+  /**
+   * Whether a formatter may add or remove it: a comma, a semicolon, a parenthesis that doesn't
+   * start a call, or a union's leading `|`.
+   */
+  readonly isFormatting: boolean;
 }
 
-const pieces =
+const tokenPattern =
   /\/\/.*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[\s\S]|[^`\\])*`|[\p{ID_Continue}$]+|\S|\n/gu;
 
-/** The words, signs and comments of a text, without spaces, and with one kind of quotes. */
+/** Splits code into tokens, including comments. Drops whitespace and normalizes quotes. */
 export function listCodeTokens(code: string): CodeToken[] {
   return [...scanTokens(code)];
 }
@@ -18,7 +21,7 @@ export function listCodeTokens(code: string): CodeToken[] {
 function* scanTokens(code: string): Generator<CodeToken> {
   let line = 0;
   let last = '';
-  for (const { 0: piece, index: at } of code.matchAll(pieces))
+  for (const { 0: piece, index: at } of code.matchAll(tokenPattern))
     for (const [index, part] of piece.split('\n').entries()) {
       if (index > 0) line += 1;
       const text = /^['"`]/.test(piece) ? part.trim().replace(/\\?['"]/g, "'") : part.trim();
@@ -26,42 +29,52 @@ function* scanTokens(code: string): Generator<CodeToken> {
       const isCall = text === '(' && /\w/.test(code[at - 1] ?? '');
       if (text === '') continue;
       last = text;
-      yield { text, line, isStyle: isLeading || (/^[(),;]$/.test(text) && !isCall) };
+      yield { text, line, isFormatting: isLeading || (/^[(),;]$/.test(text) && !isCall) };
     }
 }
 
-/** The code without the lines of comments that have only a link to an upstream file. Older stubs and references have none. */
+/**
+ * Removes comment lines that contain only a link to an upstream file. Older stubs and reference
+ * solutions don't have them.
+ */
 export function removeSourceLinks(code: string): string {
   return code.replace(/^[ \t]*(?:\*|\/\/) https:\/\/github\.com\/\S+\/blob\/\S+\r?\n/gm, '');
 }
 
-/** Whether two texts differ only in their comments and formatting. */
-export function isSameIgnoringComments(one: string, other: string): boolean {
-  return isSameCode(removeComments(one), removeComments(other));
+/** Checks whether two sources differ only in comments and formatting. */
+export function isSameIgnoringComments(a: string, b: string): boolean {
+  return isSameCode(removeComments(a), removeComments(b));
 }
 
 /** Replaces each comment with a space. */
 export function removeComments(code: string): string {
-  return code.replace(pieces, (piece) => (/^\/[/*]/.test(piece) ? ' ' : piece));
+  return code.replace(tokenPattern, (piece) => (/^\/[/*]/.test(piece) ? ' ' : piece));
 }
 
-/** Whether two texts differ only in links to upstream files, and in what a formatter such as Prettier changes. */
-export function isSameCode(one: string, other: string): boolean {
-  if (one === other) return true;
-  // It ends at the first difference: a class asks this of each file.
-  const others = scanPlain(other);
-  for (const text of scanPlain(one)) if (text !== others.next().value) return false;
-  return others.next().done === true;
+/**
+ * Checks whether two sources differ only in upstream links and in what a formatter such as Prettier
+ * would change.
+ */
+export function isSameCode(a: string, b: string): boolean {
+  if (a === b) return true;
+  // Scan lazily and stop at the first difference, because this runs for every file in a class.
+  const tokensOfB = scanSignificantTokens(b);
+  for (const text of scanSignificantTokens(a)) if (text !== tokensOfB.next().value) return false;
+  return tokensOfB.next().done === true;
 }
 
-function* scanPlain(code: string): Generator<string> {
-  for (const { text, isStyle } of scanTokens(removeSourceLinks(code))) if (!isStyle) yield text;
+function* scanSignificantTokens(code: string): Generator<string> {
+  for (const { text, isFormatting } of scanTokens(removeSourceLinks(code)))
+    if (!isFormatting) yield text;
 }
 
-/** The words and signs of a text, without its comments and without all that a formatter adds, removes or changes. */
-export function listBareTokens(code: string): string[] {
+/**
+ * Splits code into tokens, omitting comments and anything that a formatter would add, remove or
+ * change.
+ */
+export function listNormalizedTokens(code: string): string[] {
   const tokens: string[] = [];
-  for (const piece of code.match(pieces) ?? []) {
+  for (const piece of code.match(tokenPattern) ?? []) {
     if (/^(?:\/[/*]|[(),;\n])/.test(piece)) continue;
     if (piece === '|' && /^[=:<]$/.test(tokens.at(-1) ?? '')) continue;
     tokens.push(/^['"`]/.test(piece) ? piece.replace(/\\?['"`]/g, "'").replace(/\s/g, '') : piece);

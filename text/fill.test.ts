@@ -7,7 +7,7 @@ it.each([
   [35, 'etcd › The store              kv.ts'],
   [20, 'The store      kv.ts'],
   [14, 'The …    kv.ts'],
-])('a header of %i columns cuts no word', (columns, expected) => {
+])('fits a header into %i columns without splitting a word', (columns, expected) => {
   const left = [span('etcd › ', 'muted'), span('The store'), span('  easy, 5 min', 'muted')];
   expect(plainText(headerLine(left, line('kv.ts'), columns))).toBe(expected);
 });

@@ -1,29 +1,29 @@
 import { type Line, lineWidth, plainText, type Span, span } from './line.ts';
-import { hasWide, headOf, widthOf } from './width.ts';
+import { hasWideChar, sliceToWidth, widthOf } from './width.ts';
 
-/** The line cut to `columns`, with an ellipsis where something is missing. */
-export function cutLine(spans: Line, columns: number): Line {
+/** Truncates a line to `columns`, ending it with an ellipsis if anything was removed. */
+export function truncateLine(spans: Line, columns: number): Line {
   if (lineWidth(spans) <= columns) return spans;
   if (columns <= 0) return [];
-  const kept: Span[] = [];
-  let left = columns - 1;
+  const truncated: Span[] = [];
+  let remaining = columns - 1;
   for (const part of spans) {
-    const text = headOf(part.text, left);
-    if (text) kept.push({ ...part, text });
-    left -= widthOf(text);
+    const text = sliceToWidth(part.text, remaining);
+    if (text) truncated.push({ ...part, text });
+    remaining -= widthOf(text);
     if (text !== part.text) break;
   }
-  return [...kept, span('…', 'muted')];
+  return [...truncated, span('…', 'muted')];
 }
 
-/** The same for prose: cut between two words where there is a blank to cut at. */
-export function cutAtWord(spans: Line, columns: number): Line {
-  const kept = cutLine(spans, columns);
-  if (kept === spans || columns <= 1) return kept;
-  const next = plainText(spans).charAt(plainText(kept).length - 1);
-  const shown = kept.slice(0, -1);
-  const isBetweenWords = next === ' ' || hasWide(plainText(shown).slice(-1) + next);
-  if (isBetweenWords || !shown.some(({ text }) => text.includes(' '))) return kept;
+/** Truncates a line at a word boundary if possible. */
+export function truncateAtWord(spans: Line, columns: number): Line {
+  const truncated = truncateLine(spans, columns);
+  if (truncated === spans || columns <= 1) return truncated;
+  const next = plainText(spans).charAt(plainText(truncated).length - 1);
+  const shown = truncated.slice(0, -1);
+  const isBetweenWords = next === ' ' || hasWideChar(plainText(shown).slice(-1) + next);
+  if (isBetweenWords || !shown.some(({ text }) => text.includes(' '))) return truncated;
   return [...withoutLastWord(shown), span('…', 'muted')];
 }
 
@@ -33,37 +33,43 @@ function withoutLastWord(spans: readonly Span[]): Span[] {
   return [...spans.slice(0, at), { ...last, text: last.text.replace(/ [^ ]*$/, ' ') }];
 }
 
-/** The line made exactly `columns` wide: cut, or filled with blanks. */
-export function fillLine(spans: Line, columns: number): Line {
-  const kept = cutLine(spans, columns);
-  const missing = columns - lineWidth(kept);
-  return missing > 0 ? [...kept, span(' '.repeat(missing))] : kept;
+/** Pads or truncates a line to exactly `columns`. */
+export function fitLine(spans: Line, columns: number): Line {
+  const truncated = truncateLine(spans, columns);
+  const missing = columns - lineWidth(truncated);
+  return missing > 0 ? [...truncated, span(' '.repeat(missing))] : truncated;
 }
 
-/** One line with `left` at its beginning and `right` at its end; `left` gives way when both do not fit. */
-export function spreadLine(left: Line, right: Line, columns: number): Line {
-  const end = cutLine(right, columns);
-  const room = columns - lineWidth(end);
+/**
+ * Returns a line with `left` aligned left and `right` aligned right. If both don't fit, `left` is
+ * truncated.
+ */
+export function justifyLine(left: Line, right: Line, columns: number): Line {
+  const end = truncateLine(right, columns);
+  const available = columns - lineWidth(end);
   const gap = lineWidth(end) > 0 ? 2 : 0;
-  return [...fillLine(cutLine(left, Math.max(0, room - gap)), room), ...end];
+  return [...fitLine(truncateLine(left, Math.max(0, available - gap)), available), ...end];
 }
 
-/** A header. Where room is short, the muted parts of `left` go whole, the last one first; then it is cut between words. */
+/**
+ * Lays out a header. If it doesn't fit, drops the muted spans of `left`, last first, and then
+ * truncates at a word boundary.
+ */
 export function headerLine(left: Line, right: Line, columns: number): Line {
-  const room = columns - lineWidth(right) - 2;
-  const aside = left.findLastIndex(({ as }) => as?.includes('muted'));
-  if (lineWidth(left) > room && aside >= 0)
-    return headerLine(left.toSpliced(aside, 1), right, columns);
-  return spreadLine(cutAtWord(left, room), right, columns);
+  const available = columns - lineWidth(right) - 2;
+  const lastMutedIndex = left.findLastIndex(({ as }) => as?.includes('muted'));
+  if (lineWidth(left) > available && lastMutedIndex >= 0)
+    return headerLine(left.toSpliced(lastMutedIndex, 1), right, columns);
+  return justifyLine(truncateAtWord(left, available), right, columns);
 }
 
-/** The line in the middle of `columns`. */
+/** Centers a line within `columns`. */
 export function centerLine(spans: Line, columns: number): Line {
-  const kept = cutLine(spans, columns);
-  return [span(' '.repeat(Math.floor((columns - lineWidth(kept)) / 2))), ...kept];
+  const truncated = truncateLine(spans, columns);
+  return [span(' '.repeat(Math.floor((columns - lineWidth(truncated)) / 2))), ...truncated];
 }
 
-/** Exactly `rows` lines, each exactly `columns` wide. */
-export function fillBlock(lines: readonly Line[], columns: number, rows: number): Line[] {
-  return Array.from({ length: Math.max(0, rows) }, (_, row) => fillLine(lines[row] ?? [], columns));
+/** Pads or truncates to exactly `rows` lines of exactly `columns` each. */
+export function fitBlock(lines: readonly Line[], columns: number, rows: number): Line[] {
+  return Array.from({ length: Math.max(0, rows) }, (_, row) => fitLine(lines[row] ?? [], columns));
 }

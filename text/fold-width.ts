@@ -1,4 +1,7 @@
-/** What a Chinese keyboard types for these keys, besides the full-width forms of ASCII. */
+/**
+ * Punctuation that a Chinese input method produces for these keys, in addition to the full-width
+ * ASCII forms.
+ */
 const punctuation: Readonly<Record<string, string>> = {
   '\u3000': ' ',
   '。': '.',
@@ -20,7 +23,7 @@ export function foldWidth(text: string): string {
   return text.replace(foldable, (each) => punctuation[each] ?? each.normalize('NFKC'));
 }
 
-/** The form in which a search compares texts, ignoring width and case. */
+/** Normalizes text for search, ignoring width and case. */
 export function foldForSearch(text: string): string {
   return foldWidth(text).toLowerCase();
 }

@@ -1,23 +1,23 @@
 // The public API for text layout, escaping and HTML.
 
-export { asciiSigns, asciiText } from './ascii.ts';
+export { symbolsToAscii, toAscii } from './ascii.ts';
 export { closestId } from './closest-id.ts';
 export {
   type CodeToken,
   isSameCode,
   isSameIgnoringComments,
-  listBareTokens,
   listCodeTokens,
+  listNormalizedTokens,
   removeSourceLinks,
 } from './code-tokens.ts';
 export {
   centerLine,
-  cutAtWord,
-  cutLine,
-  fillBlock,
-  fillLine,
+  fitBlock,
+  fitLine,
   headerLine,
-  spreadLine,
+  justifyLine,
+  truncateAtWord,
+  truncateLine,
 } from './fill.ts';
 export { foldForSearch, foldWidth } from './fold-width.ts';
 export { originalLanguage, pickLanguage } from './language.ts';
@@ -26,22 +26,22 @@ export {
   clickable,
   indentLines,
   inPane,
+  joinBlocks,
   type Line,
   line,
   lineWidth,
   markCode,
-  meaning,
   pickable,
   plainText,
   type Span,
-  separatePieces,
   span,
   spanAt,
+  withStyle,
 } from './line.ts';
 export { Markup, markup } from './markup.ts';
-export type { Meaning } from './meaning.ts';
+export type { TextStyle } from './meaning.ts';
 export { numberLines } from './number-lines.ts';
-export { type PageStyle, printLines } from './print-lines.ts';
-export { makePaintedVisible, makeVisible } from './visible.ts';
-export { charactersOf, hasWide, widthOf } from './width.ts';
-export { hardLines, wrapLine } from './wrap.ts';
+export { type PrintOptions, renderLines } from './print-lines.ts';
+export { escapeControlChars, escapeControlCharsExceptColors } from './visible.ts';
+export { hasWideChar, splitGraphemes, widthOf } from './width.ts';
+export { splitAtNewlines, wrapLine } from './wrap.ts';

@@ -16,6 +16,6 @@ it.each([
   ['en_GB zh_CN', 'en'],
   ['pt_PT@euro', 'pt-BR'],
   ['zh-!', undefined],
-])('picks for %s the language %s', (tags, language) => {
+])('maps %s to %s', (tags, language) => {
   expect(pickLanguage(tags.split(' '), ['en', 'pt-BR', 'zh-CN'])).toBe(language);
 });

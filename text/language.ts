@@ -1,32 +1,34 @@
-/** The language in which every text exists. */
+/** The source language, in which all content is available. */
 export const originalLanguage = 'en';
 
 /**
- * The first of the `wanted` tags that one of the `languages` serves; undefined for none. A tag can be a browser's (`pt-BR`) or a
- * locale's (`pt_BR.UTF-8`). Another region is served, another script is not.
+ * Returns the supported language that matches the earliest of the `preferred` tags, or undefined.
+ * Accepts browser tags (`pt-BR`) and locales (`pt_BR.UTF-8`). A different region still matches, but
+ * a different script doesn't.
  */
 export function pickLanguage(
-  wanted: readonly string[],
+  preferred: readonly string[],
   languages: readonly string[],
 ): string | undefined {
-  const tags = wanted.map((tag) =>
+  const tags = preferred.map((tag) =>
     tag
       .replace(/[.@].*/, '')
       .replaceAll('_', '-')
       .toLowerCase(),
   );
   for (const [index, tag] of tags.entries()) {
-    // Systems add the bare language behind the one that was chosen, as in `zh_TW:zh`. That asks for no other script.
+    // Systems append the base language as a fallback, as in `zh_TW:zh`. That doesn't mean the user
+    // wants another script.
     if (tags.slice(0, index).some((earlier) => baseOf(earlier) === tag)) continue;
-    const found =
+    const match =
       languages.find((language) => language.toLowerCase() === tag) ??
-      languages.find((language) => serves(language, tag));
-    if (found) return found;
+      languages.find((language) => isCompatible(language, tag));
+    if (match) return match;
   }
   return undefined;
 }
 
-function serves(language: string, tag: string): boolean {
+function isCompatible(language: string, tag: string): boolean {
   if (baseOf(language) !== baseOf(tag)) return false;
   return language === originalLanguage || scriptOf(language) === scriptOf(tag);
 }
@@ -35,7 +37,7 @@ function baseOf(tag: string): string {
   return tag.split('-')[0]!;
 }
 
-/** Undefined for a malformed tag. */
+/** Returns undefined for a malformed tag. */
 function scriptOf(tag: string): string | undefined {
   try {
     return new Intl.Locale(tag).maximize().script;

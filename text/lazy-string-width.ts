@@ -4,8 +4,9 @@ const printable = /^[\x20-\x7e]*$/;
 let measure: typeof stringWidth | undefined;
 
 /**
- * What dist/ has in the place of string-width. The package prepares, when it is loaded, for the scripts of the whole
- * world: a sixth of what `course list` would take. Nearly all that Ink measures is plain text.
+ * Replaces string-width in dist/, and loads the real package only for non-ASCII text. Its Unicode
+ * setup would take a sixth of the run time of `course list`, and nearly everything Ink measures is
+ * ASCII.
  */
 export default function width(...[text, options]: Parameters<typeof stringWidth>): number {
   if (printable.test(text)) return text.length;

@@ -1,20 +1,26 @@
-import type { Meaning } from './meaning.ts';
+import type { TextStyle } from './meaning.ts';
 import { widthOf } from './width.ts';
 
-/** A piece of text with one look. */
+/** A run of text with uniform styling. `as` lists its semantic styles. */
 export interface Span {
   readonly text: string;
-  readonly as?: readonly Meaning[];
-  /** Where it leads, for terminals that know links. */
+  readonly as?: readonly TextStyle[];
+  /** The link target, for terminals that support hyperlinks. */
   readonly href?: string;
   readonly click?: Click;
-  /** The pane that it lies in, where a screen has several. A click or the wheel gives that pane the keys. */
+  /**
+   * The pane that contains the span, on screens with several. Clicking or scrolling focuses that
+   * pane.
+   */
   readonly pane?: string;
 }
 
-/** What a click means: first something is picked, then a key is pressed. What cannot be taken back belongs to the key. */
+/**
+ * The effect of a click: it selects an item, then presses a key. Anything irreversible belongs to
+ * the key, not the selection.
+ */
 export interface Click {
-  /** `what` names one of the `picks` of the screen. */
+  /** `what` names one of the screen's `picks`. */
   readonly pick?: { readonly what: string; readonly id: string };
   readonly key?: string;
 }
@@ -22,52 +28,52 @@ export interface Click {
 /** One line of the screen. */
 export type Line = readonly Span[];
 
-/** A span that means this. */
-export function span(text: string, ...as: Meaning[]): Span {
+/** Creates a span with these styles. */
+export function span(text: string, ...as: TextStyle[]): Span {
   return as.length > 0 ? { text, as } : { text };
 }
 
-/** A line of one span. */
-export function line(text: string, ...as: Meaning[]): Line {
+/** Creates a line with a single span. */
+export function line(text: string, ...as: TextStyle[]): Line {
   return [span(text, ...as)];
 }
 
-/** A text with code in backticks, as a line. */
+/** Converts text to a line, styling the parts in backticks as code. */
 export function markCode(text: string): Line {
   return text.split('`').map((part, i) => (i % 2 === 1 ? span(part, 'code') : span(part)));
 }
 
-/** The line's letters, without looks. */
+/** Returns the line's text without styles. */
 export function plainText(spans: Line): string {
   return spans.map((part) => part.text).join('');
 }
 
-/** Columns that the line takes. */
+/** Returns the line's width in terminal columns. */
 export function lineWidth(spans: Line): number {
   return spans.reduce((sum, part) => sum + widthOf(part.text), 0);
 }
 
-/** The same line, every part meaning this as well. */
-export function meaning(spans: Line, ...as: Meaning[]): Line {
+/** Adds styles to every span of a line. */
+export function withStyle(spans: Line, ...as: TextStyle[]): Line {
   return spans.map((part) => ({ ...part, as: [...(part.as ?? []), ...as] }));
 }
 
-/** The same line, where a click means this, except on parts that have a meaning of their own. */
+/** Adds a click action to every span that doesn't already have one. */
 export function clickable(spans: Line, click: Click): Line {
   return spans.map((part) => ({ click, ...part }));
 }
 
-/** The same for a line that stands for something, such as a row of a list. */
+/** Makes a click on the line select the item that it represents, such as a list row. */
 export function pickable(spans: Line, what: string, id: string | number, key?: string): Line {
   return clickable(spans, { pick: { what, id: String(id) }, key });
 }
 
-/** The same lines as a pane. */
+/** Assigns the lines to a pane. */
 export function inPane(lines: readonly Line[], pane: string): Line[] {
   return lines.map((spans) => spans.map((part) => ({ ...part, pane })));
 }
 
-/** The span that covers a column. */
+/** Returns the span at a column. */
 export function spanAt(spans: Line, column: number): Span | undefined {
   let end = 0;
   return spans.find(({ text }) => {
@@ -76,16 +82,16 @@ export function spanAt(spans: Line, column: number): Span | undefined {
   });
 }
 
-/** Lines moved to the right: a mark stands before the first one, blanks of its width before the others. */
-export function indentLines(lines: readonly Line[], before: Line | string): Line[] {
-  const mark = typeof before === 'string' ? line(before) : before;
-  const blank = span(' '.repeat(lineWidth(mark)));
-  return lines.map((text, index) => [...(index === 0 ? mark : [blank]), ...text]);
+/** Puts `prefix` before the first line, and indents the other lines by its width. */
+export function indentLines(lines: readonly Line[], prefix: Line | string): Line[] {
+  const marker = typeof prefix === 'string' ? line(prefix) : prefix;
+  const blank = span(' '.repeat(lineWidth(marker)));
+  return lines.map((text, index) => [...(index === 0 ? marker : [blank]), ...text]);
 }
 
-/** Pieces of text below each other, an empty line between them; empty pieces vanish. */
-export function separatePieces(pieces: readonly (readonly Line[])[]): Line[] {
-  return pieces
+/** Joins blocks of lines with a blank line between them, skipping empty blocks. */
+export function joinBlocks(blocks: readonly (readonly Line[])[]): Line[] {
+  return blocks
     .filter((lines) => lines.length > 0)
     .flatMap((lines, index) => (index === 0 ? lines : [[], ...lines]));
 }

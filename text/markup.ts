@@ -1,6 +1,6 @@
-import { makeVisible } from './visible.ts';
+import { escapeControlChars } from './visible.ts';
 
-const longest = 20_000;
+const maxTextLength = 20_000;
 
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -10,27 +10,33 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Markup that is ready to be put into a page. Only the template below makes it. */
+/** HTML or XML that is safe to insert into a page. Create it with the `markup` template tag. */
 export class Markup {
   constructor(readonly text: string) {}
 }
 
-type Piece = Markup | string | number | null | false | readonly Piece[];
+type Interpolation = Markup | string | number | null | false | readonly Interpolation[];
 
-/** A template for HTML and XML in which every text is escaped; nothing a learner wrote can become markup. */
-export function markup(strings: TemplateStringsArray, ...pieces: readonly Piece[]): Markup {
-  const parts = pieces.map(textOf);
+/**
+ * A template tag for HTML and XML that escapes every interpolated string, so that learner input can
+ * never become markup.
+ */
+export function markup(strings: TemplateStringsArray, ...values: readonly Interpolation[]): Markup {
+  const parts = values.map(renderValue);
   return new Markup(String.raw({ raw: strings }, ...parts));
 }
 
-function textOf(piece: Piece): string {
-  if (piece instanceof Markup) return piece.text;
-  if (piece === null || piece === false) return '';
-  if (Array.isArray(piece)) return piece.map(textOf).join('');
-  return escapeMarkup(String(piece));
+function renderValue(value: Interpolation): string {
+  if (value instanceof Markup) return value.text;
+  if (value === null || value === false) return '';
+  if (Array.isArray(value)) return value.map(renderValue).join('');
+  return escapeMarkup(String(value));
 }
 
-/** A text between tags or in a quoted attribute. Characters that XML does not know become visible. */
+/**
+ * Escapes text for element content or a quoted attribute. Characters that XML doesn't allow become
+ * visible escapes.
+ */
 function escapeMarkup(text: string): string {
-  return makeVisible(text, longest).replace(/[&<>"']/g, (char) => entities[char]!);
+  return escapeControlChars(text, maxTextLength).replace(/[&<>"']/g, (char) => entities[char]!);
 }

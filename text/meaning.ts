@@ -1,5 +1,5 @@
-/** What a piece of text means. It says nothing of colors: whoever shows the text gives each meaning its look. */
-export type Meaning =
+/** The semantic style of a piece of text. Each renderer maps these to its own colors. */
+export type TextStyle =
   | 'title'
   | 'heading'
   | 'strong'

@@ -1,7 +1,10 @@
 import { indentLines, type Line, line } from './line.ts';
 import { wrapLine } from './wrap.ts';
 
-/** Sentences behind their numbers, which count from `first` and are set to the right in `digits` columns. */
+/**
+ * Formats sentences as a numbered list that starts at `first`, with the numbers right-aligned in
+ * `digits` columns.
+ */
 export function numberLines(
   sentences: readonly string[],
   width: number,

@@ -1,15 +1,18 @@
 import type { Line, Span } from './line.ts';
-import type { Meaning } from './meaning.ts';
+import type { TextStyle } from './meaning.ts';
 
-/** How text for reading is printed. */
-export interface PageStyle {
-  /** Columns. */
+/** Options for printing text. */
+export interface PrintOptions {
+  /** In columns. */
   readonly width: number;
   readonly color?: boolean;
 }
 
-/** The terminal's own sixteen colors, so that they follow its theme; what is not here has the color of all text. */
-const codes: Partial<Record<Meaning, readonly [open: string, close: string]>> = {
+/**
+ * Uses the terminal's 16 standard colors so that they follow its theme. Styles not listed here use
+ * the default color.
+ */
+const ansiCodes: Partial<Record<TextStyle, readonly [open: string, close: string]>> = {
   heading: ['1;36', '22;39'],
   strong: ['1', '22'],
   emphasis: ['3', '23'],
@@ -23,15 +26,18 @@ const codes: Partial<Record<Meaning, readonly [open: string, close: string]>> = 
   warning: ['33', '39'],
 };
 
-/** Lines as text for pagers and pipes, each with its line end. */
-export function printLines(lines: readonly Line[], { color = false }: Partial<PageStyle>): string {
-  const print = color ? colorSpan : ({ text }: Span) => text;
-  return lines.map((spans) => `${spans.map(print).join('').trimEnd()}\n`).join('');
+/** Renders lines as a string for pagers and pipes, with a newline after each. */
+export function renderLines(
+  lines: readonly Line[],
+  { color = false }: Partial<PrintOptions>,
+): string {
+  const renderSpan = color ? colorSpan : ({ text }: Span) => text;
+  return lines.map((spans) => `${spans.map(renderSpan).join('').trimEnd()}\n`).join('');
 }
 
 function colorSpan({ text, as = [] }: Span): string {
-  return as.reduce((inner, meaning) => {
-    const [open, close] = codes[meaning] ?? [];
+  return as.reduce((inner, style) => {
+    const [open, close] = ansiCodes[style] ?? [];
     return open && text ? `\u001B[${open}m${inner}\u001B[${close}m` : inner;
   }, text);
 }

@@ -1,44 +1,44 @@
 import { expect, it } from 'vitest';
-import { makePaintedVisible, makeVisible } from './visible.ts';
+import { escapeControlChars, escapeControlCharsExceptColors } from './visible.ts';
 
 it.each([
   ['an escape sequence', '\u001b[2J', '\\u001b[2J'],
   ['an operating system command', '\u009d0;title\u0007', '\\u009d0;title\\u0007'],
   ['a carriage return', 'failed\rpassed', 'failed\\u000dpassed'],
   ['a backspace', 'x\b', 'x\\u0008'],
-  ['turned text', '\u202egnp.exe', '\\u202egnp.exe'],
+  ['a right-to-left override', '\u202egnp.exe', '\\u202egnp.exe'],
   ['a line separator', 'a\u2028b', 'a\\u2028b'],
-  ['half a character', '\ud800', '\\ud800'],
-])('%s becomes visible', (_, text, shown) => {
-  expect(makeVisible(text, 100)).toBe(shown);
+  ['a lone surrogate', '\ud800', '\\ud800'],
+])('escapes %s', (_, text, escaped) => {
+  expect(escapeControlChars(text, 100)).toBe(escaped);
 });
 
-it('ordinary text stays as it is: lines, tabs, accents, emoji', () => {
+it('leaves newlines, tabs, accents and emoji unchanged', () => {
   const text = 'a\n\tb é 漢字 👩‍🚀';
-  expect(makeVisible(text, 100)).toBe(text);
+  expect(escapeControlChars(text, 100)).toBe(text);
 });
 
-it('a line is no command of a workflow', () => {
-  expect(makeVisible('a\n  ::error::x\n##[group]\nb::c #', 100)).toBe(
+it('neutralizes CI workflow commands at the start of a line', () => {
+  expect(escapeControlChars('a\n  ::error::x\n##[group]\nb::c #', 100)).toBe(
     'a\n  \\u003a:error::x\n\\u0023#[group]\nb::c #',
   );
 });
 
-it('long text is cut, and a character cut in half is visible', () => {
-  expect(makeVisible('abcdef', 3)).toBe('abc... (cut)');
-  expect(makeVisible('ab🚀', 3)).toBe('ab\\ud83d... (cut)');
+it('truncates long text and escapes a split surrogate pair', () => {
+  expect(escapeControlChars('abcdef', 3)).toBe('abc... (cut)');
+  expect(escapeControlChars('ab🚀', 3)).toBe('ab\\ud83d... (cut)');
 });
 
-it('JSON stays the same JSON', () => {
+it('keeps JSON parsing to the same value', () => {
   const value = { name: '\u009b2J\u202e\u007f é 🚀', list: ['\u001b[31m'] };
-  const shown = makeVisible(JSON.stringify(value, null, 2));
-  expect(shown).not.toMatch(/[\u007f-\u009f\u202e]/);
-  expect(JSON.parse(shown)).toEqual(value);
+  const escaped = escapeControlChars(JSON.stringify(value, null, 2));
+  expect(escaped).not.toMatch(/[\u007f-\u009f\u202e]/);
+  expect(JSON.parse(escaped)).toEqual(value);
 });
 
-it('of a painted text, the colors stay and nothing else that steers', () => {
+it('escapeControlCharsExceptColors keeps color codes and escapes other sequences', () => {
   const title = '\u001b]0;title\u0007';
-  expect(makePaintedVisible(`\u001b[1;36m${title}\u001b[22;39m\u001b[2J`)).toBe(
+  expect(escapeControlCharsExceptColors(`\u001b[1;36m${title}\u001b[22;39m\u001b[2J`)).toBe(
     '\u001b[1;36m\\u001b]0;title\\u0007\u001b[22;39m\\u001b[2J',
   );
 });

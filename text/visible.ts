@@ -1,35 +1,42 @@
 /**
- * Characters that steer a terminal or turn the direction of text instead of standing for themselves:
- * control characters but newline and tab, C1 controls, bidirectional marks, line separators, half characters.
+ * Characters that control a terminal or the text direction instead of being printed: control
+ * characters other than newline and tab, C1 controls, bidirectional marks, line separators and lone
+ * surrogates.
  */
-const steering =
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
+const controlCharacters =
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: matching them is the point
   /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
 
-/** Where a line begins with what GitHub and Azure take for a command of a workflow, printed by anything. */
-const command = /^([ \t]*)(?=::|##\[|##vso\[)(.)/gm;
+/**
+ * Matches line starts that GitHub Actions and Azure Pipelines would interpret as a workflow
+ * command.
+ */
+const workflowCommand = /^([ \t]*)(?=::|##\[|##vso\[)(.)/gm;
 
 /**
- * A text from outside as it may be printed anywhere: steering characters become visible, as in `\u001b[2J`, and what is longer
- * than `cap` characters is cut. The one place where texts of learners and of their clusters are made harmless for terminals.
- * JSON stays the same JSON.
+ * Makes untrusted text safe to print: control characters become visible escapes such as
+ * `\u001b[2J`, and text longer than `maxLength` is truncated. This is the only place that sanitizes
+ * text from learners and their clusters for terminals. JSON input still parses to the same value.
  */
-export function makeVisible(text: string, cap = Number.POSITIVE_INFINITY): string {
-  const kept = text.length <= cap ? text : `${text.slice(0, cap)}... (cut)`;
-  return kept
-    .replace(steering, escapeCharacter)
-    .replace(command, (_, margin: string, first: string) => margin + escapeCharacter(first));
+export function escapeControlChars(text: string, maxLength = Number.POSITIVE_INFINITY): string {
+  const truncated = text.length <= maxLength ? text : `${text.slice(0, maxLength)}... (cut)`;
+  return truncated
+    .replace(controlCharacters, escapeCharacter)
+    .replace(
+      workflowCommand,
+      (_, margin: string, first: string) => margin + escapeCharacter(first),
+    );
 }
 
-/** Colors as the course paints them: `\u001b[1;36m`. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
-const colors = /(\u001b\[[\d;]+m)/;
+/** Matches the ANSI color codes that the course emits, such as `\u001b[1;36m`. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: matching them is the point
+const colorCodes = /(\u001b\[[\d;]+m)/;
 
-/** The same for a text that the course has painted: its colors stay. */
-export function makePaintedVisible(text: string): string {
+/** Escapes control characters, but keeps ANSI color codes. */
+export function escapeControlCharsExceptColors(text: string): string {
   return text
-    .split(colors)
-    .map((part, i) => (i % 2 === 1 ? part : part.replace(steering, escapeCharacter)))
+    .split(colorCodes)
+    .map((part, i) => (i % 2 === 1 ? part : part.replace(controlCharacters, escapeCharacter)))
     .join('');
 }
 

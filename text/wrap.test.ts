@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { lineWidth, plainText } from './line.ts';
 import { wrapLine } from './wrap.ts';
 
-it('keeps Chinese punctuation with its word at each width, also across spans', () => {
+it('keeps Chinese punctuation with its word at every width, even across spans', () => {
   const spans = [
     '调度器（',
     'kube-scheduler',

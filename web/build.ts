@@ -1,4 +1,5 @@
-// Builds site/ from the sources and dist/: static files that work below any path.
+// Builds site/ from the sources and dist/. The result is static files that work under any base
+// path.
 import { createHash } from 'node:crypto';
 import {
   mkdirSync,
@@ -16,9 +17,9 @@ import { courseRoot } from '../grader/index.ts';
 import { writeLicenses } from '../scripts/licenses.mjs';
 import { bundleLanguageScript, listBundles } from './bundles.ts';
 import { readCourseFiles } from './course-files.ts';
-import { inLanguage } from './frame/addresses.ts';
+import { localizeAddress } from './frame/addresses.ts';
 import { renderPage, type Site } from './frame/layout.ts';
-import { makeFrontPage } from './front/page.ts';
+import { createFrontPage } from './front/page.ts';
 import { writeGradingFiles } from './grading/build.ts';
 import { writePackedCourse } from './install/packed-course.ts';
 import { readCourse } from './reading/course.ts';
@@ -44,15 +45,21 @@ const shared: Site = {
 };
 for (const course of courses) {
   const { words } = course;
-  const pages = [await makeFrontPage(course), workbenchPage(words), ...listReadingPages(course)];
+  const pages = [await createFrontPage(course), workbenchPage(words), ...listReadingPages(course)];
   for (const page of pages) {
-    const path = join(site, inLanguage(page.address.replace(/\/$/, '/index.html'), words.language));
+    const path = join(
+      site,
+      localizeAddress(page.address.replace(/\/$/, '/index.html'), words.language),
+    );
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, renderPage(page, words, shared));
   }
 }
 
-/** Gives their folder. It is named after all that it holds, so no cache can mix the files of two versions. */
+/**
+ * Writes the assets and returns their directory. Its name is a content hash, so caches can't mix
+ * files from two versions.
+ */
 async function writeAssets(): Promise<string> {
   const outdir = join(site, 'assets', 'new');
   mkdirSync(outdir, { recursive: true });

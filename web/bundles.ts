@@ -1,6 +1,6 @@
 import { type BuildOptions, buildSync } from 'esbuild';
 import { gradingPlugin, workerPlugin } from './grading/build.ts';
-import { standIns } from './stand-ins.ts';
+import { browserShimsPlugin } from './stand-ins.ts';
 
 const shared = {
   bundle: true,
@@ -30,47 +30,51 @@ const shared = {
   },
 } satisfies BuildOptions;
 
-/** A script with its style sheet. */
-function forPage(name: string, script: string, style: string): BuildOptions {
+/** Returns the build options for a page's script and stylesheet. */
+function pageBundle(name: string, script: string, style: string): BuildOptions {
   return {
     ...shared,
     entryPoints: [script, style].map((file) => ({ in: file, out: name })),
     format: 'esm',
     minifyIdentifiers: true,
     keepNames: true,
-    plugins: [gradingPlugin(), standIns],
+    plugins: [gradingPlugin(), browserShimsPlugin],
   };
 }
 
-/** It needs nothing of Node, and `Buffer` would be most of its size. */
-function forReading(name: string, script: string): BuildOptions {
-  return { ...forPage(name, script, 'web/reading/reading.css'), inject: [], keepNames: false };
+/**
+ * Returns the build options for a reading page. These need no Node globals, and `Buffer` would make
+ * up most of the bundle.
+ */
+function readingBundle(name: string, script: string): BuildOptions {
+  return { ...pageBundle(name, script, 'web/reading/reading.css'), inject: [], keepNames: false };
 }
 
-function forWorker(name: string, script: string): BuildOptions {
+function workerBundle(name: string, script: string): BuildOptions {
   return {
     ...shared,
     entryPoints: { [name]: script },
     format: 'iife',
-    plugins: [workerPlugin, gradingPlugin(), standIns],
+    plugins: [workerPlugin, gradingPlugin(), browserShimsPlugin],
   };
 }
 
-/** All programs of the site. A test can put another program into the workbench. */
+/** Lists all of the site's bundles. Tests can substitute another entry point for the workbench. */
 export function listBundles(workbench = 'web/workbench/main.ts'): BuildOptions[] {
   return [
-    forPage('front', 'web/front/main.ts', 'web/front/front.css'),
-    { ...forWorker('playground', 'web/front/playground/main.ts'), minifyIdentifiers: true },
-    forPage('workbench', workbench, 'web/workbench/workbench.css'),
-    forReading('reading', 'web/reading/main.ts'),
-    forReading('search', 'web/reading/search/main.ts'),
-    forWorker('worker', 'web/worker/main.ts'),
-    // The compiler must not see the stand-ins, or it would take the worker for Node.
+    pageBundle('front', 'web/front/main.ts', 'web/front/front.css'),
+    { ...workerBundle('playground', 'web/front/playground/main.ts'), minifyIdentifiers: true },
+    pageBundle('workbench', workbench, 'web/workbench/workbench.css'),
+    readingBundle('reading', 'web/reading/main.ts'),
+    readingBundle('search', 'web/reading/search/main.ts'),
+    workerBundle('worker', 'web/worker/main.ts'),
+    // The TypeScript compiler must not see the Node shims, or it would think that it's running in
+    // Node.
     { entryPoints: { types: 'web/types/main.ts' }, bundle: true, minify: true, target: 'es2022' },
   ];
 }
 
-/** The script that follows the visitor's language. It stands in the pages themselves. */
+/** Bundles the script that redirects to the visitor's language. It's inlined in every page. */
 export function bundleLanguageScript(): string {
   const entryPoints = ['web/frame/language/main.ts'];
   const built = buildSync({

@@ -3,8 +3,8 @@ import { gunzipSync } from 'node:zlib';
 import { listLanguages } from '../exercises/index.ts';
 import { originalLanguage } from '../text/index.ts';
 
-/** What the screens read, by folder. */
-const texts: Readonly<Record<string, RegExp>> = {
+/** The files that the UI reads, as a pattern per directory. */
+const filePatterns: Readonly<Record<string, RegExp>> = {
   lessons: /\.(md|ya?ml)$/,
   exercises: /^[^/]+\/[^/]+\/(exercise\.json|(brief|hints|guide)(\.[\w-]+)?\.md|stub\.ts)$/,
   'cluster/goals': /^[^/]+\/[^/]+\.(json|md|yaml)$/,
@@ -14,23 +14,31 @@ const texts: Readonly<Record<string, RegExp>> = {
 
 const declaredTypes = 'dist/declared-types.json.gz';
 
-/** The course's folder as a page in this language needs it: texts by their paths. Those that end in `.gz` are not compressed yet. */
+/**
+ * Returns the course files that a page in this language needs, keyed by path. Entries ending in
+ * `.gz` aren't compressed yet.
+ */
 export function readCourseFiles(language: string): Record<string, string> {
-  const others = listLanguages('.').filter((tag) => tag !== language && tag !== originalLanguage);
-  const read = Object.entries(texts)
+  const otherLanguages = listLanguages('.').filter(
+    (tag) => tag !== language && tag !== originalLanguage,
+  );
+  const paths = Object.entries(filePatterns)
     .flatMap(([dir, pattern]) => listFiles(dir, pattern))
-    .filter((path) => !others.includes(path.split(/[./]/).at(-2)!));
-  const onlyLookedFor = listFiles('exercises', /^[^/]+\/[^/]+\/(simulation|scene)\.ts$/);
+    .filter((path) => !otherLanguages.includes(path.split(/[./]/).at(-2)!));
+  const existenceOnlyPaths = listFiles('exercises', /^[^/]+\/[^/]+\/(simulation|scene)\.ts$/);
   return Object.fromEntries([
-    ...['package.json', ...read].map((path) => [path, readFileSync(path, 'utf8')]),
+    ...['package.json', ...paths].map((path) => [path, readFileSync(path, 'utf8')]),
     [declaredTypes, gunzipSync(readFileSync(declaredTypes)).toString()],
-    ...onlyLookedFor.map((path) => [path, '']),
-    ...listFiles('dist/simulations', /\.json\.gz$/).map((path) => [path, readHead(path)]),
+    ...existenceOnlyPaths.map((path) => [path, '']),
+    ...listFiles('dist/simulations', /\.json\.gz$/).map((path) => [
+      path,
+      readSimulationMetadata(path),
+    ]),
   ]);
 }
 
-/** A simulation without its code, which is loaded when it is played. */
-function readHead(path: string): string {
+/** Reads a built simulation without its code, which is loaded when it's played. */
+function readSimulationMetadata(path: string): string {
   const built = JSON.parse(gunzipSync(readFileSync(path)).toString()) as object;
   return JSON.stringify({ ...built, code: undefined, inputs: undefined });
 }

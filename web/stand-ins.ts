@@ -3,8 +3,8 @@ import { isBuiltin } from 'node:module';
 import { resolve } from 'node:path';
 import type { Plugin } from 'esbuild';
 
-/** Files of the course that need a computer, and what takes their place. */
-const files: Readonly<Record<string, string>> = {
+/** Course files that need a real operating system, mapped to their browser replacements. */
+const fileReplacements: Readonly<Record<string, string>> = {
   'learner/disk/lock.ts': 'web/node/lock.ts',
   'bin/tui/terminal/terminal-watchdog.ts': 'web/node/last-will.ts',
   'cluster/goals/engine/load-rules.ts': 'web/node/absent.cjs',
@@ -14,36 +14,48 @@ const files: Readonly<Record<string, string>> = {
   'platform/windows/retry-rename.ts': 'web/node/absent.cjs',
 };
 
-/** Modules of Node for which a package stands in. For any other it is the file of that name in web/node/. */
-const packages: Readonly<Record<string, string>> = {
+/**
+ * Node modules that are replaced by an npm package. Any other is replaced by the file of the same
+ * name in web/node/.
+ */
+const polyfillPackages: Readonly<Record<string, string>> = {
   buffer: 'buffer/index.js',
   events: 'events/events.js',
   path: 'path-browserify/index.js',
 };
 
 /** The dynamic imports in these files need child processes, so the site leaves them out. */
-const doors = ['grader/lazy.ts', 'classroom/lazy.ts', 'cluster/index.ts'].map((door) =>
-  resolve(door),
+const lazyEntryPoints = ['grader/lazy.ts', 'classroom/lazy.ts', 'cluster/index.ts'].map((file) =>
+  resolve(file),
 );
 
-const replaced = new Map(Object.entries(files).map(([file, by]) => [resolve(file), resolve(by)]));
+const resolvedReplacements = new Map(
+  Object.entries(fileReplacements).map(([file, replacement]) => [
+    resolve(file),
+    resolve(replacement),
+  ]),
+);
 
-/** Replaces what is below the course: Node's modules, and the few files that need a computer. */
-export const standIns: Plugin = {
-  name: 'stand-ins',
+/**
+ * An esbuild plugin that swaps Node's built-in modules, and the few course files that need an
+ * operating system, for browser replacements.
+ */
+export const browserShimsPlugin: Plugin = {
+  name: 'browser-shims',
   setup({ onResolve }) {
     onResolve({ filter: /./ }, ({ path, kind, importer, resolveDir }) => {
-      if (kind === 'dynamic-import' && doors.includes(importer)) return { external: true };
-      const standIn = isBuiltin(path)
-        ? findModule(path.replace('node:', ''))
-        : replaced.get(resolve(resolveDir, path));
-      return standIn ? { path: standIn, sideEffects: false } : undefined;
+      if (kind === 'dynamic-import' && lazyEntryPoints.includes(importer))
+        return { external: true };
+      const shim = isBuiltin(path)
+        ? findShim(path.replace('node:', ''))
+        : resolvedReplacements.get(resolve(resolveDir, path));
+      return shim ? { path: shim, sideEffects: false } : undefined;
     });
   },
 };
 
-function findModule(name: string): string {
-  if (packages[name]) return resolve('node_modules', packages[name]);
-  const own = [`${name}.ts`, `${name}.cjs`].map((file) => resolve('web/node', file));
-  return own.find((file) => existsSync(file)) ?? resolve('web/node/absent.cjs');
+function findShim(name: string): string {
+  if (polyfillPackages[name]) return resolve('node_modules', polyfillPackages[name]);
+  const candidates = [`${name}.ts`, `${name}.cjs`].map((file) => resolve('web/node', file));
+  return candidates.find((file) => existsSync(file)) ?? resolve('web/node/absent.cjs');
 }

@@ -1,5 +1,5 @@
 import { sum } from '../../platform/index.ts';
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import type { FileStats } from './built.ts';
 
 /**
@@ -11,7 +11,7 @@ export const builtWords = {
   endingTitles: { 'short-way': 'The end of the core path', course: 'The end of the course' },
   pageTitle: 'My Kubernetes cluster',
   written: (who: 'I' | 'You', parts: number, files: readonly FileStats[]) =>
-    `${who} wrote ${countNoun(parts, 'component')} of a Kubernetes cluster in TypeScript${formatTotals(files)}.`,
+    `${who} wrote ${pluralize(parts, 'component')} of a Kubernetes cluster in TypeScript${formatTotals(files)}.`,
   references: (count: number) =>
     count === 1
       ? "The other component is the course's reference solution."
@@ -21,10 +21,10 @@ export const builtWords = {
   nothingBuilt: "You haven't built any of your cluster's components yet.",
   saved: (path: string) => `Saved ${path}`,
   savedInWorkspace: (name: string) => `Saved as ${name} in your workspace.`,
-  lines: ({ lines }: FileStats) => (lines === null ? 'missing' : countNoun(lines, 'line')),
+  lines: ({ lines }: FileStats) => (lines === null ? 'missing' : pluralize(lines, 'line')),
   tests: ({ tests }: FileStats) => {
     if (!tests) return 'passed earlier';
-    const total = countNoun(tests.total, 'test');
+    const total = pluralize(tests.total, 'test');
     return tests.passed === tests.total ? total : `${tests.passed} of ${total}`;
   },
 } as const;
@@ -32,8 +32,8 @@ export const builtWords = {
 /** Formats the line and test totals. Omits the test total unless every file has a verdict. */
 function formatTotals(files: readonly FileStats[]): string {
   if (files.length === 0) return '';
-  const lines = countNoun(sum(files.map((file) => file.lines ?? 0)), 'line');
+  const lines = pluralize(sum(files.map((file) => file.lines ?? 0)), 'line');
   if (files.some(({ tests }) => !tests)) return `: ${lines}`;
   const passed = sum(files.map(({ tests }) => tests!.passed));
-  return `: ${lines} that pass ${countNoun(passed, 'test')}`;
+  return `: ${lines} that pass ${pluralize(passed, 'test')}`;
 }

@@ -1,6 +1,6 @@
 import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import { courseRoot, mutateAccepted, mutateExercise, scoreThresholds } from '../../grader/index.ts';
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { requireClone } from './require-clone.ts';
@@ -40,7 +40,7 @@ async function mutateSolutions(exercises: readonly Exercise[]): Promise<ExitCode
   for (const exercise of exercises) {
     const survivors = await mutateAccepted(exercise, createProgressReporter(exercise.id));
     if (survivors.length > 0) code = exitCode.notPassed;
-    process.stdout.write(`${exercise.id}: ${countNoun(survivors.length, 'survivor')} to review\n`);
+    process.stdout.write(`${exercise.id}: ${pluralize(survivors.length, 'survivor')} to review\n`);
     for (const { file, line, name } of survivors)
       process.stdout.write(`    ${file}:${line}  ${JSON.stringify(name)}\n`);
   }

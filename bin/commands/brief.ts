@@ -6,7 +6,7 @@ import {
 } from '../../content/index.ts';
 import { readCatalog, readTextFile } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { printLines } from '../../text/index.ts';
+import { renderLines } from '../../text/index.ts';
 import { getCurrentLanguage, loadWording } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
@@ -23,6 +23,6 @@ export async function printMarkdown(text: string, language: string): Promise<voi
   const style = getPageStyle();
   const layout = createPrintOptions(style, await loadWording(language));
   printColored(
-    printLines(withTranslationNotice(typesetAll(parseMarkdown(text), layout), layout), style),
+    renderLines(withTranslationNotice(typesetAll(parseMarkdown(text), layout), layout), style),
   );
 }

@@ -6,7 +6,7 @@ import {
   formatUnifiedDiff,
   hasPassed,
 } from '../../learner/index.ts';
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 import { printColored, shouldUseColor } from '../terminal.ts';
@@ -44,6 +44,6 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
 
 function colorDiffLine(kind: DiffLine['kind'], line: string): string {
   const tone = tones[kind];
-  const text = makeVisible(line);
+  const text = escapeControlChars(line);
   return tone ? (shouldUseColor() ? ansiPaint : plainPaint)(tone, text) : text;
 }

@@ -16,7 +16,7 @@ import {
   scoreAssignment,
   type VerdictLookup,
 } from '../../learner/index.ts';
-import { cutLine, makeVisible, plainText, span } from '../../text/index.ts';
+import { escapeControlChars, plainText, span, truncateLine } from '../../text/index.ts';
 import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
 
@@ -83,13 +83,15 @@ function formatAssignment(
 ): string[] {
   const { assignment } = outline;
   const [head, ...statusLines] = formatAssignmentLines(outline, progress, getVerdict).map((text) =>
-    makeVisible(text),
+    escapeControlChars(text),
   );
   if (!assignment?.isActive) return head ? [head, ...statusLines] : [];
   const { exercises } = scoreAssignment(assignment, getVerdict);
   const note = ({ kind, id }: OutlineItem) =>
     kind === 'exercise' ? formatEarnedPoints(exercises.get(id)!) : undefined;
-  const goals = (assignment.goals ?? []).map((name) => makeVisible(assignmentMessages.goal(name)));
+  const goals = (assignment.goals ?? []).map((name) =>
+    escapeControlChars(assignmentMessages.goal(name)),
+  );
   return [head!, ...formatCompactRows(assignment.items, mark, note), ...goals, '', ...statusLines];
 }
 
@@ -108,7 +110,7 @@ function formatCompactRows(
   return items.map((item) => {
     const { title, minutes } = item.kind === 'lesson' ? item.lesson : item.exercise;
     const details = `${item.id.padEnd(idWidth)}  ${String(minutes).padStart(2)} min  ${note?.(item) ?? title}`;
-    return `${mark(item)}  ${plainText(cutLine([span(details)], 80 - '✓ exercise  '.length))}`;
+    return `${mark(item)}  ${plainText(truncateLine([span(details)], 80 - '✓ exercise  '.length))}`;
   });
 }
 

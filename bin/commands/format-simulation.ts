@@ -3,12 +3,12 @@ import {
   type Line,
   line,
   numberLines,
-  type PageStyle,
+  type PrintOptions,
   plainText,
-  printLines,
+  renderLines,
   wrapLine,
 } from '../../text/index.ts';
-import { listNames } from '../../text/words.ts';
+import { formatList } from '../../text/words.ts';
 import { renderPicture } from '../pictures/render-picture.ts';
 
 /**
@@ -29,7 +29,7 @@ export interface SimulationRunInfo {
   readonly seed: number;
 }
 
-interface SimulationStyle extends PageStyle {
+interface SimulationStyle extends PrintOptions {
   readonly pictures: 'all' | 'last' | 'none';
   /** Show only the titles of all chapters but the last. */
   readonly brief?: boolean;
@@ -71,12 +71,12 @@ export function formatSimulationText(
       style.pictures === 'all' || (style.pictures === 'last' && index === frames.length - 1);
     if (drawn) lines.push([], ...renderPicture(frame), []);
   }
-  return printLines([...lines, [], ...formatFooter(frames.at(-1)!.frame, style.width)], style);
+  return renderLines([...lines, [], ...formatFooter(frames.at(-1)!.frame, style.width)], style);
 }
 
 /** Lists the learner's exercises, or only counts them if there are many. */
 function formatOwnParts(own: readonly string[]): string {
-  return own.length > maxListedParts ? `solutions to ${own.length} exercises` : listNames(own);
+  return own.length > maxListedParts ? `solutions to ${own.length} exercises` : formatList(own);
 }
 
 const maxListedParts = 4;

@@ -15,7 +15,7 @@ import {
   revealHint,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { line, printLines, separatePieces } from '../../text/index.ts';
+import { joinBlocks, line, renderLines } from '../../text/index.ts';
 import { getCurrentLanguage, loadWording } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
@@ -109,5 +109,5 @@ function formatHint(
   const layout = createPrintOptions(style, wording);
   const text = withTranslationNotice(typesetAll(parseMarkdown(rungs[level - 1]!), layout), layout);
   const title = line(`${group}, hint ${level} of ${rungs.length}`);
-  return printLines(separatePieces([[title], text, [line(footer)]]), style);
+  return renderLines(joinBlocks([[title], text, [line(footer)]]), style);
 }

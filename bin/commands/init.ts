@@ -2,7 +2,7 @@ import { relative, resolve } from 'node:path';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { courseContents, createWorkspace, defaultWorkspace } from '../../learner/index.ts';
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import { printText } from '../terminal.ts';
 
 /**
@@ -15,7 +15,7 @@ export function init(dir: string = defaultWorkspace): void {
   );
   const lines = [
     created.length > 0
-      ? `Created ${countNoun(created.length, 'file')} in ${workspace.dir}:`
+      ? `Created ${pluralize(created.length, 'file')} in ${workspace.dir}:`
       : `${workspace.dir} is already set up.`,
     ...created.map((file) => `  ${file}`),
     ...(unchanged.length > 0 ? [`Left unchanged: ${unchanged.join(', ')}`] : []),

@@ -17,7 +17,7 @@ import { courseRoot } from '../../grader/index.ts';
 import type { ProgressFile } from '../../learner/index.ts';
 import { answerQuestion } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import type { PageStyle } from '../../text/index.ts';
+import type { PrintOptions } from '../../text/index.ts';
 import { getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { handleSuspend } from '../suspend-prompt.ts';
@@ -61,7 +61,7 @@ export async function quiz(id: string, { answers, workspace }: QuizOptions): Pro
 async function askAll(
   lesson: Lesson,
   progress: ProgressFile,
-  style: PageStyle,
+  style: PrintOptions,
   ask: Ask,
 ): Promise<void> {
   const questions = listQuestions(lesson);

@@ -1,7 +1,7 @@
 import { formatTextReport, openGrader, type ResultRecord } from '../../grader/index.ts';
 import { type Trace, traceTest } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { indentLines, type Line, line, numberLines, printLines } from '../../text/index.ts';
+import { indentLines, type Line, line, numberLines, renderLines } from '../../text/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
@@ -85,7 +85,7 @@ function formatTraceText({ exercise, seed, test, steps }: Trace): string {
     ...formatValue('received', test.received),
     ...test.message.split('\n').map((row) => line(`  ${row}`)),
   ];
-  return printLines(lines, style);
+  return renderLines(lines, style);
 }
 
 function formatValue(label: string, value: string | null): Line[] {

@@ -5,7 +5,7 @@ import { type Exercise, publicFiles, readCatalog } from '../../exercises/index.t
 import { courseRoot, kitTypes } from '../../grader/index.ts';
 import { findCurrentExercise } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { type Line, line, printLines } from '../../text/index.ts';
+import { type Line, line, renderLines } from '../../text/index.ts';
 import { findExercise } from '../find-exercise.ts';
 import { type KitType, type KitTypes, listKitImports, searchKit } from '../kit-types/kit-type.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
@@ -60,5 +60,5 @@ function formatTypeList(heading: string, listed: readonly KitType[]): Line[] {
 }
 
 function print(lines: readonly Line[]): void {
-  printColored(printLines(lines, getPageStyle()));
+  printColored(renderLines(lines, getPageStyle()));
 }

@@ -1,4 +1,11 @@
-import { cutAtWord, fillLine, indentLines, type Line, span, wrapLine } from '../../text/index.ts';
+import {
+  fitLine,
+  indentLines,
+  type Line,
+  span,
+  truncateAtWord,
+  wrapLine,
+} from '../../text/index.ts';
 import type { KitType } from './kit-type.ts';
 
 /** Matches indentation followed by a doc comment or a line of code. */
@@ -44,8 +51,8 @@ export function renderTypeSummaries(types: readonly KitType[], width: number): L
   return types.map(({ name, summary }) => {
     const nameWidth = Math.max(column, name.length) + 2;
     return [
-      ...fillLine([span(name, 'strong')], nameWidth),
-      ...cutAtWord([span(summary, 'muted')], width - nameWidth),
+      ...fitLine([span(name, 'strong')], nameWidth),
+      ...truncateAtWord([span(summary, 'muted')], width - nameWidth),
     ];
   });
 }

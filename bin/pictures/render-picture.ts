@@ -1,10 +1,10 @@
 import type { SimulationFrame } from '../../grader/index.ts';
-import type { Meaning } from '../../text/index.ts';
+import type { TextStyle } from '../../text/index.ts';
 import { type Line, span } from '../../text/index.ts';
 
 type Tone = SimulationFrame['picture'][number][number]['tone'];
 
-const stylesByTone: Readonly<Record<Tone, Meaning | null>> = {
+const stylesByTone: Readonly<Record<Tone, TextStyle | null>> = {
   plain: null,
   dim: 'muted',
   accent: 'accent',

@@ -1,4 +1,11 @@
-import { cutAtWord, fillLine, headerLine, type Line, lineWidth, span } from '../../text/index.ts';
+import {
+  fitLine,
+  headerLine,
+  type Line,
+  lineWidth,
+  span,
+  truncateAtWord,
+} from '../../text/index.ts';
 import {
   type AppState,
   activeScreen,
@@ -31,7 +38,7 @@ export function drawFrame(state: AppState): Frame {
   const front = frontScreen(state);
   const [left, right] = getScreen(front).view.header(front, context);
   const margin = span(' ');
-  const status = cutAtWord([margin, ...renderStatusLine(state)], columns);
+  const status = truncateAtWord([margin, ...renderStatusLine(state)], columns);
   const escapeHint = context.isTyping ? [span('Esc', 'key'), span(', then:  ', 'warning')] : [];
   const footerWidth = columns - 2 - lineWidth(escapeHint);
   const footer = [
@@ -44,7 +51,7 @@ export function drawFrame(state: AppState): Frame {
     parts: [
       { top: 0, lines: [headerLine([margin, ...left], [...right, margin], columns)] },
       { top: bodyTop, lines: body },
-      { top: rows - 3, lines: [status, footer].map((text) => fillLine(text, columns)) },
+      { top: rows - 3, lines: [status, footer].map((text) => fitLine(text, columns)) },
     ],
   };
 }

@@ -1,4 +1,4 @@
-import type { Meaning } from '../../text/index.ts';
+import type { TextStyle } from '../../text/index.ts';
 import { isAsciiOnly } from '../terminal.ts';
 
 /** An index into the 256-color palette, and the closest of the 16 basic colors. */
@@ -14,7 +14,7 @@ export interface Style {
   readonly inverse?: boolean;
 }
 
-type StyleMap = Readonly<Record<Meaning, Style>>;
+type StyleMap = Readonly<Record<TextStyle, Style>>;
 
 /**
  * For dark backgrounds. Color is never the only cue: a symbol, word or position conveys the same

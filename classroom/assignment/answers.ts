@@ -1,6 +1,6 @@
 import { distance } from 'fastest-levenshtein';
 import { quoteShellArg } from '../../platform/index.ts';
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import { ClassInputError } from './class-input-error.ts';
 
 /**
@@ -209,7 +209,7 @@ function validateChoice<Meaning extends string>(
  * answer from its subject.
  */
 export function abbreviate(value: string): string {
-  const line = makeVisible(value.replace(/[\s=]+/g, ' ').trim());
+  const line = escapeControlChars(value.replace(/[\s=]+/g, ' ').trim());
   const characters = [...line];
   return characters.length > maxQuotedLength
     ? `${characters.slice(0, maxQuotedLength).join('')}…`
@@ -225,7 +225,7 @@ function normalizeList(values: string): string {
 export function formatAnswerInstructions(subject: string, choices: Choices): string {
   const lines = Object.entries(choices).map(
     ([meaning, effect]) =>
-      `  --answer ${quoteShellArg(makeVisible(`${subject}=${meaning}`))}  ${effect}`,
+      `  --answer ${quoteShellArg(escapeControlChars(`${subject}=${meaning}`))}  ${effect}`,
   );
   return [
     'Run `class grade` again with one of these. Your answer will be remembered.',
@@ -238,5 +238,5 @@ function quoteAll(subjects: readonly string[]): string {
 }
 
 function normalize(subject: string): string {
-  return makeVisible(subject).normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
+  return escapeControlChars(subject).normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
 }

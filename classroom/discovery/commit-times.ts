@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { listModulePaths } from '../../grader/index.ts';
-import { listBareTokens } from '../../text/index.ts';
+import { listNormalizedTokens } from '../../text/index.ts';
 import type { FileCommit } from '../intake/file-collector.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
@@ -73,7 +73,7 @@ function listGradedFiles(
  * Lists the relative import specifiers that are loaded at run time, which excludes `import type`.
  */
 function listImports(code: string): string[] {
-  const statements = listBareTokens(code)
+  const statements = listNormalizedTokens(code)
     .join(' ')
     .replace(/\b(?:import|export) type (?:\{[^{}]*\}|\* as \w+|\w+) from '[^']*'/g, '');
   return [...statements.matchAll(/\b(?:from|import) '(\.{1,2}\/[^']*)'/g)].map(([, path]) => path!);

@@ -1,5 +1,5 @@
 import { stringify } from 'csv-stringify/sync';
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 
 /** An Excel cell holds at most 32,767 characters. */
 const maxCellLength = 30_000;
@@ -10,7 +10,7 @@ const maxCellLength = 30_000;
  */
 export function formatCsv(rows: readonly (readonly (string | number)[])[]): string {
   const cells = rows.map((row) =>
-    row.map((cell) => (typeof cell === 'number' ? cell : makeVisible(cell, maxCellLength))),
+    row.map((cell) => (typeof cell === 'number' ? cell : escapeControlChars(cell, maxCellLength))),
   );
   return stringify(cells, { escape_formulas: true, record_delimiter: '\r\n' });
 }

@@ -1,5 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
-import { countNoun, listNames } from '../../text/words.ts';
+import { formatList, pluralize } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
 import { type GradebookCell, isDecided, takesPenalty } from './cell.ts';
@@ -84,7 +84,7 @@ function listLatePenalties(row: GradebookRow, rules: GradingRules): LatePenalty[
     const { time = { ms: null }, lateMs, percentOff, outscored } = cells[0]!;
     const lost = sumPoints(cells.map(getPointsLostToLateness));
     const scope = submitted.some((cell) => cell.percentOff !== percentOff || !takesPenalty(cell))
-      ? ` in ${listNames(cells.map(({ exercise }) => exercise))}`
+      ? ` in ${formatList(cells.map(({ exercise }) => exercise))}`
       : '';
     return {
       learner: row.learner,
@@ -139,7 +139,7 @@ function explainZero(
     const { override, groups, time = { ms: null }, lateMs } = best;
     if (getPointsLostToLateness(best) > 0) {
       const days = rules.late?.closesAfterDays;
-      const closing = days === undefined ? '' : `, closed ${countNoun(days, 'day')} later`;
+      const closing = days === undefined ? '' : `, closed ${pluralize(days, 'day')} later`;
       const evidence = `${describeLateness(time, lateMs, rules)}; due ${formatDeadline(row, rules)}${closing}`;
       return ['Too late to earn points', evidence];
     }
@@ -209,7 +209,7 @@ function combineCauses(
     const names =
       group.length > maxNamedExercises
         ? `${group.length} exercises`
-        : listNames(group.map(({ exercise }) => exercise));
+        : formatList(group.map(({ exercise }) => exercise));
     return [names, isMixed && groupReason, evidence].filter(Boolean).join(': ');
   });
   return { learner, reason: isMixed ? 'Several reasons' : reason, detail: parts.join('; ') };

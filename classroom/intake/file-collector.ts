@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import { classifyPath, isInIgnoredFolder } from './classify-path.ts';
 import { getFileKind } from './entry.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
@@ -211,7 +211,7 @@ export class FileCollector {
       this.skippedFiles.push(name);
     if (this.remarks.length < intakeLimits.remarks)
       this.remarks.push(
-        makeVisible(`${JSON.stringify(name)} was left out: ${reason}`, maxRemarkLength),
+        escapeControlChars(`${JSON.stringify(name)} was left out: ${reason}`, maxRemarkLength),
       );
   }
 

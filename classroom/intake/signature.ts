@@ -1,4 +1,4 @@
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 
 /**
  * The file that `course hand-in` adds to its archive. Its "From:" line, the signature, names the
@@ -21,5 +21,5 @@ export function formatSignature(from: string): string {
 export function parseSignature(path: string, content: Buffer): string | undefined {
   if (path.split('/').at(-1) !== handInFileName) return undefined;
   const [, from] = /^From: (.*\S)/m.exec(content.toString()) ?? [];
-  return from && makeVisible(from.slice(0, maxSignatureLength));
+  return from && escapeControlChars(from.slice(0, maxSignatureLength));
 }

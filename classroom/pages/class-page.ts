@@ -1,5 +1,5 @@
 import { type Markup, markup } from '../../text/index.ts';
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import {
@@ -158,7 +158,7 @@ function renderTestTable({ column, hardest, submitted }: ExerciseSummary): Marku
         markup`<tr><td class="text">${test.group}</td><td class="text">${test.name}</td><td class="number">${countFailed(test)}</td><td class="number">${test.timedOut || ''}</td><td class="number">${test.unwritten || ''}</td></tr>`,
     );
   const hiddenCount = hardest.length - maxTestRows;
-  return markup`<details><summary>${column.title}: ${countNoun(hardest.length, 'test')} failed or not yet implemented (${countNoun(submitted, 'submission')})</summary>
+  return markup`<details><summary>${column.title}: ${pluralize(hardest.length, 'test')} failed or not yet implemented (${pluralize(submitted, 'submission')})</summary>
 ${renderTable(['Group', 'Test', '#Failed', '#Of which timed out', '#Not implemented'], body)}${hiddenCount > 0 && markup`<p class="quiet">and ${hiddenCount} more</p>`}</details>`;
 }
 

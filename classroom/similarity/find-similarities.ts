@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles, secretFiles } from '../../exercises/index.ts';
 import { addToGroup } from '../../platform/index.ts';
-import { listBareTokens } from '../../text/index.ts';
+import { listNormalizedTokens } from '../../text/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { CompareFiles, Comparison } from './comparison.ts';
@@ -118,7 +118,7 @@ function readProvidedFiles(course: OpenedClass, id: string): { stub: string; ref
 
 /** Checks whether two files differ only in comments and formatting. */
 function isSameCode(a: string, b: string): boolean {
-  return listBareTokens(a).join(' ') === listBareTokens(b).join(' ');
+  return listNormalizedTokens(a).join(' ') === listNormalizedTokens(b).join(' ');
 }
 
 async function listDistinctFiles(

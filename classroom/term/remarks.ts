@@ -1,4 +1,4 @@
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
 import { hasRoster } from './link-learners.ts';
@@ -40,7 +40,7 @@ function listUnresolvedInWeek({ rows }: Term, week: Week): string[] {
       'Grade it with a roster that includes them, or add --zeros to count it as 0.',
     ),
     ...(questions > 0
-      ? [`${folder}: this week's report has ${countNoun(questions, 'question')} for you.`]
+      ? [`${folder}: this week's report has ${pluralize(questions, 'question')} for you.`]
       : []),
   ];
 }

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';
 import type { ExportResult } from '../export/export-result.ts';
@@ -55,7 +55,7 @@ function validateWeights(weeks: readonly Week[], drop: number): void {
     throw new ClassInputError('No week has a weight above 0.', 'Set one: --weight FOLDER=1');
   if (drop >= length)
     throw new ClassInputError(
-      `--drop is ${drop}, but the term has only ${countNoun(length, 'week')} with a weight.`,
+      `--drop is ${drop}, but the term has only ${pluralize(length, 'week')} with a weight.`,
       `Use a number below ${length}.`,
     );
 }
@@ -64,7 +64,7 @@ function formatSummary(term: Term, atRiskCount: number): string {
   const { rows, weeks } = term;
   const graded = rows.filter(({ total }) => total !== null).length;
   return [
-    `${countNoun(rows.length, 'student')}, ${countNoun(weeks.length, 'week')}:`,
+    `${pluralize(rows.length, 'student')}, ${pluralize(weeks.length, 'week')}:`,
     ...weeks.map(({ title, weight }) => `  ${title}, weight ${weight}`),
     describeRules(term),
     `Graded: ${graded}. Falling behind: ${atRiskCount}.\n`,

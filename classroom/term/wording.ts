@@ -1,4 +1,4 @@
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import type { Term, TermCell, WeekStatus } from './term.ts';
@@ -40,7 +40,7 @@ export function describeRules({ rules: { drop, absent, zeros }, weeks }: Term): 
   return [
     areEqual ? 'All weeks count equally.' : 'Each week counts according to its weight.',
     drop > 0 &&
-      `Each student's lowest ${drop === 1 ? 'week is' : `${countNoun(drop, 'week')} are`} dropped.`,
+      `Each student's lowest ${drop === 1 ? 'week is' : `${pluralize(drop, 'week')} are`} dropped.`,
     absent === 'zero' && 'Weeks before a student joined or after they left count as 0.',
     zeros && 'Ungraded work counts as 0.',
   ]

@@ -1,5 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
@@ -43,7 +43,7 @@ export function toQuestions(issues: readonly GradeIssue[]): Question[] {
       learners: [...held.keys()],
       exercises: [...new Set([...held.values()].flat())],
       held: [...held],
-      text: makeVisible(`${group[0]!.question}: ${formatNameList([...new Set(details)])}.`),
+      text: escapeControlChars(`${group[0]!.question}: ${formatNameList([...new Set(details)])}.`),
       remedy: [remedy, ...new Set(group.flatMap(({ alternative }) => alternative || []))].join(
         '\n',
       ),

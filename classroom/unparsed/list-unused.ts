@@ -1,5 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import { listMissing } from '../discovery/describe-attempt.ts';
@@ -54,6 +54,6 @@ export function listUnused(
     ),
   };
   return Object.entries(lists).flatMap(([where, names]) =>
-    names.length > 0 ? makeVisible(`Unused ${where}: ${formatNameList(names)}.`) : [],
+    names.length > 0 ? escapeControlChars(`Unused ${where}: ${formatNameList(names)}.`) : [],
   );
 }

@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import { listNames, type Scene } from '#scene';
+import { formatList, type Scene } from '#scene';
 import type { ClusterPicture } from '#simulation';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
@@ -138,7 +138,7 @@ function formatSteps(functions: readonly string[], { standIns }: SceneSetup): st
   const others = functions.filter((each) => !standIns.get(each)?.length);
   const head = first ? [`${later.length > 0 ? 'steps' : 'step'} ${first}`] : [];
   const isRange = later.length > 1 && steps.at(-1)! - steps[0]! === later.length;
-  return listNames([
+  return formatList([
     ...(isRange ? [`${head} to ${later.at(-1)}`] : [...head, ...later]),
     ...others,
   ]);

@@ -8,9 +8,9 @@ import {
 import {
   type CallPicture,
   type ClusterPicture,
-  countNoun,
   describeCluster,
   type PartPicture,
+  pluralize,
 } from '#simulation';
 import { imageOf, shortNameOf, type Write } from '#small-cluster';
 import { getProcessName } from './get-process-name.ts';
@@ -38,7 +38,7 @@ export function toRequestArrow(by: string, label: string, count: number): CallPi
   const kind =
     Object.values(apiResources).find((each) => each.resource === resource)?.kind ?? 'object';
   const objects =
-    count > 1 ? countNoun(count, kind) : `${/^[AEIOUo]/.test(kind) ? 'an' : 'a'} ${kind}`;
+    count > 1 ? pluralize(count, kind) : `${/^[AEIOUo]/.test(kind) ? 'an' : 'a'} ${kind}`;
   const phrase = (phrases[verb] ?? `${verb} %`).replace('%', objects);
   return { from: getProcessName(by), to: 'apiserver', label: phrase };
 }
@@ -90,7 +90,7 @@ export class StoryPicture {
     const [deployment] = this.#list<Deployment>('deployments');
     const desiredState =
       deployment &&
-      `want ${countNoun(deployment.spec?.replicas ?? 0, 'Pod')} of ${imageOf(deployment)}`;
+      `want ${pluralize(deployment.spec?.replicas ?? 0, 'Pod')} of ${imageOf(deployment)}`;
     return [
       { name: 'you', ...(desiredState && { items: [{ text: desiredState }] }) },
       ...Object.entries(roles).map(([name, note]) => (name === sender ? { name } : { name, note })),

@@ -1,4 +1,4 @@
-import { type Line, line, type PageStyle, printLines, separatePieces } from '../../text/index.ts';
+import { joinBlocks, type Line, line, type PrintOptions, renderLines } from '../../text/index.ts';
 import { type Lesson, type LessonBlock, listQuestions, type Question } from '../lesson.ts';
 import { lessonBlocks } from '../typeset/lesson-blocks.ts';
 import { inlineMarkdown, parseMarkdown } from '../typeset/parse.ts';
@@ -13,7 +13,7 @@ import { questionLines } from './format-quiz.ts';
  * Formats a lesson as text for pagers and pipes. Quizzes appear without their answers, which
  * `course quiz` provides.
  */
-export function formatLesson(lesson: Lesson, style: PageStyle, cd?: () => string): string {
+export function formatLesson(lesson: Lesson, style: PrintOptions, cd?: () => string): string {
   const options = { ...createPrintOptions(style, lesson.wording), cd };
   const questions = listQuestions(lesson);
   const sections = [
@@ -22,7 +22,7 @@ export function formatLesson(lesson: Lesson, style: PageStyle, cd?: () => string
     outdatedLines(lesson, options),
     sourceLines(lesson, options),
   ];
-  return printLines(separatePieces(sections), style);
+  return renderLines(joinBlocks(sections), style);
 }
 
 function titleLines({ title, id, minutes, summary }: Lesson, options: TypesetOptions): Line[] {
@@ -45,7 +45,7 @@ function blockLines(
   options: TypesetOptions,
 ): Line[] {
   if (block.type !== 'quiz') return typesetAll(lessonBlocks(block), options);
-  return separatePieces([
+  return joinBlocks([
     ...block.questions.map((question) =>
       questionLines(question, questions.indexOf(question) + 1, options),
     ),

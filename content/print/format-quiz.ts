@@ -1,9 +1,9 @@
 import {
   indentLines,
+  joinBlocks,
   type Line,
-  type PageStyle,
-  printLines,
-  separatePieces,
+  type PrintOptions,
+  renderLines,
 } from '../../text/index.ts';
 import { type Lesson, listQuestions, type Question } from '../lesson.ts';
 import { parseMarkdown } from '../typeset/parse.ts';
@@ -16,16 +16,16 @@ import {
 } from '../typeset/typeset-options.ts';
 
 /** Formats all of a lesson's questions without their answers, or returns '' if it has none. */
-export function formatQuiz(lesson: Lesson, style: PageStyle): string {
+export function formatQuiz(lesson: Lesson, style: PrintOptions): string {
   const options = createPrintOptions(style, lesson.wording);
   const questions = listQuestions(lesson).map((question, index) =>
     questionLines(question, index + 1, options),
   );
-  return printLines(withTranslationNotice(separatePieces(questions), options), style);
+  return renderLines(withTranslationNotice(joinBlocks(questions), options), style);
 }
 
 /** Formats all of a lesson's questions with an explanation for every choice. */
-export function formatQuizAnswers(lesson: Lesson, style: PageStyle): string {
+export function formatQuizAnswers(lesson: Lesson, style: PrintOptions): string {
   const options = createPrintOptions(style, lesson.wording);
   const sections = listQuestions(lesson).flatMap((question, index) => [
     questionLines(question, index + 1, options),
@@ -33,17 +33,21 @@ export function formatQuizAnswers(lesson: Lesson, style: PageStyle): string {
       indentLines(answerLines(question, choice, reduceWidth(options, 3)), '   '),
     ),
   ]);
-  return printLines(withTranslationNotice(separatePieces(sections), options), style);
+  return renderLines(withTranslationNotice(joinBlocks(sections), options), style);
 }
 
 /** Formats one question with lettered choices. `number` is its 1-based position in the lesson. */
-export function formatQuestion(question: Question, number: number, style: PageStyle): string {
-  return printLines(questionLines(question, number, createPrintOptions(style)), style);
+export function formatQuestion(question: Question, number: number, style: PrintOptions): string {
+  return renderLines(questionLines(question, number, createPrintOptions(style)), style);
 }
 
 /** Formats the feedback for a choice, by its 0-based index. */
-export function formatChoiceFeedback(question: Question, choice: number, style: PageStyle): string {
-  return printLines(answerLines(question, choice, createPrintOptions(style)), style);
+export function formatChoiceFeedback(
+  question: Question,
+  choice: number,
+  style: PrintOptions,
+): string {
+  return renderLines(answerLines(question, choice, createPrintOptions(style)), style);
 }
 
 /** Lays out a question as lines, for use in a larger text. */

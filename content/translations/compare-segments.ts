@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { diffArrays } from 'diff';
 import { AuthorError } from '../../exercises/index.ts';
-import { listNames } from '../../text/words.ts';
+import { formatList } from '../../text/words.ts';
 import type { Translation } from './find-translations.ts';
 import type { Segment } from './read-segments.ts';
 
@@ -56,9 +56,9 @@ function describeDifferences(english: Segment, localized: Segment): string {
     segment.invariants.filter((invariant) => !other.invariants.includes(invariant));
   const formatClause = (verb: string, invariants: readonly string[]) =>
     invariants.length > 0
-      ? [`${verb} ${listNames(invariants.map((invariant) => `"${invariant}"`))}`]
+      ? [`${verb} ${formatList(invariants.map((invariant) => `"${invariant}"`))}`]
       : [];
-  return listNames([
+  return formatList([
     ...formatClause('has', difference(localized, english)),
     ...formatClause('lacks', difference(english, localized)),
     ...formatClause('lacks a number from', uncited),

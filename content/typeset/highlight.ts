@@ -5,8 +5,8 @@ import go from 'highlight.js/lib/languages/go';
 import json from 'highlight.js/lib/languages/json';
 import typescript from 'highlight.js/lib/languages/typescript';
 import yaml from 'highlight.js/lib/languages/yaml';
-import type { Meaning } from '../../text/index.ts';
-import { hardLines, type Line, type Span, span } from '../../text/index.ts';
+import type { TextStyle } from '../../text/index.ts';
+import { type Line, type Span, span, splitAtNewlines } from '../../text/index.ts';
 import { unescapeEntities } from '../markdown/prose.ts';
 
 const api: HLJSApi = hljs;
@@ -24,7 +24,7 @@ export function highlight(code: string, language: string): Line[] | null {
 }
 
 /** Maps highlight.js scopes to our span styles. Other scopes are left unstyled. */
-const stylesByScope: Readonly<Record<string, Meaning>> = {
+const stylesByScope: Readonly<Record<string, TextStyle>> = {
   keyword: 'keyword',
   literal: 'number',
   number: 'number',
@@ -45,7 +45,7 @@ const stylesByScope: Readonly<Record<string, Meaning>> = {
  */
 function parseHighlightedHtml(html: string): Line[] {
   const spans: Span[] = [];
-  const openStyles: (Meaning | undefined)[] = [];
+  const openStyles: (TextStyle | undefined)[] = [];
   for (const [, kind, close, text] of html.matchAll(/<span class="([^"]*)">|(<\/span>)|([^<]+)/g)) {
     if (kind !== undefined)
       openStyles.push(stylesByScope[kind.replace('hljs-', '').split(' ')[0]!]);
@@ -55,5 +55,5 @@ function parseHighlightedHtml(html: string): Line[] {
         span(unescapeEntities(text!), ...openStyles.filter((as) => as !== undefined).slice(-1)),
       );
   }
-  return hardLines(spans);
+  return splitAtNewlines(spans);
 }

@@ -1,24 +1,24 @@
 import type { Token } from 'marked';
-import type { Meaning } from '../../text/index.ts';
+import type { TextStyle } from '../../text/index.ts';
 import { type Line, pickable, type Span } from '../../text/index.ts';
 import { unescapeEntities } from '../markdown/prose.ts';
 
 /** Converts the inline tokens of a paragraph, heading or table cell to styled spans. */
 export function readSpans(
   tokens: readonly Token[],
-  styles: readonly Meaning[] = [],
+  styles: readonly TextStyle[] = [],
   href?: string,
 ): Line {
   return tokens.flatMap((token) => tokenToSpans(token, styles, href));
 }
 
-const stylesByTokenType: Readonly<Record<string, Meaning>> = {
+const stylesByTokenType: Readonly<Record<string, TextStyle>> = {
   strong: 'strong',
   em: 'emphasis',
   del: 'muted',
 };
 
-function tokenToSpans(token: Token, styles: readonly Meaning[], href?: string): Line {
+function tokenToSpans(token: Token, styles: readonly TextStyle[], href?: string): Line {
   const style = stylesByTokenType[token.type];
   if (style) return readSpans(childrenOf(token), [...styles, style], href);
   switch (token.type) {
@@ -48,7 +48,7 @@ function childrenOf(token: Token): readonly Token[] {
   return ('tokens' in token && token.tokens) || [];
 }
 
-function createSpan(text: string, styles: readonly Meaning[], href?: string): Span {
+function createSpan(text: string, styles: readonly TextStyle[], href?: string): Span {
   const normalized = text === '\n' ? text : unescapeEntities(text.replace(/\s*\n\s*/g, ' '));
   return {
     text: normalized,

@@ -1,4 +1,4 @@
-import type { Line, PageStyle } from '../../text/index.ts';
+import type { Line, PrintOptions } from '../../text/index.ts';
 import type { Wording } from '../wording.ts';
 import { printGlyphs, screenGlyphs } from './glyphs.ts';
 
@@ -29,7 +29,10 @@ export interface TypesetOptions {
 }
 
 /** Returns the options for output to a pager or pipe. */
-export function createPrintOptions({ width, color }: PageStyle, wording?: Wording): TypesetOptions {
+export function createPrintOptions(
+  { width, color }: PrintOptions,
+  wording?: Wording,
+): TypesetOptions {
   return { width, ticks: !color, printed: true, wording };
 }
 

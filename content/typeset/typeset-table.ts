@@ -1,5 +1,13 @@
 import { sum } from '../../platform/index.ts';
-import { fillLine, type Line, line, lineWidth, meaning, span, wrapLine } from '../../text/index.ts';
+import {
+  fitLine,
+  type Line,
+  line,
+  lineWidth,
+  span,
+  withStyle,
+  wrapLine,
+} from '../../text/index.ts';
 import type { Align, Block } from './block.ts';
 import { getGlyphs, type TypesetOptions } from './typeset-options.ts';
 import { addPlainTextMarkup } from './typeset-text.ts';
@@ -19,7 +27,7 @@ export function typesetTable({ header, rows, align }: Table, options: TypesetOpt
   const drawn = cells.map(draw);
   const separateRows = drawn.some((lines) => lines.length > 1) && !options.printed;
   return [
-    ...draw(titles.map((cell) => meaning(cell, 'strong'))),
+    ...draw(titles.map((cell) => withStyle(cell, 'strong'))),
     line(widths.map((width) => rule.repeat(width)).join(junction), 'border'),
     ...drawn.flatMap((lines, index) => [...(separateRows && index > 0 ? draw([]) : []), ...lines]),
   ];
@@ -57,7 +65,7 @@ function rowLines(
 
 function alignText(text: Line, width: number, align: Align): Line {
   const padding = width - lineWidth(text);
-  if (align === 'left' || padding <= 0) return fillLine(text, width);
+  if (align === 'left' || padding <= 0) return fitLine(text, width);
   const before = align === 'right' ? padding : Math.floor(padding / 2);
-  return fillLine([span(' '.repeat(before)), ...text], width);
+  return fitLine([span(' '.repeat(before)), ...text], width);
 }

@@ -1,16 +1,16 @@
 import { storyId } from '../../cluster/index.ts';
 import {
-  fillLine,
+  fitLine,
   indentLines,
+  joinBlocks,
   type Line,
   line,
   lineWidth,
-  meaning,
   pickable,
   plainText,
-  separatePieces,
   span,
   widthOf,
+  withStyle,
 } from '../../text/index.ts';
 import { phrase } from '../wording.ts';
 import type { Block, ListItem, Tone } from './block.ts';
@@ -55,7 +55,7 @@ export function typeset(block: Block, options: TypesetOptions): Line[] {
 
 /** Lays out several blocks, separated by blank lines. */
 export function typesetAll(blocks: readonly Block[], options: TypesetOptions): Line[] {
-  return separatePieces(blocks.map((block) => typeset(block, options)));
+  return joinBlocks(blocks.map((block) => typeset(block, options)));
 }
 
 /** Lays out blocks with a hanging indent after a marker, such as a number. */
@@ -70,7 +70,7 @@ export function typesetWithMarker(
 function typesetHeading(text: Line, level: number, options: TypesetOptions): Line[] {
   const title = phrase(plainText(text), options.wording);
   const shown = title === plainText(text) ? text : line(title);
-  const lines = typesetText(meaning(shown, 'heading'), options);
+  const lines = typesetText(withStyle(shown, 'heading'), options);
   const underline = getGlyphs(options).underlines[Math.min(level, 3) - 1]!;
   if (!underline) return lines;
   return [...lines, line(underline.repeat(Math.max(...lines.map(lineWidth))), 'border')];
@@ -150,7 +150,7 @@ function typesetSimulation(id: string, title: string, options: TypesetOptions): 
   if (spoken) return typesetText([...text, ...keyHint], options);
   const rule = (left: string, right: string) =>
     line(`${left}${'─'.repeat(width - 2)}${right}`, 'border');
-  const inner = fillLine([span('▶ ', 'accent'), ...text, ...keyHint], width - 4);
+  const inner = fitLine([span('▶ ', 'accent'), ...text, ...keyHint], width - 4);
   const middle = [span('│ ', 'border'), ...inner, span(' │', 'border')];
   return [rule('╭', '╮'), middle, rule('╰', '╯')].map((row) => pickable(row, 'simulation', id));
 }

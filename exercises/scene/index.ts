@@ -2,7 +2,7 @@
 
 export { type ClusterPicture, describeCluster, shortName } from '#simulation';
 export type { InformerMove, InformerOutcome } from '#small-cluster';
-export { countNoun, listNames } from '../../text/words.ts';
+export { formatList, pluralize } from '../../text/words.ts';
 export * from './board.ts';
 export * from './call-summaries.ts';
 export * from './pictures.ts';

@@ -1,5 +1,5 @@
 import { type Container, isPodReady, type Node, type Pod, quantityMilliValue } from 'course/kit';
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import type { ClusterPicture, NodePicture, PodPicture } from './cluster-picture.ts';
 
 /** What to show in addition to the nodes and their Pods' states. */
@@ -65,7 +65,7 @@ function describePod(pod: Pod, isNodeReady: boolean, options: DescribeOptions): 
   const restarts = sum((pod.status?.containerStatuses ?? []).map((each) => each.restartCount));
   const showsCpu = options.showsCpu === 'briefly' ? !pod.spec?.nodeName : options.showsCpu;
   const cpus = showsCpu ? getPeakMillicores(pod) / 1000 : 0;
-  const note = [cpus > 0 && countNoun(cpus, 'CPU'), restarts > 0 && countNoun(restarts, 'restart')]
+  const note = [cpus > 0 && pluralize(cpus, 'CPU'), restarts > 0 && pluralize(restarts, 'restart')]
     .filter(Boolean)
     .join(', ');
   return {

@@ -1,4 +1,4 @@
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import type { ItemPicture, NodePicture, PartPicture, PodPicture } from './cluster-picture.ts';
 import { drawPods } from './draw-pods.ts';
 import { highlight, joinLines, maxWidth, padLine, widthOf } from './line-layout.ts';
@@ -73,7 +73,7 @@ export function drawWaiting(pods: readonly PodPicture[], columns: number, isBrie
   const [line = []] = drawPods([pods], columns, isBrief);
   if (!isBrief) return line;
   const noteAt = Math.max(minPodColumns, widthOf(line)) + noteGap;
-  return [...padLine(line, noteAt), span(countNoun(pods.length, 'Pod'))];
+  return [...padLine(line, noteAt), span(pluralize(pods.length, 'Pod'))];
 }
 
 /** Reports whether a node's usage exceeds its capacity. */

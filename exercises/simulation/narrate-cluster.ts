@@ -1,4 +1,4 @@
-import { countNoun, listNames } from '../../text/words.ts';
+import { formatList, pluralize } from '../../text/words.ts';
 import type {
   CallPicture,
   ClusterPicture,
@@ -26,7 +26,7 @@ export function narrateCluster({ parts, nodes, waiting, call }: ClusterPicture):
     ...parts.flatMap(narratePart),
     ...nodes.map(narrateNode),
     ...(waiting.length > 0
-      ? [`${countNoun(waiting.length, 'Pod')} ${have} no node: ${narratePods(waiting)}.`]
+      ? [`${pluralize(waiting.length, 'Pod')} ${have} no node: ${narratePods(waiting)}.`]
       : []),
     ...(call ? [narrateCall(call)] : []),
   ];
@@ -34,7 +34,7 @@ export function narrateCluster({ parts, nodes, waiting, call }: ClusterPicture):
 
 function narratePart({ name, items = [], note, isWrong, mine }: PartPicture): string[] {
   const clauses = [
-    items.length > 0 && `has ${listNames(items.map(narrateItem))}`,
+    items.length > 0 && `has ${formatList(items.map(narrateItem))}`,
     note && (isWrong ? `${note}, which is wrong` : note),
   ].filter(Boolean);
   if (clauses.length === 0) return mine ? [`${name} is your code.`] : [];
@@ -54,26 +54,26 @@ function narrateNode(node: NodePicture): string {
     note,
   );
   if (pods.length === 0) return `${name}${details} has no Pods.`;
-  return `${name}${details} has ${countNoun(pods.length, 'Pod')}: ${narratePods(pods)}.`;
+  return `${name}${details} has ${pluralize(pods.length, 'Pod')}: ${narratePods(pods)}.`;
 }
 
 function narratePods(pods: readonly PodPicture[]): string {
-  if (pods.length <= maxNamedPods) return listNames(pods.map(narratePod));
+  if (pods.length <= maxNamedPods) return formatList(pods.map(narratePod));
   const counts = Object.keys(podSymbols).flatMap((state) => {
     const inState = pods.filter((pod) => pod.state === state);
     const mine = inState.filter((pod) => pod.mine).length;
     const maxRequests = Math.max(0, ...inState.map(({ requests = 0 }) => requests));
     const details = parenthesize(
       mine > 0 && `${mine} ${byLearner}`,
-      maxRequests > 0 && `the busiest with ${countNoun(maxRequests, 'request')}`,
+      maxRequests > 0 && `the busiest with ${pluralize(maxRequests, 'request')}`,
     );
     return inState.length > 0 ? `${inState.length} ${state}${details}` : [];
   });
-  return listNames(counts);
+  return formatList(counts);
 }
 
 function narratePod({ name, state, requests, note, mine }: PodPicture): string {
-  const requestsText = requests !== undefined && countNoun(requests, 'request');
+  const requestsText = requests !== undefined && pluralize(requests, 'request');
   return `${name} is ${podSymbols[state].label}${parenthesize(requestsText, note, mine && byLearner)}`;
 }
 

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitCases } from '../../test/support/nightly.ts';
-import { makeVisible } from '../../text/visible.ts';
+import { escapeControlChars } from '../../text/visible.ts';
 import { notebook, readReferenceSource } from '../engine/testing/exercises.ts';
 import { hiddenMarkers } from '../engine/testing/markers.ts';
 import { findOnPath, isRoot } from '../sandbox/host.ts';
@@ -91,7 +91,7 @@ for (const [[user, level], tier] of splitCases(allLevels))
       for (const marker of [...hiddenMarkers, 'in the environment'])
         expect(visibleText).not.toContain(marker);
       expect(visibleText, 'no terminal control characters').toBe(
-        makeVisible(visibleText, visibleText.length),
+        escapeControlChars(visibleText, visibleText.length),
       );
       expect(JSON.stringify(record).length).toBeLessThan(1_000_000);
     });

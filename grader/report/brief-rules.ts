@@ -1,4 +1,4 @@
-import { listNames } from '../../text/words.ts';
+import { formatList } from '../../text/words.ts';
 import type { Step } from '../verdict/rules/steps.ts';
 
 /** A numbered rule in an exercise's brief. */
@@ -50,7 +50,7 @@ export function formatRuleNumbers(rules: readonly Rule[]): string {
   const [first, last] = [numbers[0]!, numbers.at(-1)!];
   if (numbers.length === 1) return `rule ${first}`;
   if (numbers.length > 2 && last - first === numbers.length - 1) return `rules ${first} to ${last}`;
-  return `rules ${listNames(numbers.map(String))}`;
+  return `rules ${formatList(numbers.map(String))}`;
 }
 
 /** Returns the rules under a test group's heading. */

@@ -1,4 +1,4 @@
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 
 const maxChars = 20_000;
 
@@ -21,7 +21,7 @@ const blockStartPattern = /^(\d+(?=[.)](?: |$))|(?=[#>+=-]))/;
  * table cell.
  */
 export function escapeMarkdown(text: string): string {
-  const parts = makeVisible(text, maxChars)
+  const parts = escapeControlChars(text, maxChars)
     .replace(/\s+/g, ' ')
     .trim()
     .split(/([^ `|]+)/);
@@ -46,7 +46,7 @@ export function formatBlockQuote(text: string): string {
 
 /** Formats text as a code block, with a fence that the text can't close. */
 export function formatCodeBlock(text: string): string {
-  const sanitized = makeVisible(text, maxChars);
+  const sanitized = escapeControlChars(text, maxChars);
   const longestRun = Math.max(2, ...[...sanitized.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longestRun + 1);
   return `${fence}text\n${sanitized.replace(/\n$/, '')}\n${fence}`;

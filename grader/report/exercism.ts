@@ -1,4 +1,4 @@
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import type { TestResult } from '../verdict/record.ts';
 import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
@@ -17,7 +17,7 @@ export function toExercismResults({ record }: GradedExercise): object {
     return {
       version: 2,
       status: 'error',
-      message: makeVisible(message, maxChars.message),
+      message: escapeControlChars(message, maxChars.message),
       tests: [],
     };
   }
@@ -29,8 +29,8 @@ export function toExercismResults({ record }: GradedExercise): object {
       status: test.status === 'passed' ? 'pass' : 'fail',
       ...(test.status === 'passed'
         ? {}
-        : { message: makeVisible(formatMessage(test), maxChars.message) }),
-      ...(test.output ? { output: makeVisible(test.output, maxChars.output) } : {}),
+        : { message: escapeControlChars(formatMessage(test), maxChars.message) }),
+      ...(test.output ? { output: escapeControlChars(test.output, maxChars.output) } : {}),
     })),
   };
 }

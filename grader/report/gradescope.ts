@@ -1,4 +1,4 @@
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import { isFailure } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
 import { type GradedExercise, getGroupRows, isGraderFailure } from './graded-exercise.ts';
@@ -19,7 +19,7 @@ export function toGradescopeResults(graded: readonly GradedExercise[]): object {
     const lines = graderFailures.map(
       ({ exercise, record }) => `${exercise.id}: ${wording.problem(record.problem!)}`,
     );
-    return { ...common, output: makeVisible(lines.join('\n'), maxOutputChars) };
+    return { ...common, output: escapeControlChars(lines.join('\n'), maxOutputChars) };
   }
   const prefixWithExercise = graded.length > 1;
   const totalMs = graded.reduce((sum, { record }) => sum + record.durationMs, 0);
@@ -38,7 +38,10 @@ function toTestCases({ exercise, record }: GradedExercise, prefixWithExercise: b
     score: earned,
     max_score: worth,
     status: state === 'passed' ? 'passed' : 'failed',
-    output: makeVisible(state === 'passed' ? '' : formatGroupOutput(record, group), maxOutputChars),
+    output: escapeControlChars(
+      state === 'passed' ? '' : formatGroupOutput(record, group),
+      maxOutputChars,
+    ),
     tags: [exercise.id],
   }));
 }

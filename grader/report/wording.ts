@@ -1,4 +1,4 @@
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import type { Step } from '../verdict/rules/steps.ts';
 import type { TestsState } from '../verdict/rules/test-state.ts';
@@ -35,9 +35,9 @@ export const wording = {
   typeError: (error: string, others: number) =>
     `Type error on ${error}${others > 0 ? ` (${others} more with --unfold)` : ''}`,
   otherTypeErrors: (count: number) =>
-    `Found ${countNoun(count, 'type error')}. Use --unfold to see ${count === 1 ? 'it' : 'them'}.`,
+    `Found ${pluralize(count, 'type error')}. Use --unfold to see ${count === 1 ? 'it' : 'them'}.`,
   moreCalls: (count: number) =>
-    `... ${countNoun(count, 'more call')} (use --unfold to see all) ...`,
+    `... ${pluralize(count, 'more call')} (use --unfold to see all) ...`,
   blockingTest: ({ group, name }: TestResult) =>
     `“${group}” earns no points until this test passes: ${name}`,
   output: 'Your code printed',
@@ -48,7 +48,7 @@ export const wording = {
     `${count} ${count === 1 ? 'test was' : 'tests were'} skipped because your code crashed or timed out too often, or took too long.`,
   andMore: (count: number) => `... and ${count} more (use --unfold to see all)`,
   typeErrors: (count: number, isPassed: boolean) =>
-    `Found ${countNoun(count, 'type error')}${isPassed ? " (type errors don't affect the verdict)" : ', which may point to the cause'}:`,
+    `Found ${pluralize(count, 'type error')}${isPassed ? " (type errors don't affect the verdict)" : ', which may point to the cause'}:`,
   briefAndHint: (exercise: string) =>
     `Read the brief: npx course brief ${exercise}. Get a hint: npx course hint ${exercise}`,
   advice: (text: string) => `Tip (no points lost): ${text}`,

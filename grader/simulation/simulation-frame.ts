@@ -5,7 +5,7 @@ import {
   pictureSize,
   type SimulationRun,
 } from '../../exercises/simulation/index.ts';
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 
 /** A user action: advance one step, or pick a choice. */
 export type SimulationInput =
@@ -107,7 +107,7 @@ function sanitizeChoice({ id, label, why }: Choice): Choice {
  * Removes control characters and extra whitespace, because text from a part can contain anything.
  */
 function sanitizeSentence(text: string): string {
-  return makeVisible(String(text), limits.sentenceChars).replace(/\s+/g, ' ').trim();
+  return escapeControlChars(String(text), limits.sentenceChars).replace(/\s+/g, ' ').trim();
 }
 
 function sanitizeCluster(cluster: ClusterPicture): ClusterPicture {
@@ -120,7 +120,7 @@ function fitLine(line: Line): Line {
   let columnsLeft: number = pictureSize.columns;
   return line.flatMap(({ text, tone }) => {
     const characters = [
-      ...makeVisible(String(text), limits.sentenceChars).replace(/\s/g, ' '),
+      ...escapeControlChars(String(text), limits.sentenceChars).replace(/\s/g, ' '),
     ].slice(0, columnsLeft);
     columnsLeft -= characters.length;
     return characters.length > 0 ? [{ text: characters.join(''), tone }] : [];

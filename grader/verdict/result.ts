@@ -1,6 +1,6 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { resolveGroups } from '../../exercises/index.ts';
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import { courseVersion } from '../course-version.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';
@@ -95,7 +95,7 @@ function createBaseRecord(info: GradingInfo, hash: string): ResultRecord {
   return {
     format: 'course/result/v1',
     exercise: info.exercise.id,
-    submission: { file: makeVisible(info.file, limits.line), hash },
+    submission: { file: escapeControlChars(info.file, limits.line), hash },
     suite: { hash: info.suite.hash },
     course: { version: courseVersion },
     sandbox: info.strength,
@@ -129,15 +129,15 @@ function sanitizeProblem({
 }: NonNullable<ResultRecord['problem']>) {
   return {
     kind,
-    message: makeVisible(message, limits.message),
+    message: escapeControlChars(message, limits.message),
     at: at && sanitizeLocation(at),
     ...(code && { code }),
-    ...(output && { output: makeVisible(output, limits.output) }),
+    ...(output && { output: escapeControlChars(output, limits.output) }),
   };
 }
 
 function sanitizeLocation(location: SourceLocation): SourceLocation {
-  return { ...location, file: makeVisible(location.file, limits.line) };
+  return { ...location, file: escapeControlChars(location.file, limits.line) };
 }
 
 function toTestResult(test: RawTest, submission: LocatableSubmission, seed: number): TestResult {
@@ -147,18 +147,18 @@ function toTestResult(test: RawTest, submission: LocatableSubmission, seed: numb
     group: test.group,
     name: test.name,
     status: test.status,
-    did: test.did.map((line) => makeVisible(line, limits.call)),
-    expected: test.expected && makeVisible(test.expected, limits.value),
-    received: test.received && makeVisible(test.received, limits.value),
+    did: test.did.map((line) => escapeControlChars(line, limits.call)),
+    expected: test.expected && escapeControlChars(test.expected, limits.value),
+    received: test.received && escapeControlChars(test.received, limits.value),
     ...(test.differences && { differences: test.differences.map(sanitizeDifference) }),
-    message: makeVisible(test.message, limits.message),
+    message: escapeControlChars(test.message, limits.message),
     at: at && sanitizeLocation(at),
     ...quoteAt(at, submission),
     ...findCallers(test, submission),
-    output: makeVisible(test.output, limits.output),
+    output: escapeControlChars(test.output, limits.output),
     seed: test.random ? seed : null,
     ...(test.trace && { trace: sanitizeTrace(test.trace) }),
-    ...(test.advice && { advice: makeVisible(test.advice, limits.message) }),
+    ...(test.advice && { advice: escapeControlChars(test.advice, limits.message) }),
   };
 }
 
@@ -175,21 +175,21 @@ function findCallers(test: RawTest, submission: LocatableSubmission): { calledFr
 /** Quotes the learner's source, because a location alone says little. */
 function quoteAt(at: SourceLocation | null, submission: LocatableSubmission): { code?: string } {
   const code = at && submission.quote(at);
-  return code ? { code: makeVisible(code, limits.code) } : {};
+  return code ? { code: escapeControlChars(code, limits.code) } : {};
 }
 
 function sanitizeDifference({ at, expected, received }: Difference): Difference {
   return {
-    at: makeVisible(at, limits.line),
-    expected: expected && makeVisible(expected, limits.line),
-    received: received && makeVisible(received, limits.line),
+    at: escapeControlChars(at, limits.line),
+    expected: expected && escapeControlChars(expected, limits.line),
+    received: received && escapeControlChars(received, limits.line),
   };
 }
 
 /** Keeps the end of a long trace, because that is where things went wrong. */
 function sanitizeTrace(steps: readonly string[]): string[] {
   const omitted = steps.length - limits.steps;
-  const kept = steps.slice(-limits.steps).map((step) => makeVisible(step, limits.value));
+  const kept = steps.slice(-limits.steps).map((step) => escapeControlChars(step, limits.value));
   return omitted > 0 ? [`... ${omitted} earlier steps ...`, ...kept] : kept;
 }
 

@@ -1,5 +1,5 @@
 import { sum } from '../../platform/index.ts';
-import { line, printLines, wrapLine } from '../../text/index.ts';
+import { line, renderLines, wrapLine } from '../../text/index.ts';
 import { estimateHours, type Week } from './plan.ts';
 
 /** Formats the term plan for a teacher, in 80 columns. */
@@ -24,7 +24,7 @@ function formatWeek(week: Week): string {
 }
 
 function listRows(label: string, ids: readonly string[]): string[] {
-  return printLines(wrapLine(line(ids.join(', ')), 66), {})
+  return renderLines(wrapLine(line(ids.join(', ')), 66), {})
     .trimEnd()
     .split('\n')
     .map((row, index) => `  ${(index === 0 ? label : '').padEnd(11)}${row}`);

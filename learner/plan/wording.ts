@@ -1,5 +1,5 @@
 import type { ScoringMode } from '../../grader/index.ts';
-import { countNoun } from '../../text/words.ts';
+import { pluralize } from '../../text/words.ts';
 import type { OutlineItem } from '../outline/outline.ts';
 
 /** Messages for a learner who has an assignment. */
@@ -12,7 +12,7 @@ export const assignmentMessages = {
   due: (time: string, isPast: boolean) => `${isPast ? 'was due' : 'due'} ${time}`,
   points: (earned: number, worth: number) => `${earned} of ${worth} points`,
   left: (exercises: number, time: string) =>
-    `${countNoun(exercises, 'exercise')} left, about ${time}.`,
+    `${pluralize(exercises, 'exercise')} left, about ${time}.`,
   counted: (exercise: string, points: string) =>
     `${exercise} earns ${points} toward your assignment.`,
   next: ({ kind, id }: OutlineItem) =>

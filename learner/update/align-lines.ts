@@ -36,8 +36,8 @@ export function alignLines(before: readonly string[], after: readonly string[]):
   return [...balanced, [before.length, after.length]];
 }
 
-function isCode({ isStyle }: CodeToken): boolean {
-  return !isStyle;
+function isCode({ isFormatting }: CodeToken): boolean {
+  return !isFormatting;
 }
 
 /** Counts the parentheses that are open at the start of a line. */

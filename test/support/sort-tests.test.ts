@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { players, sortTest } from './sort-tests.ts';
+import { classifyTest, integrationModules } from './sort-tests.ts';
 
-it('each file that plays something whole exists', () => {
+it('every listed integration module exists', () => {
   const root = join(import.meta.dirname, '../..');
-  const files = Object.values(players).flat();
+  const files = Object.values(integrationModules).flat();
   expect(files.filter((file) => !existsSync(join(root, file)))).toEqual([]);
 });
 
@@ -14,7 +14,7 @@ it.each([
   ['integration', 'import {\n  Class,\n}', '../class.ts'],
   ['unit', 'import type { Class }', '../class.ts'],
   ['unit', 'import { Class }', './class.ts'],
-])('a test is of the kind %s with %j of %s', (kind, names, file) => {
+])('classifies a test as %s if it has %j from %s', (kind, names, file) => {
   const text = `${names} from '${file}';\n`;
-  expect(sortTest('classroom/pages/page.test.ts', text).kind).toBe(kind);
+  expect(classifyTest('classroom/pages/page.test.ts', text).kind).toBe(kind);
 });

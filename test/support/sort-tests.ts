@@ -1,8 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
-/** A test that imports one of these files plays something whole. So it is an integration test, of the second tier. */
-export const players = {
+/**
+ * Modules that run a whole cluster, class, CLI command or recording. A test that imports one is an
+ * integration test (the second tier).
+ */
+export const integrationModules = {
   cluster: [
     'cluster/client/simulate-cluster.ts',
     'cluster/daemon/open-cluster.ts',
@@ -29,25 +32,28 @@ export const players = {
   recording: ['grader/simulation/testing/simulation-harness.ts'],
 };
 
-/** Each leaves something behind in its process (in a module that was loaded meanwhile, in V8, in `expect`), or signals what others left. */
-const signsOfLoneTests = [
+/**
+ * Source patterns of tests that need their own process, because they leave global state behind (in
+ * a loaded module, V8 or `expect`) or signal what other tests left behind.
+ */
+const isolationPatterns = [
   /\bvi\.(mock|doMock|resetModules|stubEnv|stubGlobal)\(/,
   /\bprocess\.(chdir\(|emit\(|env(\.\w+)? = )/,
   /\bsetFlagsFromString\(/,
   /\/(run-course-in-process|suite-require|collect-suite)\.ts'/,
 ];
 
-/** A file of tests beside its code. */
+/** A test file that lives next to the code it tests. */
 export interface TestFile {
-  /** From the root, with `/`. */
+  /** Relative to the repository root, with `/` as the separator. */
   readonly path: string;
   readonly kind: 'unit' | 'integration';
-  /** Whether it needs a process of its own. */
-  readonly isLone: boolean;
+  /** Whether the file needs its own process. */
+  readonly needsIsolation: boolean;
 }
 
-/** The tests below these folders. */
-export function sortTests(root: string, folders: readonly string[]): TestFile[] {
+/** Finds and classifies the test files under these directories. */
+export function classifyTests(root: string, folders: readonly string[]): TestFile[] {
   return folders
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(
@@ -55,15 +61,17 @@ export function sortTests(root: string, folders: readonly string[]): TestFile[] 
       ),
     )
     .filter((path) => /\.test\.tsx?$/.test(path))
-    .map((path) => sortTest(path, readFileSync(join(root, path), 'utf8')));
+    .map((path) => classifyTest(path, readFileSync(join(root, path), 'utf8')));
 }
 
-/** What a file of tests is, by its text. */
-export function sortTest(path: string, text: string): TestFile {
+/** Classifies a test file by its source text. */
+export function classifyTest(path: string, text: string): TestFile {
   const imports = [...text.matchAll(/^(?!import type).* from '(\..*)';$/gm)].map(([, file]) =>
     posix.join(path, '..', file!),
   );
-  const plays = Object.values(players).some((files) => files.some((f) => imports.includes(f)));
-  const isLone = signsOfLoneTests.some((sign) => sign.test(text));
-  return { path, kind: plays ? 'integration' : 'unit', isLone };
+  const isIntegration = Object.values(integrationModules).some((files) =>
+    files.some((f) => imports.includes(f)),
+  );
+  const needsIsolation = isolationPatterns.some((pattern) => pattern.test(text));
+  return { path, kind: isIntegration ? 'integration' : 'unit', needsIsolation };
 }

@@ -1,37 +1,43 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 
-/** A real terminal of a given size that runs one command line. */
+/** A real terminal of a fixed size, backed by tmux, that runs one command line. */
 export interface Terminal {
   send(...keys: string[]): void;
   resize(columns: number, rows: number): void;
-  /** Empties the screen, and tells no program. */
+  /** Clears the screen without notifying the running program. */
   wipe(): void;
   screen(): string;
-  /** The same with the codes of its colors. */
-  colors(): string;
-  /** The screen once it shows `wanted`. Throws with the screen when that takes more than a minute. */
-  waitFor(wanted: string | RegExp): Promise<string>;
-  /** Process ids of what the terminal's shell runs now. */
+  /** Returns the screen with ANSI color codes. */
+  screenWithColors(): string;
+  /**
+   * Returns the screen once it shows `expected`. After a minute, throws an error that includes the
+   * screen.
+   */
+  waitFor(expected: string | RegExp): Promise<string>;
+  /** Returns the PIDs of the shell's child processes. */
   children(): number[];
-  /** Is the second screen shown, and is the cursor seen? */
-  modes(): { readonly secondScreen: boolean; readonly cursor: boolean; readonly mouse: boolean };
-  /** The terminal is closed, and with it what runs in it. */
+  /** Reports whether the alternate screen, the cursor and mouse tracking are on. */
+  modes(): { readonly alternateScreen: boolean; readonly cursor: boolean; readonly mouse: boolean };
+  /** Closes the terminal, along with the processes in it. */
   close(): void;
 }
 
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
-/** True where tmux is installed; says loudly when it is not. In CI it has to be. */
+/** Checks whether tmux is installed. If it isn't, prints a warning, or throws in CI. */
 export function hasTmux(): boolean {
   const found = spawnSync('tmux', ['-V'], { stdio: 'ignore' }).status === 0;
   if (!found && process.env.CI) throw new Error('tmux is missing: apt-get install tmux');
   if (!found)
-    console.error('\n*** SKIPPED: walks in a real terminal need tmux: apt-get install tmux ***\n');
+    console.error('\n*** SKIPPED: tests in a real terminal need tmux: apt-get install tmux ***\n');
   return found;
 }
 
-/** Opens a terminal with a server of its own, so that nobody else's sessions are met; it runs one command. */
+/**
+ * Opens a terminal that runs one command. It gets its own tmux server, isolated from other
+ * sessions.
+ */
 export function openTerminal(
   columns: number,
   rows: number,
@@ -46,7 +52,7 @@ export function openShell(columns: number, rows: number, cwd: string): Terminal 
   return startTerminal(columns, rows, cwd, "exec env PS1='shell> ' sh -i");
 }
 
-/** Opens one more terminal, for a command, on the server that listens at this socket. */
+/** Opens another terminal for a command on the tmux server at this socket. */
 export function joinServer(
   socket: string,
   columns: number,
@@ -69,48 +75,48 @@ function startSession(server: readonly string[], options: readonly string[]): Te
       env: cleanEnvironment(),
     });
   tmux('new-session', '-d', '-s', session, ...options);
-  const askTmux = (format: string) => tmux('display-message', '-p', '-t', session, format).trim();
+  const queryTmux = (format: string) => tmux('display-message', '-p', '-t', session, format).trim();
   const screen = () => tmux('capture-pane', '-p', '-t', session);
   return {
     send: (...keys) => void tmux('send-keys', '-t', session, ...keys),
     resize: (x, y) => void tmux('resize-window', '-t', session, '-x', String(x), '-y', String(y)),
     wipe: () => void tmux('send-keys', '-R', '-t', session),
     screen,
-    colors: () => tmux('capture-pane', '-p', '-e', '-t', session),
-    waitFor: async (wanted) => {
+    screenWithColors: () => tmux('capture-pane', '-p', '-e', '-t', session),
+    waitFor: async (expected) => {
       const matches = (text: string) =>
-        typeof wanted === 'string' ? text.includes(wanted) : wanted.test(text);
-      // Each look starts a program. So what takes long is looked at less often.
+        typeof expected === 'string' ? text.includes(expected) : expected.test(text);
+      // Each poll spawns a process, so back off over time.
       for (
         let waited = 0, next = 20;
-        waited < patienceMs;
+        waited < timeoutMs;
         waited += next, next = Math.min(500, next * 1.2)
       ) {
         const text = screen();
         if (matches(text)) return text;
-        await pause(next);
+        await sleep(next);
       }
-      throw new Error(`The screen never showed ${wanted}. It shows:\n${screen()}`);
+      throw new Error(`The screen never showed ${expected}. It shows:\n${screen()}`);
     },
     children: () => {
-      const { stdout } = spawnSync('pgrep', ['-P', askTmux('#{pane_pid}')], { encoding: 'utf8' });
+      const { stdout } = spawnSync('pgrep', ['-P', queryTmux('#{pane_pid}')], { encoding: 'utf8' });
       return stdout.split('\n').filter(Boolean).map(Number);
     },
     modes: () => ({
-      secondScreen: askTmux('#{alternate_on}') === '1',
-      cursor: askTmux('#{cursor_flag}') === '1',
-      mouse: askTmux('#{mouse_any_flag}#{mouse_sgr_flag}') !== '00',
+      alternateScreen: queryTmux('#{alternate_on}') === '1',
+      cursor: queryTmux('#{cursor_flag}') === '1',
+      mouse: queryTmux('#{mouse_any_flag}#{mouse_sgr_flag}') !== '00',
     }),
     close: () => void spawnSync('tmux', [...server, 'kill-server'], { stdio: 'ignore' }),
   };
 }
 
-/** Ink draws nothing where CI is set; the editor is a program that does nothing. */
+/** Omits CI, which would stop Ink from rendering, and sets EDITOR to a no-op. */
 function cleanEnvironment(): NodeJS.ProcessEnv {
   const { PATH, HOME } = process.env;
   return { PATH, HOME, TERM: 'xterm-256color', LANG: 'C.UTF-8', EDITOR: 'true' };
 }
 
-function pause(ms: number): Promise<void> {
+function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }

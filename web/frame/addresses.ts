@@ -1,4 +1,4 @@
-// Where things are, as seen from a language's folder. People keep these addresses, so they do not change.
+// URLs relative to a language's directory. Users bookmark them, so they must not change.
 import { originalLanguage } from '../../text/index.ts';
 
 export const frontAddress = './';
@@ -8,13 +8,16 @@ export const glossaryAddress = 'glossary/';
 export const searchAddress = 'search/';
 export const workbenchPath = 'workbench.html';
 
-/** An address with this in its query was reached by choosing its language. */
-export const choiceParameter = 'language';
+/** This query parameter marks a URL that the visitor reached by choosing its language. */
+export const languageParameter = 'language';
 
-/** The address from the site's root. English pages lie in the root, and all languages share the files that are no pages. */
-export function inLanguage(address: string, language: string): string {
-  const isOwn = language !== originalLanguage && /(\/|\.html)(#|$)/.test(address);
-  return (isOwn ? `${language}/` : '') + address.replace(/^\.\//, '');
+/**
+ * Returns the URL relative to the site root. English pages are at the root, and files other than
+ * pages are shared by all languages.
+ */
+export function localizeAddress(address: string, language: string): string {
+  const needsPrefix = language !== originalLanguage && /(\/|\.html)(#|$)/.test(address);
+  return (needsPrefix ? `${language}/` : '') + address.replace(/^\.\//, '');
 }
 
 export function lessonAddress(lesson: string): string {

@@ -1,7 +1,10 @@
 /// <reference lib="dom" />
-import { fill } from './fill.ts';
+import { interpolate } from './fill.ts';
 
-/** For scripts in a page: a text from one of the sections that the page names in `says`. */
-export function say(key: string, values?: Parameters<typeof fill>[1]): string {
-  return fill(JSON.parse(document.body.dataset.words!)[key], values);
+/**
+ * Returns a localized message in a page script. The key must be in one of the page's
+ * `messageSections`.
+ */
+export function translate(key: string, values?: Parameters<typeof interpolate>[1]): string {
+  return interpolate(JSON.parse(document.body.dataset.words!)[key], values);
 }

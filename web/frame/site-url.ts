@@ -1,19 +1,22 @@
 /// <reference lib="dom" />
-// For scripts in a page. A worker lies among the assets, and names them without a folder.
-import { inLanguage } from './addresses.ts';
+// URL helpers for page scripts. Workers don't need them, because they live next to the other assets
+// and refer to them by name.
+import { localizeAddress } from './addresses.ts';
 
-/** The whole form of an address that is given from the site's root. */
+/** Returns the absolute URL for a path relative to the site root. */
 export function siteUrl(address: string): string {
   const root = new URL(document.documentElement.dataset.root!, location.href);
   return new URL(address, root).href;
 }
 
-/** The whole address of a page in this page's language. */
+/** Returns the absolute URL of a page in the current language. */
 export function pageUrl(address: string): string {
-  return siteUrl(inLanguage(address, document.documentElement.lang));
+  return siteUrl(localizeAddress(address, document.documentElement.lang));
 }
 
-/** Where a script, a worker or a file of data is that belongs to this page's version. */
+/**
+ * Returns the absolute URL of a script, worker or data file from this page's version of the site.
+ */
 export function assetUrl(name: string): string {
   return siteUrl(`${document.documentElement.dataset.assets}/${name}`);
 }

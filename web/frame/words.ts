@@ -5,72 +5,78 @@ import { phrase, readWording, readYaml, type Wording } from '../../content/index
 import { validateContent } from '../../exercises/index.ts';
 import { formatMinutes } from '../../learner/index.ts';
 import { Markup, markup, originalLanguage } from '../../text/index.ts';
-import { fill } from './fill.ts';
+import { interpolate } from './fill.ts';
 
-type Values = Parameters<typeof fill>[1] & object;
+type Values = Parameters<typeof interpolate>[1] & object;
 
 const SectionsSchema = v.record(v.string(), v.record(v.string(), v.string('a text')));
 
-/** The site's own words in one language, from `web/wording.<language>.yaml`. A key is `<section>.<name>`. */
-export class Words {
-  /** What the language calls itself. */
+/**
+ * The site's UI messages in one language, from `web/wording.<language>.yaml`. Keys have the form
+ * `<section>.<name>`.
+ */
+export class SiteMessages {
+  /** The language's native name. */
   readonly name: string;
   readonly #wording: Wording;
-  readonly #texts: Readonly<Record<string, string>>;
+  readonly #messages: Readonly<Record<string, string>>;
 
-  /** Throws AuthorError. */
+  /** Throws an AuthorError if a wording file is invalid. */
   constructor(
     root: string,
     readonly language: string,
   ) {
     this.#wording = readWording(root, language);
     this.name = this.#wording.name;
-    this.#texts = { ...readTexts(root, originalLanguage), ...readTexts(root, language) };
+    this.#messages = { ...readMessages(root, originalLanguage), ...readMessages(root, language) };
   }
 
-  say(key: string, values?: Values): string {
-    const text = this.#texts[key];
+  translate(key: string, values?: Values): string {
+    const text = this.#messages[key];
     if (text === undefined) throw new Error(`web/wording.en.yaml has no ${key}. Add it there.`);
-    return fill(text, values);
+    return interpolate(text, values);
   }
 
-  /** A text that is HTML. The values are escaped. */
+  /** Formats a message that contains HTML. The values are escaped. */
   html(key: string, values: Values = {}): Markup {
     const escaped = Object.entries(values).map(([name, value]) => [name, markup`${value}`.text]);
-    return new Markup(this.say(key, Object.fromEntries(escaped)));
+    return new Markup(this.translate(key, Object.fromEntries(escaped)));
   }
 
-  /** Translates a phrase that the site shares with the terminal. */
+  /** Translates a phrase that the site shares with the terminal UI. */
   phrase(english: string): string {
     return phrase(english, this.#wording);
   }
 
-  duration(minutes: number): string {
+  formatDuration(minutes: number): string {
     const [amount = '', unit, rest = ''] = formatMinutes(minutes).split(' ');
-    return this.say(`time.${rest ? 'both' : unit}`, { amount, rest });
+    return this.translate(`time.${rest ? 'both' : unit}`, { amount, rest });
   }
 
-  /** Says that a model translated the page; nothing on an English one. */
-  get notice(): Markup | false {
+  /** The notice that a model translated the page, or false for English. */
+  get translationNotice(): Markup | false {
     return (
       this.language !== originalLanguage &&
       markup`<p class="translation">${this.#wording.notice}</p>`
     );
   }
 
-  /** The attribute for an element whose text has this language, where the page has another. */
-  mark(language: string): Markup | false {
+  /**
+   * Returns a `lang` attribute for an element in this language, or false if it's the page's
+   * language.
+   */
+  langAttribute(language: string): Markup | false {
     return language !== this.language && markup` lang="${language}"`;
   }
 
-  /** The texts of some sections by their keys. */
+  /** Returns the messages in the given sections, by key. */
   pick(sections: readonly string[]): Record<string, string> {
-    const all = Object.entries(this.#texts);
+    const all = Object.entries(this.#messages);
     return Object.fromEntries(all.filter(([key]) => sections.includes(key.split('.')[0]!)));
   }
 }
 
-function readTexts(root: string, language: string): Record<string, string> {
+function readMessages(root: string, language: string): Record<string, string> {
   const file = join(root, 'web', `wording.${language}.yaml`);
   if (!existsSync(file)) return {};
   const value = readYaml(readFileSync(file, 'utf8'), file, 'the wording') ?? {};

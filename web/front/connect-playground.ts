@@ -1,56 +1,62 @@
 /// <reference lib="dom" />
 import { narrateCluster } from '#simulation';
 import { originalLanguage } from '../../text/index.ts';
-import { say } from '../frame/say.ts';
+import { translate } from '../frame/say.ts';
 import { PictureView } from '../picture/picture-view.ts';
 import { openFunctionEditor } from './function-editor.ts';
 import { Player } from './player.ts';
-import { type Deed, indexLines, type Moment, writeFunction } from './playground/moment.ts';
+import {
+  formatChooseNode,
+  indexLines,
+  type PlaygroundAction,
+  type PlaygroundFrame,
+} from './playground/moment.ts';
 
 const element = (id: string) => document.getElementById(id)!;
 
-/** Brings the picture of the front page to life. */
+/** Makes the front page's cluster diagram interactive. */
 export function connectPlayground(): void {
   const playground = element('playground') as HTMLFieldSetElement;
   const view = new PictureView(element('picture'));
-  let isTouched = false;
+  let hasInteracted = false;
 
-  const show = (moment: Moment, isCalm: boolean) => {
-    view.show(moment.picture, moment);
-    const count = moment.replicas;
-    element('replicas').textContent = say(count === 1 ? 'controls.replica' : 'controls.replicas', {
-      count,
-    });
-    Object.assign(element('told'), { textContent: moment.text, lang: originalLanguage });
-    element('last-call').textContent = moment.lastCall;
-    if (element('trouble').textContent !== (moment.trouble ?? ''))
-      element('trouble').textContent = moment.trouble ?? '';
-    // A screen reader speaks only of what its user has set off.
-    if (isTouched)
-      element('heard').textContent = isCalm
-        ? narrateCluster(moment.picture).join(' ')
-        : moment.text;
+  const show = (frame: PlaygroundFrame, isIdle: boolean) => {
+    view.show(frame.picture, frame);
+    const count = frame.replicas;
+    element('replicas').textContent = translate(
+      count === 1 ? 'controls.replica' : 'controls.replicas',
+      {
+        count,
+      },
+    );
+    Object.assign(element('told'), { textContent: frame.text, lang: originalLanguage });
+    element('last-call').textContent = frame.lastCall;
+    if (element('trouble').textContent !== (frame.error ?? ''))
+      element('trouble').textContent = frame.error ?? '';
+    // Only announce changes to screen readers once the visitor has interacted.
+    if (hasInteracted)
+      element('heard').textContent = isIdle ? narrateCluster(frame.picture).join(' ') : frame.text;
     if (!playground.disabled) return;
     playground.disabled = false;
-    if (isTouched || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+    if (hasInteracted || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
     for (const by of [1, 1] as const) player.send({ do: 'scale', by });
   };
   const player = new Player(show, () => {
     playground.disabled = true;
     element('told').removeAttribute('lang');
-    element('told').textContent = say('controls.noCluster');
+    element('told').textContent = translate('controls.noCluster');
   });
-  const act = (deed: Deed) => {
-    isTouched = true;
-    player.send(deed);
+  const dispatch = (action: PlaygroundAction) => {
+    hasInteracted = true;
+    player.send(action);
   };
-  const setCode = openFunctionEditor(element('code'), (code) => act({ do: 'choose', code }));
+  const setCode = openFunctionEditor(element('code'), (code) => dispatch({ do: 'choose', code }));
 
   playground.addEventListener('click', ({ target }) => {
     const { scale, pod, node, line } = (target as Element).closest('button')?.dataset ?? {};
-    if (scale) act({ do: 'scale', by: scale === '1' ? 1 : -1 });
-    if (pod) act({ do: 'delete', pod });
-    if (node) act({ do: 'switch', node });
-    if (line) setCode(writeFunction(indexLines[line]));
+    if (scale) dispatch({ do: 'scale', by: scale === '1' ? 1 : -1 });
+    if (pod) dispatch({ do: 'delete', pod });
+    if (node) dispatch({ do: 'switch', node });
+    if (line) setCode(formatChooseNode(indexLines[line]));
   });
 }

@@ -2,20 +2,23 @@
 import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { EditorView, keymap } from '@codemirror/view';
-import { say } from '../frame/say.ts';
+import { translate } from '../frame/say.ts';
 import { editorLook } from '../workbench/editor-look.ts';
 
-const pauseMs = 900;
+const debounceMs = 900;
 
-/** Turns the text of `host` into an editor, which tells its text when the typing pauses. Gives a function that sets the text. */
+/**
+ * Replaces the text in `host` with an editor that calls `onChange` when typing pauses. Returns a
+ * function that sets the editor's text.
+ */
 export function openFunctionEditor(
   host: HTMLElement,
-  changed: (code: string) => void,
+  onChange: (code: string) => void,
 ): (code: string) => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const tell = () => {
+  const emitChange = () => {
     clearTimeout(timer);
-    changed(view.state.doc.toString());
+    onChange(view.state.doc.toString());
   };
   const view = new EditorView({
     doc: host.textContent,
@@ -25,17 +28,17 @@ export function openFunctionEditor(
       typescriptLanguage,
       editorLook,
       EditorView.lineWrapping,
-      EditorView.contentAttributes.of({ 'aria-label': say('controls.function') }),
+      EditorView.contentAttributes.of({ 'aria-label': translate('controls.function') }),
       EditorView.updateListener.of(({ docChanged }) => {
         if (!docChanged) return;
         clearTimeout(timer);
-        timer = setTimeout(tell, pauseMs);
+        timer = setTimeout(emitChange, debounceMs);
       }),
     ],
   });
   host.replaceChildren(view.dom);
   return (insert) => {
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
-    tell();
+    emitChange();
   };
 }

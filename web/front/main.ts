@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-import { say } from '../frame/say.ts';
+import { translate } from '../frame/say.ts';
 import { pageUrl } from '../frame/site-url.ts';
 import { connectInstall } from '../install/connect-install.ts';
 import { showProgress } from '../reading/show-progress.ts';
@@ -9,6 +9,6 @@ connectPlayground();
 connectInstall();
 showProgress((title, address) => {
   const start = document.querySelector<HTMLAnchorElement>('#start')!;
-  Object.assign(start, { textContent: say('controls.goOn'), href: pageUrl(address) });
+  Object.assign(start, { textContent: translate('controls.goOn'), href: pageUrl(address) });
   document.querySelector('#start-note')!.textContent = title;
 });

@@ -1,66 +1,69 @@
 import { type Markup, markup, originalLanguage } from '../../text/index.ts';
 import { exerciseAddress, frontAddress, lessonAddress } from '../frame/addresses.ts';
 import type { Link, Page } from '../frame/layout.ts';
-import type { Words } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/words.ts';
 import { installMarkup } from '../install/install-markup.ts';
 import { pictureMarkup } from '../picture/picture-markup.ts';
 import { contentsMarkup } from '../reading/contents.ts';
 import type { Course } from '../reading/course.ts';
-import { indexLines, type Moment, writeFunction } from './playground/moment.ts';
+import { formatChooseNode, indexLines, type PlaygroundFrame } from './playground/moment.ts';
 import { Playground } from './playground/playground.ts';
 
-/** It holds the cluster's first picture, so nothing jumps when the cluster has loaded. */
-export async function makeFrontPage(course: Course): Promise<Page> {
+/**
+ * Creates the front page. It includes the cluster's first frame, so the layout doesn't shift when
+ * the cluster loads.
+ */
+export async function createFrontPage(course: Course): Promise<Page> {
   const { words } = course;
-  const first = (await Playground.open()).now;
+  const firstFrame = (await Playground.open()).now;
   return {
     address: frontAddress,
-    description: words.say('front.promise'),
+    description: words.translate('front.promise'),
     bundle: 'front',
-    says: ['progress', 'controls'],
+    messageSections: ['progress', 'controls'],
     body: (link, assets) => markup`<main id="main">
 <div class="opening">
-<div><h1>${words.say('front.heading')}</h1><p>${words.say('front.promise')}</p></div>
-<p class="start"><a class="button primary" id="start" href="${link(exerciseAddress('start/warm-up'))}">${words.say('front.start')}</a><small id="start-note">${words.say('front.startNote')}</small></p>
+<div><h1>${words.translate('front.heading')}</h1><p>${words.translate('front.promise')}</p></div>
+<p class="start"><a class="button primary" id="start" href="${link(exerciseAddress('start/warm-up'))}">${words.translate('front.start')}</a><small id="start-note">${words.translate('front.startNote')}</small></p>
 </div>
-${playgroundMarkup(first, words, link)}
+${playgroundMarkup(firstFrame, words, link)}
 <ol class="how">
-<li><h2>${words.say('front.read')}</h2><p>${words.html('front.aboutRead', { first: link(lessonAddress('course/the-whole')) })}</p></li>
-<li><h2>${words.say('front.write')}</h2><p>${words.say('front.aboutWrite')}</p></li>
-<li><h2>${words.say('front.watch')}</h2><p>${words.say('front.aboutWatch')}</p></li>
+<li><h2>${words.translate('front.read')}</h2><p>${words.html('front.aboutRead', { first: link(lessonAddress('course/the-whole')) })}</p></li>
+<li><h2>${words.translate('front.write')}</h2><p>${words.translate('front.aboutWrite')}</p></li>
+<li><h2>${words.translate('front.watch')}</h2><p>${words.translate('front.aboutWatch')}</p></li>
 </ol>
-<section id="contents"><h2>${words.say('frame.contents')}</h2>${contentsMarkup(course, link)}</section>
-<section id="install"><h2>${words.say('install.heading')}</h2>${installMarkup(words, link, assets)}</section>
+<section id="contents"><h2>${words.translate('frame.contents')}</h2>${contentsMarkup(course, link)}</section>
+<section id="install"><h2>${words.translate('install.heading')}</h2>${installMarkup(words, link, assets)}</section>
 </main>
-<footer><p>${words.html('front.footer', { licenses: link('THIRD-PARTY-LICENSES.txt') })}</p>${words.notice}</footer>`,
+<footer><p>${words.html('front.footer', { licenses: link('THIRD-PARTY-LICENSES.txt') })}</p>${words.translationNotice}</footer>`,
   };
 }
 
-/** Its controls are off until the cluster runs. */
-function playgroundMarkup(first: Moment, words: Words, link: Link): Markup {
-  const english = words.mark(originalLanguage);
-  const lines = Object.keys(indexLines).map(
+/** Renders the playground, with its controls disabled until the cluster is running. */
+function playgroundMarkup(firstFrame: PlaygroundFrame, words: SiteMessages, link: Link): Markup {
+  const englishLang = words.langAttribute(originalLanguage);
+  const presetButtons = Object.keys(indexLines).map(
     (name) =>
-      markup`<button type="button" data-line="${name}">${words.say(`playground.${name}`)}</button>`,
+      markup`<button type="button" data-line="${name}">${words.translate(`playground.${name}`)}</button>`,
   );
   return markup`<fieldset id="playground" disabled>
-<legend class="spoken">${words.say('playground.legend')}</legend>
-<section class="card" id="cluster" aria-label="${words.say('playground.cluster')}">
+<legend class="spoken">${words.translate('playground.legend')}</legend>
+<section class="card" id="cluster" aria-label="${words.translate('playground.cluster')}">
 <div class="card-head"><span>Deployment <code>web</code></span>
-<span class="stepper"><button type="button" data-scale="-1" aria-label="${words.say('playground.less')}">−</button><span id="replicas">${words.say('controls.replicas', { count: first.replicas })}</span><button type="button" data-scale="1" aria-label="${words.say('playground.more')}">+</button></span>
+<span class="stepper"><button type="button" data-scale="-1" aria-label="${words.translate('playground.less')}">−</button><span id="replicas">${words.translate('controls.replicas', { count: firstFrame.replicas })}</span><button type="button" data-scale="1" aria-label="${words.translate('playground.more')}">+</button></span>
 </div>
-<div id="picture"${english}>${pictureMarkup(first.picture, first)}</div>
-<p id="told">${words.say('playground.notLoaded')}</p>
-<p id="heard" class="spoken" role="log"${english}></p>
+<div id="picture"${englishLang}>${pictureMarkup(firstFrame.picture, firstFrame)}</div>
+<p id="told">${words.translate('playground.notLoaded')}</p>
+<p id="heard" class="spoken" role="log"${englishLang}></p>
 </section>
-<section class="card" id="function" aria-label="${words.say('playground.function')}">
+<section class="card" id="function" aria-label="${words.translate('playground.function')}">
 <div class="card-head"><span>${words.html('playground.chooses')}</span></div>
-<div id="code"><pre>${writeFunction()}</pre></div>
-<p id="trouble" role="status"${english}></p>
-<p class="lines">${words.say('playground.change')} ${lines}</p>
-<figure><figcaption>${words.say('playground.lastCall')}</figcaption><pre id="last-call">${first.lastCall}</pre></figure>
+<div id="code"><pre>${formatChooseNode()}</pre></div>
+<p id="trouble" role="status"${englishLang}></p>
+<p class="lines">${words.translate('playground.change')} ${presetButtons}</p>
+<figure><figcaption>${words.translate('playground.lastCall')}</figcaption><pre id="last-call">${firstFrame.lastCall}</pre></figure>
 <p>${words.html('playground.challenge', { warmUp: link(exerciseAddress('start/warm-up')) })}</p>
 </section>
-<p class="small-print">${words.say('playground.smallPrint')}</p>
+<p class="small-print">${words.translate('playground.smallPrint')}</p>
 </fieldset>`;
 }

@@ -1,41 +1,50 @@
 /// <reference lib="dom" />
 import { assetUrl } from '../frame/site-url.ts';
-import type { Deed, Moment } from './playground/moment.ts';
+import type { PlaygroundAction, PlaygroundFrame } from './playground/moment.ts';
 
-/** How long a sentence stays. One that is like the last is known already. */
-const [newMs, alikeMs, deedMs] = [1700, 650, 900];
+/**
+ * How long a frame's text stays on screen. Text similar to the previous one takes less time to
+ * read.
+ */
+const [newTextMs, similarTextMs, shortTextMs] = [1700, 650, 900];
 
-/** Asks the cluster's worker for one moment after another, at a reader's pace. A deed never waits. */
+/**
+ * Requests frames from the cluster's worker one at a time, at reading pace. User actions are sent
+ * immediately.
+ */
 export class Player {
   readonly #worker = new Worker(assetUrl('playground.js'));
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #unanswered = 0;
-  #last: Moment | undefined;
+  #pendingRequests = 0;
+  #lastFrame: PlaygroundFrame | undefined;
 
-  constructor(show: (moment: Moment, isCalm: boolean) => void, failed: () => void) {
+  constructor(show: (frame: PlaygroundFrame, isIdle: boolean) => void, onError: () => void) {
     this.#worker.onerror = () => {
       this.#worker.terminate();
-      failed();
+      onError();
     };
-    this.#worker.onmessage = ({ data }: MessageEvent<{ moment: Moment; isCalm: boolean }>) => {
-      const { moment, isCalm } = data;
-      const ms = this.#timeFor(moment);
-      this.#last = moment;
-      if (--this.#unanswered === 0 && !isCalm) this.#timer = setTimeout(() => this.send(null), ms);
-      show(moment, isCalm);
+    this.#worker.onmessage = ({
+      data,
+    }: MessageEvent<{ frame: PlaygroundFrame; isIdle: boolean }>) => {
+      const { frame, isIdle } = data;
+      const ms = this.#getDisplayMs(frame);
+      this.#lastFrame = frame;
+      if (--this.#pendingRequests === 0 && !isIdle)
+        this.#timer = setTimeout(() => this.send(null), ms);
+      show(frame, isIdle);
     };
     this.send(null);
   }
 
-  /** Null asks for the next moment. */
-  send(deed: Deed | null): void {
+  /** Sends a user action, or null to request the next frame. */
+  send(action: PlaygroundAction | null): void {
     clearTimeout(this.#timer);
-    this.#unanswered++;
-    this.#worker.postMessage(deed);
+    this.#pendingRequests++;
+    this.#worker.postMessage(action);
   }
 
-  #timeFor({ text, picture }: Moment): number {
-    if (!picture.call) return text.length < 60 ? deedMs : newMs;
-    return text.slice(0, 15) === this.#last?.text.slice(0, 15) ? alikeMs : newMs;
+  #getDisplayMs({ text, picture }: PlaygroundFrame): number {
+    if (!picture.call) return text.length < 60 ? shortTextMs : newTextMs;
+    return text.slice(0, 15) === this.#lastFrame?.text.slice(0, 15) ? similarTextMs : newTextMs;
   }
 }

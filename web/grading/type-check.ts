@@ -1,7 +1,7 @@
 // The browser's replacement for grader/type-check.ts, which uses a native binary.
 import { join } from 'node:path';
 import { addEnclosingFunctions, type TypeErrors } from '../../grader/browser.ts';
-import { makeVisible } from '../../text/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import { typeWorker } from '../types/type-worker.ts';
 
 /**
@@ -29,7 +29,7 @@ export async function findTypeErrors(
     if (!problems) return null;
     const errors = problems.map(({ line, column, code, message }) => ({
       at: { file, line, column },
-      message: makeVisible(`TS${code}: ${message.split('\n')[0]}`),
+      message: escapeControlChars(`TS${code}: ${message.split('\n')[0]}`),
     }));
     checked.set(file, addEnclosingFunctions(errors, path));
   }

@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-import { say } from '../frame/say.ts';
+import { translate } from '../frame/say.ts';
 
 /** Fills in the site's URL in the install commands, and wires up their Copy buttons. */
 export function connectInstall(): void {
@@ -28,12 +28,12 @@ function connectCopy(commands: Element): void {
   button.onclick = async () => {
     try {
       await navigator.clipboard.writeText(code.textContent);
-      label.textContent = say('controls.copied');
+      label.textContent = translate('controls.copied');
     } catch {
       // The Clipboard API is only available over HTTPS.
       getSelection()!.selectAllChildren(code);
-      label.textContent = say('controls.selected');
+      label.textContent = translate('controls.selected');
     }
   };
-  button.onblur = () => label.replaceChildren(say('controls.copy'));
+  button.onblur = () => label.replaceChildren(translate('controls.copy'));
 }

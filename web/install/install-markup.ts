@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
-import type { Words } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/words.ts';
 
 /** The file name of the npm tarball among the assets. */
 export const tarballName = 'my-cluster-course.tgz';
@@ -13,7 +13,7 @@ export const tarballName = 'my-cluster-course.tgz';
  * parent project. npm 12 and later need `--allow-remote` for a URL. `--no-install` stops npx from
  * fetching the unrelated `course` package.
  */
-export function installMarkup(words: Words, link: Link, assets: string): Markup {
+export function installMarkup(words: SiteMessages, link: Link, assets: string): Markup {
   const install = markup`<span>mkdir my-course</span>
 <span>cd my-course</span>
 <span>npm init -y</span>
@@ -22,7 +22,7 @@ export function installMarkup(words: Words, link: Link, assets: string): Markup 
 <p>${words.html('install.about')}</p>
 <ol>
 <li><p class="install-by-file">${words.html('install.download', { address: link(`${assets}/${tarballName}`), file: tarballName })}</p>
-<p>${words.say('install.intoFolder')}</p>
+<p>${words.translate('install.intoFolder')}</p>
 ${commandsMarkup(install, 'install.installCommands', words)}</li>
 <li><p>${words.html('install.takeAlong')}</p></li>
 <li><p>${words.html('install.start')}</p>
@@ -32,6 +32,6 @@ ${commandsMarkup(markup`<span>npx --no-install course launch</span>`, 'install.s
 </div>`;
 }
 
-function commandsMarkup(lines: Markup, key: string, words: Words): Markup {
-  return markup`<div class="install-commands"><pre><code>${lines}</code></pre><button type="button" hidden><span aria-live="polite">${words.say('controls.copy')}</span><span class="spoken"> ${words.say(key)}</span></button></div>`;
+function commandsMarkup(lines: Markup, key: string, words: SiteMessages): Markup {
+  return markup`<div class="install-commands"><pre><code>${lines}</code></pre><button type="button" hidden><span aria-live="polite">${words.translate('controls.copy')}</span><span class="spoken"> ${words.translate(key)}</span></button></div>`;
 }

@@ -12,7 +12,7 @@ import {
 } from '../../learner/index.ts';
 import { type Markup, markup, originalLanguage } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
-import type { Words } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/words.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
 
@@ -25,45 +25,50 @@ export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
   const count = (kind: string) => itemsOf(outline).filter((item) => item.kind === kind).length;
   const milestones = listMilestones(outline).map((each) => milestoneMarkup(each, words, link));
   return markup`<div class="contents">
-<h3>${words.say('contents.shortWay')}</h3>
-<p>${words.say('contents.aboutShortWay', { time: words.duration(minutesLeft(corePath, noProgress)) })}</p>
+<h3>${words.translate('contents.shortWay')}</h3>
+<p>${words.translate('contents.aboutShortWay', { time: words.formatDuration(minutesLeft(corePath, noProgress)) })}</p>
 <ol class="short-way">${milestones}</ol>
-<h3>${words.say('contents.wholeCourse')}</h3>
-<p>${words.say('contents.aboutWholeCourse', { lessons: count('lesson'), exercises: count('exercise') })}</p>
+<h3>${words.translate('contents.wholeCourse')}</h3>
+<p>${words.translate('contents.aboutWholeCourse', { lessons: count('lesson'), exercises: count('exercise') })}</p>
 <div class="course-parts">${outline.components.map((part) => partMarkup(part, words, link))}</div>
 </div>`;
 }
 
 /** Renders a milestone. `show-progress.ts` fills in its progress bar and count. */
-function milestoneMarkup({ title, items }: Milestone, words: Words, link: Link): Markup {
-  const time = words.duration(minutesLeft(items, noProgress));
+function milestoneMarkup({ title, items }: Milestone, words: SiteMessages, link: Link): Markup {
+  const time = words.formatDuration(minutesLeft(items, noProgress));
   const name = words.phrase(title);
-  return markup`<li><div class="milestone"><h4>${name}</h4><small>${words.say('contents.about', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${name}"></progress> <small></small></span></div>
+  return markup`<li><div class="milestone"><h4>${name}</h4><small>${words.translate('contents.about', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${name}"></progress> <small></small></span></div>
 <div>${items.map((item) => stepLink(item, words, link))}</div></li>`;
 }
 
-function stepLink(item: OutlineItem, words: Words, link: Link): Markup {
-  return markup`<a href="${link(itemAddress(item))}" ${itemAttributes(item)}><small>${words.say(`contents.${item.kind}`)}</small> ${itemTitle(item, words)} <small>${words.duration(minutesOf(item))}</small></a>`;
+function stepLink(item: OutlineItem, words: SiteMessages, link: Link): Markup {
+  return markup`<a href="${link(itemAddress(item))}" ${itemAttributes(item)}><small>${words.translate(`contents.${item.kind}`)}</small> ${itemTitle(item, words)} <small>${words.formatDuration(minutesOf(item))}</small></a>`;
 }
 
-function partMarkup({ title, items }: OutlineComponent, words: Words, link: Link): Markup {
+function partMarkup({ title, items }: OutlineComponent, words: SiteMessages, link: Link): Markup {
   const rows = items.map((item) => markup`<li>${itemLink(item, words, link)}</li>`);
   return markup`<section><h4>${title}</h4><ul class="course-items">${rows}</ul></section>`;
 }
 
 /** Renders a link for a row of a `.course-items` list. */
-export function itemLink(item: OutlineItem, words: Words, link: Link, isOpen = false): Markup {
+export function itemLink(
+  item: OutlineItem,
+  words: SiteMessages,
+  link: Link,
+  isOpen = false,
+): Markup {
   const kind =
-    item.kind === 'exercise' && markup`<small>${words.say('contents.exercise')}</small> `;
+    item.kind === 'exercise' && markup`<small>${words.translate('contents.exercise')}</small> `;
   const star =
     item.heart &&
-    markup`&nbsp;<span class="star" role="img" aria-label="${words.say('contents.onShortWay')}">★</span>`;
+    markup`&nbsp;<span class="star" role="img" aria-label="${words.translate('contents.onShortWay')}">★</span>`;
   return markup`<a href="${link(itemAddress(item))}" ${itemAttributes(item)}${isOpen && markup` aria-current="page"`}>${kind}${itemTitle(item, words)}${star}</a>`;
 }
 
-export function itemTitle(item: OutlineItem, words: Words): Markup {
+export function itemTitle(item: OutlineItem, words: SiteMessages): Markup {
   const language = item.kind === 'lesson' ? item.lesson.language : originalLanguage;
-  return markup`<span class="item-title"${words.mark(language)}>${titleOf(item)}</span>`;
+  return markup`<span class="item-title"${words.langAttribute(language)}>${titleOf(item)}</span>`;
 }
 
 /**

@@ -4,14 +4,14 @@ import { type Glossary, readGlossary, readLesson } from '../../content/index.ts'
 import { courseRoot } from '../../grader/index.ts';
 import { courseOutline, itemsOf, type Outline } from '../../learner/index.ts';
 import { originalLanguage } from '../../text/index.ts';
-import { Words } from '../frame/words.ts';
+import { SiteMessages } from '../frame/words.ts';
 
 /** The content that the site's pages are generated from, in one language. */
 export interface Course {
   readonly outline: Outline;
   readonly lessons: readonly Lesson[];
   readonly glossary: Glossary;
-  readonly words: Words;
+  readonly words: SiteMessages;
   /** For a translation, the English course. */
   readonly original?: Course;
 }
@@ -24,5 +24,5 @@ export async function readCourse(language = originalLanguage, original?: Course)
   const lessons = itemsOf(outline).flatMap((item) =>
     item.kind === 'lesson' ? [readLesson(item.lesson, glossary, goals)] : [],
   );
-  return { outline, lessons, glossary, words: new Words(courseRoot, language), original };
+  return { outline, lessons, glossary, words: new SiteMessages(courseRoot, language), original };
 }

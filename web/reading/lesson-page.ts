@@ -21,7 +21,7 @@ export function lessonPage(lesson: Lesson, course: Course): Page {
     title: lesson.title,
     description: lesson.summary,
     bundle: 'reading',
-    says: ['progress'],
+    messageSections: ['progress'],
     body: (link) => lessonBody(lesson, { course, link, words, wording, terms: new Set() }),
   };
 }
@@ -33,7 +33,7 @@ function lessonBody(lesson: Lesson, context: RenderContext): Markup {
   const component = outline.components.find(({ items }) => items.includes(item))!;
   const { body, more } = splitLesson(lesson, course);
   const parts = [...body, ...more].flatMap((section) => section.parts);
-  const uiLangAttribute = context.words.mark(words.language);
+  const uiLangAttribute = context.words.langAttribute(words.language);
   const typesetSection = (section: Section) =>
     markup`${typesetHeading(section, lesson, context)}${section.parts.map((each) => markup`${typesetPart(each, lesson, { ...context, simulation: simulationFor(each, parts) })}\n`)}`;
   return markup`<div class="book">
@@ -41,10 +41,10 @@ ${sidebarMarkup(course, link, { item, language: lesson.language, sections: [...b
 <main id="main" class="text" data-lesson="${lesson.id}">
 <article lang="${lesson.language}">
 <header>
-<p class="facts"${uiLangAttribute}><span>${component.title}</span> <span>${words.say('lesson.toRead', { minutes: lesson.minutes })}</span> ${item.heart && markup`<span><span class="star" aria-hidden="true">★</span> ${words.say('contents.onShortWay')}</span>`}</p>
+<p class="facts"${uiLangAttribute}><span>${component.title}</span> <span>${words.translate('lesson.toRead', { minutes: lesson.minutes })}</span> ${item.heart && markup`<span><span class="star" aria-hidden="true">★</span> ${words.translate('contents.onShortWay')}</span>`}</p>
 <h1>${lesson.title}</h1>
 <p class="summary">${lesson.summary}</p>
-${uiLangAttribute ? markup`<p class="translation"${uiLangAttribute}>${words.say('lesson.notTranslated')}</p>` : words.notice}
+${uiLangAttribute ? markup`<p class="translation"${uiLangAttribute}>${words.translate('lesson.notTranslated')}</p>` : words.translationNotice}
 </header>
 ${body.map(typesetSection)}
 <details class="more">
@@ -76,7 +76,7 @@ function typesetPart(part: SectionPart, lesson: Lesson, context: RenderContext):
   const all = listQuestions(lesson);
   const score =
     part.questions.at(-1) === all.at(-1) &&
-    markup`<p class="score"${context.words.mark(context.course.words.language)} hidden></p>`;
+    markup`<p class="score"${context.words.langAttribute(context.course.words.language)} hidden></p>`;
   return markup`${part.questions.map((question) => typesetQuestion(question, all, context))}${score}`;
 }
 
@@ -94,5 +94,5 @@ function listTopics(more: readonly Section[]): string {
 }
 
 function definitionPopover(entry: GlossaryEntry, course: Course, link: Link): Markup {
-  return markup`<div class="explanation" id="${termId(entry)}" popover><dfn>${termTitle(entry, course)}</dfn> <p>${entry.definition}</p> <a href="${link(glossaryAddress)}#${termAnchor(entry)}">${course.words.say('glossary.title')}</a></div>\n`;
+  return markup`<div class="explanation" id="${termId(entry)}" popover><dfn>${termTitle(entry, course)}</dfn> <p>${entry.definition}</p> <a href="${link(glossaryAddress)}#${termAnchor(entry)}">${course.words.translate('glossary.title')}</a></div>\n`;
 }

@@ -2,7 +2,7 @@
 
 import type { Progress } from '../../learner/index.ts';
 import { isDone, type OutlineItem } from '../../learner/index.ts';
-import { say } from '../frame/say.ts';
+import { translate } from '../frame/say.ts';
 
 /** Adds a check mark to every link to a completed item. */
 export function markCompletedItems(progress: Progress): void {
@@ -10,7 +10,11 @@ export function markCompletedItems(progress: Progress): void {
     const item = readItem(link);
     if (!isDone(item, progress)) continue;
     link.dataset.done = '';
-    const mark = { className: 'done-mark', role: 'img', ariaLabel: say(`progress.${item.kind}`) };
+    const mark = {
+      className: 'done-mark',
+      role: 'img',
+      ariaLabel: translate(`progress.${item.kind}`),
+    };
     link
       .querySelector('.item-title')!
       .append(Object.assign(document.createElement('span'), mark, { textContent: '✓' }));

@@ -8,7 +8,7 @@ import {
 import { type Markup, markup } from '../../text/index.ts';
 import { glossaryAddress } from '../frame/addresses.ts';
 import type { Link } from '../frame/layout.ts';
-import type { Words } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/words.ts';
 import { itemAttributes, itemLink, itemTitle } from './contents.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
@@ -30,18 +30,18 @@ export function sidebarMarkup(
   link: Link,
   current?: CurrentLesson,
 ): Markup {
-  return markup`<a class="skip button" href="#main">${words.say('contents.skip')}</a>
-<button type="button" class="opens-side" popovertarget="side_list">${words.say('contents.sideList')}</button>
-<nav class="side" id="side_list" aria-label="${words.say('contents.sideList')}" popover>
-<button type="button" popovertarget="side_list">${words.say('frame.close')}</button>
+  return markup`<a class="skip button" href="#main">${words.translate('contents.skip')}</a>
+<button type="button" class="opens-side" popovertarget="side_list">${words.translate('contents.sideList')}</button>
+<nav class="side" id="side_list" aria-label="${words.translate('contents.sideList')}" popover>
+<button type="button" popovertarget="side_list">${words.translate('frame.close')}</button>
 ${outline.components.map((part) => partList(part, words, link, current))}
-<a href="${link(glossaryAddress)}">${words.say('glossary.title')}</a>
+<a href="${link(glossaryAddress)}">${words.translate('glossary.title')}</a>
 </nav>`;
 }
 
 function partList(
   { title, items }: OutlineComponent,
-  words: Words,
+  words: SiteMessages,
   link: Link,
   current?: CurrentLesson,
 ): Markup {
@@ -53,11 +53,11 @@ function partList(
   return markup`<details${isOpen && markup` open`}><summary>${title}</summary><ul class="course-items">${rows}</ul></details>\n`;
 }
 
-function sectionList({ sections, language }: CurrentLesson, words: Words): Markup {
+function sectionList({ sections, language }: CurrentLesson, words: SiteMessages): Markup {
   const rows = sections
     .filter(({ heading }) => heading?.level === 2)
     .map(({ anchor, title }) => markup`<li><a href="#${anchor}">${title}</a></li>`);
-  return markup`<ul class="sections"${words.mark(language)}>${rows}</ul>`;
+  return markup`<ul class="sections"${words.langAttribute(language)}>${rows}</ul>`;
 }
 
 /**
@@ -72,8 +72,8 @@ export function neighborsMarkup(item: OutlineItem, { outline, words }: Course, l
   const nextLesson = sequence.slice(index + 1).find(({ kind }) => kind === 'lesson');
   const card = (target: OutlineItem | undefined, className: string, key: string) =>
     target !== undefined &&
-    markup`<a class="${className}" href="${link(itemAddress(target))}" ${itemAttributes(target)}><small>${words.say(key, { kind: words.say(`neighbors.${target.kind}`) })} · ${words.duration(minutesOf(target))}</small> ${itemTitle(target, words)}</a>`;
-  return markup`<nav class="neighbors" aria-label="${words.say('neighbors.label')}">
+    markup`<a class="${className}" href="${link(itemAddress(target))}" ${itemAttributes(target)}><small>${words.translate(key, { kind: words.translate(`neighbors.${target.kind}`) })} · ${words.formatDuration(minutesOf(target))}</small> ${itemTitle(target, words)}</a>`;
+  return markup`<nav class="neighbors" aria-label="${words.translate('neighbors.label')}">
 ${card(next, 'next', item.heart ? 'neighbors.nextOnShortWay' : 'neighbors.next')}
 ${card(sequence[index - 1], 'previous', 'neighbors.previous')}
 ${nextLesson !== next && card(nextLesson, 'later', 'neighbors.nextLesson')}

@@ -33,15 +33,15 @@ function glossaryPage(course: Course): Page {
     .map((entry) => markup`<a href="#${termAnchor(entry)}">${letterOf(entry)}</a>`);
   return {
     address: glossaryAddress,
-    title: words.say('glossary.title'),
-    description: words.say('glossary.about'),
+    title: words.translate('glossary.title'),
+    description: words.translate('glossary.about'),
     bundle: 'reading',
-    says: ['progress'],
+    messageSections: ['progress'],
     body: (link) => markup`<div class="book">
 ${sidebarMarkup(course, link)}
 <main id="main" class="text">
-<header><h1>${words.say('glossary.title')}</h1><p class="summary">${words.say('glossary.about')}</p>${words.notice}</header>
-<nav class="letters" aria-label="${words.say('glossary.letters')}">${letters}</nav>
+<header><h1>${words.translate('glossary.title')}</h1><p class="summary">${words.translate('glossary.about')}</p>${words.translationNotice}</header>
+<nav class="letters" aria-label="${words.translate('glossary.letters')}">${letters}</nav>
 <dl>${entries.map((entry) => glossaryRow(entry, course, link))}</dl>
 </main>
 </div>`,
@@ -57,26 +57,26 @@ function glossaryRow(entry: GlossaryEntry, course: Course, link: Link): Markup {
     .slice(0, 3)
     .map(
       ({ id, title, language }, index) =>
-        markup`${index > 0 && ' · '}<a href="${link(lessonAddress(id))}"${words.mark(language)}>${title}</a>`,
+        markup`${index > 0 && ' · '}<a href="${link(lessonAddress(id))}"${words.langAttribute(language)}>${title}</a>`,
     );
-  return markup`<dt id="${termAnchor(entry)}">${termTitle(entry, course)}</dt><dd>${entry.definition}${links.length > 0 && markup` <small>${words.say('glossary.lessons')} ${links}</small>`}</dd>\n`;
+  return markup`<dt id="${termAnchor(entry)}">${termTitle(entry, course)}</dt><dd>${entry.definition}${links.length > 0 && markup` <small>${words.translate('glossary.lessons')} ${links}</small>`}</dd>\n`;
 }
 
 function searchPage(course: Course): Page {
   const { words } = course;
   return {
     address: searchAddress,
-    title: words.say('frame.search'),
-    description: words.say('results.about'),
+    title: words.translate('frame.search'),
+    description: words.translate('results.about'),
     bundle: 'search',
-    says: ['progress', 'results'],
+    messageSections: ['progress', 'results'],
     body: (link) => markup`<div class="book">
 ${sidebarMarkup(course, link)}
 <main id="main" class="text">
-<header><h1>${words.say('frame.search')}</h1></header>
-<form role="search"><input type="search" name="q" aria-label="${words.say('results.about')}" autocomplete="off" autocapitalize="off" spellcheck="false" autofocus></form>
+<header><h1>${words.translate('frame.search')}</h1></header>
+<form role="search"><input type="search" name="q" aria-label="${words.translate('results.about')}" autocomplete="off" autocapitalize="off" spellcheck="false" autofocus></form>
 <noscript><p>${words.html('search.needsScripts', { contents: link(contentsAddress), glossary: link(glossaryAddress) })}</p></noscript>
-<p class="facts" role="status">${words.say('results.about')}</p>
+<p class="facts" role="status">${words.translate('results.about')}</p>
 <ol class="results"></ol>
 </main>
 </div>`,

@@ -7,7 +7,7 @@ import {
   type QuizState,
   wasTried,
 } from '../../bin/index.ts';
-import { say } from '../frame/say.ts';
+import { translate } from '../frame/say.ts';
 
 interface QuestionView extends AnswerKey {
   readonly element: HTMLElement;
@@ -45,7 +45,7 @@ export class Quiz {
     if (!score) return;
     score.hidden = false;
     const right = countCorrectAnswers(this.questions, state);
-    score.textContent = say('progress.score', { right, total: this.questions.length });
+    score.textContent = translate('progress.score', { right, total: this.questions.length });
   }
 
   private choose(question: QuestionView, choice: number): void {

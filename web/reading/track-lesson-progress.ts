@@ -2,7 +2,7 @@
 
 import { resumeQuiz } from '../../bin/index.ts';
 import { isRead, lessonProgress, noProgress } from '../../learner/index.ts';
-import { say } from '../frame/say.ts';
+import { translate } from '../frame/say.ts';
 import { applyNotes, leaveNote, type Note } from '../storage/page-notes.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { markCompletedItems } from './mark-completed-items.ts';
@@ -52,6 +52,10 @@ function watchEnd(onReached: () => void): void {
 }
 
 function showNotSavedWarning(): void {
-  const notice = { className: 'not-kept', role: 'alert', textContent: say('progress.notKept') };
+  const notice = {
+    className: 'not-kept',
+    role: 'alert',
+    textContent: translate('progress.notKept'),
+  };
   document.querySelector('main')!.append(Object.assign(document.createElement('p'), notice));
 }

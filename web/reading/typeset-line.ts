@@ -1,9 +1,9 @@
 import type { GlossaryEntry, Wording } from '../../content/index.ts';
 import { itemsOf } from '../../learner/index.ts';
-import type { Line, Meaning, Span } from '../../text/index.ts';
+import type { Line, Span, TextStyle } from '../../text/index.ts';
 import { Markup, markup } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
-import type { Words } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/words.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
 import { termAnchor } from './sections.ts';
@@ -13,7 +13,7 @@ export interface RenderContext {
   readonly course: Course;
   readonly link: Link;
   /** The UI strings in the text's language, which may differ from the page's. */
-  readonly words: Words;
+  readonly words: SiteMessages;
   readonly wording?: Wording;
   /** Collects the glossary terms that need a popover on the page. */
   readonly terms: Set<GlossaryEntry>;
@@ -26,7 +26,7 @@ export interface RenderContext {
 /**
  * The HTML element for each span style. Null if it needs no markup or only the terminal UI uses it.
  */
-const elements: Readonly<Record<Meaning, string | null>> = {
+const elements: Readonly<Record<TextStyle, string | null>> = {
   strong: 'strong',
   emphasis: 'em',
   code: 'code',
@@ -72,7 +72,7 @@ export function typesetSpan({ text, as = [] }: Span): Markup {
   return as.reduceRight(wrap, text === '\n' ? markup`<br>` : markup`${text}`);
 }
 
-function wrap(inner: Markup, meaning: Meaning): Markup {
+function wrap(inner: Markup, meaning: TextStyle): Markup {
   const element = elements[meaning];
   if (element === 'span') return markup`<span class="${meaning}">${inner}</span>`;
   return element ? new Markup(`<${element}>${inner.text}</${element}>`) : inner;
@@ -121,5 +121,5 @@ export function termId(entry: GlossaryEntry): string {
 /** Returns a term's title, followed by the English term if it's translated. */
 export function termTitle({ term, original = term }: GlossaryEntry, { words }: Course): string {
   const isSame = term.toLowerCase() === original.toLowerCase();
-  return isSame ? term : words.say('glossary.withOriginal', { term, original });
+  return isSame ? term : words.translate('glossary.withOriginal', { term, original });
 }

@@ -15,7 +15,7 @@ export function typesetQuestion(
 ): Markup {
   const label = `question_${question.id}`;
   return markup`<div class="question" role="group" aria-labelledby="${label}" data-question="${question.id}">
-<p id="${label}"><small>${context.words.say('lesson.question', { number: all.indexOf(question) + 1, total: all.length })}</small> ${typesetLine(inlineMarkdown(question.question), context)}</p>
+<p id="${label}"><small>${context.words.translate('lesson.question', { number: all.indexOf(question) + 1, total: all.length })}</small> ${typesetLine(inlineMarkdown(question.question), context)}</p>
 ${question.choices.map((choice) => typesetChoice(choice, context))}
 <p class="spoken" role="status"></p>
 </div>`;
@@ -23,5 +23,5 @@ ${question.choices.map((choice) => typesetChoice(choice, context))}
 
 function typesetChoice({ text, correct, why }: Choice, context: RenderContext): Markup {
   const label = typesetLine(inlineMarkdown(text), { ...context, isControl: true });
-  return markup`<details class="choice ${correct ? 'right' : 'wrong'}"><summary><span>${label}</span></summary><p><strong class="verdict">${context.words.say(correct ? 'lesson.right' : 'lesson.wrong')}</strong> ${typesetLine(inlineMarkdown(why), context)}</p></details>`;
+  return markup`<details class="choice ${correct ? 'right' : 'wrong'}"><summary><span>${label}</span></summary><p><strong class="verdict">${context.words.translate(correct ? 'lesson.right' : 'lesson.wrong')}</strong> ${typesetLine(inlineMarkdown(why), context)}</p></details>`;
 }

@@ -50,18 +50,18 @@ function typesetAll(blocks: readonly Block[], context: RenderContext): Markup[] 
  */
 function typesetProse(text: Line, context: RenderContext): Markup {
   const { words } = context;
-  const pressPattern = new RegExp(`(?:${words.say('lesson.press')})$`);
+  const pressPattern = new RegExp(`(?:${words.translate('lesson.press')})$`);
   const keyIndex = text.findIndex(
     (span, index) => span.text === 'p' && pressPattern.test(text[index - 1]?.text ?? ''),
   );
   if (keyIndex < 0 || !context.simulation) return typesetLine(text, context);
   const [press, , after = { text: '' }] = text.slice(keyIndex - 1);
-  const rest = after.text.replace(new RegExp(`^(?:${words.say('lesson.toOpen')})`), '');
+  const rest = after.text.replace(new RegExp(`^(?:${words.translate('lesson.toOpen')})`), '');
   const before = [
     ...text.slice(0, keyIndex - 1),
     { ...press, text: press!.text.replace(pressPattern, '') },
   ];
-  const label = words.say(rest === after.text ? 'lesson.openSimulation' : 'lesson.open');
+  const label = words.translate(rest === after.text ? 'lesson.openSimulation' : 'lesson.open');
   return markup`${typesetLine(before, context)}<a ${simulationLinkAttributes(context.simulation, context)}>${label}</a>${typesetProse([{ ...after, text: rest }, ...text.slice(keyIndex + 2)], context)}`;
 }
 
@@ -74,7 +74,7 @@ function simulationLinkAttributes(simulation: string, { link }: RenderContext): 
 }
 
 function typesetSimulation({ id, title }: BlockOf<'simulation'>, context: RenderContext): Markup {
-  return markup`<a class="simulation" ${simulationLinkAttributes(id, context)}><strong>${context.words.say('lesson.simulation', { title: getSimulationTitle(id) ?? title })}</strong> <small>${context.words.say('lesson.aboutSimulation')}</small></a>`;
+  return markup`<a class="simulation" ${simulationLinkAttributes(id, context)}><strong>${context.words.translate('lesson.simulation', { title: getSimulationTitle(id) ?? title })}</strong> <small>${context.words.translate('lesson.aboutSimulation')}</small></a>`;
 }
 
 function installNote(text: Line, context: RenderContext): Markup | false {

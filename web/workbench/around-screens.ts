@@ -10,7 +10,7 @@ import {
   ScreenReaderWriter,
 } from '../../bin/index.ts';
 import { lessonAddress } from '../frame/addresses.ts';
-import { say } from '../frame/say.ts';
+import { translate } from '../frame/say.ts';
 import { pageUrl } from '../frame/site-url.ts';
 import { element } from './frame.ts';
 
@@ -48,7 +48,7 @@ function showWays(session: Session, focus: () => void): void {
   const button = element('next');
   button.hidden = !next;
   if (!next) return;
-  setText(button, say('controls.next', { title: next.title }));
+  setText(button, translate('controls.next', { title: next.title }));
   button.onclick = () => {
     const { kind, id } = next.screen;
     if (kind === 'lesson') return location.assign(pageUrl(lessonAddress(id!)));

@@ -1,12 +1,13 @@
 import type { ContentPort, SearchDocument, SimulatorPort } from '../../bin/index.ts';
 import { memoizeLast } from '../../bin/index.ts';
-import { say } from '../frame/say.ts';
+import { translate } from '../frame/say.ts';
 
 /** Commands that texts name, and the keys that do the same on the screens. */
 const keys: Readonly<Record<string, string>> = { types: '`T`', trace: '`t`' };
 
 function reword(text: string, isTranslated = false): string {
-  const nameKey = (key: string) => (isTranslated ? say('controls.key', { key }) : `The ${key} key`);
+  const nameKey = (key: string) =>
+    isTranslated ? translate('controls.key', { key }) : `The ${key} key`;
   return text
     .replace(/Run `npx course (types|trace)\b[^`]*`/g, (_, command) => `Press ${keys[command]}`)
     .replace(/`npx course (types|trace)\b[^`]*`/g, (_, command) => nameKey(keys[command]!))

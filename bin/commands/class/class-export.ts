@@ -1,6 +1,6 @@
 import { exportFormats } from '../../../classroom/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { makeVisible } from '../../../text/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { withClass } from './change-class.ts';
@@ -33,7 +33,8 @@ export async function classExport(options: ClassExportOptions): Promise<ExitCode
   return withClass(options.out, async (course) => {
     const exported = await course.exportAs(format, { ...options, into });
     writeOutput(options, exported.data);
-    for (const remark of exported.remarks) printText(`${makeVisible(remark)}\n`, process.stderr);
+    for (const remark of exported.remarks)
+      printText(`${escapeControlChars(remark)}\n`, process.stderr);
     return exported.complete ? exitCode.success : exitCode.notPassed;
   });
 }

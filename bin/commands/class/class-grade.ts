@@ -12,8 +12,8 @@ import {
 } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
-import { makeVisible } from '../../../text/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { escapeControlChars } from '../../../text/index.ts';
+import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { confirmReplace } from './confirm-replace.ts';
@@ -53,7 +53,7 @@ export async function classGrade(
   if (!options.dryRun) requireDirectoryPath(out);
   const run = await prepareRun({ ...options, out, submissions, log: logStatus }, catalog);
   try {
-    printText(`${makeVisible(run.describe())}\n`);
+    printText(`${escapeControlChars(run.describe())}\n`);
     if (options.dryRun) return printDryRun(await run.preview());
     // Check these up front, or every learner's grading would fail for the same reason.
     await verifyCompiler();
@@ -80,7 +80,7 @@ async function gradeClass(
   const pages = preview ? null : await course.snapshotPages();
   const enrolled = await run.enroll(course);
   printText(
-    `${countNoun(enrolled.learners, 'student')}, ${countNoun(assignment.exercises.length, 'exercise')}.\n`,
+    `${pluralize(enrolled.learners, 'student')}, ${pluralize(assignment.exercises.length, 'exercise')}.\n`,
   );
   const finished = await gradeSubmissions(course, assignment, options);
   const grades = await course.gradebook();

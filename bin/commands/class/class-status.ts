@@ -1,5 +1,5 @@
 import { type ClassStatus, openClassDatabase } from '../../../classroom/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { logStatus } from './log-status.ts';
 import { formatTimeLeft } from './progress-reporter.ts';
@@ -46,6 +46,6 @@ export function formatClassStatus({ id, title, done, all, rate, gradings }: Clas
     const [host, pid] = owner.split(' ');
     return `  ${host}, process ${pid}: ${exercises.join(', ')}`;
   });
-  const head = `${title} (${id}): ${done} of ${countNoun(all, 'job')} done${remaining > 0 ? pace + eta : ''}`;
+  const head = `${title} (${id}): ${done} of ${pluralize(all, 'job')} done${remaining > 0 ? pace + eta : ''}`;
   return [head, ...workerLines].join('\n');
 }

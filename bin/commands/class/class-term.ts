@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { summarizeTerm, type TermRequest, termFormats } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { makeVisible } from '../../../text/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import {
@@ -41,6 +41,6 @@ export async function classTerm(
   if (format) writeOutput(options, term.data);
   else printText(String(term.data));
   for (const remark of term.remarks)
-    printText(`${makeVisible(remark)}\n`, format ? process.stderr : process.stdout);
+    printText(`${escapeControlChars(remark)}\n`, format ? process.stderr : process.stdout);
   return term.complete ? exitCode.success : exitCode.notPassed;
 }

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { readAssignment, readAssignmentFile, workOnClasses } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { logStatus } from './log-status.ts';
@@ -47,7 +47,7 @@ export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
 }
 
 function describeOutcome(graded: number, isDone: boolean, hasRejectedJobs: boolean): string {
-  const summary = `This computer finished ${countNoun(graded, 'grading job')}.`;
+  const summary = `This computer finished ${pluralize(graded, 'grading job')}.`;
   if (!isDone)
     return `${summary} Stopped. Other workers can pick up the remaining jobs right away.`;
   if (hasRejectedJobs) return `${summary} There's nothing left that it can grade.`;

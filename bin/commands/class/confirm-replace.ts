@@ -1,6 +1,6 @@
 import type { Assignment, CourseClass } from '../../../classroom/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { makeVisible } from '../../../text/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 import { printText } from '../../terminal.ts';
 import { confirm } from '../confirm.ts';
 
@@ -30,5 +30,5 @@ export async function confirmReplace(course: CourseClass, assignment: Assignment
 
 function describeAssignment(title: string, ids: readonly string[]): string {
   const exercises = ids.length > 3 ? `${ids.length} exercises` : ids.join(', ');
-  return `${makeVisible(title)} (${exercises})`;
+  return `${escapeControlChars(title)} (${exercises})`;
 }

@@ -1,4 +1,4 @@
-import { makeVisible } from '../../../text/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 import { clearLine } from './progress-reporter.ts';
 
 /**
@@ -6,5 +6,5 @@ import { clearLine } from './progress-reporter.ts';
  * the results.
  */
 export function logStatus(line: string, stream: NodeJS.WriteStream = process.stderr): void {
-  stream.write(`${stream.isTTY ? clearLine : ''}${makeVisible(line)}\n`);
+  stream.write(`${stream.isTTY ? clearLine : ''}${escapeControlChars(line)}\n`);
 }

@@ -1,5 +1,5 @@
 import { type CourseClass, formatDateTime, type GradeChange } from '../../../classroom/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { printText } from '../../terminal.ts';
 import { printWrapped } from './print-wrapped.ts';
 
@@ -12,14 +12,14 @@ export async function printGradeChanges(course: CourseClass, isPreview: boolean)
   const verb = isPreview ? 'would change' : 'changed';
   // The file outlives this run, so its title records when it was written and whether the changes
   // were applied.
-  const title = `${formatDateTime(Date.now(), course.rules())}: ${countNoun(changes.length, 'grade')} ${verb}\n`;
+  const title = `${formatDateTime(Date.now(), course.rules())}: ${pluralize(changes.length, 'grade')} ${verb}\n`;
   const name = isPreview ? 'changes-preview.txt' : 'changes.txt';
   const file = course.write(name, title + formatChanges(changes));
   if (changes.length === 0) printText(`\nNo grades ${verb}.\n`);
   else {
     const omitted = changes.length - maxPrintedChanges;
     printWrapped(
-      `\n${countNoun(changes.length, 'grade')} ${verb}:\n${formatChanges(changes.slice(0, maxPrintedChanges))}${omitted > 0 ? `  and ${omitted} more.\n` : ''}Full list: ${file}\n`,
+      `\n${pluralize(changes.length, 'grade')} ${verb}:\n${formatChanges(changes.slice(0, maxPrintedChanges))}${omitted > 0 ? `  and ${omitted} more.\n` : ''}Full list: ${file}\n`,
     );
   }
   if (isPreview && changes.length > 0)

@@ -1,8 +1,8 @@
 import { pathToFileURL } from 'node:url';
 import type { Penalties, Penalty } from '../../../classroom/index.ts';
 import { groupBy } from '../../../platform/index.ts';
-import { makeVisible } from '../../../text/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { escapeControlChars } from '../../../text/index.ts';
+import { pluralize } from '../../../text/words.ts';
 import { printWrapped } from './print-wrapped.ts';
 
 /** A list up to this long is printed in full. */
@@ -37,7 +37,7 @@ export function formatPenalties({ late, zero, ungraded }: Penalties): string[] {
   const shorten = (penalty: Penalty) => {
     return {
       ...penalty,
-      detail: makeVisible(penalty.detail.replace(/\s+/g, ' '), maxDetailLength),
+      detail: escapeControlChars(penalty.detail.replace(/\s+/g, ' '), maxDetailLength),
     };
   };
   return [
@@ -53,7 +53,7 @@ function formatList(title: string, penalties: readonly Penalty[]): string[] {
   const isShort = penalties.length <= maxFullList;
   const groups = [...groupBy(penalties, ({ reason }) => reason)];
   return [
-    `\n${title} (${countNoun(learners, 'student')}):`,
+    `\n${title} (${pluralize(learners, 'student')}):`,
     ...groups.flatMap(([reason, group]) => {
       const explained = group
         .filter(({ detail }) => detail !== '')

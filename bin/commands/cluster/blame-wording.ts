@@ -1,7 +1,7 @@
 import type { ClusterView, DiagnosisReport } from '../../../cluster/index.ts';
 import type { ResultRecord } from '../../../grader/index.ts';
 import { sum } from '../../../platform/index.ts';
-import { countNoun, listNames } from '../../../text/words.ts';
+import { formatList, pluralize } from '../../../text/words.ts';
 
 /** The parts that cause a failure, and the failed check that revealed it. */
 export interface Blame {
@@ -54,7 +54,7 @@ export function formatFailingExercises(failed: readonly ResultRecord[]): string 
   const ids = failed.map(({ exercise }) => exercise);
   const [verb, pronoun] = ids.length === 1 ? ['fails', 'its'] : ['fail', 'their'];
   return [
-    `Your ${listNames(ids)} ${verb} ${pronoun} tests, so look there first:`,
+    `Your ${formatList(ids)} ${verb} ${pronoun} tests, so look there first:`,
     '',
     ...failed.map(({ exercise, points, maxPoints }) => {
       return `  ${exercise}  ${points} of ${maxPoints} points`;
@@ -88,7 +88,7 @@ export function formatNothingFound(
       : 'They pass their tests, and a new cluster running them passed these checks:',
     '',
     ...relevant.slice(0, maxListedChecks).map(({ name }) => `  ${name}`),
-    `  And ${countNoun(otherCount, 'other check')}.`,
+    `  And ${pluralize(otherCount, 'other check')}.`,
     formatRecentErrors(errors),
   ].join('\n');
 }

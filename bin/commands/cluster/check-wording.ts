@@ -1,7 +1,7 @@
 import type { AreaReport } from '../../../cluster/index.ts';
 import type { Exercise } from '../../../exercises/index.ts';
 import { sum } from '../../../platform/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { type Blame, formatBlame } from './blame-wording.ts';
 
 /** The output of `cluster check --json`. */
@@ -70,7 +70,7 @@ function formatFailures(
 
 function formatCannotRunTitle(areas: readonly AreaReport[]): string {
   const count = areas.flatMap(({ leftOut }) => leftOut).filter(({ notHere }) => notHere).length;
-  return `${countNoun(count, 'more test')} can't run on this computer. Your cluster isn't at fault:`;
+  return `${pluralize(count, 'more test')} can't run on this computer. Your cluster isn't at fault:`;
 }
 
 /**
@@ -92,7 +92,7 @@ function formatSkippedTests(
     `  ${why}`,
     ...(tests.length <= 5
       ? tests.map((test) => `    ${test}`)
-      : [`    ${countNoun(tests.length, 'test')}`]),
+      : [`    ${pluralize(tests.length, 'test')}`]),
   ]);
   return [title, ...groups, ''];
 }

@@ -1,6 +1,6 @@
 import { printTable, type Table } from '../../../cluster/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { makeVisible } from '../../../text/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 import { printData } from '../../terminal.ts';
 import { type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { type DiscoveredResource, findResources } from './find-resources.ts';
@@ -39,7 +39,7 @@ export async function get(
   const texts = nonEmpty.map(({ resource, table }) =>
     printTable(resources.length > 1 ? prefixNames(table, resource) : table, format),
   );
-  printData(makeVisible(texts.join('\n')) || formatNoResources(options));
+  printData(escapeControlChars(texts.join('\n')) || formatNoResources(options));
 }
 
 /** Parses the arguments. As in kubectl, `pod/web` is short for `pod web`. */

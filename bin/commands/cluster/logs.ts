@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { type CollectedLine, findCollectedLines } from '../../../cluster/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { makeVisible } from '../../../text/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 import { printData, printText } from '../../terminal.ts';
 import { type ClusterOptions, findClusterRoot } from './current-cluster.ts';
 
@@ -31,7 +31,7 @@ export async function logs({ grep, since, ...options }: LogsOptions): Promise<vo
     ...(since !== undefined && { since: Date.now() - parseDurationMs(since) }),
   }).catch(rethrowSelectorError);
   const print = (lines: readonly CollectedLine[]) =>
-    printData(makeVisible(lines.map((line) => formatLine(line, options)).join('')));
+    printData(escapeControlChars(lines.map((line) => formatLine(line, options)).join('')));
   let lines = sortByTime(reader.read());
   if (lines.length === 0) {
     // A line that was just logged may not have been collected yet.

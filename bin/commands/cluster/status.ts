@@ -1,5 +1,5 @@
 import type { ClusterView, PauseLocation, RunningCluster } from '../../../cluster/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { addWorkspaceFlag, type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { listStoppableComponents } from './stoppable-components.ts';
@@ -118,7 +118,7 @@ const fullDiskHint =
 function formatErrors({ components, parts }: ClusterView): string[] {
   const failing = components.filter(({ fault }) => fault);
   const lines = failing.map(
-    ({ name, fault, restarts }) => `${name}, ${countNoun(restarts, 'time')}: ${fault}`,
+    ({ name, fault, restarts }) => `${name}, ${pluralize(restarts, 'time')}: ${fault}`,
   );
   // Remove duplicates, because every node has a kube-proxy with the same name.
   const uniqueLines = [...new Set(lines)];

@@ -1,5 +1,5 @@
 import type { ClusterView, PodReport, RunningCluster } from '../../../cluster/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { getInstallCommand, type LessonTool } from './lesson-tools.ts';
 
 /**
@@ -17,7 +17,7 @@ export function formatClusterStarted(
   const partsSummary =
     ownCount === 0
       ? 'For now, every component is a reference solution.\nEach exercise you pass replaces one of them with your code.'
-      : `It uses your code for ${countNoun(ownCount, 'component')}.`;
+      : `It uses your code for ${pluralize(ownCount, 'component')}.`;
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
   if (!isolation.isAvailable)
     notes.push(
@@ -54,7 +54,7 @@ export function formatAddons(addons: ClusterView['addons']): string[] {
 
 /** Formats the warning that `cluster up --nodes` can't resize an existing cluster. */
 export function formatNodeCountUnchanged(count: number): string {
-  return `Your cluster already exists, so it keeps its ${countNoun(count, 'node')}. To start over, delete it first: npx course cluster down --delete`;
+  return `Your cluster already exists, so it keeps its ${pluralize(count, 'node')}. To start over, delete it first: npx course cluster down --delete`;
 }
 
 /** Formats the output of `cluster up` when the cluster is already running. */

@@ -1,5 +1,5 @@
 import { breakOutsideQuotes } from '../../../content/index.ts';
-import { line, printLines, widthOf, wrapLine } from '../../../text/index.ts';
+import { line, renderLines, widthOf, wrapLine } from '../../../text/index.ts';
 
 /**
  * Wraps each line at word boundaries. A line that starts with a space is a command, and is wrapped
@@ -12,7 +12,7 @@ export function wrapOutput(text: string, columns: number, indent = ''): string {
       return `  ${breakOutsideQuotes(textLine, columns - 2).join('\n  ')}`;
     // Never break paths or names, so that they can be copied.
     const rows = wrapLine(line(textLine), columns - indent.length, () => true);
-    return printLines(rows, {}).trimEnd().replaceAll('\n', `\n${indent}`);
+    return renderLines(rows, {}).trimEnd().replaceAll('\n', `\n${indent}`);
   };
   return text.split('\n').map(wrap).join('\n');
 }

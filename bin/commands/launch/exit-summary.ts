@@ -12,7 +12,7 @@ import {
   scoreRecord,
   titleOf,
 } from '../../../learner/index.ts';
-import { line, printLines, wrapLine } from '../../../text/index.ts';
+import { line, renderLines, wrapLine } from '../../../text/index.ts';
 import { findDueEnding } from '../../built/built.ts';
 import { builtWords } from '../../built/wording.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
@@ -67,7 +67,7 @@ export async function getClusterReminder(workspace: string): Promise<string> {
 
 /** Wraps at word boundaries. Moves the resume command to its own line rather than breaking it. */
 export function wrapExitMessage(text: string, columns: number): string {
-  const wrap = (message: string) => printLines(wrapLine(line(message), columns), {});
+  const wrap = (message: string) => renderLines(wrapLine(line(message), columns), {});
   const wrapped = wrap(text);
   return wrapped.includes(resumeHint)
     ? wrapped

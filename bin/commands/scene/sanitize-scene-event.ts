@@ -1,5 +1,5 @@
 import type { SceneEvent } from '../../../cluster/index.ts';
-import { makeVisible } from '../../../text/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 
 /** Learner code can return strings of any length. */
 const maxStringLength = 400;
@@ -12,6 +12,6 @@ export function sanitizeSceneEvent(event: SceneEvent): SceneEvent {
     if (typeof value !== 'string') return value;
     const truncated =
       value.length > maxStringLength ? `${value.slice(0, maxStringLength)}…` : value;
-    return makeVisible(truncated.replace(/\s+/g, ' '));
+    return escapeControlChars(truncated.replace(/\s+/g, ' '));
   });
 }

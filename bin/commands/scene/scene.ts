@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { finaleId, type SceneEvent } from '../../../cluster/index.ts';
 import { exerciseProgress, type LearnerSession } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
-import { type Line, makeVisible, plainText, printLines } from '../../../text/index.ts';
+import { escapeControlChars, type Line, plainText, renderLines } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { findExercise } from '../../find-exercise.ts';
 import {
@@ -35,7 +35,7 @@ export async function scene(name: string | undefined, options: SceneOptions): Pr
     const event = addAdvice(rawEvent, id);
     if (!options.json) await printEvent(event, picture, controller.signal);
     // JSON output skips picture-only events. The next event with text includes the picture anyway.
-    else if (event.kind !== 'picture') printData(`${makeVisible(JSON.stringify(event))}\n`);
+    else if (event.kind !== 'picture') printData(`${escapeControlChars(JSON.stringify(event))}\n`);
     picture = event.picture ?? picture;
     isOk = event.kind === 'end' && event.ok;
   }
@@ -67,7 +67,7 @@ async function printEvent(
     ...renderSceneEvent(event, width),
     ...(event.kind === 'step' ? event.commands.flatMap((each) => renderCommand(each, width)) : []),
   ];
-  printColored(printLines(lines, { color }));
+  printColored(renderLines(lines, { color }));
   const shouldPause = event.kind === 'step' || event.kind === 'call';
   if (shouldPause && getTerminalInfo().interactive && !signal.aborted)
     await setTimeout(readingPauseMs);

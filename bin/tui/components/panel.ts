@@ -1,4 +1,4 @@
-import { cutLine, fillLine, type Line, lineWidth, span } from '../../../text/index.ts';
+import { fitLine, type Line, lineWidth, span, truncateLine } from '../../../text/index.ts';
 
 export interface PanelProps {
   readonly title: Line;
@@ -30,7 +30,7 @@ export function panel(props: PanelProps): Line[] {
   const innerWidth = width - panelBorder.columns;
   const body = Array.from({ length: Math.max(0, height - panelBorder.rows) }, (_, row) => [
     span('│ ', style),
-    ...fillLine(lines[row] ?? [], innerWidth),
+    ...fitLine(lines[row] ?? [], innerWidth),
     span(' │', style),
   ]);
   return [topBorder(title, note, width, style), ...body, bottomBorder(below, width, style)];
@@ -38,15 +38,15 @@ export function panel(props: PanelProps): Line[] {
 
 function bottomBorder(below: Line, width: number, style: 'focus' | 'border'): Line {
   if (below.length === 0) return [span(`╰${'─'.repeat(width - 2)}╯`, style)];
-  const label = cutLine(below, width - 6);
+  const label = truncateLine(below, width - 6);
   const line = '─'.repeat(width - 5 - lineWidth(label));
   return [span(`╰${line} `, style), ...label, span(' ─╯', style)];
 }
 
 function topBorder(title: Line, note: Line, width: number, style: 'focus' | 'border'): Line {
-  const left = cutLine(title, Math.max(0, width - 6));
+  const left = truncateLine(title, Math.max(0, width - 6));
   const available = width - 6 - lineWidth(left);
-  const label = available >= 12 ? cutLine(note, available - 3) : [];
+  const label = available >= 12 ? truncateLine(note, available - 3) : [];
   const right = lineWidth(label) > 0 ? [span(' '), ...label, span(' ')] : [];
   const line = '─'.repeat(Math.max(0, available - lineWidth(right)));
   return [span('╭─ ', style), ...left, span(` ${line}`, style), ...right, span('─╮', style)];

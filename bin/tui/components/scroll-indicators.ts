@@ -1,5 +1,5 @@
 import { type Line, span } from '../../../text/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { clampTop, type Page } from '../text/page.ts';
 
 /**
@@ -14,7 +14,7 @@ export function scrollIndicators(
   const linesAbove = clampTop(top, page);
   const linesBelow = page.lines.length - linesAbove - page.height;
   const describeHidden = (arrow: string, count: number, suffix: string) =>
-    count > 0 ? [span(`${spoken ? '' : arrow}${countNoun(count, 'line')}${suffix}`, 'muted')] : [];
+    count > 0 ? [span(`${spoken ? '' : arrow}${pluralize(count, 'line')}${suffix}`, 'muted')] : [];
   return {
     note: describeHidden('▲ ', linesAbove, ' above'),
     below: describeHidden('▼ ', linesBelow, ' below'),

@@ -1,10 +1,10 @@
-import type { Meaning } from '../../../text/index.ts';
+import type { TextStyle } from '../../../text/index.ts';
 import { type Line, type Span, span } from '../../../text/index.ts';
 import type { ItemStatus } from '../session/screen-context.ts';
 
 interface SymbolInfo {
   readonly symbol: string;
-  readonly style: Meaning;
+  readonly style: TextStyle;
   readonly description: string;
 }
 

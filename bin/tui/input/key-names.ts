@@ -1,5 +1,5 @@
 import type { Key } from 'ink';
-import { charactersOf } from '../../../text/index.ts';
+import { splitGraphemes } from '../../../text/index.ts';
 
 const specialKeys: readonly [keyof Key, string][] = [
   ['upArrow', 'up'],
@@ -27,7 +27,7 @@ export function keyNames(input: string, key: Key): string[] {
   if (name === 'esc' && input === '\u001B') return ['esc', 'esc'];
   if (name) return [name];
   if (key.ctrl) return [`ctrl+${input}`];
-  return charactersOf(input).flatMap((character) => characterName(character) ?? []);
+  return splitGraphemes(input).flatMap((character) => characterName(character) ?? []);
 }
 
 function characterName(character: string): string | undefined {

@@ -1,4 +1,4 @@
-import { foldWidth, hasWide, type Line, plainText } from '../../../text/index.ts';
+import { foldWidth, hasWideChar, type Line, plainText } from '../../../text/index.ts';
 
 /** A range of characters in one row. */
 export interface TextRange {
@@ -42,7 +42,7 @@ function toSearchPattern(query: string): RegExp {
  * Full-width letters, digits and spaces don't count, since they only stand for their ASCII forms.
  */
 function hasWideScript(text: string): boolean {
-  return hasWide(text.replace(/[０-９Ａ-Ｚａ-ｚ\u3000]/g, ''));
+  return hasWideChar(text.replace(/[０-９Ａ-Ｚａ-ｚ\u3000]/g, ''));
 }
 
 function findWrappedMatches(rows: readonly string[], row: number, pattern: RegExp): TextRange[][] {

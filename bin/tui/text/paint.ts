@@ -1,5 +1,5 @@
-import type { Line, Meaning, Span } from '../../../text/index.ts';
-import { asciiText } from '../../../text/index.ts';
+import type { Line, Span, TextStyle } from '../../../text/index.ts';
+import { toAscii } from '../../../text/index.ts';
 import type { Style, Theme } from '../theme.ts';
 
 /** Renders a line as a string with ANSI escape codes for its styles and links. */
@@ -10,7 +10,7 @@ export function paintLine(spans: Line, theme: Theme): string {
 function paintSpan(part: Span, theme: Theme): string {
   const codes = part.as ? styleCodes(part.as, theme) : '';
   const sanitized = removeControlCharacters(part.text);
-  const text = theme.ascii ? asciiText(sanitized) : sanitized;
+  const text = theme.ascii ? toAscii(sanitized) : sanitized;
   const painted = codes ? `\u001b[${codes}m${text}\u001b[0m` : text;
   return part.href ? linkText(painted, part.href) : painted;
 }
@@ -33,7 +33,7 @@ export function removeControlCharacters(text: string): string {
   return text.replace(controlCharacters, '');
 }
 
-function styleCodes(meanings: readonly Meaning[], theme: Theme): string {
+function styleCodes(meanings: readonly TextStyle[], theme: Theme): string {
   const style: Style = Object.assign({}, ...meanings.map((meaning) => theme.styles[meaning]));
   return [
     style.bold ? '1' : '',

@@ -1,5 +1,5 @@
 import { addToGroup } from '../../../platform/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isColumnMetadataRow, isTotalsRow } from '../../assignment/roster-cells.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
@@ -134,7 +134,7 @@ function fillColumn(target: FillTarget, grades: Gradebook, file: TableFile): Exp
     grades.rows.filter((row) => getOutcome(row, file.zeros) === outcome);
   const unknownRows = [...found.unknown].filter(([rowIndex]) => !isMetadataRow(target, rowIndex));
   const filled = createExportResult(target.write(column, written), rowsWithOutcome('ungraded'), [
-    `${table.path}: the column "${table.header[column]}" has ${countNoun(written.size + unchangedCount, 'grade')} from this class.`,
+    `${table.path}: the column "${table.header[column]}" has ${pluralize(written.size + unchangedCount, 'grade')} from this class.`,
     `They are out of ${outOf}, ${source}`,
     `Students were matched by ${[...new Set(found.columns)].map((index) => `"${table.header[index]}"`).join(', ')}.`,
     ...formatSection('Replaced', replaced),

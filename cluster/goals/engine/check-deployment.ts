@@ -1,5 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { runsBuiltInServer } from '../../runtime/images/served-ports.ts';
 import { checkReplicas } from './check-replicas.ts';
 import type { GoalCluster } from './goal-cluster.ts';
@@ -43,7 +43,7 @@ export async function checkDeployment(
 ): Promise<string | undefined> {
   const desired = (await cluster.get('deployments', name))?.spec?.replicas ?? replicas ?? 1;
   if (replicas && desired !== replicas)
-    return `The Deployment \`${name}\` is set to ${countNoun(desired, 'replica')} instead of ${replicas}.`;
+    return `The Deployment \`${name}\` is set to ${pluralize(desired, 'replica')} instead of ${replicas}.`;
   const problem = await checkRunning(cluster, name);
   if (problem) return problem;
   const pods = await listReadyPods(cluster, name);

@@ -1,4 +1,4 @@
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 
 /**
@@ -20,7 +20,7 @@ export async function checkReplicas(
     observedGeneration = 0,
   } = status ?? {};
   if (spec?.replicas !== expected)
-    return `The Deployment \`${name}\` is no longer set to ${countNoun(expected, 'replica')}.`;
+    return `The Deployment \`${name}\` is no longer set to ${pluralize(expected, 'replica')}.`;
   if (readyReplicas < expected) return `${readyReplicas} of ${expected} Pods are ready.`;
   const isSettled = updatedReplicas === expected && replicas === expected;
   if (isSettled && observedGeneration >= (metadata.generation ?? 0)) return undefined;

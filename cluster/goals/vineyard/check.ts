@@ -1,5 +1,5 @@
 import type { Job, Pod, Stored } from 'course/kit';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
@@ -34,7 +34,7 @@ async function checkCompleted(job: Stored<Job>, cluster: GoalCluster): Promise<s
   if (hasCondition('Failed')) return 'The Job has failed. Delete it and create it again.';
   const succeeded = await listSucceededPods(job, cluster);
   if (succeeded.length !== completions)
-    return `The Job has ${countNoun(succeeded.length, 'successful Pod')}, but there are ${completions} rows.`;
+    return `The Job has ${pluralize(succeeded.length, 'successful Pod')}, but there are ${completions} rows.`;
   if (!hasCondition('Complete')) return "The Job hasn't completed.";
   for (const pod of succeeded) {
     const { from, to } = getRunInterval(pod);
@@ -54,7 +54,7 @@ async function checkParallelism(
   const maxConcurrent = Math.max(0, ...runs.map(({ from }) => countAt(from)));
   if (maxConcurrent > parallelism) return `${maxConcurrent} Pods ran at the same time.`;
   const allowed = job.spec?.parallelism ?? 1;
-  if (allowed !== parallelism) return `The Job lets ${countNoun(allowed, 'Pod')} run at a time.`;
+  if (allowed !== parallelism) return `The Job lets ${pluralize(allowed, 'Pod')} run at a time.`;
   return maxConcurrent < parallelism
     ? 'None of the finished Pods ran at the same time as another.'
     : undefined;

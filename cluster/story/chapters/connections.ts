@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import { listNames } from '#simulation';
+import { formatList } from '#simulation';
 import { shortNameOf } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
 import { describePendingPods, listReadyPods, listWebPods, webName } from './web-state.ts';
@@ -38,7 +38,7 @@ export function describeConnections(cluster: StoryCluster): string {
   const opened = 'A client on node-1 connects to the Service.';
   if (reached.includes('REJECT'))
     return `${opened} The kernel rejects the connection because the Service has no Pods.`;
-  return `${opened} The rules that kube-proxy wrote send each connection to a random Pod, with an equal chance for ${listNames(reached)}.`;
+  return `${opened} The rules that kube-proxy wrote send each connection to a random Pod, with an equal chance for ${formatList(reached)}.`;
 }
 
 /**
@@ -62,7 +62,7 @@ export function describePendingConnections(
   const names = pods.map(shortNameOf).sort();
   const reached = listDestinations(cluster);
   if (reached.join() !== names.join())
-    return `connections to the Service go to ${listNames(reached)} instead of ${listNames(names)}`;
+    return `connections to the Service go to ${formatList(reached)} instead of ${formatList(names)}`;
   if (haveEqualChances(cluster)) return undefined;
-  return `connections to the Service reach ${listNames(names)}, but aren't spread evenly`;
+  return `connections to the Service reach ${formatList(names)}, but aren't spread evenly`;
 }

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { MachineFault } from '../../../grader/index.ts';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import { isIntact } from './checksum.ts';
 import { createGeneration, listGenerations, readLines } from './generations.ts';
 import { type LogPosition, recoverHistory } from './recover-history.ts';
@@ -40,7 +40,7 @@ export function repairStateFiles(folder: string, problem: string): string {
   const backupFolder = moveAside(folder, names);
   const lost = written.length - log.length;
   const recovered =
-    lost === 0 ? 'everything that was readable' : `all but ${countNoun(lost, 'change')}`;
+    lost === 0 ? 'everything that was readable' : `all but ${pluralize(lost, 'change')}`;
   return `Your cluster's saved state was corrupted: ${problem}. The cluster recovered ${recovered}. The corrupted files are in ${backupFolder}.`;
 }
 

@@ -1,5 +1,5 @@
 import { formatTime, type Ingress, type IngressServiceBackend, seededRandom } from 'course/kit';
-import { type Choice, type Line, line, listNames, type Simulation, span } from '#simulation';
+import { type Choice, formatList, type Line, line, type Simulation, span } from '#simulation';
 
 interface Rule {
   readonly ingress: Ingress;
@@ -125,7 +125,7 @@ class RouterWorld {
     const others = this.#rules
       .filter((rule) => rule.service.name !== this.#winner && this.#matches(rule))
       .map(({ service }) => service.name);
-    const also = others.length > 0 ? `, although ${listNames(others)} would also match` : '';
+    const also = others.length > 0 ? `, although ${formatList(others)} would also match` : '';
     this.#sentences = [
       `${intro} for ${host}${path}.`,
       this.#winner

@@ -2,11 +2,11 @@ import type { Deployment } from 'course/kit';
 import {
   type Call,
   type ClusterPicture,
-  countNoun,
   createWebCommand,
   listPods,
   type Mismatch,
   mapPods,
+  pluralize,
   podsWritten,
   type Scene,
   type Stage,
@@ -106,7 +106,7 @@ async function watchScaling(stage: Stage, from: number, to: number): Promise<Mis
     const pods = podsWritten(call, verb).map(shortName);
     if (findExcess())
       overshoot ??= pods.length > needed[verb] ? 'at once' : polls < lag.polls ? 'early' : 'late';
-    const label = `${verb} ${countNoun(pods.length, 'Pod')}`;
+    const label = `${verb} ${pluralize(pods.length, 'Pod')}`;
     return {
       asked: "sync(web's ReplicaSet)",
       answered: `${verb}s ${pods.join(', ')}`,
@@ -121,7 +121,7 @@ async function watchScaling(stage: Stage, from: number, to: number): Promise<Mis
   const excess = findExcess();
   if (excess)
     return blame(
-      `${countNoun(needed[excess], 'Pod')} to be ${excess}d`,
+      `${pluralize(needed[excess], 'Pod')} to be ${excess}d`,
       `your controller ${excess}d ${done[excess]}`,
       overshootSuspects[excess][overshoot!],
     );
@@ -133,7 +133,7 @@ async function watchScaling(stage: Stage, from: number, to: number): Promise<Mis
     );
   if (count === to) return undefined;
   return blame(
-    countNoun(to, 'Pod'),
+    pluralize(to, 'Pod'),
     `after ten seconds there ${count === 1 ? 'is' : 'are'} ${count || 'none'}`,
     `#adjust (step ${count < to ? 3 : 6})`,
   );
@@ -180,7 +180,7 @@ const verbs = ['create', 'delete'] as const;
 function drawCount(stage: Stage, desired: number): void {
   stage.draw((picture) => {
     const count = countActive(picture);
-    const note = `wants ${countNoun(desired, 'Pod')}, has ${count}`;
+    const note = `wants ${pluralize(desired, 'Pod')}, has ${count}`;
     return {
       ...mapPods(picture, (pod) => ({ ...pod, name: shortName(pod.name), mine: true })),
       parts: [{ name: learnerPartName, mine: true, note, isWrong: count !== desired }],

@@ -2,11 +2,11 @@ import type { Container, NodeInfo, Pod, PodSpec, Status } from 'course/kit';
 import {
   type Call,
   type ClusterPicture,
-  countNoun,
   describeCluster,
   listPods,
   type Mismatch,
   mapPods,
+  pluralize,
   type Scene,
   type Stage,
   webSpec,
@@ -54,7 +54,7 @@ async function spreadPods(stage: Stage, nodes: NodeTracker): Promise<Mismatch | 
   const [cpu, count] = [roundCpu(nodes.maxFreeCpu / 4), Math.min(3, nodes.freeCpuByNode.length)];
   const overrides = JSON.stringify({ spec: { containers: [container('web', cpu)] } });
   await stage.step(
-    `The scene creates ${countNoun(count, 'Pod')}, each requesting ${formatCpus(cpu)}.`,
+    `The scene creates ${pluralize(count, 'Pod')}, each requesting ${formatCpus(cpu)}.`,
     `kubectl run web-1 --image=web --overrides='${overrides}'`,
   );
   for (let number = 1; number <= count; number++) {
@@ -310,5 +310,5 @@ function roundCpu(cpu: number): number {
 }
 
 function formatCpus(cpu: number): string {
-  return countNoun(cpu / 1000, 'CPU');
+  return pluralize(cpu / 1000, 'CPU');
 }

@@ -1,5 +1,5 @@
 import type { Node, Taint } from 'course/kit';
-import { listNames } from '../../../text/words.ts';
+import { formatList } from '../../../text/words.ts';
 import type { Write } from '../client/write-log.ts';
 import type { WriteSummary } from './write-summary.ts';
 
@@ -24,12 +24,12 @@ export function summarizeNodeWrite({
   const added = getTaintNames(node).filter((taint) => !getTaintNames(old).includes(taint));
   const removed = getTaintNames(old).filter((taint) => !getTaintNames(node).includes(taint));
   if (added.length > 0)
-    return { subject, label: 'taint nodes', one: `taints % with ${listNames(added)}` };
+    return { subject, label: 'taint nodes', one: `taints % with ${formatList(added)}` };
   if (removed.length > 0)
     return {
       subject,
       label: 'untaint nodes',
-      one: `removes the taint ${listNames(removed)} from %`,
+      one: `removes the taint ${formatList(removed)} from %`,
     };
   return undefined;
 }

@@ -1,5 +1,5 @@
 import type { Deployment, ReplicaSet } from 'course/kit';
-import { countNoun } from '../../../text/words.ts';
+import { pluralize } from '../../../text/words.ts';
 import type { Write } from '../client/write-log.ts';
 import type { WriteSummary } from './write-summary.ts';
 
@@ -14,7 +14,7 @@ export function summarizeReplicaSetWrite({ before, after }: Write): WriteSummary
     return {
       subject,
       label: 'create replicasets',
-      one: `creates ReplicaSet %, which wants ${countNoun(size, 'Pod')} with the image ${image}`,
+      one: `creates ReplicaSet %, which wants ${pluralize(size, 'Pod')} with the image ${image}`,
     };
   const oldSize = old.spec?.replicas ?? 0;
   if (oldSize === size) return undefined;

@@ -1,4 +1,4 @@
-import { listNames } from '../../../text/words.ts';
+import { formatList } from '../../../text/words.ts';
 
 /**
  * Describes one write, as the rest of a sentence that starts with the client's name. `one` is the
@@ -18,7 +18,7 @@ export interface WriteSummary {
 /** Formats summaries that have the same `one` as the rest of a single sentence. */
 export function formatSummaries(summaries: readonly WriteSummary[]): string {
   const { one, many = one } = summaries[0]!;
-  const subjects = listNames(summaries.map(({ subject }) => subject));
+  const subjects = formatList(summaries.map(({ subject }) => subject));
   return (summaries.length === 1 ? one : many).replace('%', subjects);
 }
 

@@ -1,4 +1,4 @@
-import { makeVisible } from '../../../text/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 
 /** How many characters of a long line to show, and how many of those come before the position. */
 const maxShownChars = 48;
@@ -14,8 +14,8 @@ export function formatCodeFrame(text: string, line: number, column: number): str
   const source = fullLine.trimStart();
   const offset = Math.max(0, column - 1 - (fullLine.length - source.length));
   const start = Math.max(0, Math.min(offset - charsBeforeCaret, source.length - maxShownChars));
-  const shown = makeVisible(source.slice(start, start + maxShownChars), maxShownChars);
+  const shown = escapeControlChars(source.slice(start, start + maxShownChars), maxShownChars);
   const gutter = `  ${line} │ `;
-  const padding = ' '.repeat(makeVisible(source.slice(start, offset), maxShownChars).length);
+  const padding = ' '.repeat(escapeControlChars(source.slice(start, offset), maxShownChars).length);
   return `${gutter}${shown}\n${' '.repeat(gutter.length - 2)}│ ${padding}^`;
 }

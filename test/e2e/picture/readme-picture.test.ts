@@ -49,7 +49,7 @@ it.runIf(hasTmux())("the README's screenshot is up to date (RECORD=1 updates it)
     const path = join(root, 'docs', 'screen.svg');
     const draw = () =>
       drawSvg(
-        terminal.colors(),
+        terminal.screenWithColors(),
         80,
         'The terminal UI of course, with the verdict on a store that is half written',
       );

@@ -13,27 +13,27 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-it('two that want the same folder fetch it once, and nobody sees half of it', async () => {
+it('concurrent callers fetch once and never see a partial directory', async () => {
   let fetched = 0;
-  const fill = async (empty: string) => {
+  const fill = async (tempDir: string) => {
     fetched += 1;
-    writeFileSync(join(empty, 'first'), '');
+    writeFileSync(join(tempDir, 'first'), '');
     await pause(300);
     expect(existsSync(folder)).toBe(false);
-    writeFileSync(join(empty, 'second'), '');
+    writeFileSync(join(tempDir, 'second'), '');
   };
   await Promise.all([fetchOnce(folder, fill), fetchOnce(folder, fill)]);
   expect(fetched).toBe(1);
   expect([readdirSync(root), readdirSync(folder)]).toEqual([['clients'], ['first', 'second']]);
 });
 
-it('one that was interrupted leaves nothing behind for the next', async () => {
-  const breakOff = async (empty: string) => {
-    writeFileSync(join(empty, 'half'), '');
+it("an interrupted fetch doesn't affect the next one", async () => {
+  const failMidway = async (tempDir: string) => {
+    writeFileSync(join(tempDir, 'half'), '');
     throw new Error('no network');
   };
-  await expect(fetchOnce(folder, breakOff)).rejects.toThrow('no network');
+  await expect(fetchOnce(folder, failMidway)).rejects.toThrow('no network');
   expect(existsSync(folder)).toBe(false);
-  await fetchOnce(folder, async (empty) => writeFileSync(join(empty, 'whole'), ''));
+  await fetchOnce(folder, async (tempDir) => writeFileSync(join(tempDir, 'whole'), ''));
   expect(readdirSync(folder)).toEqual(['whole']);
 });

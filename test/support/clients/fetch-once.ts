@@ -10,46 +10,51 @@ import {
 import { dirname } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** Whoever fetches shows so often that they are still there, and is given up after so long. */
-const [beatMs, patienceMs] = [1000, 15_000];
+/**
+ * How often the lock holder sends a heartbeat, and how long until a silent lock counts as stale.
+ */
+const [heartbeatMs, staleLockMs] = [1000, 15_000];
 
 /**
- * Makes a folder that is whole or not there at all: `fill` gets an empty one, which then takes the name. If several processes want
- * the same folder at once, one fills it and the others wait.
+ * Creates a directory atomically: `fill` populates a temporary one, which is then renamed. If
+ * several processes want the same directory, one fills it while the others wait.
  */
 export async function fetchOnce(
   folder: string,
-  fill: (empty: string) => Promise<void>,
+  fill: (tempDir: string) => Promise<void>,
 ): Promise<void> {
   mkdirSync(dirname(folder), { recursive: true });
   const lock = `${folder}.lock`;
-  while (!takeLock(lock)) await pause(beatMs / 5);
-  const beat = setInterval(() => utimesSync(lock, new Date(), new Date()), beatMs);
+  while (!tryLock(lock)) await pause(heartbeatMs / 5);
+  const heartbeat = setInterval(() => utimesSync(lock, new Date(), new Date()), heartbeatMs);
   try {
-    if (!existsSync(folder)) await fillWhole(folder, fill);
+    if (!existsSync(folder)) await fillAtomically(folder, fill);
   } finally {
-    clearInterval(beat);
+    clearInterval(heartbeat);
     rmSync(lock, { force: true });
   }
 }
 
-async function fillWhole(folder: string, fill: (empty: string) => Promise<void>): Promise<void> {
-  const empty = `${folder}.part`;
-  // Somebody was interrupted.
-  rmSync(empty, { recursive: true, force: true });
-  mkdirSync(empty);
-  await fill(empty);
-  renameSync(empty, folder);
+async function fillAtomically(
+  folder: string,
+  fill: (tempDir: string) => Promise<void>,
+): Promise<void> {
+  const tempDir = `${folder}.part`;
+  // Remove leftovers from an interrupted attempt.
+  rmSync(tempDir, { recursive: true, force: true });
+  mkdirSync(tempDir);
+  await fill(tempDir);
+  renameSync(tempDir, folder);
 }
 
-/** False while another process has it. */
-function takeLock(path: string): boolean {
+/** Returns false while another process holds the lock. Removes a stale lock. */
+function tryLock(path: string): boolean {
   try {
     writeFileSync(path, '', { flag: 'wx' });
     return true;
   } catch {
-    const beat = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
-    if (Date.now() - beat > patienceMs) rmSync(path, { force: true });
+    const heartbeat = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
+    if (Date.now() - heartbeat > staleLockMs) rmSync(path, { force: true });
     return false;
   }
 }

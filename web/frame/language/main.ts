@@ -1,42 +1,46 @@
 /// <reference lib="dom" />
-// Stands in each page's head, so a visitor is sent on before the page is drawn.
+// Redirects to the visitor's preferred language. Inlined in each page's head, so it runs before the
+// page is rendered.
 import { originalLanguage, pickLanguage } from '../../../text/language.ts';
-import { choiceParameter } from '../addresses.ts';
+import { languageParameter } from '../addresses.ts';
 import { siteUrl } from '../site-url.ts';
 
 const { lang } = document.documentElement;
-const key = `course ${new URL(siteUrl('./')).pathname} language`;
-const versions = [...document.querySelectorAll<HTMLLinkElement>('link[hreflang]')];
+const storageKey = `course ${new URL(siteUrl('./')).pathname} language`;
+const alternates = [...document.querySelectorAll<HTMLLinkElement>('link[hreflang]')];
 
 try {
-  const here = new URL(location.href);
-  if (here.searchParams.has(choiceParameter)) keepChoice(here);
-  // Any other address names its language, and so is never left.
-  else if (lang === originalLanguage) goToWanted();
+  const url = new URL(location.href);
+  if (url.searchParams.has(languageParameter)) saveChoice(url);
+  // Only redirect from English pages. Any other URL names its language explicitly.
+  else if (lang === originalLanguage) redirectToPreferred();
 } catch {
-  // Without a storage, nobody who is sent on could choose English again.
+  // Don't redirect without storage, because the visitor could never switch back to English.
 }
 
-// The anchor and the query change while a page is open.
+// Update language links when they're used, because the fragment and the query change while a page
+// is open.
 for (const type of ['pointerdown', 'click'])
   addEventListener(type, ({ target }) => {
     const link = (target as Element).closest?.<HTMLAnchorElement>('a[hreflang]');
     if (!link) return;
     const query = new URLSearchParams(location.search);
-    query.set(choiceParameter, link.hreflang);
+    query.set(languageParameter, link.hreflang);
     Object.assign(link, { search: `${query}`, hash: location.hash });
   });
 
-function keepChoice(here: URL): void {
-  here.searchParams.delete(choiceParameter);
-  history.replaceState(null, '', here);
-  localStorage.setItem(key, lang);
+function saveChoice(url: URL): void {
+  url.searchParams.delete(languageParameter);
+  history.replaceState(null, '', url);
+  localStorage.setItem(storageKey, lang);
 }
 
-function goToWanted(): void {
-  const chosen = localStorage.getItem(key);
-  const languages = versions.map(({ hreflang }) => hreflang);
-  const wanted = pickLanguage(chosen ? [chosen] : navigator.languages, languages) ?? lang;
-  if (wanted === lang) return;
-  location.replace(versions[languages.indexOf(wanted)]!.href + location.search + location.hash);
+function redirectToPreferred(): void {
+  const chosen = localStorage.getItem(storageKey);
+  const languages = alternates.map(({ hreflang }) => hreflang);
+  const preferred = pickLanguage(chosen ? [chosen] : navigator.languages, languages) ?? lang;
+  if (preferred === lang) return;
+  location.replace(
+    alternates[languages.indexOf(preferred)]!.href + location.search + location.hash,
+  );
 }

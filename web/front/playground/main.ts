@@ -1,16 +1,17 @@
-// The worker in which the front page's cluster runs. It answers a deed with its moment, and null with the next moment, if there is one.
-import type { Deed } from './moment.ts';
+// The worker that runs the front page's cluster. Applies a user action and responds with the
+// resulting frame. With null, advances one frame if there is one.
+import type { PlaygroundAction } from './moment.ts';
 import { Playground } from './playground.ts';
 
 const opening = Playground.open();
-let last: Promise<unknown> = opening;
+let queue: Promise<unknown> = opening;
 
-addEventListener('message', ({ data }: MessageEvent<Deed | null>) => {
-  last = last
+addEventListener('message', ({ data }: MessageEvent<PlaygroundAction | null>) => {
+  queue = queue
     .then(() => opening)
     .then(async (playground) => {
-      const moment = await (data ? playground.do(data) : playground.next());
-      postMessage({ moment: moment ?? playground.now, isCalm: !moment });
+      const frame = await (data ? playground.do(data) : playground.next());
+      postMessage({ frame: frame ?? playground.now, isIdle: !frame });
     })
     .catch(reportError);
 });

@@ -1,39 +1,39 @@
 import type { ClusterPicture } from '#simulation';
 
-/** What a visitor can do to the cluster. */
-export type Deed =
+/** An action that a visitor can perform on the cluster. */
+export type PlaygroundAction =
   | { readonly do: 'scale'; readonly by: 1 | -1 }
   | { readonly do: 'delete'; readonly pod: string }
   | { readonly do: 'switch'; readonly node: string }
-  /** The text of `chooseNode`. */
+  /** Replaces the source code of `chooseNode`. */
   | { readonly do: 'choose'; readonly code: string };
 
-/** The cluster after one thing has happened. */
-export interface Moment {
+/** The state of the cluster after one event. */
+export interface PlaygroundFrame {
   readonly picture: ClusterPicture;
   readonly replicas: number;
-  /** The nodes that are switched off. */
+  /** The nodes that are powered off. */
   readonly off: readonly string[];
-  /** What has happened, in a sentence or two. */
+  /** A sentence or two describing the event. */
   readonly text: string;
-  /** What the visitor's function got and gave last. */
+  /** The arguments and result of the last call to the visitor's function. */
   readonly lastCall: string;
-  /** What is wrong with the visitor's function. */
-  readonly trouble?: string;
+  /** The error in the visitor's function, if any. */
+  readonly error?: string;
 }
 
-/** As many as one node of the picture has room for. */
-export const mostReplicas = 9;
+/** The number of Pods that fit on one node in the diagram. */
+export const maxReplicas = 9;
 
-/** Lines that a click puts into the function. It begins with the first. */
+/** Preset lines that a button inserts into the function. The first is the default. */
 export const indexLines: Readonly<Record<string, string>> = {
   'at random': 'const index = Math.floor(Math.random() * ready.length);',
   'the first': 'const index = 0;',
   'the last': 'const index = ready.length - 1;',
 };
 
-/** The warm-up's function, but not its solution. */
-export function writeFunction(indexLine = indexLines['at random']): string {
+/** Returns the source of `chooseNode`. It has the warm-up's signature, but isn't its solution. */
+export function formatChooseNode(indexLine = indexLines['at random']): string {
   return `function chooseNode(nodes: NodeLoad[]) {
   const ready = nodes.filter((node) => node.ready);
   ${indexLine}

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type Deed, indexLines, mostReplicas, writeFunction } from './moment.ts';
+import { formatChooseNode, indexLines, maxReplicas, type PlaygroundAction } from './moment.ts';
 import { Playground } from './playground.ts';
 
-async function play(playground: Playground, ...actions: Deed[]) {
+async function play(playground: Playground, ...actions: PlaygroundAction[]) {
   const texts: string[] = [];
   for (const action of actions) texts.push((await playground.do(action)).text);
   for (let frame = await playground.next(); frame; frame = await playground.next())
@@ -12,7 +12,7 @@ async function play(playground: Playground, ...actions: Deed[]) {
 
 const running = ({ now }: Playground) =>
   now.picture.nodes.map(({ pods }) => pods.filter(({ state }) => state === 'running').length);
-const choose = (line: string): Deed => ({ do: 'choose', code: writeFunction(line) });
+const choose = (line: string): PlaygroundAction => ({ do: 'choose', code: formatChooseNode(line) });
 
 describe("the front page's cluster", () => {
   it('starts the same way every time, with Pods on every node', async () => {
@@ -38,14 +38,17 @@ describe("the front page's cluster", () => {
       choose(indexLines['the first']!),
       ...Array(20).fill({ do: 'scale', by: 1 }),
     );
-    expect(running(playground)).toEqual([mostReplicas, 0, 0]);
+    expect(running(playground)).toEqual([maxReplicas, 0, 0]);
     await play(playground, ...Array(20).fill({ do: 'scale', by: -1 }));
     expect(playground.now.picture.nodes.flatMap(({ pods }) => pods)).toEqual([]);
   });
 
   it('replaces a Pod, even if it is deleted twice', async () => {
     const playground = await Playground.open();
-    const action: Deed = { do: 'delete', pod: playground.now.picture.nodes[0]!.pods[0]!.name };
+    const action: PlaygroundAction = {
+      do: 'delete',
+      pod: playground.now.picture.nodes[0]!.pods[0]!.name,
+    };
     const texts = await play(playground, action, action);
     expect(texts).toContain('The ReplicaSet controller wants 4 Pods and sees 3, so it creates 1.');
     expect(texts).toContain('The kubelet on NODE stops POD.');
@@ -64,7 +67,10 @@ describe("the front page's cluster", () => {
 
   it('keeps Pods pending while all nodes are off, and schedules them when one returns', async () => {
     const playground = await Playground.open();
-    await play(playground, ...[1, 2, 3].map((n): Deed => ({ do: 'switch', node: `node-${n}` })));
+    await play(
+      playground,
+      ...[1, 2, 3].map((n): PlaygroundAction => ({ do: 'switch', node: `node-${n}` })),
+    );
     await play(playground, choose(indexLines['the last']!));
     expect(playground.now.picture.waiting).toHaveLength(4);
     await play(playground, { do: 'switch', node: 'node-2' });
@@ -81,8 +87,8 @@ describe("the front page's cluster", () => {
   ])('reports the error in "%s", and recovers once it is fixed', async (line, expectedError) => {
     const playground = await Playground.open();
     await play(playground, choose(line));
-    expect(playground.now.trouble).toContain(expectedError);
+    expect(playground.now.error).toContain(expectedError);
     await play(playground, choose(indexLines['the last']!));
-    expect([playground.now.trouble, running(playground)]).toEqual([undefined, [0, 0, 4]]);
+    expect([playground.now.error, running(playground)]).toEqual([undefined, [0, 0, 4]]);
   });
 });

@@ -1,6 +1,6 @@
 import type { Node, Pod, ReplicaSet } from 'course/kit';
 import { webDeployment } from '#scene';
-import { countNoun, describeCluster, shortName } from '#simulation';
+import { describeCluster, pluralize, shortName } from '#simulation';
 import {
   ClusterClient,
   FakeMachine,
@@ -10,15 +10,20 @@ import {
   simulatedClusterOptions,
 } from '../../../cluster/browser.ts';
 import { type ChooseNode, compileChooseNode, formatChooseNodeCall } from './compile-choose-node.ts';
-import { type Deed, type Moment, mostReplicas, writeFunction } from './moment.ts';
 import {
-  listStaying,
+  formatChooseNode,
+  maxReplicas,
+  type PlaygroundAction,
+  type PlaygroundFrame,
+} from './moment.ts';
+import {
+  componentLabels,
+  createNarration,
+  listActivePods,
+  type Narration,
+  type NarrationState,
   narrateKubelet,
   narrators,
-  type State,
-  speakers,
-  type Told,
-  tell,
 } from './narration.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
@@ -44,7 +49,7 @@ export class Playground {
   #compileError: string | undefined;
   #runtimeError: string | undefined;
   #lastCall = '';
-  #state: State = { nodes: [], waiting: [], wanted: 0 };
+  #state: NarrationState = { nodes: [], waiting: [], desiredReplicas: 0 };
   #turns = this.#takeTurns();
 
   private constructor(
@@ -66,14 +71,18 @@ export class Playground {
     await backend.advance(2);
     await client.request('POST', `${apps}/deployments`, createDemoDeployment());
     const components = core.components.map(({ name }) => name);
-    const playground = new Playground(client, components, await compileChooseNode(writeFunction()));
+    const playground = new Playground(
+      client,
+      components,
+      await compileChooseNode(formatChooseNode()),
+    );
     await playground.#refreshState();
     while (await playground.next());
     return playground;
   }
 
   /** The current frame, with no component active. */
-  get now(): Moment {
+  get now(): PlaygroundFrame {
     const text =
       this.#state.waiting.length > 0
         ? 'The Pods stay pending because your function returns no node for them.'
@@ -81,7 +90,7 @@ export class Playground {
     return this.#createFrame({ text });
   }
 
-  async do(action: Deed): Promise<Moment> {
+  async do(action: PlaygroundAction): Promise<PlaygroundFrame> {
     const narration = await this.#applyAction(action);
     await this.#refreshState();
     this.#turns = this.#takeTurns();
@@ -89,18 +98,18 @@ export class Playground {
   }
 
   /** Advances to the next frame. Returns undefined once the cluster has settled. */
-  async next(): Promise<Moment | undefined> {
+  async next(): Promise<PlaygroundFrame | undefined> {
     const { value } = await this.#turns.next();
     return value ? this.#createFrame(value) : undefined;
   }
 
-  async #applyAction(action: Deed): Promise<Told> {
+  async #applyAction(action: PlaygroundAction): Promise<Narration> {
     switch (action.do) {
       case 'scale': {
-        this.#replicas = Math.max(0, Math.min(mostReplicas, this.#replicas + action.by));
+        this.#replicas = Math.max(0, Math.min(maxReplicas, this.#replicas + action.by));
         const scale = { metadata: { name: 'web' }, spec: { replicas: this.#replicas } };
         await this.client.request('PUT', `${apps}/deployments/web/scale`, scale);
-        return { text: `The Deployment now asks for ${countNoun(this.#replicas, 'Pod')}.` };
+        return { text: `The Deployment now asks for ${pluralize(this.#replicas, 'Pod')}.` };
       }
       case 'delete':
         // The Pod may already be gone, so ignore the response.
@@ -125,7 +134,7 @@ export class Playground {
    * Installs the visitor's function and deletes all Pods. Pods never move, so only new ones can
    * show its effect.
    */
-  async #installFunction(code: string): Promise<Told> {
+  async #installFunction(code: string): Promise<Narration> {
     try {
       this.chooseNode = await compileChooseNode(code);
     } catch (error) {
@@ -140,7 +149,7 @@ export class Playground {
     };
   }
 
-  async *#takeTurns(): AsyncGenerator<Told, undefined> {
+  async *#takeTurns(): AsyncGenerator<Narration, undefined> {
     const { backend } = this.client;
     for (let idleSeconds = 0; idleSeconds < this.#getSettleSeconds(); idleSeconds++) {
       for (const component of this.components) {
@@ -173,7 +182,7 @@ export class Playground {
   }
 
   /** Acts as the scheduler: picks a node for each pending Pod and posts a Binding. */
-  async *#schedule(): AsyncGenerator<Told> {
+  async *#schedule(): AsyncGenerator<Narration> {
     for (const { name } of this.#state.waiting) {
       const loads = this.#state.nodes.map(({ name, isReady, pods }) => ({
         name,
@@ -187,9 +196,9 @@ export class Playground {
         target: { name: node },
       });
       await this.#refreshState();
-      yield tell(
+      yield createNarration(
         `The scheduler calls your function and binds ${shortName(name)} to ${node}.`,
-        speakers.scheduler,
+        componentLabels.scheduler,
         node,
       );
     }
@@ -214,20 +223,20 @@ export class Playground {
       getCreationTime(a).localeCompare(getCreationTime(b)),
     );
     const { nodes, waiting } = describeCluster(await list<Node>('/api/v1/nodes'), byAge);
-    this.#state = { nodes, waiting, wanted: replicaSet?.spec?.replicas ?? 0 };
+    this.#state = { nodes, waiting, desiredReplicas: replicaSet?.spec?.replicas ?? 0 };
   }
 
-  #createFrame({ text, call }: Told): Moment {
-    const { nodes, waiting, wanted } = this.#state;
+  #createFrame({ text, call }: Narration): PlaygroundFrame {
+    const { nodes, waiting, desiredReplicas } = this.#state;
     const parts = [
-      { name: speakers.deployment, note: `web: ${countNoun(this.#replicas, 'replica')}` },
+      { name: componentLabels.deployment, note: `web: ${pluralize(this.#replicas, 'replica')}` },
       {
-        name: speakers.replicaSet,
-        note: `wants ${wanted}, sees ${listStaying(this.#state).length}`,
+        name: componentLabels.replicaSet,
+        note: `wants ${desiredReplicas}, sees ${listActivePods(this.#state).length}`,
       },
-      { name: speakers.scheduler, note: 'calls chooseNode', mine: true },
+      { name: componentLabels.scheduler, note: 'calls chooseNode', mine: true },
       {
-        name: speakers.node,
+        name: componentLabels.node,
         note: `${nodes.filter(({ isReady }) => isReady).length} of ${nodes.length} ready`,
       },
     ];
@@ -237,7 +246,7 @@ export class Playground {
       text,
       replicas: this.#replicas,
       off: [...this.#offNodes],
-      trouble: this.#compileError ?? this.#runtimeError,
+      error: this.#compileError ?? this.#runtimeError,
       lastCall: this.#lastCall,
     };
   }

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 import { highlightWords, type SearchResult, searchDocuments } from '../../../bin/index.ts';
 import { markup, originalLanguage } from '../../../text/index.ts';
-import { say } from '../../frame/say.ts';
+import { translate } from '../../frame/say.ts';
 import { assetUrl, pageUrl } from '../../frame/site-url.ts';
 import { watchProgress } from '../../storage/page-progress.ts';
 import { markCompletedItems } from '../mark-completed-items.ts';
@@ -28,7 +28,7 @@ try {
   input.addEventListener('compositionend', () => search(passages));
   search(passages);
 } catch (error) {
-  status.textContent = say('results.noIndex', { reason: (error as Error).message });
+  status.textContent = translate('results.noIndex', { reason: (error as Error).message });
 }
 
 function search(passages: readonly Passage[]): void {
@@ -38,7 +38,7 @@ function search(passages: readonly Passage[]): void {
   document.querySelector('.results')!.innerHTML = markup`${rows}`.text;
   const count = results.length;
   const key = ['none', 'one'][count] ?? (count > maxResults ? 'some' : 'all');
-  status.textContent = say(`results.${query ? key : 'about'}`, {
+  status.textContent = translate(`results.${query ? key : 'about'}`, {
     count,
     shown: maxResults,
     query,
@@ -54,5 +54,5 @@ function resultRow({ doc, excerpt, words }: SearchResult) {
     highlightWords([{ text: plain }], words).map((span) =>
       span.as ? markup`<mark>${span.text}</mark>` : span.text,
     );
-  return markup`<li><small>${say(`results.${kind}`)}${within ? markup` · <span lang="${language}">${within}</span>` : ''}</small> <a href="${pageUrl(address)}" lang="${titleLanguage}">${mark(title)}</a><p lang="${language}">${mark(excerptAround(excerpt, words[0]!))}</p></li>`;
+  return markup`<li><small>${translate(`results.${kind}`)}${within ? markup` · <span lang="${language}">${within}</span>` : ''}</small> <a href="${pageUrl(address)}" lang="${titleLanguage}">${mark(title)}</a><p lang="${language}">${mark(excerptAround(excerpt, words[0]!))}</p></li>`;
 }

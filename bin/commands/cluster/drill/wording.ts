@@ -1,7 +1,7 @@
 import { type Domain, type Exam, type Goal, isInDomain } from '../../../../cluster/index.ts';
 import type { UsageError } from '../../../../platform/index.ts';
-import { makeVisible } from '../../../../text/index.ts';
-import { countNoun } from '../../../../text/words.ts';
+import { escapeControlChars } from '../../../../text/index.ts';
+import { pluralize } from '../../../../text/words.ts';
 import {
   formatNamespaceNote,
   formatShellBlock,
@@ -49,10 +49,10 @@ export function formatDrillIntro(
       : `The goals are weighted by domain, like the ${name}.`;
   const shortageNote =
     goals.length < requestedCount
-      ? ` Only ${countNoun(goals.length, 'goal')} ${goals.length === 1 ? 'is' : 'are'} available.`
+      ? ` Only ${pluralize(goals.length, 'goal')} ${goals.length === 1 ? 'is' : 'are'} available.`
       : '';
   return renderParagraphs(
-    `# Drill: ${countNoun(goals.length, 'goal')} in ${countNoun(minutes, 'minute')}`,
+    `# Drill: ${pluralize(goals.length, 'goal')} in ${pluralize(minutes, 'minute')}`,
     `${selectionNote}${shortageNote} In some you fix something, and in others you build something. The real ${name} also asks you to ${uncoveredTopics[exam]}.`,
     ...formatUnavailableGoals(leftOut),
     'Work in a second terminal, and keep it open for the whole drill:',
@@ -100,7 +100,7 @@ export function formatRoundEnd({ goal, outcome, elapsedMs }: Round): string {
 }
 
 export function formatRoundError({ name }: Goal, { message, fix }: UsageError): string {
-  return renderParagraphs(makeVisible(`**${name}:** ${message} ${fix}`));
+  return renderParagraphs(escapeControlChars(`**${name}:** ${message} ${fix}`));
 }
 
 /**
@@ -120,7 +120,7 @@ export function formatDrillResult(drill: Drill, rounds: readonly Round[]): strin
       ),
     ),
     renderParagraphs(
-      `# Result: ${reached.length} of ${countNoun(rounds.length, 'goal')} reached in ${formatElapsed(ms)}`,
+      `# Result: ${reached.length} of ${pluralize(rounds.length, 'goal')} reached in ${formatElapsed(ms)}`,
     ),
     ...drill.domains
       .flatMap((domain) => formatDomainResult(domain, rounds, nameWidth))
@@ -154,7 +154,7 @@ function formatDomainResult(
 function formatRoundResult(round: Round, nameWidth: number): string {
   const { goal, outcome, elapsedMs, hints } = round;
   const time = elapsedMs > 0 ? ` after ${formatElapsed(elapsedMs)}` : '';
-  const hintNote = hints > 0 ? `, with ${countNoun(hints, 'hint')}` : '';
+  const hintNote = hints > 0 ? `, with ${pluralize(hints, 'hint')}` : '';
   return `  ${isReached(round) ? '✓' : '·'} ${goal.name.padEnd(nameWidth)}  ${outcomeLabels[outcome]}${time}${hintNote}`;
 }
 

@@ -1,7 +1,13 @@
 import { domains, exams, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
 import { isReached, type Progress } from '../../../../learner/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
-import { cutAtWord, type Line, line, type PageStyle, printLines } from '../../../../text/index.ts';
+import {
+  type Line,
+  line,
+  type PrintOptions,
+  renderLines,
+  truncateAtWord,
+} from '../../../../text/index.ts';
 import { renderMarkdown } from './wording.ts';
 
 /** The learner's progress and machine, which personalize the list. */
@@ -25,7 +31,7 @@ const domainNames = [...new Set(domains.map(({ name }) => name))];
 export function formatGoalList(
   allGoals: readonly Goal[],
   player: PlayerStatus,
-  style: PageStyle,
+  style: PrintOptions,
   domain?: string,
 ): string {
   const goals = domain === undefined ? allGoals : selectDomain(allGoals, domain);
@@ -39,8 +45,8 @@ export function formatGoalList(
       [],
     ];
   });
-  const table = printLines(
-    rows.map((row) => cutAtWord(row, style.width)),
+  const table = renderLines(
+    rows.map((row) => truncateAtWord(row, style.width)),
     style,
   );
   const footer = [

@@ -1,6 +1,6 @@
 import type { Goal } from '../../../../cluster/index.ts';
 import { createPrintOptions, parseMarkdown, typesetAll } from '../../../../content/index.ts';
-import { makeVisible, printLines } from '../../../../text/index.ts';
+import { escapeControlChars, renderLines } from '../../../../text/index.ts';
 import { getPageStyle } from '../../../terminal.ts';
 
 /**
@@ -21,7 +21,7 @@ const throwawayAdvice =
 
 /** Formats what's still missing, omitting the lines that `before` already had. */
 export function formatMissing(missing: string, before = ''): string {
-  const linesOf = (text: string) => `Not yet: ${makeVisible(text)}`.split('\n');
+  const linesOf = (text: string) => `Not yet: ${escapeControlChars(text)}`.split('\n');
   const previousLines = linesOf(before);
   return linesOf(missing)
     .filter((line) => !previousLines.includes(line))
@@ -110,5 +110,5 @@ export function formatShellBlock(commands: string): string {
 
 export function renderMarkdown(markdown: string): string {
   const style = getPageStyle();
-  return printLines(typesetAll(parseMarkdown(markdown), createPrintOptions(style)), style);
+  return renderLines(typesetAll(parseMarkdown(markdown), createPrintOptions(style)), style);
 }

@@ -1,15 +1,15 @@
 import { drawCluster, narrateCluster } from '../../../../exercises/simulation/index.ts';
 import {
-  fillBlock,
-  fillLine,
+  fitBlock,
+  fitLine,
   indentLines,
   inPane,
   type Line,
   lineWidth,
   markCode,
-  meaning,
   pickable,
   span,
+  withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
 import { renderPicture } from '../../../pictures/render-picture.ts';
@@ -69,7 +69,7 @@ function drawBody(state: ClusterState, context: ScreenContext): Line[] {
   if (state.status !== 'live') return drawPlaceholder(state, context);
   const layout = clusterLayout(context, state.pane);
   if (context.spoken) return drawPaneForScreenReader(state, layout.rows[state.pane]!, context);
-  const description = fillBlock(
+  const description = fitBlock(
     fitDescription(descriptionLines(state, columns), layout.description),
     columns,
     layout.description,
@@ -81,7 +81,7 @@ function drawBody(state: ClusterState, context: ScreenContext): Line[] {
   if (!layout.sideBySide && layout.picture > 0 && hasPods(state))
     return [
       ruleLine(messages.titles.picture, paneFilterNote(state, 'objects'), columns, false),
-      ...fillBlock(
+      ...fitBlock(
         indentLines(drawClusterPicture(state, columns - 2, layout.picture), ' '),
         columns,
         layout.picture,
@@ -107,7 +107,7 @@ function drawBody(state: ClusterState, context: ScreenContext): Line[] {
     [...draw('machines', rightColumns), ...draw('parts', rightColumns)],
   ];
   return [
-    ...joinHorizontally(leftColumn, fillBlock([], 1, leftColumn.length), rightColumn),
+    ...joinHorizontally(leftColumn, fitBlock([], 1, leftColumn.length), rightColumn),
     ...description,
   ];
 }
@@ -153,14 +153,14 @@ function drawPlaceholder({ status, error }: ClusterState, { size, cd }: ScreenCo
       : []),
     ...(error ? [[], ...wrapLine([span(error, 'fail')], width)] : []),
   ];
-  return fillBlock([[], ...indentLines(lines, '  ')], size.columns, bodyRows(size));
+  return fitBlock([[], ...indentLines(lines, '  ')], size.columns, bodyRows(size));
 }
 
 /** Renders the note about the last machine action, or else the selected row's description. */
 function descriptionLines(state: ClusterState, columns: number): Line[] {
   const text = state.note ?? selectedRow(state)?.describe() ?? '';
   const spans = markCode(text);
-  return indentLines(wrapLine(state.note ? meaning(spans, 'note') : spans, columns - 2), ' ');
+  return indentLines(wrapLine(state.note ? withStyle(spans, 'note') : spans, columns - 2), ' ');
 }
 
 /**
@@ -199,7 +199,7 @@ function drawPane(
     });
   return [
     ruleLine(title, note, width, focused),
-    ...fillBlock(indentLines(lines, ' '), width, height),
+    ...fitBlock(indentLines(lines, ' '), width, height),
   ];
 }
 
@@ -209,7 +209,7 @@ export function ruleLine(title: string, note: string, width: number, focused: bo
   const left = [span('─ ', style), span(`${title} `, focused ? 'strong' : 'muted')];
   const right = note ? [span(` ${note} `, 'muted'), span('─', style)] : [];
   const fillWidth = width - lineWidth(left) - lineWidth(right);
-  return fillLine([...left, span('─'.repeat(Math.max(0, fillWidth)), style), ...right], width);
+  return fitLine([...left, span('─'.repeat(Math.max(0, fillWidth)), style), ...right], width);
 }
 
 /** Renders the rows around the selection. By default, the log shows its last rows. */
@@ -228,7 +228,7 @@ function paneLines(
     const isSelected = state.pane === pane && top + index === selectedIndex;
     const line = [span(isSelected ? '▸ ' : '  ', 'accent'), ...row.draw(columns - 2)];
     return pickable(
-      isSelected ? meaning(fillLine(line, columns), 'selected') : line,
+      isSelected ? withStyle(fitLine(line, columns), 'selected') : line,
       'row',
       row.key,
     );

@@ -2,7 +2,7 @@ import type { Block } from '../../../../content/index.ts';
 import { parseMarkdown, typeset, withTranslationNotice } from '../../../../content/index.ts';
 import { getExerciseSteps, parseRules, translateRules } from '../../../../grader/index.ts';
 import { announceMilestone, findAssignmentOf } from '../../../../learner/index.ts';
-import { type Line, plainText, separatePieces } from '../../../../text/index.ts';
+import { joinBlocks, type Line, plainText } from '../../../../text/index.ts';
 import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
 import { findItem, lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 import { memoizeLast } from '../../text/memoize-last.ts';
@@ -47,7 +47,7 @@ function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
     text,
     lookUpExercise(context.outline, id)?.title,
   ).map((part) => part.map((block) => typeset(block, setting))) as [Line[][], Line[][]];
-  const blocks = [withTranslationNotice(separatePieces([...head, first]), setting), ...rest];
+  const blocks = [withTranslationNotice(joinBlocks([...head, first]), setting), ...rest];
   typesetBriefs.set(text, { key, blocks });
   return createPage(blocks, height);
 }

@@ -9,15 +9,15 @@ import {
 } from '../../../../learner/index.ts';
 import {
   clickable,
-  fillBlock,
-  fillLine,
+  fitBlock,
+  fitLine,
   indentLines,
   inPane,
   type Line,
-  meaning,
   pickable,
   type Span,
   span,
+  withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
@@ -126,7 +126,7 @@ function drawBody(state: ExerciseState, context: ScreenContext): Line[] {
   const brief = () => inPane(briefPanel(state, pages, context), 'brief');
   const verdict = () => inPane(verdictPanel(state, pages, context), 'verdict');
   const panels = layout.sideBySide
-    ? joinHorizontally(brief(), fillBlock([], 1, layout.height), verdict())
+    ? joinHorizontally(brief(), fitBlock([], 1, layout.height), verdict())
     : state.pane === 'brief'
       ? brief()
       : verdict();
@@ -266,8 +266,8 @@ function foldLines(
     const isInSelection =
       selected && lineIndex >= selected.start && lineIndex < selected.end && row.length > 0;
     if (spoken) return screenReaderRow(row, isFirstLine);
-    const filled = fillLine([span(isInSelection ? '┃ ' : '  ', 'focus'), ...row], width);
-    const line = isFirstLine ? meaning(filled, 'selected') : filled;
+    const filled = fitLine([span(isInSelection ? '┃ ' : '  ', 'focus'), ...row], width);
+    const line = isFirstLine ? withStyle(filled, 'selected') : filled;
     const fold = page.folds.find(({ start, end }) => start <= lineIndex && lineIndex < end);
     return fold
       ? pickable(line, 'remark', fold.id, lineIndex === fold.start ? 'enter' : undefined)

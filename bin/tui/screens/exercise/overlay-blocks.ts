@@ -1,6 +1,6 @@
 import type { Wording } from '../../../../content/index.ts';
 import { parseMarkdown, typesetAll, withTranslationNotice } from '../../../../content/index.ts';
-import type { Meaning } from '../../../../text/index.ts';
+import type { TextStyle } from '../../../../text/index.ts';
 import {
   clickable,
   indentLines,
@@ -94,7 +94,7 @@ function guideBlocks(
   ];
 }
 
-const diffPrefixes: Readonly<Record<DiffLine['kind'], readonly [string, ...Meaning[]]>> = {
+const diffPrefixes: Readonly<Record<DiffLine['kind'], readonly [string, ...TextStyle[]]>> = {
   same: ['  '],
   added: ['+ ', 'added'],
   removed: ['- ', 'removed'],

@@ -1,5 +1,5 @@
 import { getTestsState, type Step } from '../../../../grader/index.ts';
-import { countNoun } from '../../../../text/words.ts';
+import { pluralize } from '../../../../text/words.ts';
 import type { ResultRecord } from '../../ports.ts';
 
 /** User-facing text for the exercise screen. */
@@ -43,27 +43,27 @@ export const messages = {
     'Press e to edit and Esc to come back. Save to run the tests.',
     'Press e to edit and Esc to come back.',
   ],
-  failuresBelow: (count: number) => `, ${countNoun(count, 'more failure')}`,
+  failuresBelow: (count: number) => `, ${pluralize(count, 'more failure')}`,
   typeError: (error: string, others: number) =>
     `Type error on ${error}${others > 0 ? ` (${others} more: G, Enter)` : ''}`,
-  typeErrors: (count: number) => `${countNoun(count, 'type error')} (no effect on the verdict)`,
-  printed: (count: number) => `your code printed output in ${countNoun(count, 'test')}`,
+  typeErrors: (count: number) => `${pluralize(count, 'type error')} (no effect on the verdict)`,
+  printed: (count: number) => `your code printed output in ${pluralize(count, 'test')}`,
   printedBefore: 'Output before the error:',
   seed: (seed: number, hasShell: boolean) =>
     hasShell ? `${seed}; reproduce with npx course grade --seed ${seed}` : `${seed}`,
   mustBeMissing: 'nothing (should be absent)',
   isMissing: 'nothing (missing)',
-  moreDifferences: (count: number) => `, and ${countNoun(count, 'more place')}`,
+  moreDifferences: (count: number) => `, and ${pluralize(count, 'more place')}`,
   bothValues: 'both values in full',
-  moreCalls: (count: number) => `… ${countNoun(count, 'more call')}; press t to see all`,
-  earlierItems: (count: number) => `… ${countNoun(count, 'earlier item')},`,
+  moreCalls: (count: number) => `… ${pluralize(count, 'more call')}; press t to see all`,
+  earlierItems: (count: number) => `… ${pluralize(count, 'earlier item')},`,
   errorNotedAbove: 'the error noted above',
-  earlierCalls: (count: number) => `… ${countNoun(count, 'earlier call')}; press t to see all`,
+  earlierCalls: (count: number) => `… ${pluralize(count, 'earlier call')}; press t to see all`,
   gradedInBackground: (points: string) => `Graded: ${points}. Press Esc to see the verdict.`,
   noLongerFails: 'That test no longer fails.',
   replayOf: (test: string) => `Replay of “${test}”`,
   resultHeading: 'Result',
-  waiting: (count: number, step: string) => `${countNoun(count, 'test')} waiting for ${step}`,
+  waiting: (count: number, step: string) => `${pluralize(count, 'test')} waiting for ${step}`,
   nextStep: ({ number, title }: Step) => `Next: step ${number}, ${title}. Press e to edit.`,
   implementNext: (step: string) => `Next, implement ${step}. Press e to edit.`,
   stepPasses: ({ number, title }: Step, total: number) =>
@@ -72,7 +72,7 @@ export const messages = {
   noTestRan: 'no tests ran',
   stepRegressed: (broken: Step, first: Step) =>
     `Step ${broken.number} used to pass but now fails too. Fix step ${first.number} first.`,
-  notRun: (count: number) => `${countNoun(count, 'test')} not run`,
+  notRun: (count: number) => `${pluralize(count, 'test')} not run`,
   confirmReset: 'Reset to the stub? Your file is backed up; u restores it.',
   wasReset: 'Reset to the stub. Your file was backed up; press u to restore it.',
   wasUndone: 'Your file has been restored.',

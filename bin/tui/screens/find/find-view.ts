@@ -1,20 +1,20 @@
 import {
-  cutAtWord,
-  cutLine,
-  fillBlock,
-  fillLine,
+  fitBlock,
+  fitLine,
   foldForSearch,
-  hasWide,
+  hasWideChar,
   indentLines,
   type Line,
-  meaning,
   pickable,
   type Span,
   span,
+  truncateAtWord,
+  truncateLine,
   widthOf,
+  withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
-import { countNoun } from '../../../../text/words.ts';
+import { pluralize } from '../../../../text/words.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import { findItem, getItemStatus, type ScreenContext } from '../../session/screen-context.ts';
@@ -31,7 +31,7 @@ export const findView: ScreenView<FindState> = { header: drawHeader, body: drawB
 /** Renders the title and the number of results. */
 function drawHeader(state: FindState, context: ScreenContext): readonly [Line, Line] {
   const count = getResults(state, context).length;
-  const note = state.query ? countNoun(count, 'result') : '';
+  const note = state.query ? pluralize(count, 'result') : '';
   return [
     [span('Find', 'title'), span('  in lessons, exercises and the glossary', 'muted')],
     [span(note, 'muted')],
@@ -53,15 +53,11 @@ function drawBody(state: FindState, context: ScreenContext): Line[] {
   );
   const selectedResult = results[state.selected];
   return [
-    ...fillBlock([queryLine(state), []], width, 2),
-    ...fillBlock(
-      indentLines(results.length > 0 ? lines : emptyStateLines(state), ' '),
-      width,
-      rows,
-    ),
+    ...fitBlock([queryLine(state), []], width, 2),
+    ...fitBlock(indentLines(results.length > 0 ? lines : emptyStateLines(state), ' '), width, rows),
     ...(selectedResult
       ? excerptPanel(selectedResult, words, context, width, excerpt)
-      : fillBlock([], width, excerpt)),
+      : fitBlock([], width, excerpt)),
   ];
 }
 
@@ -89,7 +85,7 @@ function resultLine(
   width: number,
 ): Line {
   const titleWidth = Math.min(38, Math.floor(width * 0.36));
-  const fit = context.spoken ? cutLine : fillLine;
+  const fit = context.spoken ? truncateLine : fitLine;
   const title = fit(
     highlightWords([span(doc.title, ...(selected ? ['strong' as const] : []))], words),
     titleWidth,
@@ -102,12 +98,12 @@ function resultLine(
     span(` ${kind}`, 'muted'),
     ...title,
     span('   '),
-    ...cutAtWord(
+    ...truncateAtWord(
       highlightWords([span(startNearWord(excerpt, words[0] ?? '', available), 'muted')], words),
       available,
     ),
   ];
-  return selected ? meaning(fillLine(row, width), 'selected') : row;
+  return selected ? withStyle(fitLine(row, width), 'selected') : row;
 }
 
 function resultSymbol({ kind, id }: SearchResult['doc'], context: ScreenContext): Span {
@@ -121,7 +117,7 @@ function resultSymbol({ kind, id }: SearchResult['doc'], context: ScreenContext)
 function startNearWord(text: string, word: string, available: number): string {
   const at = foldForSearch(text).indexOf(word);
   if (at < 0 || widthOf(text.slice(0, at) + word) < available - 4) return text;
-  if (hasWide(text)) return `…${text.slice(Math.max(0, at - Math.floor(available / 6)))}`;
+  if (hasWideChar(text)) return `…${text.slice(Math.max(0, at - Math.floor(available / 6)))}`;
   const searchFrom = Math.min(at - Math.floor(available / 3), text.length - available);
   const start = text.indexOf(' ', Math.max(0, searchFrom));
   return `…${text.slice(start > 0 && start < at ? start : at)}`;

@@ -1,4 +1,4 @@
-import { foldForSearch, hasWide } from '../../../../text/index.ts';
+import { foldForSearch, hasWideChar } from '../../../../text/index.ts';
 import type { ItemRef, SearchDocument } from '../../ports.ts';
 import { memoizeLast } from '../../text/memoize-last.ts';
 
@@ -27,7 +27,9 @@ export interface SearchResult {
 export const searchDocuments = memoizeLast(
   (documents: readonly SearchDocument[], query: string): readonly SearchResult[] => {
     const results = findWords(documents, splitQuery(query));
-    return results.length > 0 || !hasWide(query) ? results : findWords(documents, segment(query));
+    return results.length > 0 || !hasWideChar(query)
+      ? results
+      : findWords(documents, segment(query));
   },
 );
 

@@ -1,13 +1,13 @@
 import { formatMinutes, measurePathProgress } from '../../../../learner/index.ts';
 import {
   centerLine,
-  fillBlock,
+  fitBlock,
   indentLines,
   type Line,
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { countNoun } from '../../../../text/words.ts';
+import { pluralize } from '../../../../text/words.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys } from '../../input/app-keys.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -48,7 +48,7 @@ function drawBody(state: FirstRunState, context: ScreenContext): Line[] {
     ...Array.from({ length: topPadding }, (): Line => []),
     ...indentLines(text, leftPadding),
   ];
-  return fillBlock(lines, columns, rows);
+  return fitBlock(lines, columns, rows);
 }
 
 function textLines(state: FirstRunState, context: ScreenContext, width: number): Line[] {
@@ -59,7 +59,7 @@ function textLines(state: FirstRunState, context: ScreenContext, width: number):
     ...wrapLine(
       [
         span(
-          `You write the components in TypeScript, and every save runs the tests. No cluster or Docker required. The core path builds ${countNoun(parts, 'component')} in about ${formatMinutes(minutes)}, and the first milestone fits in an evening.`,
+          `You write the components in TypeScript, and every save runs the tests. No cluster or Docker required. The core path builds ${pluralize(parts, 'component')} in about ${formatMinutes(minutes)}, and the first milestone fits in an evening.`,
         ),
       ],
       width,

@@ -1,12 +1,12 @@
 import {
-  fillBlock,
-  fillLine,
+  fitBlock,
+  fitLine,
   indentLines,
+  justifyLine,
   type Line,
-  meaning,
   pickable,
   span,
-  spreadLine,
+  withStyle,
 } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { statusSymbol } from '../../components/symbols.ts';
@@ -89,7 +89,7 @@ function drawList({ selected }: GoalListState, context: ScreenContext): Line[] {
     .map((goal, index) =>
       pickable(goalLine(goal, top + index === selected, context), 'row', top + index, 'enter'),
     );
-  return fillBlock([[], ...indentLines(rows, ' ')], size.columns, bodyRows(size));
+  return fitBlock([[], ...indentLines(rows, ' ')], size.columns, bodyRows(size));
 }
 
 function goalLine(
@@ -101,10 +101,10 @@ function goalLine(
   const status = goalItemStatus(goal, progress);
   const marker = spoken ? span(`${status}:`) : statusSymbol(status);
   const left = [span(isSelected ? '▸ ' : '  ', 'accent'), marker, span(` ${goal.title}`)];
-  const row = spreadLine(
+  const row = justifyLine(
     left,
     [span(goal.kind === 'build' ? `build, ${goal.level}` : goal.level, 'muted')],
     width,
   );
-  return isSelected ? meaning(fillLine(row, width), 'selected') : row;
+  return isSelected ? withStyle(fitLine(row, width), 'selected') : row;
 }

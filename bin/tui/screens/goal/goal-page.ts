@@ -1,13 +1,13 @@
 import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
 import { titleOf } from '../../../../learner/index.ts';
 import {
-  fillBlock,
+  escapeControlChars,
+  fitBlock,
   indentLines,
   type Line,
-  makeVisible,
   markCode,
-  meaning,
   span,
+  withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
@@ -37,8 +37,8 @@ export function drawGoal(state: GoalState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   const page = goalPage(state, context);
   const text = indentLines(visibleLines(page, clampTop(state.top, page)), '  ');
-  const lines = [...fillBlock(text, columns, page.height), ...pinnedLines(state, context)];
-  return fillBlock(lines, columns, bodyRows(context.size));
+  const lines = [...fitBlock(text, columns, page.height), ...pinnedLines(state, context)];
+  return fitBlock(lines, columns, bodyRows(context.size));
 }
 
 function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
@@ -95,7 +95,10 @@ function statusLines(
   return text
     .split('\n')
     .flatMap((row) =>
-      wrapLine(meaning(markCode(makeVisible(row)), row.startsWith('✓') ? 'pass' : style), width),
+      wrapLine(
+        withStyle(markCode(escapeControlChars(row)), row.startsWith('✓') ? 'pass' : style),
+        width,
+      ),
     );
 }
 

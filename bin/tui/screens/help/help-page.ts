@@ -1,4 +1,4 @@
-import { fillLine, indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
+import { fitLine, indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
 import { allSymbols } from '../../components/symbols.ts';
@@ -86,6 +86,6 @@ function keyLines(key: AnyBinding, width: number, reason?: string): Line[] {
 
 /** Renders a key or symbol, with its description wrapped in a second column. */
 function row(label: Line[number], text: string, width: number): Line[] {
-  const left = fillLine([span('  '), label], keyColumnWidth);
+  const left = fitLine([span('  '), label], keyColumnWidth);
   return indentLines(wrapLine([span(text)], width - keyColumnWidth), left);
 }

@@ -1,6 +1,6 @@
 import { Canvas } from '#simulation';
-import type { Meaning } from '../../../../text/index.ts';
-import { fillLine, type Line, pickable, span } from '../../../../text/index.ts';
+import type { TextStyle } from '../../../../text/index.ts';
+import { fitLine, type Line, pickable, span } from '../../../../text/index.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import type {
   ConformanceScore,
@@ -65,7 +65,7 @@ const drawLargeMap = memoizeLast(
     score: ConformanceScore | undefined,
   ): Line[] => {
     const context = { outline, progress };
-    const canvas = new Canvas<Meaning>(largeMapSize.columns, largeMapSize.rows);
+    const canvas = new Canvas<TextStyle>(largeMapSize.columns, largeMapSize.rows);
     drawConnections(canvas);
     if (score) canvas.put(35, 0, formatConformanceScore(score), 'muted');
     for (const [id, box] of Object.entries(componentBoxes)) {
@@ -81,7 +81,7 @@ const drawLargeMap = memoizeLast(
     }
     return canvas.lines().map((row, rowIndex) => {
       const spans = row.map(({ text, tone }) => (tone === 'plain' ? span(text) : span(text, tone)));
-      return makeComponentsClickable(fillLine(spans, largeMapSize.columns), rowIndex);
+      return makeComponentsClickable(fitLine(spans, largeMapSize.columns), rowIndex);
     });
   },
 );
@@ -109,7 +109,7 @@ function makeComponentsClickable(spans: Line, rowIndex: number): Line {
 }
 
 /** Draws the connections. Each one means "is a client of". */
-function drawConnections(canvas: Canvas<Meaning>): void {
+function drawConnections(canvas: Canvas<TextStyle>): void {
   canvas.put(25, 0, 'kubectl', 'muted');
   canvas.put(28, 1, '│', 'border');
   canvas.put(35, 3, '──────', 'border');
@@ -122,7 +122,7 @@ function drawConnections(canvas: Canvas<Meaning>): void {
 }
 
 function drawTitle(
-  canvas: Canvas<Meaning>,
+  canvas: Canvas<TextStyle>,
   column: number,
   row: number,
   id: string,
@@ -137,7 +137,7 @@ function drawTitle(
 
 /** Draws each exercise's status symbol, spaced apart if that still leaves space for the count. */
 function drawExerciseStatuses(
-  canvas: Canvas<Meaning>,
+  canvas: Canvas<TextStyle>,
   column: number,
   row: number,
   width: number,
@@ -156,7 +156,7 @@ function drawExerciseStatuses(
  * its box.
  */
 function drawSteps(
-  canvas: Canvas<Meaning>,
+  canvas: Canvas<TextStyle>,
   column: number,
   row: number,
   exercises: readonly ExerciseItem[],
@@ -173,7 +173,7 @@ function drawSteps(
 }
 
 function drawCount(
-  canvas: Canvas<Meaning>,
+  canvas: Canvas<TextStyle>,
   end: number,
   row: number,
   exercises: readonly OutlineItem[],

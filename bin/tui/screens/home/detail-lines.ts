@@ -1,12 +1,12 @@
 import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
 import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
 import {
-  cutAtWord,
-  cutLine,
   indentLines,
   type Line,
   line,
   span,
+  truncateAtWord,
+  truncateLine,
   wrapLine,
 } from '../../../../text/index.ts';
 import { findEnding } from '../../../built/built.ts';
@@ -73,8 +73,8 @@ export function shortDetailLines(item: Entry, context: ScreenContext, width: num
   const metadata = span(`  ${formatMetadata(item, context)}`, 'muted');
   const summary = summaryOf(item, context);
   return [
-    cutLine([span(entryTitle(item), 'strong'), metadata], width),
-    cutAtWord([span(summary)], width),
+    truncateLine([span(entryTitle(item), 'strong'), metadata], width),
+    truncateAtWord([span(summary)], width),
   ];
 }
 

@@ -1,14 +1,14 @@
 import { formatEarnedPoints, isMilestoneReached, minutesOf } from '../../../../learner/index.ts';
 import {
-  cutLine,
-  fillLine,
+  fitLine,
   foldForSearch,
+  justifyLine,
   type Line,
   lineWidth,
-  meaning,
   pickable,
   span,
-  spreadLine,
+  truncateLine,
+  withStyle,
 } from '../../../../text/index.ts';
 import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symbols.ts';
 import {
@@ -110,13 +110,13 @@ function sectionLine(
   { context, width, showsAll }: RowOptions,
 ): Line {
   if (milestone && isMilestoneReached(milestone, context.progress))
-    return spreadLine([span(title, 'heading')], [span('✓ reached', 'pass')], width);
+    return justifyLine([span(title, 'heading')], [span('✓ reached', 'pass')], width);
   const tasks = entries.filter(({ kind }) => kind !== 'lesson');
   const done = tasks.filter((task) => entryStatus(task, context) === 'done').length;
   const count =
     tasks[0]?.kind === 'goal' ? formatReachedCount(context) : `${done} of ${tasks.length} built`;
   const note = showsAll && tasks.length > 0 ? [span(count, 'muted')] : [];
-  return spreadLine([span(title, 'heading')], note, width);
+  return justifyLine([span(title, 'heading')], note, width);
 }
 
 function entryLine(entry: Entry, options: RowOptions): Line {
@@ -132,8 +132,8 @@ function entryLine(entry: Entry, options: RowOptions): Line {
   const fits = (line: Line) => lineWidth(line) + lineWidth(note) + 2 <= width;
   // If space is short, prefer the title, since the details pane shows the rest.
   const fitting = [[...left, ...componentSuffix(entry, options)], left].find(fits);
-  const row = fitting ? spreadLine(fitting, note, width) : cutLine(left, width);
-  return isSelected ? meaning(fillLine(row, width), 'selected') : row;
+  const row = fitting ? justifyLine(fitting, note, width) : truncateLine(left, width);
+  return isSelected ? withStyle(fitLine(row, width), 'selected') : row;
 }
 
 /** Narrower lists leave out extras to make space for the titles. */

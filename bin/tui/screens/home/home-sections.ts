@@ -6,7 +6,7 @@ import {
   showsAll,
   titleOf,
 } from '../../../../learner/index.ts';
-import { makeVisible } from '../../../../text/index.ts';
+import { escapeControlChars } from '../../../../text/index.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
 import {
   getItemStatus,
@@ -62,7 +62,7 @@ export function getSections(
   const { assignment } = outline;
   if (!includeAll && assignment?.isActive)
     return [
-      { title: makeVisible(assignment.title), entries: assignment.items },
+      { title: escapeControlChars(assignment.title), entries: assignment.items },
       {
         title: assignmentMessages.goals,
         entries: entries.filter(({ id }) => assignment.goals?.includes(id)),

@@ -10,7 +10,7 @@ import {
 } from '../../../../learner/index.ts';
 import {
   centerLine,
-  fillBlock,
+  fitBlock,
   indentLines,
   type Line,
   lineWidth,
@@ -146,13 +146,13 @@ function arrangePanels(
   const visibleContext = narrowToListed(state, context);
   if (layout.shape === 'small')
     return [
-      ...fillBlock(drawSmallMap(visibleContext, component), map.width, map.height),
-      ...fillBlock(
+      ...fitBlock(drawSmallMap(visibleContext, component), map.width, map.height),
+      ...fitBlock(
         indentLines(listLines(state, context, list.width - 2), ' '),
         list.width,
         list.height,
       ),
-      ...fillBlock(
+      ...fitBlock(
         indentLines([listBottomRule(state, context, list.width - 2), ...details], ' '),
         layout.details.width,
         layout.details.height,
@@ -214,5 +214,5 @@ function moreIndicator(state: HomeState, context: ScreenContext): Line {
 }
 
 function gap(height: number): Line[] {
-  return fillBlock([], 1, height);
+  return fitBlock([], 1, height);
 }

@@ -1,4 +1,4 @@
-import type { Meaning } from '../../../../text/index.ts';
+import type { TextStyle } from '../../../../text/index.ts';
 import { type Line, pickable, type Span, span } from '../../../../text/index.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import type { OutlineItem } from '../../ports.ts';
@@ -64,7 +64,7 @@ function componentLabel(
 ): Span[] {
   const exercises = exercisesIn(context, id);
   const status = componentStatus(exercises, context);
-  const styles: Meaning[] =
+  const styles: TextStyle[] =
     id === selected ? ['accent', 'strong'] : status === 'open' ? ['muted'] : ['strong'];
   const check = status === 'done' ? '✓' : '';
   return [

@@ -1,8 +1,8 @@
 import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
 import {
   clickable,
-  fillBlock,
-  fillLine,
+  fitBlock,
+  fitLine,
   inPane,
   type Line,
   lineWidth,
@@ -78,7 +78,7 @@ function drawBody(state: LessonState, context: ScreenContext): Line[] {
   const text = [[], ...withGlossaryPopup(rows, state, page, context)];
   const { outlineWidth, height } = layout;
   const outline = outlineWidth > 0 ? outlineLines(state, page, top, context, outlineWidth) : [];
-  const margin = fillBlock([], layout.margin, height + 1);
+  const margin = fitBlock([], layout.margin, height + 1);
   const lines = joinHorizontally(
     margin,
     margin.map((_, row) => joinWithOutline(text[row] ?? [], outline[row] ?? [], layout)),
@@ -92,8 +92,8 @@ function joinWithOutline(
   outlineRow: Line,
   { textWidth, commandWidth, outlineWidth }: LessonLayout,
 ): Line {
-  if (lineWidth(row) > textWidth || outlineWidth === 0) return fillLine(row, commandWidth);
-  return [...fillLine(row, textWidth + outlineGap), ...fillLine(outlineRow, outlineWidth)];
+  if (lineWidth(row) > textWidth || outlineWidth === 0) return fitLine(row, commandWidth);
+  return [...fitLine(row, textWidth + outlineGap), ...fitLine(outlineRow, outlineWidth)];
 }
 
 /** Draws the glossary popup over the bottom of the visible text, if it's open. */
@@ -134,7 +134,7 @@ function outlineLines(
     [],
     ...page.sections.map((section, index) =>
       pickable(
-        fillLine(
+        fitLine(
           index === currentSection
             ? [span('▸ ', 'accent'), span(section.title, 'strong')]
             : [span('  '), span(section.title, 'muted')],

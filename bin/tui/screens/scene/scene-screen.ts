@@ -1,5 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
-import { fillBlock, indentLines, type Line, line, span } from '../../../../text/index.ts';
+import { fitBlock, indentLines, type Line, line, span } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
@@ -190,5 +190,5 @@ function drawBody(state: SceneState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   const margin = ' '.repeat(Math.floor((columns - sceneWidth(context)) / 2));
   const lines = indentLines(scenePage(state, context), margin);
-  return fillBlock(lines, columns, bodyRows(context.size));
+  return fitBlock(lines, columns, bodyRows(context.size));
 }

@@ -1,11 +1,11 @@
 import { narrateCluster } from '../../../../exercises/simulation/index.ts';
 import {
-  fillLine,
+  fitLine,
   indentLines,
   type Line,
-  meaning,
   pickable,
   span,
+  withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
 import {
@@ -163,7 +163,7 @@ export function choiceLines(
       ...moreIndicator(index, visible.length, top > 0, top + rows < choices.length),
     ];
     return pickable(
-      isSelected ? meaning(fillLine(line, columns), 'selected') : line,
+      isSelected ? withStyle(fitLine(line, columns), 'selected') : line,
       'choice',
       top + index - selectedIndex,
       'enter',

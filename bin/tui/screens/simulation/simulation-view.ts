@@ -1,11 +1,11 @@
 import { drawCluster, markCall } from '../../../../exercises/simulation/index.ts';
 import {
-  cutLine,
-  fillBlock,
+  fitBlock,
   indentLines,
   type Line,
   lineWidth,
   span,
+  truncateLine,
   wrapLine,
 } from '../../../../text/index.ts';
 import { renderPicture } from '../../../pictures/render-picture.ts';
@@ -108,7 +108,7 @@ function drawPlaceholder({ error, learnerParts }: SimulationState, context: Scre
         ? `${error} ${messages.retryWithoutFiles}`
         : error;
   const lines = wrapLine([span(text, error === null ? 'muted' : 'warning')], columns - 4);
-  return fillBlock([[], ...indentLines(lines, '  ')], columns, bodyRows(context.size));
+  return fitBlock([[], ...indentLines(lines, '  ')], columns, bodyRows(context.size));
 }
 
 function drawSideBySide(
@@ -134,10 +134,10 @@ function drawSideBySide(
     height: layout.log.rows + panelBorder.rows,
   });
   const rows = bodyRows(context.size);
-  if (layout.choices.columns === 0) return fillBlock([...picturePanel, ...log], width, rows);
+  if (layout.choices.columns === 0) return fitBlock([...picturePanel, ...log], width, rows);
   return joinHorizontally(
-    fillBlock([...picturePanel, ...log], width, rows),
-    fillBlock([], 1, rows),
+    fitBlock([...picturePanel, ...log], width, rows),
+    fitBlock([], 1, rows),
     choicesPanel(state, layout, context),
   );
 }
@@ -159,16 +159,16 @@ function drawStacked(
   const chapter = getCurrentMoment(state)?.chapter ?? '';
   const isCropped = picture.some((line) => lineWidth(line) > available);
   return [
-    ...fillBlock(
+    ...fitBlock(
       indentLines(
-        picture.map((line) => cutLine(line, available)),
+        picture.map((line) => truncateLine(line, available)),
         ' ',
       ),
       columns,
       layout.picture,
     ),
     ...(layout.picture > 0 ? [ruleLine(columns, isCropped ? messages.tooNarrow : chapter)] : []),
-    ...fillBlock(indentLines(log, ' '), columns, layout.log.rows),
+    ...fitBlock(indentLines(log, ' '), columns, layout.log.rows),
   ];
 }
 

@@ -1,10 +1,10 @@
 import {
   indentLines,
+  justifyLine,
   type Line,
   line,
   lineWidth,
   span,
-  spreadLine,
   wrapLine,
 } from '../../../../text/index.ts';
 import type { BuiltSummary, FileStats, StatsByExercise } from '../../../built/built.ts';
@@ -49,7 +49,7 @@ function fileNameLines(
   if (!stats) return [name];
   const note = line(`${builtWords.lines(stats)}, ${builtWords.tests(stats)}`, 'muted');
   const fits = lineWidth(name) + lineWidth(note) + 2 <= width;
-  return fits ? [spreadLine(name, note, width)] : [name, [span('  '), ...note]];
+  return fits ? [justifyLine(name, note, width)] : [name, [span('  '), ...note]];
 }
 
 /** Lists the suggestions for what to do next that apply to this learner. */

@@ -1,8 +1,15 @@
 import { warmUpId } from '../../../../content/index.ts';
 import { titleOf } from '../../../../learner/index.ts';
 import { sum } from '../../../../platform/index.ts';
-import { cutLine, fillLine, type Line, type Span, span, wrapLine } from '../../../../text/index.ts';
-import { countNoun } from '../../../../text/words.ts';
+import {
+  fitLine,
+  type Line,
+  type Span,
+  span,
+  truncateLine,
+  wrapLine,
+} from '../../../../text/index.ts';
+import { pluralize } from '../../../../text/words.ts';
 import {
   areAllExercisesPassed,
   findEnding,
@@ -50,7 +57,7 @@ export function summaryPage(state: SummaryState, context: ScreenContext): Page {
   return createPage(
     [
       trimTrailingBlanks(map(context, component)).map((row) =>
-        cutLine(row, context.size.columns - 2),
+        truncateLine(row, context.size.columns - 2),
       ),
       headerLines(component, items, context, width),
       component === null ? componentLines(context, width) : exerciseLines(items, context, width),
@@ -151,8 +158,8 @@ function formatStats(items: readonly OutlineItem[], { progress }: ScreenContext)
     `${passed} of ${exercises} exercises`,
     `${points} of ${totalPoints} points`,
     `${read} of ${lessons.length} lessons read`,
-    countNoun(sum(exerciseProgresses.map(({ attempts }) => attempts)), 'attempt'),
-    hints === 0 ? 'no hints' : countNoun(hints, 'hint'),
+    pluralize(sum(exerciseProgresses.map(({ attempts }) => attempts)), 'attempt'),
+    hints === 0 ? 'no hints' : pluralize(hints, 'hint'),
     ...formatDateRange(exerciseProgresses.flatMap(({ firstPassedAt }) => firstPassedAt ?? [])),
   ].join(', ');
 }
@@ -211,9 +218,9 @@ function tableLine(
   return [
     symbol,
     span(' '),
-    ...fillLine([span(title)], titleWidth - 1),
+    ...fitLine([span(title)], titleWidth - 1),
     span(' '),
-    ...fillLine([span(note, 'muted')], width - titleWidth - 14),
+    ...fitLine([span(note, 'muted')], width - titleWidth - 14),
     span(points.padStart(12), 'muted'),
   ];
 }

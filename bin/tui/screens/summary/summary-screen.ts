@@ -1,5 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
-import { fillBlock, indentLines, type Line, span } from '../../../../text/index.ts';
+import { fitBlock, indentLines, type Line, span } from '../../../../text/index.ts';
 import { findEnding, summarizeBuilt } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { bodyRows } from '../../components/layout.ts';
@@ -121,5 +121,5 @@ function drawBody(state: SummaryState, context: ScreenContext): Line[] {
   const page = summaryPage(state, context);
   const margin = ' '.repeat(Math.max(1, Math.floor((columns - summaryWidth(context)) / 2)));
   const lines = indentLines(visibleLines(page, clampTop(state.top, page)), margin);
-  return fillBlock(lines, columns, bodyRows(context.size));
+  return fitBlock(lines, columns, bodyRows(context.size));
 }

@@ -1,4 +1,4 @@
-import { centerLine, fillBlock, type Line, span, wrapLine } from '../../../../text/index.ts';
+import { centerLine, fitBlock, type Line, span, wrapLine } from '../../../../text/index.ts';
 import { minTerminalSize } from '../../components/layout.ts';
 import { quitKey, suspendKey } from '../../input/app-keys.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -29,5 +29,5 @@ function drawMessage(_: ScreenState, { size }: ScreenContext): Line[] {
     centerLine(row, size.columns),
   );
   const topPadding = Math.max(0, Math.floor((rows - lines.length) / 2));
-  return fillBlock([...Array.from({ length: topPadding }, () => []), ...lines], size.columns, rows);
+  return fitBlock([...Array.from({ length: topPadding }, () => []), ...lines], size.columns, rows);
 }

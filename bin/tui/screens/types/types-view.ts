@@ -1,4 +1,4 @@
-import { fillBlock, fillLine, type Line, meaning, pickable, span } from '../../../../text/index.ts';
+import { fitBlock, fitLine, type Line, pickable, span, withStyle } from '../../../../text/index.ts';
 import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
 import { renderDeclaration, renderTypeSummaries } from '../../../kit-types/render-types.ts';
 import { bodyRows } from '../../components/layout.ts';
@@ -55,7 +55,7 @@ function drawList(state: TypesState, view: ListView, context: ScreenContext): Li
   const lines = renderTypeSummaries(types.slice(top, top + rows), width - 2).map((row, index) =>
     pickable(
       top + index === view.selected
-        ? meaning(fillLine([span('▸ ', 'accent'), ...row], width), 'selected')
+        ? withStyle(fitLine([span('▸ ', 'accent'), ...row], width), 'selected')
         : [span('  '), ...row],
       'row',
       top + index,
@@ -63,7 +63,7 @@ function drawList(state: TypesState, view: ListView, context: ScreenContext): Li
     ),
   );
   return [
-    ...fillBlock([queryLine(view)], size.columns, 1),
+    ...fitBlock([queryLine(view)], size.columns, 1),
     ...panel({
       spoken,
       title: [span(titleOf(view), 'strong')],

@@ -1,7 +1,7 @@
 import type { EndpointSlice } from 'course/kit';
 import type { Write, WriteSummary } from '#small-cluster';
 import { shortName } from '#small-cluster';
-import { listNames } from '../../../../text/words.ts';
+import { formatList } from '../../../../text/words.ts';
 
 /** Summarizes an EndpointSlice write: which Pods became ready and which no longer are. */
 export function summarizeSliceWrite({ before, after }: Write): WriteSummary | undefined {
@@ -14,8 +14,8 @@ export function summarizeSliceWrite({ before, after }: Write): WriteSummary | un
   const added = readyAfter.filter((name) => !readyBefore.includes(name));
   const removed = readyBefore.filter((name) => !readyAfter.includes(name));
   const changes = [
-    ...(added.length > 0 ? [`lists ${listNames(added)} as ready`] : []),
-    ...(removed.length > 0 ? [`no longer lists ${listNames(removed)} as ready`] : []),
+    ...(added.length > 0 ? [`lists ${formatList(added)} as ready`] : []),
+    ...(removed.length > 0 ? [`no longer lists ${formatList(removed)} as ready`] : []),
   ];
   if (changes.length === 0) return undefined;
   return { subject, label, one: `${changes.join(' and ')} in %` };

@@ -1,5 +1,5 @@
 import type { Random } from 'course/kit';
-import { Canvas, type Choice, type Frame, listNames, type SimulationRun } from '#simulation';
+import { Canvas, type Choice, type Frame, formatList, type SimulationRun } from '#simulation';
 import { ClusterObjects, type DbPod } from './cluster-objects.ts';
 import type { DnsServer, DnsServerPart } from './dns-server-part.ts';
 
@@ -67,7 +67,7 @@ export class DnsWorld implements SimulationRun {
     this.#answers.splice(7);
     const answer =
       addresses.length > 0
-        ? `The answer is ${listNames(addresses)}.`
+        ? `The answer is ${formatList(addresses)}.`
         : `${status}: no such name exists.`;
     this.#narration.push(`A client looks up ${name}. ${answer}`);
   }

@@ -1,5 +1,5 @@
 import type { HorizontalPodAutoscalerStatus } from 'course/kit';
-import { countNoun } from '#simulation';
+import { pluralize } from '#simulation';
 
 /** Describes what the autoscaler measured in one sync, what it did and why. */
 export function describeSync(
@@ -18,20 +18,20 @@ export function describeSync(
   if (after !== before)
     return [
       measured,
-      `The autoscaler scales web from ${before} to ${countNoun(after, 'Pod')}${isLimited ? ', the most that is allowed right now' : ''}.`,
+      `The autoscaler scales web from ${before} to ${pluralize(after, 'Pod')}${isLimited ? ', the most that is allowed right now' : ''}.`,
     ];
   if (reasons.includes('ScaleDownStabilized'))
     return [
       measured,
-      `${countNoun(after, 'Pod')} ${after === 1 ? 'was' : 'were'} needed in the last minute, so none is removed yet.`,
+      `${pluralize(after, 'Pod')} ${after === 1 ? 'was' : 'were'} needed in the last minute, so none is removed yet.`,
     ];
   if (Math.abs(utilization - 50) <= 5)
     return [measured, 'That is within the tolerance, so nothing changes.'];
   if (isStarting)
     return [measured, 'A new Pod is still starting. It counts as idle, so nothing changes yet.'];
   if (reasons.includes('TooFewReplicas'))
-    return [measured, `web must keep at least ${countNoun(after, 'Pod')}.`];
+    return [measured, `web must keep at least ${pluralize(after, 'Pod')}.`];
   if (reasons.includes('TooManyReplicas'))
-    return [measured, `web has reached its limit of ${countNoun(after, 'Pod')}.`];
+    return [measured, `web has reached its limit of ${pluralize(after, 'Pod')}.`];
   return [measured, `${after} × ${utilization} / 50 still rounds up to ${after}.`];
 }

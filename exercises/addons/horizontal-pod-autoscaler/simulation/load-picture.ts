@@ -1,4 +1,4 @@
-import { Canvas, countNoun, type Line } from '#simulation';
+import { Canvas, type Line, pluralize } from '#simulation';
 
 export const maxPods = 10;
 
@@ -20,7 +20,7 @@ export function drawLoad(samples: readonly Sample[], load: number, needed: numbe
   const shown = samples.slice(-maxShownSamples);
   const { replicas = 0 } = shown.at(-1) ?? {};
   canvas.put(1, 0, `load ${load}m`, 'strong');
-  canvas.put(16, 0, `needs ${countNoun(needed, 'Pod')}`);
+  canvas.put(16, 0, `needs ${pluralize(needed, 'Pod')}`);
   canvas.put(32, 0, `has ${replicas}`);
   canvas.put(1, 1, '─ the last minute', 'accent');
   canvas.put(22, 1, '█ needed', 'good');

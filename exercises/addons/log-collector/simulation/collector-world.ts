@@ -5,7 +5,7 @@ import {
   type Choice,
   createChoice,
   type Frame,
-  listNames,
+  formatList,
   type SimulationRun,
 } from '#simulation';
 import { Checkpoints, Disk, parseLineNumbers, Store } from './fakes.ts';
@@ -184,5 +184,5 @@ export class CollectorWorld implements SimulationRun {
 }
 
 function formatLineNumbers(lines: readonly number[]): string {
-  return `${lines.length === 1 ? 'line' : 'lines'} ${listNames(lines.map(String))}`;
+  return `${lines.length === 1 ? 'line' : 'lines'} ${formatList(lines.map(String))}`;
 }

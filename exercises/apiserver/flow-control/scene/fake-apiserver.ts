@@ -1,5 +1,5 @@
 import type { FlowDecision, FlowLimits } from 'course/kit';
-import { Board, countNoun, type Mismatch, type RigResult, type StandaloneStage } from '#scene';
+import { Board, type Mismatch, pluralize, type RigResult, type StandaloneStage } from '#scene';
 
 export const exercise = 'apiserver/flow-control';
 const learnerPartName = 'your flow control';
@@ -143,7 +143,7 @@ export class FakeApiserver {
     const rejected = this.list('refused').find(({ flow }) => flow !== 'loud');
     if (running > seats)
       return {
-        expected: `at most ${countNoun(seats, 'request')} to run`,
+        expected: `at most ${pluralize(seats, 'request')} to run`,
         actual: `${running} are running`,
       };
     if (running < seats && this.list('waiting').length > 0)

@@ -1,5 +1,5 @@
 import type { FlowDecision, FlowLimits, Random } from 'course/kit';
-import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
 import { FirstComeQueue } from './first-come-queue.ts';
 import { type Client, drawQueues } from './queue-picture.ts';
 
@@ -126,7 +126,7 @@ export class FloodWorld implements SimulationRun {
         client.lastWait = wait;
       } else client.rejected++;
       if (client === this.#crawler) continue;
-      const seated = `gets a seat ${wait === 0 ? 'immediately' : `after ${countNoun(wait, 'step')}`}`;
+      const seated = `gets a seat ${wait === 0 ? 'immediately' : `after ${pluralize(wait, 'step')}`}`;
       this.#narrate(client, decision.do === 'start' ? seated : 'is rejected with 429');
     }
   }
@@ -137,7 +137,7 @@ export class FloodWorld implements SimulationRun {
         this.#narrate(client, since === this.#step ? 'has to wait' : 'is still waiting');
     const seats = [...this.#running.values()].filter((client) => client === this.#crawler).length;
     const waiting = this.#getWaiting(this.#crawler).length;
-    const rejections = rejected > 0 ? `, and gets ${countNoun(rejected, 'rejection')}` : '';
+    const rejections = rejected > 0 ? `, and gets ${pluralize(rejected, 'rejection')}` : '';
     if (seats + waiting + rejected > 0)
       this.#narration.push(`The crawler has ${seats} running and ${waiting} waiting${rejections}.`);
     if (this.#narration.length === 0)

@@ -1,4 +1,4 @@
-import { countNoun, type Line, line, span } from '#simulation';
+import { type Line, line, pluralize, span } from '#simulation';
 
 /** A client and its statistics. */
 export interface Client {
@@ -28,7 +28,7 @@ export function drawQueues({ clients, seats, waiting, isFirstCome }: Queues): Li
     span(`[${(occupant?.flow ?? 'free').padEnd(7)}] `, occupant ? 'accent' : 'dim');
   const drawClient = (client: Client) => {
     const { level, flow, lastWait, rejected } = client;
-    const wait = lastWait === undefined ? '-' : countNoun(lastWait, 'step');
+    const wait = lastWait === undefined ? '-' : pluralize(lastWait, 'step');
     return line(
       `${level.padEnd(14)}${flow.padEnd(9)}`,
       span(formatInitials(waiting.filter((other) => other === client)).padEnd(20), 'accent'),

@@ -1,5 +1,5 @@
 import type { Random, ReplicaSet, Stored } from 'course/kit';
-import { countNoun } from '#simulation';
+import { pluralize } from '#simulation';
 import { sizeOf, versionOf } from './part.ts';
 
 /** A simulated Pod. `stepsLeft` counts down to its next state change. */
@@ -52,7 +52,7 @@ export class PodSimulator {
     }
     return [...counts].map(([transition, count]) => {
       const [version, singular, plural] = transition.split('|');
-      return `${countNoun(count, 'Pod')} of ${version} ${count === 1 ? singular : plural}.`;
+      return `${pluralize(count, 'Pod')} of ${version} ${count === 1 ? singular : plural}.`;
     });
   }
 
@@ -83,7 +83,7 @@ export class PodSimulator {
         state: 'starting',
         stepsLeft: 2 + this.random.intn(2),
       });
-    return [`ReplicaSet ${version} creates ${countNoun(count, 'Pod')}.`];
+    return [`ReplicaSet ${version} creates ${pluralize(count, 'Pod')}.`];
   }
 
   /** Deletes unavailable Pods first, then the youngest. */
@@ -95,7 +95,7 @@ export class PodSimulator {
     const availableCount = deleted.filter(({ state }) => state === 'available').length;
     for (const pod of deleted) Object.assign(pod, { state: 'terminating', stepsLeft: 2 });
     return [
-      `ReplicaSet ${versionOf(set)} deletes ${countNoun(count, 'Pod')}, ${formatShare(availableCount, count)} available.`,
+      `ReplicaSet ${versionOf(set)} deletes ${pluralize(count, 'Pod')}, ${formatShare(availableCount, count)} available.`,
     ];
   }
 

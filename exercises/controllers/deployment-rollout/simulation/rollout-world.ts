@@ -8,7 +8,7 @@ import {
   type Stored,
   seededRandom,
 } from 'course/kit';
-import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { findUndoTarget, listChoices } from './choices.ts';
 import { describeConditionChanges, describeWrites } from './describe-writes.ts';
@@ -62,7 +62,7 @@ export class RolloutWorld implements SimulationRun {
     });
     for (let step = 0; step < 12 && this.idleSteps <= idleStepsBeforeRelease; step++) this.tick();
     this.narration = [
-      `The Deployment web wants ${countNoun(sizeOf(this.deployment), 'Pod')} of v1 and has ${this.podSimulator.listAvailable().length} available.`,
+      `The Deployment web wants ${pluralize(sizeOf(this.deployment), 'Pod')} of v1 and has ${this.podSimulator.listAvailable().length} available.`,
       this.describeLimits(),
     ];
   }
@@ -175,7 +175,7 @@ export class RolloutWorld implements SimulationRun {
     if (this.deployment.spec?.paused)
       return "The Deployment is paused, so the controller doesn't scale anything.";
     if (this.isComplete)
-      return `The Deployment has converged: ${countNoun(sizeOf(this.deployment), 'Pod')} of ${versionOf(this.deployment)}, all available.`;
+      return `The Deployment has converged: ${pluralize(sizeOf(this.deployment), 'Pod')} of ${versionOf(this.deployment)}, all available.`;
     return `The Deployment controller waits: ${this.requested} requested, at most ${maxPods}; ${this.podSimulator.listAvailable().length} available, at least ${minAvailable}.`;
   }
 
@@ -242,7 +242,7 @@ export class RolloutWorld implements SimulationRun {
 
   private describeLimits(): string {
     const { maxPods, minAvailable } = this.limits;
-    return `At most ${countNoun(maxPods, 'Pod')} can be requested, and at least ${minAvailable} should be available.`;
+    return `At most ${pluralize(maxPods, 'Pod')} can be requested, and at least ${minAvailable} should be available.`;
   }
 
   /** Updates the Deployment's spec, like `kubectl edit`. */

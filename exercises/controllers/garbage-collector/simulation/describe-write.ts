@@ -1,5 +1,5 @@
 import type { KubernetesObject } from 'course/kit';
-import { listNames } from '#simulation';
+import { formatList } from '#simulation';
 import type { Write } from '#small-cluster';
 
 /**
@@ -15,7 +15,7 @@ export function describeWrite({ verb, before = {}, after }: Write): string {
   const removedOwners = ownersOf(before).filter((owner) => !remainingOwners.includes(owner));
   if (removedOwners.length === 0)
     return `updates the references of ${name} so that it no longer blocks any owner`;
-  return `removes the reference to ${listNames(removedOwners)} from ${name}`;
+  return `removes the reference to ${formatList(removedOwners)} from ${name}`;
 }
 
 function describeDeletion(name: string, after: KubernetesObject | undefined): string {

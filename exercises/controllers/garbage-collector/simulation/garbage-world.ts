@@ -5,7 +5,7 @@ import {
   type Random,
   seededRandom,
 } from 'course/kit';
-import { type Choice, createChoice, type Frame, listNames, type SimulationRun } from '#simulation';
+import { type Choice, createChoice, type Frame, formatList, type SimulationRun } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { describeWrite } from './describe-write.ts';
 import { drawOwnerGraph } from './garbage-picture.ts';
@@ -188,5 +188,5 @@ export class GarbageWorld implements SimulationRun {
 
 function describeUnchanged(names: readonly string[]): string[] {
   if (names.length === 0) return [];
-  return [`The garbage collector checks ${listNames(names)} and changes nothing.`];
+  return [`The garbage collector checks ${formatList(names)} and changes nothing.`];
 }

@@ -1,6 +1,6 @@
 import type { Pod, Stored } from 'course/kit';
 import type { InformerMove as Move, InformerOutcome as Outcome } from '#scene';
-import { type Call, countNoun, listPods, type Mismatch, type Stage, webSpec } from '#scene';
+import { type Call, listPods, type Mismatch, pluralize, type Stage, webSpec } from '#scene';
 import type { ItemPicture, PartPicture } from '#simulation';
 
 export const exercise = 'controllers/informer-workqueue';
@@ -179,12 +179,12 @@ export class Pipeline {
     for (let i = 0; i < count; i++) await this.create();
     const { size } = this.#pods;
     const hasWrongCount = size !== replicas;
-    if (hasWrongCount) this.#note = `wants ${countNoun(replicas, 'Pod')}, has ${size}`;
+    if (hasWrongCount) this.#note = `wants ${pluralize(replicas, 'Pod')}, has ${size}`;
     await this.settle();
     return {
       expected,
       actual: hasWrongCount
-        ? `${actual}. That leaves ${countNoun(size, 'Pod')} instead of ${replicas}`
+        ? `${actual}. That leaves ${pluralize(size, 'Pod')} instead of ${replicas}`
         : actual,
     };
   }

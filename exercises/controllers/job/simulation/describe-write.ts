@@ -1,5 +1,5 @@
 import type { Job, JobStatus, Pod } from 'course/kit';
-import { listNames } from '#simulation';
+import { formatList } from '#simulation';
 import type { Write } from '#small-cluster';
 
 /** Describes one of the controller's writes. `nameOf` maps a Pod's uid to its name. */
@@ -28,11 +28,11 @@ function describeStatusChange(
     const recorded = newUids.filter((uid) => !oldUids.includes(uid)).map(nameOf);
     if (counted.length > 0)
       messages.push(
-        `The controller counts ${listNames(counted)}: ${outcome} is now ${after[outcome]}.`,
+        `The controller counts ${formatList(counted)}: ${outcome} is now ${after[outcome]}.`,
       );
     if (recorded.length > 0)
       messages.push(
-        `The controller records in the Job that ${listNames(recorded)} ${recorded.length === 1 ? 'has' : 'have'} ${outcome}.`,
+        `The controller records in the Job that ${formatList(recorded)} ${recorded.length === 1 ? 'has' : 'have'} ${outcome}.`,
       );
   }
   const oldConditions = before.conditions?.map(({ type, status }) => `${type}${status}`) ?? [];

@@ -9,10 +9,10 @@ import {
 } from 'course/kit';
 import {
   type Choice,
-  countNoun,
   createChoice,
   type Frame,
-  listNames,
+  formatList,
+  pluralize,
   type SimulationRun,
 } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
@@ -154,7 +154,7 @@ export class JobWorld implements SimulationRun {
     if (this.#isFinished) return 'The Job has finished, so the controller has nothing to do.';
     if (this.#job.spec?.suspend) return 'The Job is suspended, so the controller creates no Pods.';
     if (running > 0)
-      return `The controller has nothing to write. ${countNoun(running, 'Pod')} ${running === 1 ? 'is running' : 'are running'}.`;
+      return `The controller has nothing to write. ${pluralize(running, 'Pod')} ${running === 1 ? 'is running' : 'are running'}.`;
     return 'The last Pod failed, so the controller waits before creating another.';
   }
 
@@ -191,7 +191,7 @@ export class JobWorld implements SimulationRun {
       this.#cluster.server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
     const held = this.#pods.filter(({ metadata }) => metadata.deletionTimestamp);
     const formatNames = (pods: readonly Stored<Pod>[]) =>
-      listNames(pods.map(({ metadata }) => metadata.name));
+      formatList(pods.map(({ metadata }) => metadata.name));
     return [
       `You delete ${formatNames(finished)}.`,
       held.length === 0

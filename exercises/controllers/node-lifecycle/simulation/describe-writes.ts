@@ -1,5 +1,5 @@
 import type { Node, Pod, Stored } from 'course/kit';
-import { listNames } from '#simulation';
+import { formatList } from '#simulation';
 import type { Write } from '#small-cluster';
 import { formatTaint, getReadyStatus, groupByText } from './parts.ts';
 
@@ -11,13 +11,13 @@ export function describeWrites(writes: readonly Write[]): string[] {
   const evicted = writes.filter(({ resource, verb }) => resource === 'pods' && verb === 'delete');
   return [
     ...groupByText(nodes.flatMap(([before, after]) => readyChange(before, after))).map(
-      ([ready, names]) => `The controller sets Ready to ${ready} on ${listNames(names)}.`,
+      ([ready, names]) => `The controller sets Ready to ${ready} on ${formatList(names)}.`,
     ),
     ...groupByText(nodes.flatMap(([before, after]) => taintChanges(before, after))).map(
       ([change, names]) => {
         const [singularVerb, taint] = change.split(' ') as [string, string];
         const verb = names.length === 1 ? singularVerb : singularVerb.slice(0, -1);
-        return `${listNames(names)} ${verb} the taint ${taint}.`;
+        return `${formatList(names)} ${verb} the taint ${taint}.`;
       },
     ),
     ...describeNotReadyPods(writes),
@@ -56,6 +56,6 @@ function describeNotReadyPods(writes: readonly Write[]): string[] {
     marked.map(({ metadata, spec }) => [spec?.nodeName ?? '', metadata.name] as const),
   ).map(
     ([node, names]) =>
-      `On ${node}, ${listNames(names)} ${names.length === 1 ? 'is' : 'are'} marked not ready, so Services stop sending traffic there.`,
+      `On ${node}, ${formatList(names)} ${names.length === 1 ? 'is' : 'are'} marked not ready, so Services stop sending traffic there.`,
   );
 }

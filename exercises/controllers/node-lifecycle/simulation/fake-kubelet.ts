@@ -1,5 +1,5 @@
 import { formatMicroTime, formatTime, type Node, type Pod, type Stored } from 'course/kit';
-import { listNames } from '#simulation';
+import { formatList } from '#simulation';
 import type { SmallCluster } from '#small-cluster';
 import { getReadyStatus, isTerminating } from './parts.ts';
 
@@ -71,7 +71,7 @@ export class FakeKubelet {
     sentence: (names: string) => string,
   ): string[] {
     if (pods.length === 0) return [];
-    return [sentence(listNames(pods.map(({ metadata }) => metadata.name)))];
+    return [sentence(formatList(pods.map(({ metadata }) => metadata.name)))];
   }
 
   private listPods(): Stored<Pod>[] {

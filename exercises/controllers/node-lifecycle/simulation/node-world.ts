@@ -1,5 +1,5 @@
 import { type Random, seededRandom } from 'course/kit';
-import { type Choice, type Frame, listNames, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, formatList, type SimulationRun } from '#simulation';
 import { SmallCluster } from '#small-cluster';
 import { listChoices, repairNode } from './choices.ts';
 import { FakeKubelet } from './fake-kubelet.ts';
@@ -71,7 +71,7 @@ export class NodeWorld implements SimulationRun {
     const heartbeatMessages =
       silences.length > 0 && (quiet || silent.some(({ name }) => this.isReady(name)))
         ? [
-            `There has been no heartbeat ${silences.map(([time, names]) => `from ${listNames(names)} ${time}`).join(', ')}.`,
+            `There has been no heartbeat ${silences.map(([time, names]) => `from ${formatList(names)} ${time}`).join(', ')}.`,
           ]
         : [];
     this.narration = [...outageMessages, ...heartbeatMessages, ...messages];
@@ -175,7 +175,7 @@ export class NodeWorld implements SimulationRun {
     const verb = names.length === 1 ? 'has' : 'have';
     return names.length === 0
       ? []
-      : [`${listNames(names)} ${verb} to wait for the taint unreachable:NoExecute.`];
+      : [`${formatList(names)} ${verb} to wait for the taint unreachable:NoExecute.`];
   }
 
   private describeZoneChanges(): string[] {
@@ -213,7 +213,7 @@ export class NodeWorld implements SimulationRun {
 
   private disconnect(chosen: readonly FakeKubelet[]): string[] {
     for (const kubelet of chosen) kubelet.isDisconnected = true;
-    const names = listNames(chosen.map(({ name }) => name));
+    const names = formatList(chosen.map(({ name }) => name));
     return chosen.length === 1
       ? [
           `${names} is cut off, so its kubelet cannot reach the apiserver. Its containers keep running.`,
@@ -225,7 +225,7 @@ export class NodeWorld implements SimulationRun {
 
   private reconnect(chosen: readonly FakeKubelet[]): string[] {
     for (const kubelet of chosen) kubelet.isDisconnected = false;
-    const names = listNames(chosen.map(({ name }) => name));
+    const names = formatList(chosen.map(({ name }) => name));
     return [`${names} ${chosen.length === 1 ? 'is' : 'are'} connected again.`];
   }
 

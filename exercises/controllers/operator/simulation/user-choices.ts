@@ -1,4 +1,4 @@
-import { countNoun } from '#simulation';
+import { pluralize } from '#simulation';
 import { type ChildResource, formatObject, type WebsiteCluster, websites } from '#small-cluster';
 
 /** The simulation's only Website. */
@@ -44,7 +44,7 @@ export const userChoices: readonly UserChoice[] = [
     apply(cluster) {
       const replicas = (findSite(cluster)!.spec.replicas % 4) + 1;
       cluster.api.patch(websites, namespace, name, mergePatch({ spec: { replicas } }));
-      return `You ask for ${countNoun(replicas, 'replica')}, so the Website has a new generation.`;
+      return `You ask for ${pluralize(replicas, 'replica')}, so the Website has a new generation.`;
     },
   },
   {

@@ -1,4 +1,4 @@
-import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
 import {
   describeAttempt,
   formatObject,
@@ -111,7 +111,7 @@ export class WebsiteWorld implements SimulationRun {
 
   #rollOut(): void {
     for (const deployment of this.#cluster.rollOut()) {
-      const pods = countNoun(deployment.status?.availableReplicas ?? 0, 'available Pod');
+      const pods = pluralize(deployment.status?.availableReplicas ?? 0, 'available Pod');
       this.#narration.push(`${formatObject(deployment)} now has ${pods}.`);
     }
   }

@@ -1,5 +1,5 @@
 import { isPodReady, type Pod, type StatefulSet, type Stored } from 'course/kit';
-import { countNoun, type Line, line, type Span, span } from '#simulation';
+import { type Line, line, pluralize, type Span, span } from '#simulation';
 import { disconnectableOrdinal } from './fake-nodes.ts';
 import { podName, versionOf } from './part.ts';
 
@@ -19,12 +19,12 @@ export function drawDatabase({ set, pods, rows, isDisconnected }: DatabaseSnapsh
   const { replicas = 0, template } = set.spec!;
   const heading = `${'ordinal'.padEnd(ordinalWidth)}${'disk'.padEnd(diskWidth)}Pod`;
   return [
-    line(`db wants ${countNoun(replicas, 'Pod')} with image ${versionOf(template)}`),
+    line(`db wants ${pluralize(replicas, 'Pod')} with image ${versionOf(template)}`),
     line(),
     line(span(heading, 'dim')),
     ...[...rows].map(([ordinal, count]) => {
       const pod = pods.find(({ metadata }) => metadata.name === podName(ordinal));
-      const disk = `disk-db-${ordinal}: ${countNoun(count, 'row')}`;
+      const disk = `disk-db-${ordinal}: ${pluralize(count, 'row')}`;
       return line(
         String(ordinal).padEnd(ordinalWidth) + disk.padEnd(diskWidth),
         ...(pod

@@ -6,7 +6,7 @@ import {
   type Stored,
   seededRandom,
 } from 'course/kit';
-import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
 import { SmallCluster, StatefulSetController, syncKey, type Write, WriteLog } from '#small-cluster';
 import { listChoices } from './choices.ts';
 import { drawDatabase } from './database-picture.ts';
@@ -129,7 +129,7 @@ export class DatabaseWorld implements SimulationRun {
     this.#cluster.server.update('statefulsets', { ...set, spec: { ...set.spec!, ...change } });
     return id === 'image'
       ? `You change the image to ${nextVersion}.`
-      : `You scale to ${countNoun(newReplicas, 'Pod')}.`;
+      : `You scale to ${pluralize(newReplicas, 'Pod')}.`;
   }
 
   #describeIdle(): string {

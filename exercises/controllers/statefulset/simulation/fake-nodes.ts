@@ -1,5 +1,5 @@
 import { formatTime, isPodReady, type Pod, type Stored } from 'course/kit';
-import { countNoun } from '#simulation';
+import { pluralize } from '#simulation';
 import type { SmallCluster } from '#small-cluster';
 import { podName } from './part.ts';
 
@@ -55,13 +55,13 @@ export class FakeNodes {
     const { server } = this.#cluster;
     server.bind('default', pod.metadata.name, `node-${ordinal}`);
     this.#setStatus(server.get('pods', 'default', pod.metadata.name), 'Running', true);
-    const rowCount = countNoun(this.countRows(ordinal), 'row');
+    const rowCount = pluralize(this.countRows(ordinal), 'row');
     return [`${podName(ordinal)} is ready. It finds ${rowCount} on its disk.`];
   }
 
   #stop({ metadata }: Stored<Pod>, ordinal: number): string[] {
     this.#cluster.server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
-    const rowCount = countNoun(this.countRows(ordinal), 'row');
+    const rowCount = pluralize(this.countRows(ordinal), 'row');
     return [`${metadata.name} has stopped and is gone. Its disk remains, with ${rowCount}.`];
   }
 

@@ -1,10 +1,10 @@
 import { fromKey, type MultiVersionStore, type Random } from 'course/kit';
 import {
   type Choice,
-  countNoun,
   createChoice,
   type Frame,
-  listNames,
+  formatList,
+  pluralize,
   type SimulationRun,
 } from '#simulation';
 import { drawTimeline, type RevisionRead } from './timeline.ts';
@@ -174,7 +174,7 @@ export class StoreWorld implements SimulationRun {
     this.narration.push(
       targetKeys.length === 1
         ? `${puts} ${first}=${value}. That creates revision ${revision} and version ${version} of ${first}.`
-        : `${puts} ${listNames(targetKeys)} to ${value} in one write. They share revision ${revision}.`,
+        : `${puts} ${formatList(targetKeys)} to ${value} in one write. They share revision ${revision}.`,
     );
   }
 
@@ -212,7 +212,7 @@ export class StoreWorld implements SimulationRun {
     this.store.compact(revision);
     const kept = this.countKept();
     this.narration.push(
-      `${intro} at revision ${revision}. It discards ${countNoun(before - kept, 'change')} and keeps ${kept}. Revisions before ${revision} can no longer be read.`,
+      `${intro} at revision ${revision}. It discards ${pluralize(before - kept, 'change')} and keeps ${kept}. Revisions before ${revision} can no longer be read.`,
     );
     for (const { id, next } of offline)
       if (next <= revision)
@@ -297,7 +297,7 @@ export class StoreWorld implements SimulationRun {
       this.narration.push(
         ids.length === 1
           ? `Watcher ${ids[0]} ${text}`
-          : `Watchers ${listNames(ids.map(String))} ${text.replace('receives', 'receive')}`,
+          : `Watchers ${formatList(ids.map(String))} ${text.replace('receives', 'receive')}`,
       );
   }
 

@@ -1,5 +1,5 @@
 import { type Message, nameOf, type Trace, type TracedEvent } from 'course/kit';
-import { listNames } from '#simulation';
+import { formatList } from '#simulation';
 
 /**
  * New trace events and their narration. `before` covers external events and lost messages, and
@@ -45,7 +45,7 @@ function describeLostMessages(events: readonly TracedEvent[]): string[] {
       messages.set(event.why, [...(messages.get(event.why) ?? []), event.message]);
   return [...messages].map(([why, lost]) => {
     const nodes = [...new Set(lost.map(({ to }) => to))].sort().map(String);
-    const to = `${nodes.length === 1 ? 'node' : 'nodes'} ${listNames(nodes)}`;
+    const to = `${nodes.length === 1 ? 'node' : 'nodes'} ${formatList(nodes)}`;
     return lost.length === 1
       ? `${capitalize(nameOf(lost[0]!))} to ${to} doesn't arrive: ${why}.`
       : `${lost.length} messages to ${to} don't arrive: ${nodes.length > 1 ? why.replace('the node is', 'the nodes are') : why}.`;

@@ -1,5 +1,5 @@
 import { type Random, seededRandom } from 'course/kit';
-import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
 import { listChoices } from './choices.ts';
 import { drawRaftCluster } from './cluster-picture.ts';
 import { describeChanges } from './describe-changes.ts';
@@ -97,7 +97,7 @@ export class RaftWorld implements SimulationRun {
         this.reset(verb === 'three' ? 3 : 5);
         break;
       case 'hold': {
-        const delayed = countNoun(this.cluster.delayMessages(node), 'message');
+        const delayed = pluralize(this.cluster.delayMessages(node), 'message');
         this.narration = [`${delayed} from node ${node} will arrive ${delayTicks} ticks late.`];
         break;
       }
@@ -146,11 +146,11 @@ export class RaftWorld implements SimulationRun {
   private describeIdle(): string {
     const { length } = this.cluster.nodes.network.flights;
     if (length > 0)
-      return `No node sends anything new. ${countNoun(length, 'message')} ${length === 1 ? 'is' : 'are'} still in flight.`;
+      return `No node sends anything new. ${pluralize(length, 'message')} ${length === 1 ? 'is' : 'are'} still in flight.`;
     if (findLeaders(this.views).length > 0) return 'No node sends anything.';
     const maxWait = Math.max(...this.views.map(({ id }) => this.electionTimers.elapsed(id)));
     const { electionTick } = timing;
-    return `There's no leader, and no node sends anything. The longest wait so far is ${countNoun(maxWait, 'tick')}. After ${electionTick} to ${2 * electionTick - 1} ticks, a node asks for votes.`;
+    return `There's no leader, and no node sends anything. The longest wait so far is ${pluralize(maxWait, 'tick')}. After ${electionTick} to ${2 * electionTick - 1} ticks, a node asks for votes.`;
   }
 
   private crashOrRestartRandomly(): void {

@@ -6,7 +6,7 @@ import type {
   ResolveImage,
   StoredImage,
 } from 'course/kit';
-import { type Line, line, listNames, span } from '#simulation';
+import { formatList, type Line, line, span } from '#simulation';
 
 /** The exports of the exercise's module that this simulation uses. */
 export interface ImagePart {
@@ -58,7 +58,7 @@ export class ImageNode {
     const runningText = `The container runs ${result.digest}.`;
     if (result.outcome === 'Present')
       return [requestText, 'The image is already present.', runningText];
-    const downloaded = `${listNames(result.downloads) || 'nothing'} (${this.#used - before} MB)`;
+    const downloaded = `${formatList(result.downloads) || 'nothing'} (${this.#used - before} MB)`;
     return [requestText, `It contacts the registry and downloads ${downloaded}.`, runningText];
   }
 

@@ -1,5 +1,5 @@
 import type { ImagePullPolicy, Random } from 'course/kit';
-import { type Choice, type Frame, line, listNames, type SimulationRun, span } from '#simulation';
+import { type Choice, type Frame, formatList, line, type SimulationRun, span } from '#simulation';
 import { ImageNode, type ImagePart } from './image-node.ts';
 import { findManifest, getLayerFiles, jobs } from './registry.ts';
 
@@ -133,9 +133,9 @@ export class ImageWorld implements SimulationRun {
     return [
       ...layers.map(
         (each) =>
-          `The layer ${each.digest} contains ${listNames(Object.keys(getLayerFiles(each)))}.`,
+          `The layer ${each.digest} contains ${formatList(Object.keys(getLayerFiles(each)))}.`,
       ),
-      `The container sees ${listNames(Object.keys(merged).sort())}.`,
+      `The container sees ${formatList(Object.keys(merged).sort())}.`,
     ];
   }
 }

@@ -1,6 +1,6 @@
 import { type NetworkPolicy, seededRandom } from 'course/kit';
 import type { Connection, Verdict } from '#exercise/proxy/network-policy';
-import { type Choice, type Frame, listNames, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, formatList, type SimulationRun } from '#simulation';
 import { drawTable } from './draw-table.ts';
 import { type HostPair, hosts, samplePairs, toConnection } from './hosts.ts';
 import { type SamplePolicy, samplePolicies } from './sample-policies.ts';
@@ -101,7 +101,7 @@ function keyOf([from, to]: HostPair): string {
 function describeVerdict([from, to]: HostPair, verdict: Verdict): string {
   if (verdict.allowed) return 'The connection is allowed.';
   const { name } = verdict.direction === 'Egress' ? from : to;
-  const isolated = `${name} is isolated for ${verdict.direction.toLowerCase()} by ${listNames(verdict.isolatedBy)}`;
+  const isolated = `${name} is isolated for ${verdict.direction.toLowerCase()} by ${formatList(verdict.isolatedBy)}`;
   return `The packet is dropped because ${isolated}, and no rule matches.`;
 }
 
@@ -115,6 +115,6 @@ function describeConnections(heading: string, pairs: readonly HostPair[]): strin
   const side = names(pairs, 0).length < names(pairs, 1).length ? 0 : 1;
   return names(pairs, side).map((name) => {
     const group = pairs.filter((pair) => pair[side]!.name === name);
-    return `${heading}: from ${listNames(names(group, 0))} to ${listNames(names(group, 1))}.`;
+    return `${heading}: from ${formatList(names(group, 0))} to ${formatList(names(group, 1))}.`;
   });
 }

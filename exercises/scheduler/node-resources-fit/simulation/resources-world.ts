@@ -9,11 +9,11 @@ import {
 import {
   type CallPicture,
   type Choice,
-  countNoun,
   createChoice,
   describeCluster,
   type Frame,
-  listNames,
+  formatList,
+  pluralize,
   type SimulationRun,
   showCluster,
 } from '#simulation';
@@ -61,7 +61,7 @@ export class ResourcesWorld implements SimulationRun {
     this.#part = part;
     this.#random = seededRandom(seed);
     const capacities = Object.entries(nodeCpus).map(([name, cpus]) => `${name} has ${cpus} CPUs`);
-    this.#narration = [`${listNames(capacities)}.`, ...this.#addPod()];
+    this.#narration = [`${formatList(capacities)}.`, ...this.#addPod()];
   }
 
   step(): void {
@@ -76,7 +76,7 @@ export class ResourcesWorld implements SimulationRun {
 
   choices(): Choice[] {
     const { name, cpus } = this.#pending[0]!;
-    const requests = `It requests ${countNoun(cpus, 'CPU')}.`;
+    const requests = `It requests ${pluralize(cpus, 'CPU')}.`;
     return [
       ...Object.keys(nodeCpus).map((node) => {
         const last = this.#podsOn(node).at(-1);
@@ -133,7 +133,7 @@ export class ResourcesWorld implements SimulationRun {
     while (this.#pods.some((pod) => pod.name === name));
     const cpus = sizes[this.#random.intn(sizes.length)]!;
     this.#pods.push({ name, cpus });
-    return [`Next up is Pod ${name}, which requests ${countNoun(cpus, 'CPU')}.`];
+    return [`Next up is Pod ${name}, which requests ${pluralize(cpus, 'CPU')}.`];
   }
 
   #schedule(workload: Workload): string[] {
@@ -149,9 +149,9 @@ export class ResourcesWorld implements SimulationRun {
     const scores = feasible.length > 0 ? this.#part.scoreLeastAllocated(pod, feasible) : [];
     for (const info of infos) {
       const at = feasible.indexOf(info);
-      this.#notes.set(getNodeName(info), at < 0 ? 'no room' : countNoun(scores[at]!, 'point'));
+      this.#notes.set(getNodeName(info), at < 0 ? 'no room' : pluralize(scores[at]!, 'point'));
     }
-    const resultsText = `For Pod ${name}, ${listNames([...this.#notes].map((note) => note.join(note[1] === 'no room' ? ' has ' : ' gets ')))}.`;
+    const resultsText = `For Pod ${name}, ${formatList([...this.#notes].map((note) => note.join(note[1] === 'no room' ? ' has ' : ' gets ')))}.`;
     const best = feasible[scores.indexOf(Math.max(...scores))];
     const label = best ? `Pod ${name} goes to ${getNodeName(best)}` : `Pod ${name} must wait`;
     this.#call = { from: 'scheduler', to: name, label };
@@ -176,7 +176,7 @@ export class ResourcesWorld implements SimulationRun {
     const first = this.#pending[0]!;
     first.cpus *= factor;
     first.isUnschedulable = false;
-    return [`Pod ${first.name} now requests ${countNoun(first.cpus, 'CPU')}.`];
+    return [`Pod ${first.name} now requests ${pluralize(first.cpus, 'CPU')}.`];
   }
 }
 

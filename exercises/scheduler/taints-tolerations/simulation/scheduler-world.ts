@@ -1,5 +1,5 @@
 import { type Random, seededRandom } from 'course/kit';
-import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
 import { getChoices } from './choices.ts';
 import { type ClusterView, drawScheduler } from './draw-scheduler.ts';
 import { createMachines, type Machine } from './machine.ts';
@@ -189,7 +189,7 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
 
   private adjustWeight(delta: number, name: ScorerName): void {
     this.weights[name] += delta;
-    this.narration.push(`Points for ${name} now count ${countNoun(this.weights[name], 'time')}.`);
+    this.narration.push(`Points for ${name} now count ${pluralize(this.weights[name], 'time')}.`);
   }
 
   /** Requeues the Pods that this plugin rejected. */

@@ -1,5 +1,5 @@
 import type { NodeLoad } from '#exercise/start/warm-up';
-import { countNoun, listNames } from '#simulation';
+import { formatList, pluralize } from '#simulation';
 import type { Placement } from './place-pods.ts';
 
 type Placed = Extract<Placement, { node: NodeLoad }>;
@@ -38,7 +38,7 @@ function describeRunning(running: readonly Placed[], total: number, why: () => s
   const counts = countOccurrences(running.map(({ node }) => node.name));
   const [[first]] = counts as [[string, number]];
   const perNode = counts.map(([name, count]) => `${count} on ${name}`);
-  const where = counts.length === 1 ? ` on ${first}` : `: ${listNames(perNode)}`;
+  const where = counts.length === 1 ? ` on ${first}` : `: ${formatList(perNode)}`;
   const isGood = running.every(({ hadFewest }) => hadFewest);
   const praise = total === 1 ? ', the ready node with the fewest Pods' : '';
   const verb = running.length === 1 ? 'runs' : 'run';
@@ -53,6 +53,6 @@ function countOccurrences(texts: readonly string[]): [text: string, count: numbe
 
 function formatSubject(count: number, total: number): string {
   if (total === 1) return 'The Pod';
-  if (count < total) return countNoun(count, 'Pod');
+  if (count < total) return pluralize(count, 'Pod');
   return total === 2 ? 'Both Pods' : `All ${total} Pods`;
 }

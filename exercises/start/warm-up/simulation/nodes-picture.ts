@@ -1,5 +1,5 @@
 import type { NodeLoad } from '#exercise/start/warm-up';
-import { type ClusterPicture, countNoun, type NodePicture, type PodPicture } from '#simulation';
+import { type ClusterPicture, type NodePicture, type PodPicture, pluralize } from '#simulation';
 
 /** A node with more Pods than this is shown as overloaded. */
 const overloadThreshold = 5;
@@ -28,7 +28,7 @@ export function isOverloaded({ pods, ready }: NodeLoad): boolean {
 function describeNode(node: NodeLoad, names: readonly string[]): NodePicture {
   const { name, ready: isReady } = node;
   const drawn = { name, isReady, pods: describePods(names, isReady ? 'running' : 'failing') };
-  const pods = countNoun(node.pods, 'Pod');
+  const pods = pluralize(node.pods, 'Pod');
   if (!isReady) return node.pods === 0 ? drawn : { ...drawn, note: `${pods} cannot run` };
   if (isOverloaded(node)) return { ...drawn, note: `${pods}, overloaded`, isWrong: true };
   return { ...drawn, note: pods };

@@ -2,10 +2,10 @@ import { type Random, seededRandom } from 'course/kit';
 import type { NodeLoad } from '#exercise/start/warm-up';
 import {
   type Choice,
-  countNoun,
   createChoice,
   type Frame,
-  listNames,
+  formatList,
+  pluralize,
   type SimulationRun,
   showCluster,
 } from '#simulation';
@@ -106,7 +106,7 @@ export class SchedulerWorld implements SimulationRun {
     const lost = this.#cluster.podsOn(unready);
     this.#cluster.removePods(lost);
     this.#cluster.addPods(lost.length);
-    const names = listNames(unready.map(({ name }) => name));
+    const names = formatList(unready.map(({ name }) => name));
     const replaced = lost.length === 1 ? 'A new Pod replaces the one' : 'New Pods replace those';
     return [`${replaced} on ${names}.`, ...this.#placePods()];
   }
@@ -118,7 +118,7 @@ export class SchedulerWorld implements SimulationRun {
     this.#cluster.removePods(finished);
     const verbPhrase =
       finished.length === 1 ? 'finishes its work and exits' : 'finish their work and exit';
-    return [`${countNoun(finished.length, 'Pod')} ${verbPhrase}.`];
+    return [`${pluralize(finished.length, 'Pod')} ${verbPhrase}.`];
   }
 
   #startNode(): string[] | undefined {

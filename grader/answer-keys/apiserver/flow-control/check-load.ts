@@ -1,7 +1,7 @@
 import type { FlowDecision, FlowRequest, PriorityLevel } from 'course/kit';
 import { FlowControl } from '#exercise/apiserver/flow-control';
 import { attachCalls, attachTrace, runBeside } from '#suite';
-import { countNoun, listNames } from '../../../../text/words.ts';
+import { formatList, pluralize } from '../../../../text/words.ts';
 import { type Load, type Phase, runLoad, type Sender } from './load.ts';
 import { isDecisions, RuleChecker } from './rules.ts';
 
@@ -67,7 +67,7 @@ function describeRun(
   const used = levels.filter(({ name }) => senders.some(({ level }) => level === name));
   const allShares = levels.reduce((sum, { shares }) => sum + shares, 0);
   return [
-    `The apiserver has ${countNoun(seats, 'seat')} and ${countNoun(levels.length, 'level')} with ${allShares} shares.`,
+    `The apiserver has ${pluralize(seats, 'seat')} and ${pluralize(levels.length, 'level')} with ${allShares} shares.`,
     ...used.map(describeLevel),
     ...logs.flatMap(({ phase, calls }, index) => [
       ...describePhase(phase, index),
@@ -77,7 +77,7 @@ function describeRun(
 }
 
 function describeLevel({ name, shares, maxWaiting, maxWaitingPerFlow }: PriorityLevel): string {
-  return `Level ${name} has ${countNoun(shares, 'share')} and room for ${maxWaiting} (${maxWaitingPerFlow} per flow).`;
+  return `Level ${name} has ${pluralize(shares, 'share')} and room for ${maxWaiting} (${maxWaitingPerFlow} per flow).`;
 }
 
 function describePhase(phase: Phase | undefined, index: number): string[] {
@@ -92,7 +92,7 @@ function describePhase(phase: Phase | undefined, index: number): string[] {
 
 function describeSender(sender: Sender, keepsSending: boolean): string {
   const { flow, level, concurrency, durationMs, pause, isUnthrottled, hasFlowPerRequest } = sender;
-  const requests = `${countNoun(concurrency, 'request')} of ${durationMs} ms`;
+  const requests = `${pluralize(concurrency, 'request')} of ${durationMs} ms`;
   const names = hasFlowPerRequest ? ', each as a new flow' : '';
   if (!keepsSending) return `${flow} (${level}) sends ${requests}${names}.`;
   if (isUnthrottled) return `${flow} (${level}) sends ${requests}, and 1 more after every finish.`;
@@ -110,9 +110,9 @@ function describeCalls(calls: readonly Call[], maxCalls: number, isLast: boolean
   const first = calls.slice(0, calls.length - last.length);
   const decisions = first.flatMap(({ result }) => result as FlowDecision[]);
   const starts = decisions.filter((it) => it.do === 'start').length;
-  const arrivals = countNoun(first.filter(({ verb }) => verb === 'arrives').length, 'arrival');
-  const rejections = countNoun(decisions.length - starts, 'rejection');
-  const summary = `Until ${first.at(-1)!.now} ms: ${arrivals}, ${countNoun(starts, 'start')}, ${rejections}.`;
+  const arrivals = pluralize(first.filter(({ verb }) => verb === 'arrives').length, 'arrival');
+  const rejections = pluralize(decisions.length - starts, 'rejection');
+  const summary = `Until ${first.at(-1)!.now} ms: ${arrivals}, ${pluralize(starts, 'start')}, ${rejections}.`;
   return [summary, ...last.map(describeCall)];
 }
 
@@ -121,5 +121,5 @@ function describeCall({ now, request, verb, result }: Call): string {
   if (!isDecisions(result)) return event;
   if (result.length === 0)
     return `${event} ${verb === 'arrives' ? 'It waits' : 'You start nothing'}.`;
-  return `${event} You ${listNames(result.map((it) => `${it.do} ${it.id}`))}.`;
+  return `${event} You ${formatList(result.map((it) => `${it.do} ${it.id}`))}.`;
 }

@@ -1,6 +1,6 @@
 // Checks the brief's rules after each call to the learner's flow control.
 import type { FlowDecision, FlowLimits, FlowRequest, PriorityLevel } from 'course/kit';
-import { countNoun } from '../../../../text/words.ts';
+import { pluralize } from '../../../../text/words.ts';
 import { formatResult, type Phase, type Sender } from './load.ts';
 
 /** An assertion failure with only a message, and no expected or actual value. */
@@ -102,7 +102,7 @@ export class RuleChecker {
     if (this.#running > this.#seats)
       throw new RuleViolation(
         1,
-        `${this.#running} requests are running, but the apiserver only has ${countNoun(this.#seats, 'seat')}.`,
+        `${this.#running} requests are running, but the apiserver only has ${pluralize(this.#seats, 'seat')}.`,
       );
     for (const request of decided)
       if (request.outcome === 'refused') this.#checkRejection(request);
@@ -232,12 +232,12 @@ function checkQueueLimits({ level, flow }: Request): void {
   if (level.waiting > level.maxWaiting)
     throw new RuleViolation(
       4,
-      `Level ${level.name} has ${countNoun(level.waiting, 'waiting request')}, but maxWaiting is ${level.maxWaiting}.`,
+      `Level ${level.name} has ${pluralize(level.waiting, 'waiting request')}, but maxWaiting is ${level.maxWaiting}.`,
     );
   if (waitingInFlow > level.maxWaitingPerFlow)
     throw new RuleViolation(
       4,
-      `${flow} has ${countNoun(waitingInFlow, 'waiting request')}, but maxWaitingPerFlow is ${level.maxWaitingPerFlow}.`,
+      `${flow} has ${pluralize(waitingInFlow, 'waiting request')}, but maxWaitingPerFlow is ${level.maxWaitingPerFlow}.`,
     );
 }
 

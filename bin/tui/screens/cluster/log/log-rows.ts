@@ -1,4 +1,4 @@
-import { fillLine, type Line, span } from '../../../../../text/index.ts';
+import { fitLine, type Line, span } from '../../../../../text/index.ts';
 import type { ClusterHappening, ClusterView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
@@ -89,8 +89,8 @@ function drawEntry(entry: ClusterHappening, columns: number): Line {
   const time = span(formatClockTime(entry.at), 'muted');
   const [who, ...details] = entryColumns(entry);
   return [
-    ...(columns >= 64 ? fillLine([time], timeColumns) : []),
-    ...fillLine(who, senderColumns - 1),
+    ...(columns >= 64 ? fitLine([time], timeColumns) : []),
+    ...fitLine(who, senderColumns - 1),
     span(' '),
     ...details,
   ];

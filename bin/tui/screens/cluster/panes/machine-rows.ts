@@ -1,4 +1,4 @@
-import { fillLine, type Line, type Span, span } from '../../../../../text/index.ts';
+import { fitLine, type Line, type Span, span } from '../../../../../text/index.ts';
 import type { ClusterView, MemberView, NodeView } from '../../../ports.ts';
 import type { Row } from '../row.ts';
 import {
@@ -70,5 +70,5 @@ function explainMember({ id, runs, leads }: MemberView): string {
 }
 
 function drawMachine(name: string, state: readonly Span[]): Line {
-  return [...fillLine([span(name)], 10), ...state];
+  return [...fitLine([span(name)], 10), ...state];
 }

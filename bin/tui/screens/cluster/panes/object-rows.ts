@@ -1,4 +1,4 @@
-import { fillLine, span } from '../../../../../text/index.ts';
+import { fitLine, span } from '../../../../../text/index.ts';
 import type { ClusterView, ObjectView } from '../../../ports.ts';
 import { formatSince } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
@@ -51,11 +51,11 @@ function drawObject(object: ObjectView, name: string, columns: number, now: numb
   const timeWidth = columns >= 64 ? timeColumns : 0;
   const nameWidth = Math.min(40, columns - stateColumns - nodeColumns - timeWidth);
   return [
-    ...fillLine([span(truncateStart(name, nameWidth - 1))], nameWidth - 1),
+    ...fitLine([span(truncateStart(name, nameWidth - 1))], nameWidth - 1),
     span(' '),
-    ...fillLine([span(state, isWell ? 'pass' : 'warning')], stateColumns - 1),
+    ...fitLine([span(state, isWell ? 'pass' : 'warning')], stateColumns - 1),
     span(' '),
-    ...fillLine([span(node)], nodeColumns),
+    ...fitLine([span(node)], nodeColumns),
     ...(timeWidth > 0 ? [span(`since ${formatSince(now - ageMs, now)}`, 'muted')] : []),
   ];
 }

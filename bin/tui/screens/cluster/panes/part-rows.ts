@@ -1,5 +1,5 @@
-import { fillLine, type Line, type Span, span } from '../../../../../text/index.ts';
-import { listNames } from '../../../../../text/words.ts';
+import { fitLine, type Line, type Span, span } from '../../../../../text/index.ts';
+import { formatList } from '../../../../../text/words.ts';
 import type { ClusterView, ComponentView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
 import { parseErrorLocation, summarizeError } from '../error-location.ts';
@@ -18,7 +18,8 @@ export function partRows({ components, parts, at }: ClusterView): Row[] {
     return {
       key: component.name,
       draw: (columns) => drawComponent(component, componentParts, columns),
-      describe: () => [...describeFailure(component, at), ...describeParts(componentParts)].join(' '),
+      describe: () =>
+        [...describeFailure(component, at), ...describeParts(componentParts)].join(' '),
       exercise:
         location?.exercise ??
         (componentParts.find(({ own }) => !own) ?? componentParts[0])?.exercise,
@@ -36,15 +37,11 @@ function drawComponent(
   const errorSpans = fault ? [span('✗ ', 'fail'), span(summarizeError(fault))] : [];
   if (columns < 40)
     return [
-      ...fillLine([span(name)], columns - 10),
+      ...fitLine([span(name)], columns - 10),
       span(' '),
       fault ? span('✗ failed', 'fail') : ownership(componentParts),
     ];
-  return [
-    ...fillLine([span(name)], 26),
-    ...fillLine([ownership(componentParts)], 11),
-    ...errorSpans,
-  ];
+  return [...fitLine([span(name)], 26), ...fitLine([ownership(componentParts)], 11), ...errorSpans];
 }
 
 function ownership(componentParts: readonly Part[]): Span {
@@ -67,7 +64,7 @@ function describeFailure({ fault, backsOffUntil = 0 }: ComponentView, now: numbe
 
 function describeParts(componentParts: readonly Part[]): string[] {
   const formatParts = (parts: readonly Part[]) =>
-    listNames(parts.map(({ exercise, note }) => (note ? `${exercise} (${note})` : exercise)));
+    formatList(parts.map(({ exercise, note }) => (note ? `${exercise} (${note})` : exercise)));
   const learnerParts = componentParts.filter((part) => part.own);
   const referenceParts = componentParts.filter((part) => !part.own);
   return [

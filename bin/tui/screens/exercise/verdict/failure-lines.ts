@@ -3,8 +3,8 @@ import {
   indentLines,
   type Line,
   markCode,
-  meaning,
   type Span,
+  withStyle,
   wrapLine,
 } from '../../../../../text/index.ts';
 import type { FilePlace, TestResult } from '../../../ports.ts';
@@ -108,7 +108,9 @@ function layOutSummary(
   // Without values, the note is the only explanation of the failure.
   const isNoteInSummary = values.length === 0 || note.length <= budget.note;
   const summary = [
-    ...(parts.cause ? wrapLine(meaning(markCode(parts.cause), 'strong'), width + labelWidth) : []),
+    ...(parts.cause
+      ? wrapLine(withStyle(markCode(parts.cause), 'strong'), width + labelWidth)
+      : []),
     ...ruleRows(parts, width, budget.rules),
     ...(isNoteInSummary ? note : []),
     ...values,

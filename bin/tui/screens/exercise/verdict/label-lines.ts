@@ -1,13 +1,13 @@
 import { wrapValueLine } from '../../../../../grader/index.ts';
-import type { Meaning } from '../../../../../text/index.ts';
+import type { TextStyle } from '../../../../../text/index.ts';
 import {
-  cutAtWord,
   indentLines,
   type Line,
   line,
   plainText,
   type Span,
   span,
+  truncateAtWord,
   wrapLine,
 } from '../../../../../text/index.ts';
 
@@ -15,7 +15,7 @@ import {
 export const labelWidth = 10;
 
 /** Renders a label in its own column, with the text next to it. */
-export function labelLines(label: string, lines: readonly Line[], as?: Meaning): Line[] {
+export function labelLines(label: string, lines: readonly Line[], as?: TextStyle): Line[] {
   const text = lines.map((row) =>
     as ? row.map((part): Span => ({ ...part, as: [as, ...(part.as ?? [])] })) : row,
   );
@@ -59,7 +59,7 @@ export function truncateRows(rows: readonly Line[], maxRows: number, width: numb
   if (rows.length <= maxRows) return [...rows];
   return [
     ...rows.slice(0, maxRows - 1),
-    cutAtWord([...rows[maxRows - 1]!, span(' …', 'muted')], width),
+    truncateAtWord([...rows[maxRows - 1]!, span(' …', 'muted')], width),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { type EvaluatedStep, getCurrentStep, getTestsState } from '../../../../../grader/index.ts';
-import type { Meaning } from '../../../../../text/index.ts';
+import type { TextStyle } from '../../../../../text/index.ts';
 import type { ResultRecord } from '../../../ports.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { ResultRecord } from '../../../ports.ts';
 export function verdictSymbol(
   { status, tests }: ResultRecord,
   steps: readonly EvaluatedStep[] = [],
-): readonly [string, Meaning] {
+): readonly [string, TextStyle] {
   if (status === 'passed') return ['✓', 'pass'];
   if (steps[0]?.state === 'works' && getCurrentStep(steps)?.state === 'now')
     return ['◐', 'partial'];
