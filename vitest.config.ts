@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
-import { classifyTests, type TestFile } from './test/support/sort-tests.ts';
+import { classifyTests, type TestFile } from './test/support/classify-tests.ts';
 
 const resolvePath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 

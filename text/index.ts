@@ -10,6 +10,7 @@ export {
   listNormalizedTokens,
   removeSourceLinks,
 } from './code-tokens.ts';
+export { escapeControlChars, escapeControlCharsExceptColors } from './escape-control-chars.ts';
 export {
   centerLine,
   fitBlock,
@@ -18,7 +19,7 @@ export {
   justifyLine,
   truncateAtWord,
   truncateLine,
-} from './fill.ts';
+} from './fit-line.ts';
 export { foldForSearch, foldWidth } from './fold-width.ts';
 export { originalLanguage, pickLanguage } from './language.ts';
 export {
@@ -39,9 +40,8 @@ export {
   withStyle,
 } from './line.ts';
 export { Markup, markup } from './markup.ts';
-export type { TextStyle } from './meaning.ts';
 export { numberLines } from './number-lines.ts';
-export { type PrintOptions, renderLines } from './print-lines.ts';
-export { escapeControlChars, escapeControlCharsExceptColors } from './visible.ts';
+export { type PrintOptions, renderLines } from './render-lines.ts';
+export type { TextStyle } from './text-style.ts';
 export { hasWideChar, splitGraphemes, widthOf } from './width.ts';
 export { splitAtNewlines, wrapLine } from './wrap.ts';

@@ -1,4 +1,4 @@
-import type { TextStyle } from './meaning.ts';
+import type { TextStyle } from './text-style.ts';
 import { widthOf } from './width.ts';
 
 /** A run of text with uniform styling. `as` lists its semantic styles. */

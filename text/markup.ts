@@ -1,4 +1,4 @@
-import { escapeControlChars } from './visible.ts';
+import { escapeControlChars } from './escape-control-chars.ts';
 
 const maxTextLength = 20_000;
 

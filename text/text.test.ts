@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fitLine, justifyLine, truncateAtWord, truncateLine } from './fill.ts';
+import { fitLine, justifyLine, truncateAtWord, truncateLine } from './fit-line.ts';
 import { line, lineWidth, plainText, span } from './line.ts';
 import { wrapLine } from './wrap.ts';
 

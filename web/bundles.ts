@@ -1,6 +1,6 @@
 import { type BuildOptions, buildSync } from 'esbuild';
+import { browserShimsPlugin } from './browser-shims.ts';
 import { gradingPlugin, workerPlugin } from './grading/build.ts';
-import { browserShimsPlugin } from './stand-ins.ts';
 
 const shared = {
   bundle: true,

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitCases } from '../../test/support/nightly.ts';
-import { escapeControlChars } from '../../text/visible.ts';
+import { escapeControlChars } from '../../text/escape-control-chars.ts';
 import { notebook, readReferenceSource } from '../engine/testing/exercises.ts';
 import { hiddenMarkers } from '../engine/testing/markers.ts';
 import { findOnPath, isRoot } from '../sandbox/host.ts';

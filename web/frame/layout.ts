@@ -9,7 +9,7 @@ import {
   searchAddress,
   workbenchPath,
 } from './addresses.ts';
-import type { SiteMessages } from './words.ts';
+import type { SiteMessages } from './site-messages.ts';
 
 /**
  * Converts an address from `addresses.ts` into a URL relative to the current page, in the same

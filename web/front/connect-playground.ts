@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 import { narrateCluster } from '#simulation';
 import { originalLanguage } from '../../text/index.ts';
-import { translate } from '../frame/say.ts';
+import { translate } from '../frame/translate.ts';
 import { PictureView } from '../picture/picture-view.ts';
 import { openFunctionEditor } from './function-editor.ts';
 import { Player } from './player.ts';
@@ -10,7 +10,7 @@ import {
   indexLines,
   type PlaygroundAction,
   type PlaygroundFrame,
-} from './playground/moment.ts';
+} from './playground/frame.ts';
 
 const element = (id: string) => document.getElementById(id)!;
 

@@ -2,7 +2,7 @@
 import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { EditorView, keymap } from '@codemirror/view';
-import { translate } from '../frame/say.ts';
+import { translate } from '../frame/translate.ts';
 import { editorLook } from '../workbench/editor-look.ts';
 
 const debounceMs = 900;

@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
-import { translate } from '../frame/say.ts';
+
 import { pageUrl } from '../frame/site-url.ts';
+import { translate } from '../frame/translate.ts';
 import { connectInstall } from '../install/connect-install.ts';
 import { showProgress } from '../reading/show-progress.ts';
 import { connectPlayground } from './connect-playground.ts';

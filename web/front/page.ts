@@ -1,12 +1,12 @@
 import { type Markup, markup, originalLanguage } from '../../text/index.ts';
 import { exerciseAddress, frontAddress, lessonAddress } from '../frame/addresses.ts';
 import type { Link, Page } from '../frame/layout.ts';
-import type { SiteMessages } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/site-messages.ts';
 import { installMarkup } from '../install/install-markup.ts';
 import { pictureMarkup } from '../picture/picture-markup.ts';
 import { contentsMarkup } from '../reading/contents.ts';
 import type { Course } from '../reading/course.ts';
-import { formatChooseNode, indexLines, type PlaygroundFrame } from './playground/moment.ts';
+import { formatChooseNode, indexLines, type PlaygroundFrame } from './playground/frame.ts';
 import { Playground } from './playground/playground.ts';
 
 /**

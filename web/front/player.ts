@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
 import { assetUrl } from '../frame/site-url.ts';
-import type { PlaygroundAction, PlaygroundFrame } from './playground/moment.ts';
+import type { PlaygroundAction, PlaygroundFrame } from './playground/frame.ts';
 
 /**
  * How long a frame's text stays on screen. Text similar to the previous one takes less time to

@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-import { translate } from '../frame/say.ts';
+import { translate } from '../frame/translate.ts';
 
 /** Fills in the site's URL in the install commands, and wires up their Copy buttons. */
 export function connectInstall(): void {

@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
-import type { SiteMessages } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/site-messages.ts';
 
 /** The file name of the npm tarball among the assets. */
 export const tarballName = 'my-cluster-course.tgz';

@@ -12,7 +12,7 @@ import {
 } from '../../learner/index.ts';
 import { type Markup, markup, originalLanguage } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
-import type { SiteMessages } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/site-messages.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
 

@@ -4,7 +4,7 @@ import { type Glossary, readGlossary, readLesson } from '../../content/index.ts'
 import { courseRoot } from '../../grader/index.ts';
 import { courseOutline, itemsOf, type Outline } from '../../learner/index.ts';
 import { originalLanguage } from '../../text/index.ts';
-import { SiteMessages } from '../frame/words.ts';
+import { SiteMessages } from '../frame/site-messages.ts';
 
 /** The content that the site's pages are generated from, in one language. */
 export interface Course {

@@ -2,7 +2,7 @@
 
 import type { Progress } from '../../learner/index.ts';
 import { isDone, type OutlineItem } from '../../learner/index.ts';
-import { translate } from '../frame/say.ts';
+import { translate } from '../frame/translate.ts';
 
 /** Adds a check mark to every link to a completed item. */
 export function markCompletedItems(progress: Progress): void {

@@ -8,7 +8,7 @@ import {
 import { type Markup, markup } from '../../text/index.ts';
 import { glossaryAddress } from '../frame/addresses.ts';
 import type { Link } from '../frame/layout.ts';
-import type { SiteMessages } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/site-messages.ts';
 import { itemAttributes, itemLink, itemTitle } from './contents.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';

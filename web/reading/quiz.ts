@@ -7,7 +7,7 @@ import {
   type QuizState,
   wasTried,
 } from '../../bin/index.ts';
-import { translate } from '../frame/say.ts';
+import { translate } from '../frame/translate.ts';
 
 interface QuestionView extends AnswerKey {
   readonly element: HTMLElement;

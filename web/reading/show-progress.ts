@@ -6,7 +6,7 @@ import {
   nextItem,
   type Progress,
 } from '../../learner/index.ts';
-import { translate } from '../frame/say.ts';
+import { translate } from '../frame/translate.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { itemAddress } from './item-address.ts';
 import { markCompletedItems, readItem } from './mark-completed-items.ts';

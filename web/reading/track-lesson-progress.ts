@@ -2,7 +2,7 @@
 
 import { resumeQuiz } from '../../bin/index.ts';
 import { isRead, lessonProgress, noProgress } from '../../learner/index.ts';
-import { translate } from '../frame/say.ts';
+import { translate } from '../frame/translate.ts';
 import { applyNotes, leaveNote, type Note } from '../storage/page-notes.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { markCompletedItems } from './mark-completed-items.ts';

@@ -3,7 +3,7 @@ import { itemsOf } from '../../learner/index.ts';
 import type { Line, Span, TextStyle } from '../../text/index.ts';
 import { Markup, markup } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
-import type { SiteMessages } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/site-messages.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
 import { termAnchor } from './sections.ts';

@@ -10,8 +10,8 @@ import {
   ScreenReaderWriter,
 } from '../../bin/index.ts';
 import { lessonAddress } from '../frame/addresses.ts';
-import { translate } from '../frame/say.ts';
 import { pageUrl } from '../frame/site-url.ts';
+import { translate } from '../frame/translate.ts';
 import { element } from './frame.ts';
 
 /** The whole text is laid out only when the screen has stood still for so long. */

@@ -1,7 +1,7 @@
 import { markup, originalLanguage } from '../../text/index.ts';
 import { contentsAddress, installAddress, workbenchPath } from '../frame/addresses.ts';
 import type { Page } from '../frame/layout.ts';
-import type { SiteMessages } from '../frame/words.ts';
+import type { SiteMessages } from '../frame/site-messages.ts';
 import { installMarkup } from '../install/install-markup.ts';
 import { startGuard } from './start-guard.ts';
 

@@ -1,6 +1,6 @@
 import type { ContentPort, SearchDocument, SimulatorPort } from '../../bin/index.ts';
 import { memoizeLast } from '../../bin/index.ts';
-import { translate } from '../frame/say.ts';
+import { translate } from '../frame/translate.ts';
 
 /** Commands that texts name, and the keys that do the same on the screens. */
 const keys: Readonly<Record<string, string>> = { types: '`T`', trace: '`t`' };

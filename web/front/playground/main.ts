@@ -1,6 +1,6 @@
 // The worker that runs the front page's cluster. Applies a user action and responds with the
 // resulting frame. With null, advances one frame if there is one.
-import type { PlaygroundAction } from './moment.ts';
+import type { PlaygroundAction } from './frame.ts';
 import { Playground } from './playground.ts';
 
 const opening = Playground.open();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatChooseNode, indexLines, maxReplicas, type PlaygroundAction } from './moment.ts';
+import { formatChooseNode, indexLines, maxReplicas, type PlaygroundAction } from './frame.ts';
 import { Playground } from './playground.ts';
 
 async function play(playground: Playground, ...actions: PlaygroundAction[]) {

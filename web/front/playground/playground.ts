@@ -15,7 +15,7 @@ import {
   maxReplicas,
   type PlaygroundAction,
   type PlaygroundFrame,
-} from './moment.ts';
+} from './frame.ts';
 import {
   componentLabels,
   createNarration,

@@ -1,8 +1,8 @@
 /// <reference lib="dom" />
 import { highlightWords, type SearchResult, searchDocuments } from '../../../bin/index.ts';
 import { markup, originalLanguage } from '../../../text/index.ts';
-import { translate } from '../../frame/say.ts';
 import { assetUrl, pageUrl } from '../../frame/site-url.ts';
+import { translate } from '../../frame/translate.ts';
 import { watchProgress } from '../../storage/page-progress.ts';
 import { markCompletedItems } from '../mark-completed-items.ts';
 import { excerptAround } from './excerpt-around.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { headerLine } from './fill.ts';
+import { headerLine } from './fit-line.ts';
 import { line, plainText, span } from './line.ts';
 
 it.each([

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { classifyTest, integrationModules } from './sort-tests.ts';
+import { classifyTest, integrationModules } from './classify-tests.ts';
 
 it('every listed integration module exists', () => {
   const root = join(import.meta.dirname, '../..');

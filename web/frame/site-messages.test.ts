@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { localizeAddress } from './addresses.ts';
-import { SiteMessages } from './words.ts';
+import { SiteMessages } from './site-messages.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'course-words-'));
 afterAll(() => rmSync(root, { recursive: true }));

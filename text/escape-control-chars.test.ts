@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { escapeControlChars, escapeControlCharsExceptColors } from './visible.ts';
+import { escapeControlChars, escapeControlCharsExceptColors } from './escape-control-chars.ts';
 
 it.each([
   ['an escape sequence', '\u001b[2J', '\\u001b[2J'],

@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-import { interpolate } from './fill.ts';
+import { interpolate } from './interpolate.ts';
 
 /**
  * Returns a localized message in a page script. The key must be in one of the page's

@@ -1,5 +1,5 @@
 import type { Line, Span } from './line.ts';
-import type { TextStyle } from './meaning.ts';
+import type { TextStyle } from './text-style.ts';
 
 /** Options for printing text. */
 export interface PrintOptions {
