@@ -57,9 +57,9 @@ export class Quiz {
 }
 
 function readQuestion(element: HTMLElement): QuestionView {
-  const choices = [...element.querySelectorAll('details')].map((element) => ({
-    box: element,
-    correct: element.matches('.right'),
+  const choices = [...element.querySelectorAll('details')].map((details) => ({
+    element: details,
+    correct: details.matches('.right'),
   }));
   return { id: element.dataset.question!, element, choices };
 }
