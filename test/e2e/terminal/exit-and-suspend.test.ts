@@ -88,7 +88,7 @@ async function expectUsableShell(word: string, waitForExit = true): Promise<void
   if (waitForExit) await expect.poll(() => terminal.children()).toEqual([]);
   await expect
     .poll(() => terminal.modes())
-    .toEqual({ secondScreen: false, cursor: true, mouse: false });
+    .toEqual({ alternateScreen: false, cursor: true, mouse: false });
   terminal.send(`echo ${word}`, 'Enter');
   await terminal.waitFor(new RegExp(`echo ${word}\\n[\\s\\S]*${word}\\n`));
 }
@@ -150,7 +150,7 @@ describe.runIf(hasTmux())('the terminal stays usable, and the next launch resume
     await terminal.waitFor(bodyOf(savedScreen));
     terminal.send('Escape');
     await terminal.waitFor(/0 of \d+ done/);
-    expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: true });
+    expect(terminal.modes()).toEqual({ alternateScreen: true, cursor: false, mouse: true });
   });
 
   it.each(['Ctrl+Z', 'SIGTSTP', 'SIGTTOU'])(
@@ -165,7 +165,7 @@ describe.runIf(hasTmux())('the terminal stays usable, and the next launch resume
       await expectUsableShell('between', false);
       terminal.send('fg', 'Enter');
       await terminal.waitFor(bodyOf(savedScreen));
-      expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: true });
+      expect(terminal.modes()).toEqual({ alternateScreen: true, cursor: false, mouse: true });
     },
   );
 
@@ -259,7 +259,7 @@ describe.runIf(hasTmux())('the UI keeps rendering correctly', () => {
     await terminal.waitFor('Verdict');
     terminal.send('e');
     await terminal.waitFor(/EDITING \+\d+ .*etcd\/mvcc-store\.ts/);
-    expect(terminal.modes()).toEqual({ secondScreen: false, cursor: true, mouse: false });
+    expect(terminal.modes()).toEqual({ alternateScreen: false, cursor: true, mouse: false });
     terminal.send('written', 'Enter');
     const back = await terminal.waitFor('Verdict');
     expect(back).not.toContain('EDITING');
@@ -284,6 +284,6 @@ describe.runIf(hasTmux())('the mouse', () => {
 
   it("isn't captured if COURSE_MOUSE is 0", async () => {
     await openLesson(`COURSE_MOUSE=0 ${launch}`);
-    expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: false });
+    expect(terminal.modes()).toEqual({ alternateScreen: true, cursor: false, mouse: false });
   });
 });

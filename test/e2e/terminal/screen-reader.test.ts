@@ -33,7 +33,7 @@ describe.runIf(hasTmux())('with a screen reader', () => {
     );
     expect(output.match(/0 of \d+ done {2}/g)).toHaveLength(1);
     expect(output.match(/etcd: \d+ of \d+ exercises passed\./g)).toHaveLength(1);
-    expect(terminal.modes()).toMatchObject({ secondScreen: false, mouse: false });
+    expect(terminal.modes()).toMatchObject({ alternateScreen: false, mouse: false });
     expect(output).not.toMatch(/[│╭╰┃▸]/);
     terminal.send('q');
     await terminal.waitFor('ended with 0');
