@@ -3,7 +3,7 @@ import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { EditorView, keymap } from '@codemirror/view';
 import { translate } from '../frame/translate.ts';
-import { editorLook } from '../workbench/editor-look.ts';
+import { editorTheme } from '../workbench/editor-look.ts';
 
 const debounceMs = 900;
 
@@ -26,7 +26,7 @@ export function openFunctionEditor(
       history(),
       keymap.of([...standardKeymap, ...historyKeymap]),
       typescriptLanguage,
-      editorLook,
+      editorTheme,
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ 'aria-label': translate('controls.function') }),
       EditorView.updateListener.of(({ docChanged }) => {

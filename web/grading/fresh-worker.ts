@@ -1,5 +1,5 @@
 import { assetUrl } from '../frame/site-url.ts';
-import type { Order, Progress, Result } from '../worker/protocol.ts';
+import type { WorkerCommand, WorkerProgress, WorkerResult } from '../worker/protocol.ts';
 import { formatLoadError } from './fetch-json-asset.ts';
 
 const workerScript = 'worker.js';
@@ -12,7 +12,7 @@ const timeoutFactor = 2;
 
 export interface SendOptions {
   readonly timeLimitMs: number;
-  readonly onProgress?: (progress: Progress) => void;
+  readonly onProgress?: (progress: WorkerProgress) => void;
 }
 
 /** A Web Worker that hasn't run any code yet, for a single grading or simulation run. */
@@ -21,11 +21,11 @@ export class FreshWorker {
   private readonly worker = new Worker(assetUrl(workerScript));
   /** The timeout only starts counting once the worker has loaded. */
   private hasStarted = false;
-  private failure: Result | undefined;
-  private handleMessage: (message: Progress | Result) => void = () => {};
+  private failure: WorkerResult | undefined;
+  private handleMessage: (message: WorkerProgress | WorkerResult) => void = () => {};
 
   private constructor() {
-    this.worker.onmessage = ({ data }: MessageEvent<Progress | Result>) => {
+    this.worker.onmessage = ({ data }: MessageEvent<WorkerProgress | WorkerResult>) => {
       this.hasStarted = true;
       this.handleMessage(data);
     };
@@ -52,9 +52,12 @@ export class FreshWorker {
    * Sends a command and resolves with its result, or with `silent` if the worker stops responding.
    * It can't be reused after that.
    */
-  send(command: Order, { timeLimitMs, onProgress }: SendOptions): Promise<Result | 'silent'> {
+  send(
+    command: WorkerCommand,
+    { timeLimitMs, onProgress }: SendOptions,
+  ): Promise<WorkerResult | 'silent'> {
     let timer: ReturnType<typeof setInterval> | undefined;
-    return new Promise<Result | 'silent'>((resolve) => {
+    return new Promise<WorkerResult | 'silent'>((resolve) => {
       if (this.failure) return resolve(this.failure);
       // Count timer ticks instead of wall-clock time, which keeps running while the machine sleeps.
       let silentMs = 0;
@@ -79,6 +82,6 @@ export class FreshWorker {
   }
 }
 
-function isResult(message: Progress | Result): message is Result {
+function isResult(message: WorkerProgress | WorkerResult): message is WorkerResult {
   return ['done', 'frames', 'answer', 'error'].includes(message.type);
 }

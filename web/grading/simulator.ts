@@ -17,7 +17,7 @@ import {
   withLocation,
 } from '../../grader/browser.ts';
 import type { SimulationFrame, SimulationInput } from '../../grader/index.ts';
-import type { PartOrder } from '../worker/protocol.ts';
+import type { PartSpec } from '../worker/protocol.ts';
 import { fetchJsonAsset } from './fetch-json-asset.ts';
 import { FreshWorker } from './fresh-worker.ts';
 import { readImports } from './read-imports.ts';
@@ -87,19 +87,19 @@ export class Simulator implements Pick<NodeSimulator, keyof NodeSimulator> {
    * Returns each part's code for the worker, in the order of `parts`, which starts with the
    * simulation's own exercise.
    */
-  private async loadParts(): Promise<PartOrder[]> {
+  private async loadParts(): Promise<PartSpec[]> {
     const learnerParts = this.placement.learnerParts.map(
       async ({ id, entry, files, timeLimitMs }) => {
         return { id, entry, timeLimitMs, imports: await readImports(entry, files) };
       },
     );
-    const rank = ({ id }: PartOrder) => this.parts.indexOf(id);
+    const rank = ({ id }: PartSpec) => this.parts.indexOf(id);
     return [...this.placement.references, ...(await Promise.all(learnerParts))].sort(
       (a, b) => rank(a) - rank(b),
     );
   }
 
-  private async waitForFrames(command: PlayCommand<PartOrder>): Promise<SimulationFrame[]> {
+  private async waitForFrames(command: PlayCommand<PartSpec>): Promise<SimulationFrame[]> {
     const limits = this.placement.learnerParts.map(({ timeLimitMs }) => timeLimitMs);
     const timeLimitMs = limits.length > 0 ? Math.max(...limits) : referenceLimitMs;
     const result = await this.worker!.send(command, { timeLimitMs });

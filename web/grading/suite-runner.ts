@@ -7,7 +7,7 @@ import type {
   RunOutcome,
   Submission,
 } from '../../grader/browser.ts';
-import type { Grading, Progress } from '../worker/protocol.ts';
+import type { GradingCommand, WorkerProgress } from '../worker/protocol.ts';
 import { FreshWorker } from './fresh-worker.ts';
 import { readImports } from './read-imports.ts';
 import type { SiteSuite } from './suite-code.ts';
@@ -41,12 +41,12 @@ export class SuiteRunner implements Pick<NodeSuiteRunner, keyof NodeSuiteRunner>
     const { unsupportedReason, tests } = grade.suite as SiteSuite;
     if (unsupportedReason) return { run: createUnsupportedRun(tests, unsupportedReason) };
     const imports = await readImports(grade.entry, submission);
-    const endless: number[] = [];
+    const hungTests: number[] = [];
     while (!signal.aborted) {
-      const outcome = await runOnce({ grade, imports, timeLimitMs, endless }, onEarly, signal);
+      const outcome = await runOnce({ grade, imports, timeLimitMs, hungTests }, onEarly, signal);
       if (typeof outcome !== 'number') return outcome;
-      if (endless.includes(outcome)) return { broke: 'the suite never finishes' };
-      endless.push(outcome);
+      if (hungTests.includes(outcome)) return { broke: 'the suite never finishes' };
+      hungTests.push(outcome);
     }
     return 'cancelled';
   }
@@ -54,7 +54,7 @@ export class SuiteRunner implements Pick<NodeSuiteRunner, keyof NodeSuiteRunner>
 
 /** Runs the suite in one worker. Returns the outcome, or the index of the test that hung. */
 async function runOnce(
-  command: Grading,
+  command: GradingCommand,
   onEarly: RunOptions['onEarly'],
   signal: AbortSignal,
 ): Promise<RunOutcome | number> {
@@ -62,7 +62,7 @@ async function runOnce(
   const stop = () => worker.stop();
   signal.addEventListener('abort', stop);
   let test = 0;
-  const onProgress = (progress: Progress) => {
+  const onProgress = (progress: WorkerProgress) => {
     if (progress.type === 'test') test = progress.test;
     if (progress.type === 'early') onEarly?.(progress.run);
   };

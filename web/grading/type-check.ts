@@ -25,7 +25,7 @@ export async function findTypeErrors(
   const checked = new Map<string, TypeErrors>();
   for (const file of files) {
     const path = join(root, file);
-    const problems = await typeWorker.ask({ path }, 'check');
+    const problems = await typeWorker.query({ path }, 'check');
     if (!problems) return null;
     const errors = problems.map(({ line, column, code, message }) => ({
       at: { file, line, column },

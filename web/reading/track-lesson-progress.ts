@@ -3,7 +3,7 @@
 import { resumeQuiz } from '../../bin/index.ts';
 import { isRead, lessonProgress, noProgress } from '../../learner/index.ts';
 import { translate } from '../frame/translate.ts';
-import { applyNotes, leaveNote, type Note } from '../storage/page-notes.ts';
+import { applyReadingEvents, queueEvent, type ReadingEvent } from '../storage/page-notes.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { markCompletedItems } from './mark-completed-items.ts';
 import { Quiz } from './quiz.ts';
@@ -14,18 +14,18 @@ import { Quiz } from './quiz.ts';
  */
 export function trackLessonProgress(lesson: string): void {
   /** Events that couldn't be stored still count while the page is open. */
-  const unsaved: Note[] = [];
+  const unsaved: ReadingEvent[] = [];
   let progress = noProgress;
   let lastAt = 0;
   const quiz = new Quiz((question, choice) => record({ question, choice }));
-  watchProgress((stored) => show(applyNotes(stored, unsaved)));
+  watchProgress((stored) => show(applyReadingEvents(stored, unsaved)));
   watchEnd(() => isRead(progress, lesson) || record());
 
-  function record(answer?: Note['answer']): void {
+  function record(answer?: ReadingEvent['answer']): void {
     lastAt = Math.max(Date.now(), lastAt + 1);
-    const note = { at: lastAt, lesson, answer };
-    if (!leaveNote(note) && unsaved.push(note) === 1) showNotSavedWarning();
-    show(applyNotes(progress, [note]));
+    const event = { at: lastAt, lesson, answer };
+    if (!queueEvent(event) && unsaved.push(event) === 1) showNotSavedWarning();
+    show(applyReadingEvents(progress, [event]));
   }
 
   function show(updated: typeof progress): void {

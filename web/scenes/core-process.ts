@@ -4,7 +4,7 @@ import type { CoreInput, CoreOutput, LiveClusterOptions } from '../../cluster/br
 import { type CoreBundle, entryFile } from '../../cluster/browser.ts';
 import { FreshWorker } from '../grading/fresh-worker.ts';
 import { readImports } from '../grading/read-imports.ts';
-import type { CoreOrder } from '../worker/protocol.ts';
+import type { CoreCommand } from '../worker/protocol.ts';
 import { asNodeStack } from '../worker/stack.ts';
 
 /**
@@ -50,7 +50,7 @@ export class CoreProcess {
     this.#worker.stop();
   }
 
-  async #run(command: CoreOrder): Promise<unknown> {
+  async #run(command: CoreCommand): Promise<unknown> {
     const result = await this.#worker.send(command, { timeLimitMs });
     if (result !== 'silent' && result.type === 'answer' && result.text)
       return JSON.parse(result.text);

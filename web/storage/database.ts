@@ -1,5 +1,5 @@
 import { siteUrl } from '../frame/site-url.ts';
-import type { Files } from './workspace-files.ts';
+import type { WorkspaceSnapshot } from './workspace-files.ts';
 
 const storeName = 'files';
 
@@ -30,7 +30,7 @@ export class Database {
     return awaitResult(request);
   }
 
-  async read(): Promise<Files> {
+  async read(): Promise<WorkspaceSnapshot> {
     const files = this.connection.transaction(storeName).objectStore(storeName);
     const [paths, texts] = await Promise.all([
       awaitResult(files.getAllKeys()),
@@ -40,7 +40,7 @@ export class Database {
   }
 
   /** Writes the given paths in one transaction, deleting those that are missing from `files`. */
-  async write(paths: Iterable<string>, files: Files): Promise<void> {
+  async write(paths: Iterable<string>, files: WorkspaceSnapshot): Promise<void> {
     const transaction = this.connection.transaction(storeName, 'readwrite', {
       durability: 'strict',
     });

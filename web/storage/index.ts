@@ -1,6 +1,11 @@
 import { Database, storageName } from './database.ts';
-import { Saver, type Write } from './saver.ts';
-import { type Files, readWorkspace, watchDisk, writeWorkspace } from './workspace-files.ts';
+import { Saver, type WriteFiles } from './saver.ts';
+import {
+  readWorkspace,
+  type WorkspaceSnapshot,
+  watchDisk,
+  writeWorkspace,
+} from './workspace-files.ts';
 
 export { downloadWorkspace } from './download.ts';
 export { workspacePath } from './workspace-files.ts';
@@ -45,7 +50,9 @@ export async function openStorage(report: ReportStorageProblem): Promise<void> {
   });
 }
 
-async function openDatabase(report: ReportStorageProblem): Promise<{ files: Files; write: Write }> {
+async function openDatabase(
+  report: ReportStorageProblem,
+): Promise<{ files: WorkspaceSnapshot; write: WriteFiles }> {
   const name = storageName();
   // A waiting tab forwards its URL hash to the tab that holds the workspace, so links still work.
   const tabs = new BroadcastChannel(name);

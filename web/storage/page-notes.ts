@@ -1,63 +1,72 @@
-// Only the workbench writes the workspace. So a page leaves a note in localStorage, and the workbench takes it in.
+// Only the workbench may write to the workspace, so lesson pages queue their progress events in
+// localStorage for the workbench to apply.
 /// <reference lib="dom" />
 import * as v from 'valibot';
 import { answerQuestion, markLessonRead, type Progress } from '../../learner/index.ts';
 import { storageName } from './database.ts';
 
-const NoteSchema = v.object({
+const ReadingEventSchema = v.object({
   at: v.number(),
   lesson: v.string(),
-  /** Without it, the lesson was read to its end. */
+  /** If absent, the event means that the lesson was read to the end. */
   answer: v.optional(
     v.object({ question: v.string(), choice: v.pipe(v.number(), v.integer(), v.minValue(0)) }),
   ),
 });
 
-/** What a reader did on a page. */
-export type Note = v.InferOutput<typeof NoteSchema>;
+/** A quiz answer or a finished lesson. `at` is its time in milliseconds since the epoch. */
+export type ReadingEvent = v.InferOutput<typeof ReadingEventSchema>;
 
-/** Each note has a key of its own, so tabs never overwrite each other. */
-export type KeptNote = Note & { readonly key: string };
+/**
+ * An event with its localStorage key. Keys are unique, so tabs never overwrite each other's events.
+ */
+export type QueuedEvent = ReadingEvent & { readonly key: string };
 
 const prefix = () => `${storageName()} note `;
 
-/** Gives false where the storage is full or forbidden. */
-export function leaveNote(note: Note): boolean {
+/** Queues an event. Returns false if storage is full or blocked. */
+export function queueEvent(event: ReadingEvent): boolean {
   try {
-    localStorage.setItem(`${prefix()}${note.at} ${Math.random()}`, JSON.stringify(note));
+    localStorage.setItem(`${prefix()}${event.at} ${Math.random()}`, JSON.stringify(event));
     return true;
   } catch {
     return false;
   }
 }
 
-/** A note that this version cannot read stays for the version that wrote it. */
-export function listNotes(): KeptNote[] {
+/**
+ * Lists the queued events. Any that this version can't parse are left for the version that wrote
+ * them.
+ */
+export function listQueuedEvents(): QueuedEvent[] {
   try {
     const keys = Object.keys(localStorage).filter((key) => key.startsWith(prefix()));
     return keys.flatMap((key) => {
-      const read = v.safeParse(v.pipe(v.string(), v.parseJson(), NoteSchema), localStorage[key]);
-      return read.success ? [{ ...read.output, key }] : [];
+      const parsed = v.safeParse(
+        v.pipe(v.string(), v.parseJson(), ReadingEventSchema),
+        localStorage[key],
+      );
+      return parsed.success ? [{ ...parsed.output, key }] : [];
     });
   } catch {
     return [];
   }
 }
 
-/** Calls `listener` when another tab leaves a note. */
-export function watchNotes(listener: () => void, signal?: AbortSignal): void {
-  const hear = ({ key, newValue }: StorageEvent) => {
+/** Calls `listener` when another tab queues an event. */
+export function watchQueuedEvents(listener: () => void, signal?: AbortSignal): void {
+  const onStorage = ({ key, newValue }: StorageEvent) => {
     if (newValue !== null && key?.startsWith(prefix())) listener();
   };
-  addEventListener('storage', hear, { signal });
+  addEventListener('storage', onStorage, { signal });
 }
 
-/** The progress after these notes, the oldest first. */
-export function applyNotes(progress: Progress, notes: readonly Note[]): Progress {
-  return notes.toSorted((a, b) => a.at - b.at).reduce(applyNote, progress);
+/** Applies events to the progress, oldest first. */
+export function applyReadingEvents(progress: Progress, events: readonly ReadingEvent[]): Progress {
+  return events.toSorted((a, b) => a.at - b.at).reduce(applyReadingEvent, progress);
 }
 
-function applyNote(progress: Progress, { at, lesson, answer }: Note): Progress {
+function applyReadingEvent(progress: Progress, { at, lesson, answer }: ReadingEvent): Progress {
   return answer
     ? answerQuestion(progress, lesson, answer.question, answer.choice)
     : markLessonRead(progress, lesson, at);

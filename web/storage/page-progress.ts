@@ -1,11 +1,14 @@
 /// <reference lib="dom" />
 import { noProgress, type Progress, parseProgress } from '../../learner/index.ts';
 import { Database, storageName } from './database.ts';
-import { applyNotes, listNotes, watchNotes } from './page-notes.ts';
+import { applyReadingEvents, listQueuedEvents, watchQueuedEvents } from './page-notes.ts';
 
 const path = '.course/progress.json';
 
-/** What the workbench has stored. It needs no lock. Only the workbench repairs a storage, and tells of its trouble. */
+/**
+ * Reads the progress that the workbench has stored, without taking the lock. Errors are ignored,
+ * because only the workbench repairs and reports them.
+ */
 export async function readStoredProgress(): Promise<Progress> {
   try {
     const progress = parseProgress((await Database.peek(storageName(), path)) ?? '', path);
@@ -15,14 +18,15 @@ export async function readStoredProgress(): Promise<Progress> {
   }
 }
 
-/** Shows the progress now, and again when another tab can have changed it. */
+/** Calls `show` with the progress now, and again whenever another tab may have changed it. */
 export function watchProgress(show: (progress: Progress) => void): void {
   const refresh = async () => {
-    // A note goes only after it was stored. So it is in the first list, or in the database.
-    const before = listNotes();
-    show(applyNotes(await readStoredProgress(), [...before, ...listNotes()]));
+    // An event is only dequeued after it's stored, so it's either in this first list or in the
+    // database.
+    const before = listQueuedEvents();
+    show(applyReadingEvents(await readStoredProgress(), [...before, ...listQueuedEvents()]));
   };
-  watchNotes(refresh);
+  watchQueuedEvents(refresh);
   addEventListener('focus', refresh);
   document.addEventListener('visibilitychange', () => document.hidden || refresh());
   void refresh();

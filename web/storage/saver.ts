@@ -1,32 +1,35 @@
-import type { Files } from './workspace-files.ts';
+import type { WorkspaceSnapshot } from './workspace-files.ts';
 
-/** Stores the files that are named, all or nothing. Writes end in the order in which they began. */
-export type Write = (paths: readonly string[], files: Files) => Promise<void>;
+/** Stores the given paths atomically. Writes complete in the order they were started. */
+export type WriteFiles = (paths: readonly string[], files: WorkspaceSnapshot) => Promise<void>;
 
-/** Writes what has changed at once, and repeats with each write what is not yet known to be stored. */
+/**
+ * Persists changed files immediately. Each write also retries any changes that aren't confirmed as
+ * stored yet.
+ */
 export class Saver {
-  /** By path: the state of the workspace in which it changed last. */
-  private readonly unsaved = new Map<string, Files>();
+  /** Maps each unsaved path to the snapshot in which it last changed. */
+  private readonly unsaved = new Map<string, WorkspaceSnapshot>();
 
   constructor(
-    private readonly write: Write,
-    private last: Files,
+    private readonly write: WriteFiles,
+    private lastSnapshot: WorkspaceSnapshot,
   ) {}
 
   get isSaved(): boolean {
     return this.unsaved.size === 0;
   }
 
-  /** Gives whether there was anything to write. Rejects when the storage refuses. */
-  async save(files: Files): Promise<boolean> {
-    for (const path of new Set([...this.last.keys(), ...files.keys()]))
-      if (this.last.get(path) !== files.get(path)) this.unsaved.set(path, files);
-    this.last = files;
+  /** Returns whether there was anything to write. Rejects if the write fails. */
+  async save(files: WorkspaceSnapshot): Promise<boolean> {
+    for (const path of new Set([...this.lastSnapshot.keys(), ...files.keys()]))
+      if (this.lastSnapshot.get(path) !== files.get(path)) this.unsaved.set(path, files);
+    this.lastSnapshot = files;
     if (this.isSaved) return false;
     const sent = new Map(this.unsaved);
     await this.write([...sent.keys()], files);
-    for (const [path, state] of sent)
-      if (this.unsaved.get(path) === state) this.unsaved.delete(path);
+    for (const [path, snapshot] of sent)
+      if (this.unsaved.get(path) === snapshot) this.unsaved.delete(path);
     return true;
   }
 }

@@ -1,32 +1,46 @@
 import type { LearnerContext, ProgressPort } from '../../bin/index.ts';
-import { applyNotes, type KeptNote, listNotes, watchNotes } from './page-notes.ts';
+import {
+  applyReadingEvents,
+  listQueuedEvents,
+  type QueuedEvent,
+  watchQueuedEvents,
+} from './page-notes.ts';
 import { readStoredProgress } from './page-progress.ts';
 
-/** The workbench's progress, with all that was read and answered on pages. Notes wait until there is a workspace. */
-export function takeNotes(port: ProgressPort, desk: Pick<LearnerContext, 'session'>): ProgressPort {
-  const taken = new Set<string>();
+/**
+ * Wraps the workbench's progress port to apply the events queued by lesson pages. They stay queued
+ * until a workspace exists.
+ */
+export function withReadingEvents(
+  port: ProgressPort,
+  context: Pick<LearnerContext, 'session'>,
+): ProgressPort {
+  const appliedKeys = new Set<string>();
   return {
     ...port,
     read() {
-      const notes = listNotes().filter(({ key }) => !taken.has(key));
-      if (desk.session && notes.length > 0) {
-        desk.session.progress.update((progress) => applyNotes(progress, notes));
-        for (const { key } of notes) taken.add(key);
-        void removeIfStored(notes);
+      const events = listQueuedEvents().filter(({ key }) => !appliedKeys.has(key));
+      if (context.session && events.length > 0) {
+        context.session.progress.update((progress) => applyReadingEvents(progress, events));
+        for (const { key } of events) appliedKeys.add(key);
+        void removeIfStored(events);
       }
       return port.read();
     },
-    watch(changed) {
-      const watching = new AbortController();
-      watchNotes(changed, watching.signal);
-      return () => watching.abort();
+    watch(onChange) {
+      const controller = new AbortController();
+      watchQueuedEvents(onChange, controller.signal);
+      return () => controller.abort();
     },
   };
 }
 
-/** If the database is full, the notes are the only copy. The read waits for the write that began before it. */
-async function removeIfStored(notes: readonly KeptNote[]): Promise<void> {
+/**
+ * Dequeues events only once they're in the database, because if it's full they're the only copy.
+ * IndexedDB runs this read after any earlier write.
+ */
+async function removeIfStored(events: readonly QueuedEvent[]): Promise<void> {
   const stored = await readStoredProgress();
-  if (JSON.stringify(applyNotes(stored, notes)) !== JSON.stringify(stored)) return;
-  for (const { key } of notes) localStorage.removeItem(key);
+  if (JSON.stringify(applyReadingEvents(stored, events)) !== JSON.stringify(stored)) return;
+  for (const { key } of events) localStorage.removeItem(key);
 }

@@ -1,17 +1,25 @@
 import type { LearnerContext } from '../../bin/index.ts';
 import { courseContents, updateWorkspace } from '../../learner/index.ts';
 
-/** Does what `course update` does, because the page has no commands. Gives what the learner should know of it. */
+/**
+ * Does the work of `course update`, since the browser has no commands. Returns a notice for the
+ * learner, if there is one.
+ */
 export function updateStubs({ session }: Pick<LearnerContext, 'session'>): string | null {
   if (!session) return null;
   const updates = updateWorkspace(session.workspace, courseContents(session.catalog));
-  const tellOf = (kind: string, words: string) => {
-    const files = updates.filter(({ step }) => step.kind === kind).map((it) => it.exercise.file);
-    return files.length > 0 ? [`${words}: ${files.join(', ')}.`] : [];
+  const describeUpdates = (kind: string, prefix: string) => {
+    const files = updates
+      .filter(({ step }) => step.kind === kind)
+      .map((update) => update.exercise.file);
+    return files.length > 0 ? [`${prefix}: ${files.join(', ')}.`] : [];
   };
-  const news = [
-    ...tellOf('left', 'A newer stub conflicts with your edits, so your file was left unchanged'),
-    ...tellOf('merged', 'A newer stub was merged with your edits'),
+  const notices = [
+    ...describeUpdates(
+      'left',
+      'A newer stub conflicts with your edits, so your file was left unchanged',
+    ),
+    ...describeUpdates('merged', 'A newer stub was merged with your edits'),
   ];
-  return news.join(' ') || null;
+  return notices.join(' ') || null;
 }

@@ -1,40 +1,45 @@
 import { vol } from 'memfs';
 
-/** The workspace on the disk in memory. */
+/** The workspace's path in the in-memory file system. */
 export const workspacePath = '/my-cluster';
 
-/** Texts by their path in the workspace. */
-export type Files = ReadonlyMap<string, string>;
+/** File contents by workspace-relative path. */
+export type WorkspaceSnapshot = ReadonlyMap<string, string>;
 
-/** Each course makes these anew where they are missing. */
-const remade = ['.course/types', '.course/tmp'];
+/** Directories that the course regenerates if they're missing. */
+const regeneratedDirs = ['.course/types', '.course/tmp'];
 
-/** All of the workspace that is worth keeping. */
-export function readWorkspace(): Files {
+/** Reads all the workspace files that need to be persisted. */
+export function readWorkspace(): WorkspaceSnapshot {
   return new Map(vol.existsSync(workspacePath) ? readFolder('') : []);
 }
 
-/** Puts files into the workspace. Without any, there is no workspace yet. */
-export function writeWorkspace(files: Files): void {
+/** Writes files into the workspace. If there are none, the workspace isn't created. */
+export function writeWorkspace(files: WorkspaceSnapshot): void {
   vol.fromJSON(Object.fromEntries(files), workspacePath);
 }
 
-/** Calls `changed` after each piece of work that wrote to the disk, so it never sees half of one. */
-export function watchDisk(changed: () => void): void {
-  let isDue = false;
+/**
+ * Calls `onChange` after writes to the in-memory file system. It's deferred to a microtask, so it
+ * never sees a half-finished operation.
+ */
+export function watchDisk(onChange: () => void): void {
+  let isScheduled = false;
   vol.watch('/', { recursive: true }, () => {
-    if (isDue) return;
-    isDue = true;
+    if (isScheduled) return;
+    isScheduled = true;
     queueMicrotask(() => {
-      isDue = false;
-      changed();
+      isScheduled = false;
+      onChange();
     });
   });
 }
 
 function readFolder(folder: string): [string, string][] {
   const names = vol.readdirSync(`${workspacePath}/${folder}`) as string[];
-  const files = names.map((name) => folder + name).filter((file) => !remade.includes(file));
+  const files = names
+    .map((name) => folder + name)
+    .filter((file) => !regeneratedDirs.includes(file));
   return files.flatMap((file) => {
     const path = `${workspacePath}/${file}`;
     const stats = vol.lstatSync(path);

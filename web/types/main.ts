@@ -1,30 +1,32 @@
 /// <reference lib="dom" />
-// The worker that knows TypeScript. It answers each question once, in their order.
-import { declarationsName, type Texts } from './type-files.ts';
+// The Web Worker that runs the TypeScript language service. It sends exactly one reply per request,
+// in order.
+import { declarationsName, type FileContents } from './type-files.ts';
 import { TypeService } from './type-service.ts';
 
-export type Topic = Exclude<keyof TypeService, 'open'>;
+export type TypeServiceMethod = Exclude<keyof TypeService, 'open'>;
 
-export interface Question {
+export interface TypeRequest {
   readonly path: string;
-  readonly workspace: Texts;
-  readonly topic: Topic;
-  readonly details: readonly unknown[];
+  readonly workspace: FileContents;
+  readonly method: TypeServiceMethod;
+  readonly args: readonly unknown[];
 }
 
 const loading = fetch(declarationsName).then(
-  async (answer) => new TypeService(await answer.json()),
+  async (response) => new TypeService(await response.json()),
 );
-// The page hears of errors, but not of rejections.
+// The page is notified of a worker's errors but not its unhandled rejections, so report it as an
+// error.
 loading.then(() => postMessage('ready'), reportError);
 
-self.onmessage = async ({ data: { path, workspace, topic, details } }: MessageEvent<Question>) => {
+self.onmessage = async ({ data: { path, workspace, method, args } }: MessageEvent<TypeRequest>) => {
   const service = await loading;
   try {
     service.open(path, workspace);
-    postMessage(Reflect.apply(service[topic], service, details));
+    postMessage(Reflect.apply(service[method], service, args));
   } catch (error) {
-    // Half-written code can trip the compiler. The next text gets its chance.
+    // Half-written code can crash the compiler. The next request may still succeed.
     console.warn(error);
     postMessage(undefined);
   }

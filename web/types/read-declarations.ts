@@ -1,20 +1,27 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { learnerCompilerOptions } from '../../grader/compiler-options.ts';
-import { kitFolder, libraryFolder, type Texts } from './type-files.ts';
+import { type FileContents, kitFolder, libraryFolder } from './type-files.ts';
 
-const kit = 'dist/kit-types';
+const kitTypesDir = 'dist/kit-types';
 
-/** For the build: the declarations of the kit, and of as much of the language as a workspace's tsconfig.json names. */
-export function readDeclarations(): Texts {
+/**
+ * Reads, at build time, the kit's declarations and the TypeScript lib files that a workspace's
+ * tsconfig.json needs.
+ */
+export function readDeclarations(): FileContents {
   const texts: Record<string, string> = {};
   const names = new Set((learnerCompilerOptions('') as { lib: string[] }).lib);
   for (const name of names) {
     const text = readFileSync(`node_modules/typescript-6/lib/lib.${name}.d.ts`, 'utf8');
     texts[`${libraryFolder}/lib.${name}.d.ts`] = text;
-    for (const [, other] of text.matchAll(/<reference lib="(.+?)"/g)) names.add(other!);
+    for (const [, referencedLib] of text.matchAll(/<reference lib="(.+?)"/g))
+      names.add(referencedLib!);
   }
-  for (const name of readdirSync(kit, { recursive: true, encoding: 'utf8' }).sort())
+  for (const name of readdirSync(kitTypesDir, { recursive: true, encoding: 'utf8' }).sort())
     if (name.endsWith('.d.ts'))
-      texts[`${kitFolder}/${name.replaceAll('\\', '/')}`] = readFileSync(`${kit}/${name}`, 'utf8');
+      texts[`${kitFolder}/${name.replaceAll('\\', '/')}`] = readFileSync(
+        `${kitTypesDir}/${name}`,
+        'utf8',
+      );
   return texts;
 }

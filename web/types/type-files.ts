@@ -1,10 +1,10 @@
-// Where the type service sees its files.
+// The layout of the type service's virtual file system.
 
-/** Texts by their whole paths. */
-export type Texts = Readonly<Record<string, string>>;
+/** File contents by absolute path. */
+export type FileContents = Readonly<Record<string, string>>;
 
 export const kitFolder = '/kit';
 export const libraryFolder = '/library';
 
-/** The asset that has the files of both folders. */
+/** The asset that contains the files of both directories. */
 export const declarationsName = 'declarations.json';

@@ -11,7 +11,7 @@ import { TypeService } from './type-service.ts';
 const service = new TypeService(readDeclarations());
 const path = '/my-cluster/part/file.ts';
 
-/** Opens a text, and gives the place of its `|`. */
+/** Opens a text, and returns the offset of its `|` cursor marker. */
 function open(text: string, others = {}): number {
   service.open(path, { ...others, [path]: text.replace('|', '') });
   return text.indexOf('|');
@@ -25,13 +25,13 @@ function check(text: string): string[] {
 }
 
 for (const [{ id, dir }, options] of splitCases(readCatalog(courseRoot), 3))
-  it(`the stub and the reference of ${id} have no type error`, options, () => {
+  it(`finds no type errors in the stub or reference solution of ${id}`, options, () => {
     const reference = join(courseRoot, 'grader/answer-keys', id, 'reference.ts');
     for (const file of [join(dir, 'stub.ts'), reference])
       expect(check(readFileSync(file, 'utf8')), file).toEqual([]);
   });
 
-it('tells the errors that the installed course tells', async () => {
+it('reports the same errors as the installed course', async () => {
   const text = `import type { Pod } from 'course/kit';
 export const name = (pod: Pod): string => pod.metdata;
 export const first: number = [1].toSorted()[0];
@@ -46,7 +46,7 @@ export const loose = (what) => console.log(what, document, process);`;
   );
 });
 
-it('follows a change of a file that is imported', () => {
+it('picks up changes to an imported file', () => {
   const text = "import { size } from '../own.ts'; size.toFixed();";
   open(text, { '/my-cluster/own.ts': 'export const size = 1;' });
   expect(service.check()).toEqual([]);
@@ -56,7 +56,7 @@ it('follows a change of a file that is imported', () => {
   expect(service.check()).toMatchObject([{ code: 2307 }]);
 });
 
-it("completes the kit's fields, with `?.` where the object can be missing", () => {
+it("completes the kit's fields, with `?.` if the object may be undefined", () => {
   const at = open("import type { Pod } from 'course/kit'; (pods: Pod[]) => pods.at(0).|");
   expect(service.suggest(at).find(({ name }) => name === 'spec')?.edit).toEqual({
     from: at - 1,

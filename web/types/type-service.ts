@@ -1,8 +1,8 @@
 import ts from 'typescript-6';
 import { learnerCompilerOptions } from '../../grader/compiler-options.ts';
-import { kitFolder, libraryFolder, type Texts } from './type-files.ts';
+import { type FileContents, kitFolder, libraryFolder } from './type-files.ts';
 
-/** From and to, as offsets in a file's text. */
+/** A range of character offsets in a file. */
 interface Range {
   readonly from: number;
   readonly to: number;
@@ -12,17 +12,20 @@ export interface TypeProblem extends Range {
   readonly line: number;
   readonly column: number;
   readonly code: number;
-  /** Its first line says what is wrong, and the others say why. */
+  /** The first line states the error, and any others explain it. */
   readonly message: string;
 }
 
 export interface Suggestion {
   readonly name: string;
-  /** TypeScript's word, such as `property`. */
+  /** TypeScript's element kind, such as `property`. */
   readonly kind: string;
-  /** The lower ones are nearer: a local name comes before a global one. */
+  /** Lower ranks sort first, so a local name comes before a global one. */
   readonly rank: number;
-  /** What takes the place of the text from `from` on, where the name alone would be wrong: `?.name`. */
+  /**
+   * The replacement for the text starting at `from`, if inserting only the name would be wrong, as
+   * with `?.name`.
+   */
   readonly edit?: { readonly from: number; readonly text: string };
 }
 
@@ -39,13 +42,13 @@ const { options } = ts.convertCompilerOptionsFromJson(
 );
 const preferences: ts.UserPreferences = { includeCompletionsWithInsertText: true };
 
-/** Answers questions about the file that was opened last. */
+/** Provides diagnostics, completions and hover info for the most recently opened file. */
 export class TypeService {
   private path = '';
-  private files: Texts = {};
+  private files: FileContents = {};
   private readonly service = ts.createLanguageService({
     getCompilationSettings: () => options,
-    // The kit declares the globals, such as `console`, also for a file that does not import it.
+    // Always include the kit, because it declares globals such as `console`.
     getScriptFileNames: () => [this.path, kitIndex],
     getScriptVersion: (path) => this.files[path] ?? '',
     getScriptSnapshot: (path) =>
@@ -57,21 +60,24 @@ export class TypeService {
     readFile: (path) => this.files[path],
   });
 
-  /** `declarations` are those of the language and of the kit. */
-  constructor(private readonly declarations: Texts) {}
+  /** `declarations` holds TypeScript's lib files and the kit's types. */
+  constructor(private readonly declarations: FileContents) {}
 
-  /** `workspace` has this file, and all that it can import. */
-  open(path: string, workspace: Texts): void {
+  /** Opens a file. `workspace` must contain it and everything it can import. */
+  open(path: string, workspace: FileContents): void {
     this.path = path;
     this.files = { ...this.declarations, ...workspace };
   }
 
-  /** As `tsc` does, it tells of types only when the syntax is right. */
+  /**
+   * Returns the file's errors. Like `tsc`, it only reports type errors if there are no syntax
+   * errors.
+   */
   check(): TypeProblem[] {
     const syntax = this.service.getSyntacticDiagnostics(this.path);
-    const found = syntax.length > 0 ? syntax : this.service.getSemanticDiagnostics(this.path);
+    const diagnostics = syntax.length > 0 ? syntax : this.service.getSemanticDiagnostics(this.path);
     return ts
-      .sortAndDeduplicateDiagnostics(found)
+      .sortAndDeduplicateDiagnostics(diagnostics)
       .map(({ file, start = 0, length = 0, code, messageText }) => {
         const { line, character } = file!.getLineAndCharacterOfPosition(start);
         const message = ts.flattenDiagnosticMessageText(messageText, '\n');
@@ -80,8 +86,8 @@ export class TypeService {
       });
   }
 
-  suggest(at: number): Suggestion[] {
-    const entries = this.service.getCompletionsAtPosition(this.path, at, preferences)?.entries;
+  suggest(offset: number): Suggestion[] {
+    const entries = this.service.getCompletionsAtPosition(this.path, offset, preferences)?.entries;
     return (entries ?? [])
       .filter(({ kind }) => kind !== ts.ScriptElementKind.warning)
       .map(({ name, kind, sortText, insertText: text, replacementSpan: span }) => ({
@@ -92,25 +98,33 @@ export class TypeService {
       }));
   }
 
-  describeSuggestion(at: number, name: string): Description | undefined {
+  describeSuggestion(offset: number, name: string): Description | undefined {
     const { service, path } = this;
     const none = undefined;
-    const found = service.getCompletionEntryDetails(path, at, name, none, none, preferences, none);
-    return found && describe(found);
+    const info = service.getCompletionEntryDetails(
+      path,
+      offset,
+      name,
+      none,
+      none,
+      preferences,
+      none,
+    );
+    return info && describe(info);
   }
 
-  describe(at: number): (Description & Range) | undefined {
-    const found = this.service.getQuickInfoAtPosition(this.path, at);
-    if (!found) return undefined;
-    const { start, length } = found.textSpan;
-    return { ...describe(found), from: start, to: start + length };
+  describe(offset: number): (Description & Range) | undefined {
+    const info = this.service.getQuickInfoAtPosition(this.path, offset);
+    if (!info) return undefined;
+    const { start, length } = info.textSpan;
+    return { ...describe(info), from: start, to: start + length };
   }
 }
 
 function describe(
-  found: Pick<ts.QuickInfo, 'displayParts' | 'documentation' | 'tags'>,
+  info: Pick<ts.QuickInfo, 'displayParts' | 'documentation' | 'tags'>,
 ): Description {
-  const { displayParts = [], documentation, tags = [] } = found;
+  const { displayParts = [], documentation, tags = [] } = info;
   const tagged = tags.map(({ name, text }) => `\`@${name}\` ${ts.displayPartsToString(text)}`);
   const comment = [ts.displayPartsToString(documentation), ...tagged].join('\n\n').trim();
   return { declaration: displayParts, comment };

@@ -1,62 +1,65 @@
 import { assetUrl } from '../frame/site-url.ts';
 import { readWorkspace, workspacePath } from '../storage/workspace-files.ts';
-import type { Question, Topic } from './main.ts';
+import type { TypeRequest, TypeServiceMethod } from './main.ts';
 import type { TypeService } from './type-service.ts';
 
 export type TypesState = 'waiting' | 'loading' | 'on' | 'off';
 
-/** A file of the workspace. Without a text, it is as on the disk. */
+/** A workspace file. If `text` is omitted, the saved contents are used. */
 export interface OpenFile {
   readonly path: string;
   readonly text?: string;
 }
 
-/** A type can be made so that its check never ends. */
-const patienceMs = 60_000;
+/** Some types take forever to check. */
+const queryTimeoutMs = 60_000;
 
-/** The page's side of the worker. Once that fails, it stays off, and all questions get no answer. */
+/**
+ * The page's client for the type-checking worker. After a failure it stays off, and every query
+ * resolves to undefined.
+ */
 class TypeWorker {
   state: TypesState = 'waiting';
   onChange: () => void = () => {};
   private worker: Worker | undefined;
-  /** Those who wait for its next messages, in their order. */
-  private readonly waiting: ((answer?: unknown) => void)[] = [];
+  /** Callbacks for the worker's next replies, in order. */
+  private readonly pendingReplies: ((reply?: unknown) => void)[] = [];
   private started: Promise<unknown> | undefined;
 
-  /** Resolves when the types are on or off. */
+  /** Starts the worker. Resolves once it has loaded or failed. */
   start(): Promise<unknown> {
     this.started ??= new Promise((resolve) => {
-      this.become('loading');
-      this.waiting.push((isReady) => resolve(isReady && this.become('on')));
+      this.setState('loading');
+      this.pendingReplies.push((isReady) => resolve(isReady && this.setState('on')));
       this.worker = new Worker(assetUrl('types.js'));
-      this.worker.onmessage = ({ data }) => this.waiting.shift()?.(data);
+      this.worker.onmessage = ({ data }) => this.pendingReplies.shift()?.(data);
       this.worker.onerror = () => this.stop();
     }).catch(() => this.stop());
     return this.started;
   }
 
-  /** Undefined while the types are not on. */
-  async ask<T extends Topic>(
+  /** Calls a `TypeService` method in the worker. Returns undefined if the worker isn't ready. */
+  async query<T extends TypeServiceMethod>(
     file: OpenFile,
-    topic: T,
-    ...details: Parameters<TypeService[T]>
+    method: T,
+    ...args: Parameters<TypeService[T]>
   ): Promise<ReturnType<TypeService[T]> | undefined> {
     if (this.state !== 'on') return undefined;
-    const question: Question = { path: file.path, workspace: readSources(file), topic, details };
-    this.worker!.postMessage(question);
-    const timer = setTimeout(() => this.stop(), patienceMs);
-    const answer = await new Promise((resolve) => this.waiting.push(resolve));
+    const request: TypeRequest = { path: file.path, workspace: readSources(file), method, args };
+    this.worker!.postMessage(request);
+    const timer = setTimeout(() => this.stop(), queryTimeoutMs);
+    const reply = await new Promise((resolve) => this.pendingReplies.push(resolve));
     clearTimeout(timer);
-    return answer as ReturnType<TypeService[T]> | undefined;
+    return reply as ReturnType<TypeService[T]> | undefined;
   }
 
   private stop(): void {
     this.worker?.terminate();
-    this.become('off');
-    for (const answer of this.waiting.splice(0)) answer();
+    this.setState('off');
+    for (const reply of this.pendingReplies.splice(0)) reply();
   }
 
-  private become(state: TypesState): void {
+  private setState(state: TypesState): void {
     this.state = state;
     this.onChange();
   }
@@ -69,5 +72,5 @@ function readSources({ path, text }: OpenFile): Record<string, string> {
   return text === undefined ? sources : { ...sources, [path]: text };
 }
 
-/** The editor and the verdicts share it. */
+/** Shared by the editor and the grader. */
 export const typeWorker = new TypeWorker();

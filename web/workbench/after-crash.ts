@@ -3,46 +3,51 @@ import { fingerprintFile } from '../../learner/index.ts';
 import type { CrashMarker } from '../storage/crash-marker.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import type { Editor } from './editor.ts';
-import { words } from './wording.ts';
+import { workbenchMessages } from './wording.ts';
 
-/** Opening an exercise runs its file. So the one that was open in a crash is not graded until the learner asks for it. */
-export function holdAfterCrash(
-  note: CrashMarker,
+/**
+ * Pauses grading of the exercise that was open when the page crashed, until the learner asks for
+ * it. Opening an exercise runs its file, which could cause the same crash.
+ */
+export function pauseGradingAfterCrash(
+  marker: CrashMarker,
   editor: Editor,
   { grader, progress, workspace }: Pick<Ports, 'grader' | 'progress' | 'workspace'>,
 ): GraderPort {
-  const { screen, id: held } = progress.read().place;
-  if (!note.hasCrashed || screen !== 'exercise' || held === null) return grader;
-  const file = workspace.fileOf(held);
-  const crashed = fingerprintFile(file);
-  let isHeld = true;
+  const { screen, id: pausedId } = progress.read().place;
+  if (!marker.hasCrashed || screen !== 'exercise' || pausedId === null) return grader;
+  const file = workspace.fileOf(pausedId);
+  const crashedFingerprint = fingerprintFile(file);
+  let isPaused = true;
   let resume: (() => void) | undefined;
   const release = () => {
-    if (!isHeld) return;
-    isHeld = false;
-    note.shouldPersist = false;
+    if (!isPaused) return;
+    isPaused = false;
+    marker.shouldPersist = false;
     resume?.();
   };
-  watchDisk(() => fingerprintFile(file) !== crashed && !editor.hasSavedItself && release());
+  watchDisk(
+    () => fingerprintFile(file) !== crashedFingerprint && !editor.wasAutosaved && release(),
+  );
   return {
     ...grader,
     gradeNow(id, ...rest) {
-      if (id === held) release();
+      if (id === pausedId) release();
       return grader.gradeNow(id, ...rest);
     },
     watch(id, listener) {
-      if (id !== held || !isHeld) return grader.watch(id, listener);
-      // A reload would open this exercise again.
-      note.shouldPersist = true;
+      if (id !== pausedId || !isPaused) return grader.watch(id, listener);
+      // Keep the crash marker, because a reload would reopen this exercise.
+      marker.shouldPersist = true;
       let stop = () => {
-        note.shouldPersist = false;
+        marker.shouldPersist = false;
         resume = undefined;
       };
       resume = () => {
         stop = grader.watch(id, listener);
       };
       listener.started();
-      listener.failed(new Error(words.held));
+      listener.failed(new Error(workbenchMessages.pausedAfterCrash));
       return () => stop();
     },
   };

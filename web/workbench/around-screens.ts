@@ -1,4 +1,5 @@
-// What the page shows and says of the screens: the strip below the panes, and the text for screen readers.
+// Keeps the page around the terminal in sync with it: the bar below the panes, and the text for
+// screen readers.
 
 import type { Session } from '../../bin/index.ts';
 import {
@@ -14,32 +15,39 @@ import { pageUrl } from '../frame/site-url.ts';
 import { translate } from '../frame/translate.ts';
 import { element } from './frame.ts';
 
-/** The whole text is laid out only when the screen has stood still for so long. */
-const stillMs = 250;
+/** The screen reader text is only updated once the screen has been idle for this long. */
+const idleMs = 250;
 
-/** Follows a session until the signal comes. */
-export function surroundScreens(session: Session, focus: () => void, signal: AbortSignal): void {
-  const news = new ScreenReaderWriter((text) => {
+/** Mirrors a session's state to the page until `signal` is aborted. */
+export function syncPageWithSession(
+  session: Session,
+  focus: () => void,
+  signal: AbortSignal,
+): void {
+  const announcer = new ScreenReaderWriter((text) => {
     if (element('terminal').contains(document.activeElement)) element('news').textContent = text;
   });
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let told: unknown;
+  let announcedVerdict: unknown;
   const show = () => {
     const state = session.current();
-    showWays(session, focus);
-    showVerdict(state, told !== state.lastVerdict);
-    told = state.lastVerdict;
+    updateNavigation(session, focus);
+    showVerdict(state, announcedVerdict !== state.lastVerdict);
+    announcedVerdict = state.lastVerdict;
     clearTimeout(timer);
-    timer = setTimeout(() => speak(getScreenReaderLines(state), news), stillMs);
+    timer = setTimeout(() => updateScreenReader(getScreenReaderLines(state), announcer), idleMs);
   };
   show();
   signal.addEventListener('abort', session.subscribe(show));
   signal.addEventListener('abort', () => element('next').toggleAttribute('hidden', true));
-  followFocus(session, signal);
+  trackEditorFocus(session, signal);
 }
 
-/** A lesson is read better on its own page. */
-function showWays(session: Session, focus: () => void): void {
+/**
+ * Updates the Next button and the lesson link. Lessons open on their own page, where they're easier
+ * to read.
+ */
+function updateNavigation(session: Session, focus: () => void): void {
   const front = frontScreen(session.current());
   const page = element<HTMLAnchorElement>('lesson-page');
   page.hidden = front.kind !== 'lesson';
@@ -57,25 +65,25 @@ function showWays(session: Session, focus: () => void): void {
   };
 }
 
-/** A new verdict is told also if its words are those of the last one. */
+/** Updates the verdict's live region. A new verdict is announced even if its text is unchanged. */
 function showVerdict(state: AppState, isNew: boolean): void {
   const text = describeVerdict(state);
   if (isNew) element('verdict').textContent = text;
   else setText(element('verdict'), text);
 }
 
-function setText(shown: HTMLElement, text: string): void {
-  if (shown.textContent !== text) shown.textContent = text;
+function setText(target: HTMLElement, text: string): void {
+  if (target.textContent !== text) target.textContent = text;
 }
 
-function speak(lines: readonly string[], news: ScreenReaderWriter): void {
-  for (const writer of [news, new ScreenReaderWriter(showText)]) {
+function updateScreenReader(lines: readonly string[], announcer: ScreenReaderWriter): void {
+  for (const writer of [announcer, new ScreenReaderWriter(showText)]) {
     writer.put(0, lines);
     writer.flush(lines.length);
   }
 }
 
-/** Lines that stay the same keep their element, so that a reader keeps its place. */
+/** Reuses the elements of unchanged lines, so that a screen reader keeps its position. */
 function showText(text: string): void {
   const host = element('screen-text');
   const lines = text.trimEnd().split('\n');
@@ -87,22 +95,25 @@ function showText(text: string): void {
     );
 }
 
-/** Tells the screens whether keys go into the file. During a click they are not told, so that its target stays in place. */
-function followFocus(session: Session, signal: AbortSignal): void {
+/**
+ * Tells the terminal UI whether the editor has focus. Updates wait until a click ends, so that its
+ * target doesn't move.
+ */
+function trackEditorFocus(session: Session, signal: AbortSignal): void {
   let isPressed = false;
-  const tell = () => {
+  const reportFocus = () => {
     const isTyping = element('editor').contains(document.activeElement);
     if (!isPressed && isTyping !== !!session.current().context.isTyping)
       session.dispatch({ type: 'focus-moved', isTyping });
   };
   const press = (isDown: boolean) => () => {
     isPressed = isDown;
-    setTimeout(tell);
+    setTimeout(reportFocus);
   };
   const options = { signal, capture: true };
   addEventListener('mousedown', press(true), options);
   for (const type of ['mouseup', 'keydown']) addEventListener(type, press(false), options);
   for (const type of ['focusin', 'focusout'])
-    addEventListener(type, () => setTimeout(tell), options);
-  tell();
+    addEventListener(type, () => setTimeout(reportFocus), options);
+  reportFocus();
 }

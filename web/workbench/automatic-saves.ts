@@ -1,27 +1,33 @@
 import type { ProgressPort, ResultRecord } from '../../bin/index.ts';
 
-/** What knows whether the learner asked for the last save. */
-interface Saving {
-  readonly hasSavedItself: boolean;
+/** Reports whether the editor's last save was automatic. */
+interface SaveState {
+  readonly wasAutosaved: boolean;
 }
 
-/** The editor saves in the middle of a thought. Such a save is an attempt only if other tests pass than before. */
-export function countFairly(progress: ProgressPort, editor: Saving): ProgressPort {
+/**
+ * Wraps the progress port so that an autosave, which can happen mid-edit, only counts as an attempt
+ * if it changes which tests pass.
+ */
+export function ignoreUnchangedAutosaves(progress: ProgressPort, editor: SaveState): ProgressPort {
   return {
     ...progress,
-    keepVerdict(record, asked) {
-      if (asked || !editor.hasSavedItself || isNews(record, progress))
-        progress.keepVerdict(record, asked);
+    keepVerdict(record, requested) {
+      if (requested || !editor.wasAutosaved || hasNewOutcome(record, progress))
+        progress.keepVerdict(record, requested);
     },
   };
 }
 
-/** Such a save also leaves the brief in front, unless it passes. */
-export function isQuiet({ status }: ResultRecord, editor: Saving): boolean {
-  return editor.hasSavedItself && status !== 'passed';
+/**
+ * Returns whether to keep showing the brief instead of the verdict, which is the case after an
+ * autosave that doesn't pass.
+ */
+export function isQuietVerdict({ status }: ResultRecord, editor: SaveState): boolean {
+  return editor.wasAutosaved && status !== 'passed';
 }
 
-function isNews(record: ResultRecord, progress: ProgressPort): boolean {
+function hasNewOutcome(record: ResultRecord, progress: ProgressPort): boolean {
   if (record.tests.length === 0) return false;
   const last = progress.lastVerdict(record.exercise);
   const isCurrent = progress.read().current?.id === record.exercise;

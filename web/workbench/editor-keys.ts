@@ -9,19 +9,25 @@ import { indentWithTab } from '@codemirror/commands';
 import { type Extension, Prec } from '@codemirror/state';
 import { type Command, keymap } from '@codemirror/view';
 
-/** Tab takes the chosen completion, or else the first. */
+/** Accepts the selected completion, or else the first one. */
 const complete: Command = (view) => {
   if (!selectedCompletion(view.state)) moveCompletionSelection(true)(view);
   return acceptCompletion(view);
 };
 
-/** A list that is still being made cannot be seen, so Esc does not stop at it. */
+/**
+ * Closes the completion list. One that's still loading isn't visible, so it doesn't consume the
+ * Esc.
+ */
 const closeList: Command = (view) => {
-  const isSeen = currentCompletions(view.state).length > 0;
-  return closeCompletion(view) && isSeen;
+  const isVisible = currentCompletions(view.state).length > 0;
+  return closeCompletion(view) && isVisible;
 };
 
-/** Esc closes what is open, and else calls `leave`. These must come before the extension for completion. */
+/**
+ * Binds Tab and Esc. Esc closes whatever is open, or else calls `leave`. These bindings must come
+ * before the autocompletion extension.
+ */
 export function editorKeys(leave: () => void): Extension {
   const leaveEditor: Command = () => {
     leave();
@@ -38,8 +44,11 @@ export function editorKeys(leave: () => void): Extension {
   ];
 }
 
-/** Many keyboards type `[` or `@` with Option, or with AltGr, which Windows tells as Ctrl+Alt. No shortcut in `host` sees these. */
-export function keepSigns(host: HTMLElement): void {
+/**
+ * Hides Option and AltGr symbol keystrokes from the shortcuts in `host`. Many layouts type `[` or
+ * `@` that way, and Windows reports AltGr as Ctrl+Alt.
+ */
+export function protectAltSymbols(host: HTMLElement): void {
   const hide = (event: KeyboardEvent) => {
     if (event.altKey && !event.metaKey && /^[^a-zA-Z]$/u.test(event.key)) event.stopPropagation();
   };

@@ -3,7 +3,7 @@ import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
-const code = HighlightStyle.define([
+const highlightStyle = HighlightStyle.define([
   { tag: tags.keyword, color: 'var(--keyword)' },
   { tag: [tags.string, tags.regexp], color: 'var(--string)' },
   { tag: [tags.number, tags.bool, tags.null], color: 'var(--number)' },
@@ -12,21 +12,25 @@ const code = HighlightStyle.define([
   { tag: [tags.variableName, tags.propertyName].map(tags.function), color: 'var(--accent)' },
 ]);
 
-const box = { background: 'var(--page)', color: 'var(--text)', borderColor: 'var(--border)' };
+const controlColors = {
+  background: 'var(--page)',
+  color: 'var(--text)',
+  borderColor: 'var(--border)',
+};
 
-const frame = EditorView.theme({
+const baseTheme = EditorView.theme({
   '&': { height: '100%', fontSize: '13px' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5' },
-  // The rest of a wrapped line must not look like a line of its own.
+  // A hanging indent, so that a wrapped line doesn't look like a new one.
   '.cm-line': { paddingLeft: 'calc(6ch + 4px)', textIndent: '-6ch' },
   '.cm-gutters': { background: 'var(--pane)', color: 'var(--muted)', border: 'none' },
   '.cm-activeLine, .cm-activeLineGutter': { background: 'var(--line)' },
   '.cm-cursor': { borderColor: 'var(--text)' },
   '.cm-selectionBackground': { background: 'var(--selected) !important' },
   '.cm-selectionMatch': { background: 'var(--selected)' },
-  '.cm-panels, .cm-button, .cm-textfield, .cm-foldPlaceholder': box,
-  // A failure tints its line, and a type error is underlined, so both can be seen in one place.
+  '.cm-panels, .cm-button, .cm-textfield, .cm-foldPlaceholder': controlColors,
+  // Test failures tint the line and type errors underline it, so both can show at once.
   '.cm-lintRange': { backgroundImage: 'none !important', paddingBottom: '0' },
   '.cm-lintRange-error': { backgroundColor: 'color-mix(in srgb, var(--fail) 7%, transparent)' },
   '.cm-typeError': {
@@ -38,7 +42,7 @@ const frame = EditorView.theme({
 
 const popupWidth = 'min(36em, 90vw)';
 
-const popups = EditorView.theme({
+const popupTheme = EditorView.theme({
   '.cm-tooltip': {
     background: 'var(--pane)',
     color: 'var(--text)',
@@ -81,5 +85,5 @@ const popups = EditorView.theme({
   },
 });
 
-/** The editor's colors. They come from site.css, which has light and dark ones. */
-export const editorLook: Extension = [frame, popups, syntaxHighlighting(code)];
+/** The editor's theme. Its colors come from site.css, which has light and dark variants. */
+export const editorTheme: Extension = [baseTheme, popupTheme, syntaxHighlighting(highlightStyle)];

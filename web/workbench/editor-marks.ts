@@ -1,7 +1,7 @@
 import { type Diagnostic, forEachDiagnostic, setDiagnostics } from '@codemirror/lint';
 import type { EditorView } from '@codemirror/view';
 
-/** The two kinds of marks. A type error is only a warning, because it never costs points. */
+/** The two kinds of diagnostics. A type error is only a warning, because it never costs points. */
 const kinds = {
   failure: { source: 'Verdict', severity: 'error' },
   type: { source: 'TypeScript', severity: 'warning', markClass: 'cm-typeError' },
@@ -9,7 +9,7 @@ const kinds = {
 
 export type Mark = Pick<Diagnostic, 'from' | 'to' | 'message'>;
 
-/** Replaces the marks of one kind, and keeps the others where the typing has moved them. */
+/** Replaces the diagnostics of one kind, keeping the others at their current positions. */
 export function setMarks(view: EditorView, kind: keyof typeof kinds, marks: readonly Mark[]): void {
   const all = marks.map((mark): Diagnostic => ({ ...mark, ...kinds[kind] }));
   forEachDiagnostic(view.state, (other, from, to) => {

@@ -12,21 +12,24 @@ import type { Description, Suggestion } from '../types/type-service.ts';
 import { type OpenFile, typeWorker } from '../types/type-worker.ts';
 import { setMarks } from './editor-marks.ts';
 
-/** Completion and hover for one file. Without the types, the file's own names are completed. */
-export function typeHelp(path: string): Extension {
+/**
+ * Provides completions and hover info for a file. Falls back to the file's own identifiers if type
+ * checking is unavailable.
+ */
+export function languageFeatures(path: string): Extension {
   const source = (context: CompletionContext) =>
     typeWorker.state === 'on' ? complete(path, context) : localCompletionSource(context);
   return [
-    // Nothing is chosen at first, so Enter after a word makes a new line.
+    // Select nothing initially, so that Enter after a word inserts a newline.
     autocompletion({ override: [source], selectOnOpen: false, interactionDelay: 0, icons: false }),
-    hoverTooltip(({ state }, at) => hover(fileOf(path, state), at), { hideOnChange: true }),
+    hoverTooltip(({ state }, offset) => hover(fileOf(path, state), offset), { hideOnChange: true }),
   ];
 }
 
-/** Underlines the type errors of the text as it is now. */
+/** Underlines the type errors in the current text. */
 export async function markTypeErrors(view: EditorView, path: string): Promise<void> {
   const { state } = view;
-  const problems = await typeWorker.ask(fileOf(path, state), 'check');
+  const problems = await typeWorker.query(fileOf(path, state), 'check');
   if (view.state.doc === state.doc) setMarks(view, 'type', problems ?? []);
 }
 
@@ -34,11 +37,15 @@ function fileOf(path: string, { doc }: EditorState): OpenFile {
   return { path, text: doc.toString() };
 }
 
-async function hover(file: OpenFile, at: number): Promise<Tooltip | null> {
-  const found = await typeWorker.ask(file, 'describe', at);
-  // A bare `any` is all that a misspelled name has, and its error says more.
-  if (!found || found.declaration[0]?.text === 'any') return null;
-  return { pos: found.from, end: found.to, create: () => ({ dom: draw(found) }) };
+async function hover(file: OpenFile, offset: number): Promise<Tooltip | null> {
+  const description = await typeWorker.query(file, 'describe', offset);
+  // A misspelled name only shows `any`, and its error message is more useful.
+  if (!description || description.declaration[0]?.text === 'any') return null;
+  return {
+    pos: description.from,
+    end: description.to,
+    create: () => ({ dom: renderDescription(description) }),
+  };
 }
 
 async function complete(
@@ -47,8 +54,8 @@ async function complete(
 ): Promise<CompletionResult | null> {
   const { pos, state, explicit } = context;
   const word = context.matchBefore(/[\w$#]*/)!;
-  const isBegun = word.text ? !/^\d/.test(word.text) : context.matchBefore(/[^\d.]\./);
-  if (!isBegun && !explicit) return null;
+  const shouldTrigger = word.text ? !/^\d/.test(word.text) : context.matchBefore(/[^\d.]\./);
+  if (!shouldTrigger && !explicit) return null;
   const file = fileOf(path, state);
   const toOption = ({ name, kind, rank, edit }: Suggestion): Completion => ({
     label: name,
@@ -59,31 +66,39 @@ async function complete(
       ((view, _, _from, to) =>
         view.dispatch(insertCompletionText(view.state, edit.text, edit.from, to))),
     async info() {
-      const found = await typeWorker.ask(file, 'describeSuggestion', pos, name);
-      return found && kind !== 'keyword' ? draw(found) : null;
+      const description = await typeWorker.query(file, 'describeSuggestion', pos, name);
+      return description && kind !== 'keyword' ? renderDescription(description) : null;
     },
   });
-  const suggestions = (await typeWorker.ask(file, 'suggest', pos)) ?? [];
+  const suggestions = (await typeWorker.query(file, 'suggest', pos)) ?? [];
   return { from: word.from, options: suggestions.map(toOption), validFor: /^[\w$#]*$/ };
 }
 
-function draw({ declaration, comment }: Description): HTMLElement {
-  const parts = declaration.map(({ text, kind }) => make('span', [text], `ts-${kind}`));
+function renderDescription({ declaration, comment }: Description): HTMLElement {
+  const parts = declaration.map(({ text, kind }) => createElement('span', [text], `ts-${kind}`));
   const paragraphs = comment.split(/\n\s*\n/).filter(Boolean);
-  return make('div', [make('pre', parts), ...paragraphs.map(drawParagraph)], 'cm-description');
-}
-
-/** The lines of a comment flow together, but not those of a list or an example. */
-function drawParagraph(text: string): HTMLElement {
-  const pieces = text.replace(/\n(?![\s*-]|\d+\. )/g, ' ').split(/`+/);
-  return make(
-    'p',
-    pieces.map((piece, index) => (index % 2 ? make('code', [piece]) : piece)),
+  return createElement(
+    'div',
+    [createElement('pre', parts), ...paragraphs.map(renderParagraph)],
+    'cm-description',
   );
 }
 
-function make(tag: string, children: readonly (Node | string)[], className = ''): HTMLElement {
-  const made = Object.assign(document.createElement(tag), { className });
-  made.append(...children);
-  return made;
+/** Renders a doc comment paragraph, joining its lines except in lists and indented examples. */
+function renderParagraph(text: string): HTMLElement {
+  const pieces = text.replace(/\n(?![\s*-]|\d+\. )/g, ' ').split(/`+/);
+  return createElement(
+    'p',
+    pieces.map((piece, index) => (index % 2 ? createElement('code', [piece]) : piece)),
+  );
+}
+
+function createElement(
+  tag: string,
+  children: readonly (Node | string)[],
+  className = '',
+): HTMLElement {
+  const node = Object.assign(document.createElement(tag), { className });
+  node.append(...children);
+  return node;
 }

@@ -10,58 +10,61 @@ import type { Draft } from '../storage/crash-marker.ts';
 import { workspacePath } from '../storage/index.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import { typeWorker } from '../types/type-worker.ts';
-import { editorKeys, keepSigns } from './editor-keys.ts';
-import { editorLook } from './editor-look.ts';
+import { editorKeys, protectAltSymbols } from './editor-keys.ts';
+import { editorTheme } from './editor-look.ts';
 import { type Mark, setMarks } from './editor-marks.ts';
-import { markTypeErrors, typeHelp } from './editor-types.ts';
+import { languageFeatures, markTypeErrors } from './editor-types.ts';
 import type { Failure } from './failures.ts';
 import { element } from './frame.ts';
-import { words } from './wording.ts';
+import { workbenchMessages } from './wording.ts';
 
-/** Each save is graded, so half a word is not saved at once. */
-const pauseMs = 1000;
-const typesPauseMs = 400;
+/** Every save triggers grading, so wait for a pause in typing. */
+const autosaveDelayMs = 1000;
+const typeCheckDelayMs = 400;
 
-/** Shows one file of the workspace, and keeps its text and the disk's the same. */
+/**
+ * The in-page code editor. It shows one workspace file at a time and keeps it in sync with the file
+ * system.
+ */
 export class Editor {
   private readonly view = new EditorView({ parent: element('editor') });
-  /** Of the files that were shown before, with their cursor and their history. */
+  /** The states of previously shown files, including cursor and undo history. */
   private readonly states = new Map<string, EditorState>();
   private path: string | null = null;
-  /** What the disk had when it was last read or written. */
+  /** The file's contents when it was last read or written. */
   private saved = '';
   private timer: ReturnType<typeof setTimeout> | undefined;
   private typesTimer: ReturnType<typeof setTimeout> | undefined;
 
-  /** Was the last save one after a pause, which the learner did not ask for? */
-  hasSavedItself = false;
+  /** Whether the last save was automatic rather than requested by the learner. */
+  wasAutosaved = false;
 
-  /** Esc calls `leave`, and each change of the text calls `keepDraft`. */
+  /** Calls `leave` on Esc, and `saveDraft` on every edit. */
   constructor(
     private readonly leave: () => void,
-    private readonly keepDraft: (draft: Draft) => void,
+    private readonly saveDraft: (draft: Draft) => void,
   ) {
-    keepSigns(this.view.dom);
+    protectAltSymbols(this.view.dom);
     typeWorker.onChange = () => {
-      element('types-state').textContent = words.types[typeWorker.state];
+      element('types-state').textContent = workbenchMessages.types[typeWorker.state];
       this.checkTypes();
     };
-    watchDisk(() => this.followDisk());
+    watchDisk(() => this.reloadIfChanged());
     document.addEventListener('visibilitychange', () => this.save());
     addEventListener('beforeunload', (event) => {
-      // The browser stores it a moment later, and the page may be gone by then.
+      // The browser persists it asynchronously, and the page may be gone by then.
       if (this.save()) event.preventDefault();
     });
     addEventListener('keydown', (event) => {
       if (event.key.toLowerCase() !== 's' || event.altKey) return;
       if (!event.ctrlKey && !event.metaKey) return;
       event.preventDefault();
-      // It asks for a verdict, also of a text that is saved already.
+      // Write even if nothing changed, because Ctrl+S requests a verdict.
       if (!this.save() && this.path) this.write(false);
     });
   }
 
-  /** Shows a file, and leaves the keyboard where it is. */
+  /** Shows a file without moving the focus. */
   show(path: string): void {
     if (path === this.path || !existsSync(path)) return;
     this.save();
@@ -72,21 +75,21 @@ export class Editor {
       this.states.get(path) ?? EditorState.create({ doc, extensions: this.extensions(path) }),
     );
     this.saved = this.view.state.doc.toString();
-    this.followDisk();
+    this.reloadIfChanged();
     element('welcome').hidden = true;
     element('file').hidden = false;
     element('file-name').textContent = relative(workspacePath, path);
-    element('file-state').textContent = words.saved;
+    element('file-state').textContent = workbenchMessages.saved;
     this.moveTo(this.view.state.selection.main.head);
     this.checkTypes();
   }
 
-  /** Shows a file, and takes the keyboard. */
-  open(path: string, place: EditorPosition | null): void {
+  /** Shows a file and focuses the editor. */
+  open(path: string, position: EditorPosition | null): void {
     this.show(path);
-    if (place) {
-      const { from, to } = this.lineAt(place.line);
-      this.moveTo(Math.min(from + (place.column ?? 1) - 1, to));
+    if (position) {
+      const { from, to } = this.lineAt(position.line);
+      this.moveTo(Math.min(from + (position.column ?? 1) - 1, to));
     }
     this.focus();
   }
@@ -95,12 +98,16 @@ export class Editor {
     this.view.focus();
   }
 
-  /** Marks the lines of these failures and no others. Lines of a text that has changed since would be wrong. */
+  /**
+   * Replaces the failure marks. Shows none if the text has changed since it was saved, because the
+   * line numbers would be wrong.
+   */
   mark(failures: readonly Failure[]): void {
-    // Only now, so that the first verdict has the connection to itself.
+    // Load the type checker only now, so that it doesn't compete with the first grading for
+    // bandwidth.
     void typeWorker.start();
-    const own = this.isChanged() ? [] : failures.filter(({ path }) => path === this.path);
-    const marks = own.map(({ line, message }): Mark => {
+    const relevant = this.isChanged() ? [] : failures.filter(({ path }) => path === this.path);
+    const marks = relevant.map(({ line, message }): Mark => {
       const { to, text } = this.lineAt(line);
       return { from: to - text.trimStart().length, to, message };
     });
@@ -110,39 +117,39 @@ export class Editor {
   private checkTypes(): void {
     clearTimeout(this.typesTimer);
     const { view, path } = this;
-    if (path) this.typesTimer = setTimeout(() => markTypeErrors(view, path), typesPauseMs);
+    if (path) this.typesTimer = setTimeout(() => markTypeErrors(view, path), typeCheckDelayMs);
   }
 
-  /** False when there was nothing to save. */
-  private save(byItself = false): boolean {
+  /** Returns false if there was nothing to save. */
+  private save(isAutosave = false): boolean {
     clearTimeout(this.timer);
-    element('file-state').textContent = words.saved;
+    element('file-state').textContent = workbenchMessages.saved;
     if (!this.path || !this.isChanged()) return false;
-    this.write(byItself);
+    this.write(isAutosave);
     return true;
   }
 
-  private write(byItself: boolean): void {
-    this.hasSavedItself = byItself;
+  private write(isAutosave: boolean): void {
+    this.wasAutosaved = isAutosave;
     this.saved = this.view.state.doc.toString();
     writeFileSync(this.path!, this.saved);
   }
 
-  private saveSoon(): void {
-    this.keepDraft({ path: this.path!, base: this.saved, text: this.view.state.doc.toString() });
+  private scheduleAutosave(): void {
+    this.saveDraft({ path: this.path!, base: this.saved, text: this.view.state.doc.toString() });
     if (!this.isChanged()) return;
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.save(true), pauseMs);
-    element('file-state').textContent = words.typing;
+    this.timer = setTimeout(() => this.save(true), autosaveDelayMs);
+    element('file-state').textContent = workbenchMessages.typing;
   }
 
-  /** A reset or an undo changes the file from outside. */
-  private followDisk(): void {
+  /** Reloads the file if something else changed it, such as a reset or an undo. */
+  private reloadIfChanged(): void {
     if (!this.path || !existsSync(this.path)) return;
     const text = readFileSync(this.path, 'utf8');
     if (text === this.saved) return;
     this.saved = text;
-    this.hasSavedItself = false;
+    this.wasAutosaved = false;
     this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: text } });
     setMarks(this.view, 'failure', []);
   }
@@ -166,18 +173,19 @@ export class Editor {
       editorKeys(this.leave),
       basicSetup,
       javascript({ typescript: true }),
-      typeHelp(path),
-      editorLook,
+      languageFeatures(path),
+      editorTheme,
       lintGutter(),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({
-        'aria-label': words.editorName(relative(workspacePath, path)),
-        // It has the focus without this too, but checkers then take its scrolling for out of reach.
+        'aria-label': workbenchMessages.editorName(relative(workspacePath, path)),
+        // It's focusable anyway, but without this, accessibility checkers report its scroll area as
+        // unreachable.
         tabindex: '0',
       }),
       EditorView.updateListener.of(({ docChanged }) => {
         if (!docChanged) return;
-        this.saveSoon();
+        this.scheduleAutosave();
         this.checkTypes();
       }),
       EditorView.domEventObservers({ blur: () => void this.save() }),

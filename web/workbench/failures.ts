@@ -9,23 +9,32 @@ import {
 } from '../../grader/index.ts';
 import { getPassedSteps } from '../../learner/index.ts';
 
-/** Something that went wrong on a line of a file. */
+/** A test failure or load error at a line of a file. */
 export interface Failure {
   readonly path: string;
   readonly line: number;
   readonly message: string;
 }
 
-/** The failures of a verdict that have a place, the first for each line. Those of later steps are left out, as on the screen. */
-export function listFailures(record: ResultRecord, desk: LearnerContext): Failure[] {
-  const steps = getExerciseSteps(desk.exercise(record.exercise));
-  const worked = getPassedSteps(desk.requiredSession.progress.read(), record.exercise, steps);
-  const judged = evaluateSteps(steps, record.tests, worked);
-  const tests = maskLaterFailures(judged, record.tests).filter(isFailure);
-  const placed = [...(record.problem ? [record.problem] : []), ...tests].flatMap(
-    ({ at, message }) => (at ? [{ path: join(desk.path, at.file), line: at.line, message }] : []),
+/**
+ * Lists a verdict's failures that have a location, at most one per line. As in the terminal UI,
+ * failures in later steps are hidden.
+ */
+export function listFailures(record: ResultRecord, context: LearnerContext): Failure[] {
+  const steps = getExerciseSteps(context.exercise(record.exercise));
+  const passedSteps = getPassedSteps(
+    context.requiredSession.progress.read(),
+    record.exercise,
+    steps,
   );
-  return placed.filter(
-    (one) => one === placed.find(({ path, line }) => path === one.path && line === one.line),
+  const stepResults = evaluateSteps(steps, record.tests, passedSteps);
+  const tests = maskLaterFailures(stepResults, record.tests).filter(isFailure);
+  const located = [...(record.problem ? [record.problem] : []), ...tests].flatMap(
+    ({ at, message }) =>
+      at ? [{ path: join(context.path, at.file), line: at.line, message }] : [],
+  );
+  return located.filter(
+    (failure) =>
+      failure === located.find(({ path, line }) => path === failure.path && line === failure.line),
   );
 }

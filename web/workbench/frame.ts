@@ -1,30 +1,34 @@
 /// <reference lib="dom" />
-// What is around the terminal and the editor: the notice, the buttons, and the way to the installed course.
+// The page controls around the terminal and the editor: the notice, the buttons and the install
+// dialog.
 import { existsSync } from 'node:fs';
 import { connectInstall } from '../install/connect-install.ts';
 import { downloadWorkspace, workspacePath } from '../storage/index.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 
-/** An element of page.ts. */
+/** Returns an element defined in page.ts. */
 export function element<T extends HTMLElement>(id: string): T {
   return document.getElementById(id) as T;
 }
 
-/** Shows trouble above the panes; null takes it away. */
+/** Shows a problem above the panes, or clears it if null. */
 export function showNotice(text: string | null): void {
   element('notice').textContent = text;
 }
 
-/** Shows how to go on with the installed course. */
-export function showWay(title: string): void {
+/** Opens the dialog that explains how to continue with the installed course. */
+export function showInstallDialog(title: string): void {
   element('way-title').textContent = title;
   element<HTMLDialogElement>('way').showModal();
 }
 
-/** Makes the buttons work. They come first, so that work can be downloaded even if the course does not start. */
+/**
+ * Wires up the buttons. This runs first, so that work can be downloaded even if the course fails to
+ * start.
+ */
 export function connectButtons(): void {
   connectInstall();
-  element('install').onclick = () => showWay(element('install').ariaLabel!);
+  element('install').onclick = () => showInstallDialog(element('install').ariaLabel!);
   for (const id of ['download', 'way-download']) {
     const button = element<HTMLButtonElement>(id);
     const enable = () => button.toggleAttribute('disabled', !existsSync(workspacePath));
@@ -34,7 +38,10 @@ export function connectButtons(): void {
   }
 }
 
-/** Terminal and editor both use Tab, so other keys lead out of them. Where only one pane has room, it is the one with the focus. */
+/**
+ * Wires up switching between panes. It uses F2 and F4, because the terminal and the editor both
+ * capture Tab. If only one pane fits, the focused one is shown.
+ */
 export function connectPanes(terminal: { focus(): void }, editor: { focus(): void }): void {
   const isInTerminal = () => element('terminal').contains(document.activeElement);
   const showPane = (pane: 'task' | 'code') => {
@@ -49,14 +56,14 @@ export function connectPanes(terminal: { focus(): void }, editor: { focus(): voi
     showPane('code');
     editor.focus();
   };
-  const moves: Readonly<Record<string, () => void>> = {
+  const focusKeys: Readonly<Record<string, () => void>> = {
     F2: () => (isInTerminal() ? editor : terminal).focus(),
     F4: () => element(element('next').hidden ? 'download' : 'next').focus(),
   };
   addEventListener('keydown', (event) => {
-    const move = moves[event.key];
-    if (!move || event.altKey || event.ctrlKey || event.metaKey) return;
+    const moveFocus = focusKeys[event.key];
+    if (!moveFocus || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
-    move();
+    moveFocus();
   });
 }

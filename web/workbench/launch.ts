@@ -2,44 +2,45 @@ import { LearnerContext, runTerminalUi } from '../../bin/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { courseOutline } from '../../learner/index.ts';
 import { CrashMarker } from '../storage/crash-marker.ts';
-import { followAddress, readAddress } from './address-bar.ts';
-import { surroundScreens } from './around-screens.ts';
+import { readAddress, syncAddressBar } from './address-bar.ts';
+import { syncPageWithSession } from './around-screens.ts';
 import { Editor } from './editor.ts';
 import { connectPanes } from './frame.ts';
-import { pagePorts } from './ports.ts';
+import { createBrowserPorts } from './ports.ts';
 import { darkScheme, openTerminal, waitForEnter } from './terminal.ts';
-import { words } from './wording.ts';
+import { workbenchMessages } from './wording.ts';
 
-/** Opens the terminal UI beside the editor, and again whenever it is left. */
+/** Runs the terminal UI next to the editor, and reopens it whenever it exits. */
 export async function launch(): Promise<never> {
-  const note = new CrashMarker();
-  const desk = new LearnerContext(
+  const crashMarker = new CrashMarker();
+  const context = new LearnerContext(
     await courseOutline(courseRoot, document.documentElement.lang),
     undefined,
   );
-  // A browser has one place for it, so there is nothing to ask.
-  if (!desk.hasWorkspace) desk.create();
+  // There's only one possible workspace location in a browser, so don't ask.
+  if (!context.hasWorkspace) context.create();
   const editor = new Editor(
     () => terminal.focus(),
-    (draft) => note.saveDraft(draft),
+    (draft) => crashMarker.saveDraft(draft),
   );
   const terminal = openTerminal((path) => editor.open(path, null));
-  const ports = await pagePorts(desk, editor, note);
+  const ports = await createBrowserPorts(context, editor, crashMarker);
   connectPanes(terminal, editor);
-  // The screens choose their colors when they open.
+  // The UI picks its colors at startup, so restart it when the color scheme changes.
   darkScheme.addEventListener('change', () => process.emit('SIGTERM', 'SIGTERM'));
   for (;;) {
     process.env.COURSE_THEME = darkScheme.matches ? 'dark' : 'light';
-    const sitting = new AbortController();
+    const sessionController = new AbortController();
     const { reason } = await runTerminalUi(ports, {
-      start: readAddress(desk.course),
+      start: readAddress(context.course),
       onSessionStart(session) {
-        followAddress(session, sitting.signal);
-        surroundScreens(session, () => terminal.focus(), sitting.signal);
+        syncAddressBar(session, sessionController.signal);
+        syncPageWithSession(session, () => terminal.focus(), sessionController.signal);
       },
     });
-    sitting.abort();
-    if (reason === 'quit') await waitForEnter(terminal, words.left);
-    else if ('crash' in reason) await waitForEnter(terminal, words.crashed(reason.crash.message));
+    sessionController.abort();
+    if (reason === 'quit') await waitForEnter(terminal, workbenchMessages.closed);
+    else if ('crash' in reason)
+      await waitForEnter(terminal, workbenchMessages.crashed(reason.crash.message));
   }
 }

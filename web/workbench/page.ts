@@ -5,8 +5,12 @@ import type { SiteMessages } from '../frame/site-messages.ts';
 import { installMarkup } from '../install/install-markup.ts';
 import { startGuard } from './start-guard.ts';
 
+/**
+ * Builds the workbench page, where exercises are solved in the browser, with the terminal UI next
+ * to an editor.
+ */
 export function workbenchPage(words: SiteMessages): Page {
-  // What the program says is English.
+  // Messages from the course itself are always in English.
   const english = words.langAttribute(originalLanguage);
   return {
     address: workbenchPath,

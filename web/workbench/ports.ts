@@ -16,82 +16,91 @@ import {
 import { PicturePane } from '../scenes/picture-pane.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import type { CrashMarker } from '../storage/crash-marker.ts';
-import { takeNotes } from '../storage/take-notes.ts';
+import { withReadingEvents } from '../storage/take-notes.ts';
 import { updateStubs } from '../storage/update-stubs.ts';
-import { holdAfterCrash } from './after-crash.ts';
-import { countFairly, isQuiet } from './automatic-saves.ts';
+import { pauseGradingAfterCrash } from './after-crash.ts';
+import { ignoreUnchangedAutosaves, isQuietVerdict } from './automatic-saves.ts';
 import type { Editor } from './editor.ts';
 import { listFailures } from './failures.ts';
-import { showWay } from './frame.ts';
-import { rewordExercises, rewordRefusals } from './without-commands.ts';
-import { words } from './wording.ts';
+import { showInstallDialog } from './frame.ts';
+import { rewordExercises, rewordSimulatorErrors } from './without-commands.ts';
+import { workbenchMessages } from './wording.ts';
 
-/** The ports of the installed course, with the page's editor, and refusals where a computer is needed. */
-export async function pagePorts(
-  desk: LearnerContext,
+/**
+ * Creates the terminal UI's ports for the browser. They use the in-page editor, and reject anything
+ * that needs the installed course.
+ */
+export async function createBrowserPorts(
+  context: LearnerContext,
   editor: Editor,
-  note: CrashMarker,
+  crashMarker: CrashMarker,
 ): Promise<Ports> {
-  const content = createContentPort(desk);
+  const content = createContentPort(context);
   await content.prepare();
-  const installed = createWorkspacePort(desk);
-  const updated = updateStubs(desk);
+  const installed = createWorkspacePort(context);
+  const updated = updateStubs(context);
   const workspace = {
     ...installed,
-    storageName: words.keptIn,
-    cd: () => `cd ${basename(desk.path)}`,
-    // The page has updated what it could, and its notice names the rest.
+    storageName: workbenchMessages.storageName,
+    cd: () => `cd ${basename(context.path)}`,
+    // The page has already applied every update it could, and its notice lists the rest.
     outdated: () => [],
     notice: () => installed.notice() ?? updated,
   };
-  const progress = countFairly(takeNotes(createProgressPort(desk), desk), editor);
-  const grader = holdAfterCrash(note, editor, {
-    grader: createGraderPort(desk),
+  const progress = ignoreUnchangedAutosaves(
+    withReadingEvents(createProgressPort(context), context),
+    editor,
+  );
+  const grader = pauseGradingAfterCrash(crashMarker, editor, {
+    grader: createGraderPort(context),
     progress,
     workspace,
   });
   return {
-    ...refusals,
+    ...unsupportedPorts,
     cluster: {
       connect: async () => undefined,
       score: () => undefined,
-      start: async () => refuse('The cluster'),
-      playScene: (id, signal) => playScene(desk.path, id, signal),
+      start: async () => requireInstall('The cluster'),
+      playScene: (id, signal) => playScene(context.path, id, signal),
     },
     picture: new PicturePane(() => editor.focus()),
-    noShell: words.noShell,
+    noShell: workbenchMessages.noShell,
     content: rewordExercises(content),
     workspace,
     progress,
-    simulator: rewordRefusals(createSimulatorPort(desk)),
-    grader: followedGrader(grader, desk, workspace, editor),
+    simulator: rewordSimulatorErrors(createSimulatorPort(context)),
+    grader: withEditorSync(grader, context, workspace, editor),
     editor: {
-      name: words.editor,
+      name: workbenchMessages.editor,
       inTerminal: false,
       isEmbedded: true,
-      open: async (...at) => editor.open(...at),
+      open: async (...args) => editor.open(...args),
     },
     clock: {
-      after(ms, act) {
-        const timer = setTimeout(act, ms);
+      after(ms, callback) {
+        const timer = setTimeout(callback, ms);
         return () => clearTimeout(timer);
       },
     },
-    // Taken now: while the screens are open, the console writes to this log.
-    log: { path: words.log, write: console.warn },
+    // Capture `console.warn` now, because the console is redirected to this log while the UI is
+    // open.
+    log: { path: workbenchMessages.log, write: console.warn },
   };
 }
 
-/** The editor shows the exercise that is watched, and marks the failures of each verdict. */
-function followedGrader(
+/**
+ * Wraps the grader so that the editor shows the watched exercise and marks each verdict's failures.
+ */
+function withEditorSync(
   grader: GraderPort,
-  desk: LearnerContext,
+  context: LearnerContext,
   workspace: WorkspacePort,
   editor: Editor,
 ): GraderPort {
   const mark = (record: ResultRecord) => {
     const { exercise } = record;
-    editor.mark(workspace.isUntouched(exercise) ? [] : listFailures(record, desk));
+    editor.mark(workspace.isUntouched(exercise) ? [] : listFailures(record, context));
     return record;
   };
   return {
@@ -100,31 +109,32 @@ function followedGrader(
     watch(id, listener) {
       editor.show(workspace.fileOf(id));
       const graded = (record: ResultRecord) => {
-        listener.graded(mark(record), isQuiet(record, editor));
-        // The learner should know it before they write the file.
-        if (record.problem?.kind === 'no-box') listener.failed(new Error(words.notGraded));
+        listener.graded(mark(record), isQuietVerdict(record, editor));
+        // Warn the learner before they start writing the file.
+        if (record.problem?.kind === 'no-box')
+          listener.failed(new Error(workbenchMessages.notGraded));
       };
       return grader.watch(id, { ...listener, graded });
     },
   };
 }
 
-function refuse(what: string): never {
-  showWay(words.needsInstall(what));
-  throw new Error(`${words.needsInstall(what)}. ${words.showsWay}`);
+function requireInstall(feature: string): never {
+  showInstallDialog(workbenchMessages.needsInstall(feature));
+  throw new Error(`${workbenchMessages.needsInstall(feature)}. ${workbenchMessages.seeInstall}`);
 }
 
-const refuseGoal = async () => refuse('A goal');
+const rejectGoal = async () => requireInstall('A goal');
 
-const refusals: Pick<Ports, 'goals' | 'debugger'> = {
+const unsupportedPorts: Pick<Ports, 'goals' | 'debugger'> = {
   goals: {
     open: async () => undefined,
-    setUp: refuseGoal,
-    leave: refuseGoal,
-    runShell: refuseGoal,
-    openPane: refuseGoal,
+    setUp: rejectGoal,
+    leave: rejectGoal,
+    runShell: rejectGoal,
+    openPane: rejectGoal,
     shellCommand: () => 'npx course cluster shell',
     hasPanes: false,
   },
-  debugger: { run: async () => refuse('The debugger') },
+  debugger: { run: async () => requireInstall('The debugger') },
 };

@@ -4,18 +4,21 @@ import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
 import { linesPerWheelNotch, minTerminalSize } from '../../bin/index.ts';
 import { element } from './frame.ts';
-import { words } from './wording.ts';
+import { workbenchMessages } from './wording.ts';
 
-const fontSizes = { usual: 13.5, least: 6 };
+const fontSizes = { normal: 13.5, min: 6 };
 
-/** Does the computer ask for dark colors? */
+/** Matches when the user prefers a dark color scheme. */
 export const darkScheme = matchMedia('(prefers-color-scheme: dark)');
 
-/** Opens a terminal, and makes it the standard input and output. A click on a link to a file calls `openFile`. */
+/**
+ * Opens a terminal and connects it to `process.stdin` and `process.stdout`. Clicking a file link
+ * calls `openFile`.
+ */
 export function openTerminal(openFile: (path: string) => void): Terminal {
-  const activate = (_: MouseEvent, address: string) => {
-    if (address.startsWith('file:')) openFile(fileURLToPath(address));
-    else if (/^https?:/.test(address)) open(address, '_blank', 'noopener');
+  const activate = (_: MouseEvent, url: string) => {
+    if (url.startsWith('file:')) openFile(fileURLToPath(url));
+    else if (/^https?:/.test(url)) open(url, '_blank', 'noopener');
   };
   const terminal = new Terminal({
     fontFamily: readStyle('--mono'),
@@ -36,23 +39,26 @@ export function openTerminal(openFile: (path: string) => void): Terminal {
   return terminal;
 }
 
-/** Shows a text until Enter is pressed, or a click comes. */
+/** Shows a message until the user presses Enter or clicks. */
 export function waitForEnter(terminal: Terminal, text: string): Promise<void> {
   terminal.write(`\u001b[2J\u001b[H\r\n ${text}`);
   return new Promise((resolve) => {
-    const end = () => {
+    const finish = () => {
       listener.dispose();
       terminal.element!.onmousedown = null;
       resolve();
     };
-    const listener = terminal.onData((keys) => keys === '\r' && end());
-    terminal.element!.onmousedown = end;
+    const listener = terminal.onData((keys) => keys === '\r' && finish());
+    terminal.element!.onmousedown = finish;
   });
 }
 
-/** Reload, find, copy, zoom and the like stay the browser's. The screens get only the keys with Ctrl that their help names. */
+/**
+ * Returns whether to leave a shortcut, such as reload, find, copy or zoom, to the browser. The UI
+ * only gets the Ctrl keys listed in its help.
+ */
 function isForBrowser({ key, ctrlKey, altKey, metaKey }: KeyboardEvent, canCopy: boolean): boolean {
-  // Windows reports AltGr as both.
+  // Windows reports AltGr as Ctrl+Alt.
   if (ctrlKey && altKey) return false;
   if (ctrlKey && key === 'c') return canCopy;
   return metaKey || /^F\d+$/.test(key) || (ctrlKey && !/^[bdpuz]$/.test(key));
@@ -67,10 +73,10 @@ function fillPane(terminal: Terminal, pane: HTMLElement): void {
     const { cols = 0, rows = 0 } = fit.proposeDimensions() ?? {};
     return cols >= minTerminalSize.columns && rows >= minTerminalSize.rows;
   };
-  // A pane cannot be enlarged as a window can, so the letters give way.
+  // Users can't enlarge the pane like a window, so shrink the font until the UI fits.
   const fill = () => {
-    terminal.options.fontSize = fontSizes.usual;
-    while (!hasRoom() && terminal.options.fontSize > fontSizes.least)
+    terminal.options.fontSize = fontSizes.normal;
+    while (!hasRoom() && terminal.options.fontSize > fontSizes.min)
       terminal.options.fontSize -= 0.25;
     fit.fit();
   };
@@ -78,39 +84,40 @@ function fillPane(terminal: Terminal, pane: HTMLElement): void {
   new ResizeObserver(fill).observe(pane);
 }
 
-/** A finger scrolls as the wheel does, and a tap opens no keyboard over the text. */
+/** Makes swipes scroll like the mouse wheel, and stops taps from opening the on-screen keyboard. */
 function connectTouch(terminal: Terminal): void {
   const pane = element('terminal');
-  terminal.textarea!.ariaLabel = words.terminal;
+  terminal.textarea!.ariaLabel = workbenchMessages.terminal;
   if (matchMedia('(pointer: coarse)').matches) terminal.textarea!.inputMode = 'none';
-  let from = 0;
-  pane.addEventListener('touchstart', ({ touches }) => (from = touches[0]!.clientY), true);
+  let lastY = 0;
+  pane.addEventListener('touchstart', ({ touches }) => (lastY = touches[0]!.clientY), true);
   const scroll = ({ touches }: TouchEvent) => {
-    const moved = from - touches[0]!.clientY;
+    const moved = lastY - touches[0]!.clientY;
     if (Math.abs(moved) < (linesPerWheelNotch * pane.clientHeight) / terminal.rows) return;
-    from -= moved;
+    lastY -= moved;
     terminal.input(`\u001b[<${moved > 0 ? 65 : 64};5;5M`);
   };
   pane.addEventListener('touchmove', scroll, true);
 }
 
 function connectProcess(terminal: Terminal): void {
-  const typed: string[] = [];
-  const unused = ['setRawMode', 'setEncoding', 'ref', 'unref', 'pause'];
+  const inputQueue: string[] = [];
+  const noopMethods = ['setRawMode', 'setEncoding', 'ref', 'unref', 'pause'];
   const stdin = Object.assign(
     new EventEmitter(),
-    { isTTY: true, read: () => typed.shift() ?? null },
-    Object.fromEntries(unused.map((method) => [method, () => {}])),
+    { isTTY: true, read: () => inputQueue.shift() ?? null },
+    Object.fromEntries(noopMethods.map((method) => [method, () => {}])),
   );
   const stdout = Object.assign(new EventEmitter(), {
     write: (text: string) => terminal.write(text),
     getWindowSize: () => [terminal.cols, terminal.rows],
   });
   terminal.onData((keys) => {
-    // In a page, the click that brings the focus from the editor counts as a click.
-    const tellsFocus = keys === '\u001b[I' || keys === '\u001b[O';
-    if (tellsFocus || stdin.listenerCount('readable') === 0) return;
-    typed.push(keys);
+    // Drop focus events, so that the click that moves focus here from the editor still counts as a
+    // click.
+    const isFocusEvent = keys === '\u001b[I' || keys === '\u001b[O';
+    if (isFocusEvent || stdin.listenerCount('readable') === 0) return;
+    inputQueue.push(keys);
     stdin.emit('readable');
   });
   terminal.onResize(() => stdout.emit('resize'));

@@ -2,24 +2,24 @@ import type { ContentPort, SearchDocument, SimulatorPort } from '../../bin/index
 import { memoizeLast } from '../../bin/index.ts';
 import { translate } from '../frame/translate.ts';
 
-/** Commands that texts name, and the keys that do the same on the screens. */
+/** Maps the CLI commands that texts mention to the equivalent keys in the UI. */
 const keys: Readonly<Record<string, string>> = { types: '`T`', trace: '`t`' };
 
 function reword(text: string, isTranslated = false): string {
-  const nameKey = (key: string) =>
+  const formatKey = (key: string) =>
     isTranslated ? translate('controls.key', { key }) : `The ${key} key`;
   return text
     .replace(/Run `npx course (types|trace)\b[^`]*`/g, (_, command) => `Press ${keys[command]}`)
-    .replace(/`npx course (types|trace)\b[^`]*`/g, (_, command) => nameKey(keys[command]!))
+    .replace(/`npx course (types|trace)\b[^`]*`/g, (_, command) => formatKey(keys[command]!))
     .replace(/"npx course grade ([^"]+)"/g, 'the verdict for $1');
 }
 
-/** Briefs and hints name keys in the place of commands. */
+/** Rewrites briefs and hints to mention keys instead of CLI commands, which the browser lacks. */
 export function rewordExercises(content: ContentPort): ContentPort {
   const rewordAll = memoizeLast((texts: readonly SearchDocument[]) =>
-    texts.map((each) => ({
-      ...each,
-      text: each.kind === 'exercise' ? reword(each.text) : each.text,
+    texts.map((document) => ({
+      ...document,
+      text: document.kind === 'exercise' ? reword(document.text) : document.text,
     })),
   );
   return {
@@ -29,15 +29,15 @@ export function rewordExercises(content: ContentPort): ContentPort {
       const text = content.exercise(id);
       const hints = text.hints.map((hint) => ({
         ...hint,
-        rungs: hint.rungs.map((rung) => reword(rung, !!text.wordings?.hints)),
+        rungs: hint.rungs.map((level) => reword(level, !!text.wordings?.hints)),
       }));
       return { ...text, brief: reword(text.brief, !!text.wordings?.brief), hints };
     },
   };
 }
 
-/** The same for the reason why a simulation cannot be played. */
-export function rewordRefusals(simulator: SimulatorPort): SimulatorPort {
+/** Rewrites simulation errors to mention keys instead of CLI commands. */
+export function rewordSimulatorErrors(simulator: SimulatorPort): SimulatorPort {
   return {
     ...simulator,
     open: (...request) =>

@@ -17,20 +17,20 @@ import {
   SandboxUnavailableError,
   type SessionChannel,
 } from '../../grader/browser.ts';
-import { formatPrinted, learnerGlobals } from './learner-globals.ts';
+import { formatConsoleOutput, learnerGlobals } from './learner-globals.ts';
 import { charge, type LearnerTime } from './learner-time.ts';
 import type { Imports } from './protocol.ts';
-import { withUsualMethods } from './usual-methods.ts';
+import { withBuiltinMethods } from './usual-methods.ts';
 
-// Taken before a learner's file loads and can replace them.
+// Captured before learner code can replace them.
 const { parse, stringify } = JSON;
 
-/** Gives a session boxes in this very worker. */
-export function makeDirectKeeper(imports: Imports, time: LearnerTime): SandboxProvider {
+/** Creates a provider of sandboxes that run in this same worker. */
+export function createDirectSandboxProvider(imports: Imports, time: LearnerTime): SandboxProvider {
   return {
     take() {
       if (time.isUsedUp) throw new SandboxUnavailableError('the grading was stopped', 'over');
-      return new DirectBox(time);
+      return new DirectSandbox(time);
     },
     onReady() {},
     onWait() {},
@@ -40,13 +40,21 @@ export function makeDirectKeeper(imports: Imports, time: LearnerTime): SandboxPr
   };
 }
 
-/** A box that is a function call. The same texts cross as through a channel, but nothing keeps the learner's code from the suite. */
-class DirectBox implements SessionChannel {
+/**
+ * A sandbox that's only a function call away. It exchanges the same JSON messages as a real one,
+ * but doesn't isolate the learner's code from the suite.
+ */
+class DirectSandbox implements SessionChannel {
   private host: QueryHost | undefined;
-  /** What went wrong on the suite's side of a question. The learner's code cannot catch it for good. */
+  /**
+   * An error from the suite's side of a query. It's rethrown later, so the learner's code can't
+   * swallow it.
+   */
   private failure: unknown;
-  private readonly serve = createRequestHandler((question) => this.ask(question), compile);
-  private readonly takePrinted = captureOutput(formatPrinted, (text) => this.host?.onOutput(text));
+  private readonly serve = createRequestHandler((query) => this.sendQuery(query), compile);
+  private readonly takePrinted = captureOutput(formatConsoleOutput, (text) =>
+    this.host?.onOutput(text),
+  );
 
   constructor(private readonly time: LearnerTime) {}
 
@@ -67,12 +75,12 @@ class DirectBox implements SessionChannel {
     return { frame: { ...parse(text), printed: this.takePrinted() }, text };
   }
 
-  private ask(question: SandboxQuery): ParsedFrame {
+  private sendQuery(query: SandboxQuery): ParsedFrame {
     this.checkTime();
-    const asked = stringify(question);
+    const serialized = stringify(query);
     try {
       const text = charge(undefined, () =>
-        withUsualMethods(() => handleQuery(parse(asked), asked, this.host!)),
+        withBuiltinMethods(() => handleQuery(parse(serialized), serialized, this.host!)),
       );
       return { frame: parse(text), isPlain: !text.includes(escapedTagMarker) };
     } catch (error) {
@@ -86,9 +94,12 @@ class DirectBox implements SessionChannel {
   }
 }
 
-/** The globals of a box are parameters around the file, so that the suite keeps the real ones and the file can declare the same names. */
+/**
+ * Compiles a learner's file with the sandbox globals as parameters of an outer function. The suite
+ * keeps the real globals, and the file can still declare the same names.
+ */
 export function compile(code: string, file: string, names: readonly string[]): CompiledFunction {
   const body = `return function (${names}) {${code}\n}`;
-  const around = compileFunction(body, Object.keys(learnerGlobals), { filename: file });
-  return around(...Object.values(learnerGlobals));
+  const wrapper = compileFunction(body, Object.keys(learnerGlobals), { filename: file });
+  return wrapper(...Object.values(learnerGlobals));
 }

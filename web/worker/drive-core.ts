@@ -1,39 +1,39 @@
 import type { Stage } from '../../cluster/browser.ts';
 import { captureOutput, createModuleLoader } from '../../grader/browser.ts';
-import { compile, makeDirectKeeper } from './direct-box.ts';
+import { compile, createDirectSandboxProvider } from './direct-box.ts';
 import { charge, LearnerTime } from './learner-time.ts';
-import type { CoreOrder, Result } from './protocol.ts';
+import type { CoreCommand, WorkerResult } from './protocol.ts';
 
-let stage: Stage;
+let core: Stage;
 let time: LearnerTime;
 
-/** Starts a cluster's core, or makes an exchange with it. Throws what the core throws. */
-export function driveCore({ command, text, load }: CoreOrder): Result {
+/** Starts a cluster's core, or runs one exchange with it. Errors from the core propagate. */
+export function driveCore({ command, text, load }: CoreCommand): WorkerResult {
   if (load) time = new LearnerTime({ test: load.timeLimitMs, total: Number.POSITIVE_INFINITY });
   time.startTest();
   try {
-    const answer = charge(time, () => {
-      if (load) stage = loadStage(load);
-      let [all, left] = stage[command](text);
-      for (let piece: string; left > 0; all += piece) [piece, left] = stage.goOn();
-      return all;
+    const output = charge(time, () => {
+      if (load) core = loadCore(load);
+      let [result, remaining] = core[command](text);
+      for (let chunk: string; remaining > 0; result += chunk) [chunk, remaining] = core.goOn();
+      return result;
     });
-    return { type: 'answer', text: time.loss ? null : answer };
+    return { type: 'answer', text: time.loss ? null : output };
   } catch (error) {
     if (time.loss) return { type: 'answer', text: null };
     throw error;
   }
 }
 
-function loadStage({ entry, imports }: NonNullable<CoreOrder['load']>): Stage {
-  // Nobody reads what a part prints.
+function loadCore({ entry, imports }: NonNullable<CoreCommand['load']>): Stage {
+  // Discard anything that the parts print.
   captureOutput(
     () => '',
     () => {},
   );
-  const files = makeDirectKeeper(imports, time);
+  const provider = createDirectSandboxProvider(imports, time);
   const modules = createModuleLoader(
-    (question) => question.ask === 'module' && files.module(question.from, question.specifier),
+    (query) => query.ask === 'module' && provider.module(query.from, query.specifier),
     compile,
   );
   return modules.load(entry) as unknown as Stage;

@@ -1,30 +1,33 @@
 import type { RawRun } from '../../grader/browser.ts';
 import { runGrading, totalLimitFactor } from '../../grader/browser.ts';
-import { makeDirectKeeper } from './direct-box.ts';
+import { createDirectSandboxProvider } from './direct-box.ts';
 import { LearnerTime } from './learner-time.ts';
-import type { Grading, Result } from './protocol.ts';
-import { say } from './say.ts';
+import type { GradingCommand, WorkerResult } from './protocol.ts';
+import { postToPage } from './say.ts';
 import { asNodeStack } from './stack.ts';
 
-/** Runs a suite. Throws when the suite itself is at fault. */
-export async function grade(order: Grading): Promise<Result> {
-  const { imports, timeLimitMs, endless } = order;
+/** Runs a suite against the learner's code. Throws if the suite itself is broken. */
+export async function grade(command: GradingCommand): Promise<WorkerResult> {
+  const { imports, timeLimitMs, hungTests } = command;
   const time = new LearnerTime({ test: timeLimitMs, total: timeLimitMs * totalLimitFactor });
   let test = 0;
-  const { run } = await runGrading(order.grade, makeDirectKeeper(imports, time), {
+  const { run } = await runGrading(command.grade, createDirectSandboxProvider(imports, time), {
     onTestStart() {
       test += 1;
-      say({ type: 'test', test });
+      postToPage({ type: 'test', test });
       time.startTest();
-      time.loss = endless.includes(test) ? { reason: 'timed-out', detail: '' } : undefined;
+      time.loss = hungTests.includes(test) ? { reason: 'timed-out', detail: '' } : undefined;
     },
-    onEarlyResult: (early) => say({ type: 'early', run: tidy(early) }),
+    onEarlyResult: (early) => postToPage({ type: 'early', run: normalizeRun(early) }),
   });
-  return { type: 'done', run: tidy(run) };
+  return { type: 'done', run: normalizeRun(run) };
 }
 
-/** A test that is known to be endless ends at its first call, which need not be the one at fault. So its calls are not told. */
-function tidy(run: RawRun): RawRun {
+/**
+ * Normalizes stack traces. Also drops the calls of a test that's known to hang, because it's
+ * stopped at its first call, which may not be the faulty one.
+ */
+function normalizeRun(run: RawRun): RawRun {
   const tests = run.tests.map((test) =>
     test.stack === null
       ? { ...test, ...(test.status === 'timed-out' && { did: [] }) }

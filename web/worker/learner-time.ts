@@ -1,20 +1,23 @@
 import type { SandboxLoss } from '../../grader/browser.ts';
-import { say } from './say.ts';
+import { postToPage } from './say.ts';
 
 const now = performance.now.bind(performance);
-/** A longer gap between two looks at the clock says that the computer slept. */
-const longestMs = 1000;
-const aliveEveryMs = 200;
-const turnsPerLook = 64;
+/** A longer gap between two clock reads means that the machine was asleep. */
+const maxGapMs = 1000;
+const heartbeatIntervalMs = 200;
+const iterationsPerCheck = 64;
 
 let charged: LearnerTime | undefined;
-let lookedAt = 0;
-let saidAt = 0;
-let turns = 0;
+let lastCheckedAt = 0;
+let lastHeartbeatAt = 0;
+let iterations = 0;
 
-/** The time of the learner's code, by the clock on the wall: a browser tells no other. */
+/**
+ * Tracks how much time the learner's code has used. It's wall-clock time, because browsers don't
+ * expose CPU time.
+ */
 export class LearnerTime {
-  /** Why the present box has to end. */
+  /** Why the current sandbox must stop, if it must. */
   loss: SandboxLoss | undefined;
   private test = 0;
   private total = 0;
@@ -38,35 +41,38 @@ export class LearnerTime {
   }
 }
 
-/** Does work whose time is charged to a learner's code, or to nobody. */
+/** Runs `work` and charges its time to `time`, or to no one if that's undefined. */
 export function charge<T>(time: LearnerTime | undefined, work: () => T): T {
-  const before = charged;
-  look();
+  const previous = charged;
+  checkClock();
   charged = time;
   try {
     return work();
   } finally {
     try {
-      look();
+      checkClock();
     } finally {
-      // Also where the stack is full.
-      charged = before;
+      // Restore this even after a stack overflow.
+      charged = previous;
     }
   }
 }
 
-/** Called in each turn of a learner's loop. Once the time is over it throws in each, so that no `catch` keeps a loop going. */
+/**
+ * Called on every iteration of a learner's loop. Once time is up it throws every time, so a `catch`
+ * can't keep the loop going.
+ */
 export function guardLoop(): void {
-  turns += 1;
-  if (turns % turnsPerLook === 0) look();
+  iterations += 1;
+  if (iterations % iterationsPerCheck === 0) checkClock();
   if (charged?.loss) throw new Error('out of time');
 }
 
-function look(): void {
-  const at = now();
-  charged?.add(Math.min(at - lookedAt, longestMs));
-  lookedAt = at;
-  if (at - saidAt < aliveEveryMs) return;
-  saidAt = at;
-  say({ type: 'alive' });
+function checkClock(): void {
+  const timestamp = now();
+  charged?.add(Math.min(timestamp - lastCheckedAt, maxGapMs));
+  lastCheckedAt = timestamp;
+  if (timestamp - lastHeartbeatAt < heartbeatIntervalMs) return;
+  lastHeartbeatAt = timestamp;
+  postToPage({ type: 'alive' });
 }

@@ -1,22 +1,23 @@
-// One grading, one run of a simulation, or one cluster of a scene. Then the page ends this worker, and what a learner's file did to the globals goes with it.
+// The worker's entry point. Each worker handles one grading, simulation run or scene cluster. The
+// page then terminates it, discarding any changes that learner code made to globals.
 import { installPolyfills } from '../../grader/browser.ts';
 import { driveCore } from './drive-core.ts';
 import { grade } from './grade.ts';
 import { guardLoop } from './learner-time.ts';
 import { play } from './play.ts';
-import { loopGuard, type Order } from './protocol.ts';
-import { say } from './say.ts';
+import { loopGuard, type WorkerCommand } from './protocol.ts';
+import { postToPage } from './say.ts';
 
 installPolyfills();
-// Suites and learners' files are texts, into which the build puts no globals.
+// Suites and learners' files are loaded as strings, so the build can't inject globals into them.
 Object.assign(globalThis, { Buffer, [loopGuard]: guardLoop });
 
-addEventListener('message', async ({ data: order }: MessageEvent<Order>) => {
+addEventListener('message', async ({ data: command }: MessageEvent<WorkerCommand>) => {
   try {
-    if ('command' in order) say(driveCore(order));
-    else say('grade' in order ? await grade(order) : play(order));
+    if ('command' in command) postToPage(driveCore(command));
+    else postToPage('grade' in command ? await grade(command) : play(command));
   } catch (error) {
-    say({ type: 'error', message: `${error}\n${(error as Error).stack}` });
+    postToPage({ type: 'error', message: `${error}\n${(error as Error).stack}` });
   }
 });
-say({ type: 'alive' });
+postToPage({ type: 'alive' });

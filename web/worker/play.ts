@@ -6,26 +6,30 @@ import {
   Session,
   SimulationRunner,
 } from '../../grader/browser.ts';
-import { makeDirectKeeper } from './direct-box.ts';
+import { createDirectSandboxProvider } from './direct-box.ts';
 import { LearnerTime } from './learner-time.ts';
-import type { PartOrder, Result } from './protocol.ts';
+import type { PartSpec, WorkerResult } from './protocol.ts';
 import { asNodeStack } from './stack.ts';
 
-const stage = new SimulationRunner(makePart);
+const runner = new SimulationRunner(createPart);
 
-/** Begins a run of a simulation, or goes on with it. */
-export function play(order: PlayCommand<PartOrder>): Result {
-  const notice = stage.execute(order);
-  if (notice.type === 'error' || !notice.stack) return notice;
-  return { ...notice, stack: { ...notice.stack, text: asNodeStack(notice.stack.text) } };
+/** Starts or continues a simulation run. */
+export function play(command: PlayCommand<PartSpec>): WorkerResult {
+  const event = runner.execute(command);
+  if (event.type === 'error' || !event.stack) return event;
+  return { ...event, stack: { ...event.stack, text: asNodeStack(event.stack.text) } };
 }
 
-function makePart(order: PartOrder): Part {
-  const { id } = order;
-  if ('reference' in order)
-    return { id, module: loadTrusted(order.reference, `${id}.js`), sandbox: null };
-  const time = new LearnerTime({ test: order.timeLimitMs, total: Number.POSITIVE_INFINITY });
-  const session = new Session(makeDirectKeeper(order.imports, time), order.entry, printBriefly);
+function createPart(spec: PartSpec): Part {
+  const { id } = spec;
+  if ('reference' in spec)
+    return { id, module: loadTrusted(spec.reference, `${id}.js`), sandbox: null };
+  const time = new LearnerTime({ test: spec.timeLimitMs, total: Number.POSITIVE_INFINITY });
+  const session = new Session(
+    createDirectSandboxProvider(spec.imports, time),
+    spec.entry,
+    printBriefly,
+  );
   const status = { nextTest: () => time.startTest() };
   return { id, module: createRemoteModule(session), sandbox: { session, status } };
 }

@@ -8,50 +8,56 @@ import type {
   RawRun,
 } from '../../grader/browser.ts';
 
-/** The function that each turn of a loop in a learner's file calls. */
+/** The name of the function that every loop iteration in a learner's file calls. */
 export const loopGuard = '__inTime';
 
-/** What the files of a box import, by file and specifier. A worker cannot wait for the page, so it gets all of them beforehand. */
+/**
+ * Resolved imports by file and specifier. A worker can't block on the page, so it receives all of
+ * them up front.
+ */
 export type Imports = Readonly<Record<string, Readonly<Record<string, ModuleResponse>>>>;
 
-/** What a box needs besides its first file. */
-export interface BoxOrder {
+/** What a sandbox needs in addition to its entry file. */
+export interface SandboxOptions {
   readonly imports: Imports;
   readonly timeLimitMs: number;
 }
 
-/** One run of a suite. */
-export interface Grading extends BoxOrder {
+/** A command to run a suite once. */
+export interface GradingCommand extends SandboxOptions {
   readonly grade: GradeCommand;
-  /** The numbers of the tests from which earlier workers did not come back. Loading the file is the first. */
-  readonly endless: readonly number[];
+  /** The numbers of the tests that hung earlier workers. Loading the file counts as test 1. */
+  readonly hungTests: readonly number[];
 }
 
-/** A part that a simulation is played with: the course's own code, or the learner's. */
-export type PartOrder = { readonly id: string } & (
+/** A part in a simulation: either the reference solution or the learner's code. */
+export type PartSpec = { readonly id: string } & (
   | { readonly reference: string }
-  | ({ readonly entry: EntryFile } & BoxOrder)
+  | ({ readonly entry: EntryFile } & SandboxOptions)
 );
 
-/** A call of a cluster's core, with its argument as JSON. The first order brings the files. */
-export interface CoreOrder {
+/**
+ * A call to a cluster's core, with its argument as JSON in `text`. The first command also carries
+ * the files.
+ */
+export interface CoreCommand {
   readonly command: 'begin' | 'exchange';
   readonly text: string;
-  readonly load?: { readonly entry: ModuleFile } & BoxOrder;
+  readonly load?: { readonly entry: ModuleFile } & SandboxOptions;
 }
 
-/** Page -> worker. */
-export type Order = Grading | PlayCommand<PartOrder> | CoreOrder;
+/** A message from the page to the worker. */
+export type WorkerCommand = GradingCommand | PlayCommand<PartSpec> | CoreCommand;
 
-/** Worker -> page, while it works. Each says that the worker still comes on. */
-export type Progress =
+/** A message from the worker while it's running. Each one also serves as a heartbeat. */
+export type WorkerProgress =
   | { readonly type: 'alive' }
   | { readonly type: 'test'; readonly test: number }
   | { readonly type: 'early'; readonly run: RawRun };
 
-/** Worker -> page: how an order has ended. */
-export type Result =
+/** The worker's final reply to a command. */
+export type WorkerResult =
   | { readonly type: 'done'; readonly run: RawRun }
-  /** A core's, as JSON. Null if its time was over. */
+  /** The core's response as JSON, or null if it timed out. */
   | { readonly type: 'answer'; readonly text: string | null }
   | Exclude<PlayEvent, { type: 'sandbox-ready' }>;

@@ -1,4 +1,5 @@
-import type { Progress, Result } from './protocol.ts';
+import type { WorkerProgress, WorkerResult } from './protocol.ts';
 
-/** Tells the page. Taken before a learner's file loads and can replace it. */
-export const say: (message: Progress | Result) => void = globalThis.postMessage.bind(globalThis);
+/** Posts a message to the page. It's bound early, before learner code can replace `postMessage`. */
+export const postToPage: (message: WorkerProgress | WorkerResult) => void =
+  globalThis.postMessage.bind(globalThis);

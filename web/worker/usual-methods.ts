@@ -6,7 +6,7 @@ interface Method {
   readonly value: unknown;
 }
 
-const usual: readonly Method[] = [Array.prototype, Map.prototype, Set.prototype, Object].flatMap(
+const builtins: readonly Method[] = [Array.prototype, Map.prototype, Set.prototype, Object].flatMap(
   (owner) =>
     Reflect.ownKeys(owner).flatMap((name) => {
       const { value } = Object.getOwnPropertyDescriptor(owner, name)!;
@@ -17,13 +17,14 @@ const usual: readonly Method[] = [Array.prototype, Map.prototype, Set.prototype,
 );
 
 /**
- * Does the suite's work with the collections' own methods. Tests that count the learner's work replace these, and in a shared
- * realm they would count the suite's work, too. So this only counts up indexes itself.
+ * Runs suite code with the built-in collection methods restored. Tests that count the learner's
+ * operations patch these methods, and in a shared realm they'd count the suite's too. That's also
+ * why this function uses only an indexed loop while they're patched.
  */
-export function withUsualMethods<T>(work: () => T): T {
+export function withBuiltinMethods<T>(work: () => T): T {
   const replaced: Method[] = [];
-  for (let i = 0; i < usual.length; i++) {
-    const { owner, name, value } = usual[i]!;
+  for (let i = 0; i < builtins.length; i++) {
+    const { owner, name, value } = builtins[i]!;
     if (owner[name] === value) continue;
     replaced[replaced.length] = { owner, name, value: owner[name] };
     owner[name] = value;
