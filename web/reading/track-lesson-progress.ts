@@ -3,8 +3,8 @@
 import { resumeQuiz } from '../../bin/index.ts';
 import { isRead, lessonProgress, noProgress } from '../../learner/index.ts';
 import { translate } from '../frame/translate.ts';
-import { applyReadingEvents, queueEvent, type ReadingEvent } from '../storage/page-notes.ts';
 import { watchProgress } from '../storage/page-progress.ts';
+import { applyReadingEvents, queueEvent, type ReadingEvent } from '../storage/reading-events.ts';
 import { markCompletedItems } from './mark-completed-items.ts';
 import { Quiz } from './quiz.ts';
 

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 import { noProgress, type Progress, parseProgress } from '../../learner/index.ts';
 import { Database, storageName } from './database.ts';
-import { applyReadingEvents, listQueuedEvents, watchQueuedEvents } from './page-notes.ts';
+import { applyReadingEvents, listQueuedEvents, watchQueuedEvents } from './reading-events.ts';
 
 const path = '.course/progress.json';
 

@@ -3,10 +3,10 @@ import { courseRoot } from '../../grader/index.ts';
 import { courseOutline } from '../../learner/index.ts';
 import { CrashMarker } from '../storage/crash-marker.ts';
 import { readAddress, syncAddressBar } from './address-bar.ts';
-import { syncPageWithSession } from './around-screens.ts';
 import { Editor } from './editor.ts';
 import { connectPanes } from './frame.ts';
 import { createBrowserPorts } from './ports.ts';
+import { syncPageWithSession } from './sync-page.ts';
 import { darkScheme, openTerminal, waitForEnter } from './terminal.ts';
 import { workbenchMessages } from './wording.ts';
 

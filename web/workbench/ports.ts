@@ -16,8 +16,8 @@ import {
 import { PicturePane } from '../scenes/picture-pane.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import type { CrashMarker } from '../storage/crash-marker.ts';
-import { withReadingEvents } from '../storage/take-notes.ts';
 import { updateStubs } from '../storage/update-stubs.ts';
+import { withReadingEvents } from '../storage/with-reading-events.ts';
 import { pauseGradingAfterCrash } from './after-crash.ts';
 import { ignoreUnchangedAutosaves, isQuietVerdict } from './automatic-saves.ts';
 import type { Editor } from './editor.ts';

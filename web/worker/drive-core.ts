@@ -1,6 +1,6 @@
 import type { Stage } from '../../cluster/browser.ts';
 import { captureOutput, createModuleLoader } from '../../grader/browser.ts';
-import { compile, createDirectSandboxProvider } from './direct-box.ts';
+import { compile, createDirectSandboxProvider } from './direct-sandbox.ts';
 import { charge, LearnerTime } from './learner-time.ts';
 import type { CoreCommand, WorkerResult } from './protocol.ts';
 

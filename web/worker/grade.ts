@@ -1,9 +1,9 @@
 import type { RawRun } from '../../grader/browser.ts';
 import { runGrading, totalLimitFactor } from '../../grader/browser.ts';
-import { createDirectSandboxProvider } from './direct-box.ts';
+import { createDirectSandboxProvider } from './direct-sandbox.ts';
 import { LearnerTime } from './learner-time.ts';
+import { postToPage } from './post-to-page.ts';
 import type { GradingCommand, WorkerResult } from './protocol.ts';
-import { postToPage } from './say.ts';
 import { asNodeStack } from './stack.ts';
 
 /** Runs a suite against the learner's code. Throws if the suite itself is broken. */

@@ -1,5 +1,5 @@
 import type { SandboxLoss } from '../../grader/browser.ts';
-import { postToPage } from './say.ts';
+import { postToPage } from './post-to-page.ts';
 
 const now = performance.now.bind(performance);
 /** A longer gap between two clock reads means that the machine was asleep. */

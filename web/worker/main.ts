@@ -5,8 +5,8 @@ import { driveCore } from './drive-core.ts';
 import { grade } from './grade.ts';
 import { guardLoop } from './learner-time.ts';
 import { play } from './play.ts';
+import { postToPage } from './post-to-page.ts';
 import { loopGuard, type WorkerCommand } from './protocol.ts';
-import { postToPage } from './say.ts';
 
 installPolyfills();
 // Suites and learners' files are loaded as strings, so the build can't inject globals into them.

@@ -6,7 +6,7 @@ import {
   Session,
   SimulationRunner,
 } from '../../grader/browser.ts';
-import { createDirectSandboxProvider } from './direct-box.ts';
+import { createDirectSandboxProvider } from './direct-sandbox.ts';
 import { LearnerTime } from './learner-time.ts';
 import type { PartSpec, WorkerResult } from './protocol.ts';
 import { asNodeStack } from './stack.ts';

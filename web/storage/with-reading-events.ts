@@ -1,11 +1,11 @@
 import type { LearnerContext, ProgressPort } from '../../bin/index.ts';
+import { readStoredProgress } from './page-progress.ts';
 import {
   applyReadingEvents,
   listQueuedEvents,
   type QueuedEvent,
   watchQueuedEvents,
-} from './page-notes.ts';
-import { readStoredProgress } from './page-progress.ts';
+} from './reading-events.ts';
 
 /**
  * Wraps the workbench's progress port to apply the events queued by lesson pages. They stay queued

@@ -17,10 +17,10 @@ import {
   SandboxUnavailableError,
   type SessionChannel,
 } from '../../grader/browser.ts';
+import { withBuiltinMethods } from './builtin-methods.ts';
 import { formatConsoleOutput, learnerGlobals } from './learner-globals.ts';
 import { charge, type LearnerTime } from './learner-time.ts';
 import type { Imports } from './protocol.ts';
-import { withBuiltinMethods } from './usual-methods.ts';
 
 // Captured before learner code can replace them.
 const { parse, stringify } = JSON;
