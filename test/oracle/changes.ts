@@ -26,27 +26,37 @@ function splitPath(path: string): (string | number)[] {
 }
 
 export function readPath(value: unknown, path: string): unknown {
-  return splitPath(path).reduce((at, step) => (isTree(at) ? at[step] : undefined), value);
+  return splitPath(path).reduce(
+    (current, step) => (isTree(current) ? current[step] : undefined),
+    value,
+  );
 }
 
 /** Returns a copy with the changes applied, creating missing parents as needed. */
 export function applyChanges<T>(value: T, changes: Changes = {}): T {
   const entries = Object.entries(changes);
-  return entries.reduce((at, [path, next]) => setAtPath(at, splitPath(path), next) as T, value);
+  return entries.reduce(
+    (current, [path, newValue]) => setAtPath(current, splitPath(path), newValue) as T,
+    value,
+  );
 }
 
-function setAtPath(at: unknown, [step, ...rest]: (string | number)[], next: unknown): unknown {
-  if (step === undefined) return next === '$null' ? null : next;
-  if (next === null && !isTree(at)) return at;
-  const isRemoved = next === null && rest.length === 0;
+function setAtPath(
+  current: unknown,
+  [step, ...rest]: (string | number)[],
+  newValue: unknown,
+): unknown {
+  if (step === undefined) return newValue === '$null' ? null : newValue;
+  if (newValue === null && !isTree(current)) return current;
+  const isRemoved = newValue === null && rest.length === 0;
   if (typeof step === 'number') {
-    const items = Array.isArray(at) ? [...at] : [];
-    items.splice(step, 1, ...(isRemoved ? [] : [setAtPath(items[step], rest, next)]));
+    const items = Array.isArray(current) ? [...current] : [];
+    items.splice(step, 1, ...(isRemoved ? [] : [setAtPath(items[step], rest, newValue)]));
     return items;
   }
-  const fields = { ...(at as Tree) };
+  const fields = { ...(current as Tree) };
   if (isRemoved) delete fields[step];
-  else fields[step] = setAtPath(fields[step], rest, next);
+  else fields[step] = setAtPath(fields[step], rest, newValue);
   return fields;
 }
 
@@ -70,7 +80,7 @@ export function findChanges(before: unknown, after: unknown, path = ''): Changes
 export function listFields(value: unknown, path = ''): [path: string, value: unknown][] {
   if (!isTree(value)) return [];
   return Object.entries(value).flatMap(([key, inner]): [string, unknown][] => {
-    const at = joinPath(path, value, key);
-    return [[at, inner], ...listFields(inner, at)];
+    const fieldPath = joinPath(path, value, key);
+    return [[fieldPath, inner], ...listFields(inner, fieldPath)];
   });
 }

@@ -11,7 +11,9 @@ export function generateCases(subject: Subject): Map<string, Case> {
   const vary = (verb: string, root: object, choose: (value: unknown) => unknown[]) =>
     listFields(root)
       .filter(([path]) => isVaried(subject, path))
-      .flatMap(([path, value]) => choose(value).map((next) => createCase(verb, path, next)));
+      .flatMap(([path, value]) =>
+        choose(value).map((newValue) => createCase(verb, path, newValue)),
+      );
   return new Map<string, Case>([
     ['create', { create: {} }],
     ...vary('create', manifest, listInvalidValues),
@@ -23,9 +25,13 @@ export function generateCases(subject: Subject): Map<string, Case> {
   ]);
 }
 
-function createCase(verb: string, path: string, next: unknown): [string, Case] {
-  const name = `${verb} ${path}${next === null ? ' left out' : `=${JSON.stringify(next)}`}`;
-  return [name, { [verb]: { [path]: next } }];
+/**
+ * Creates a case that changes one field. Its name is a key in the recordings, so the format must
+ * not change.
+ */
+function createCase(verb: string, path: string, newValue: unknown): [string, Case] {
+  const name = `${verb} ${path}${newValue === null ? ' left out' : `=${JSON.stringify(newValue)}`}`;
+  return [name, { [verb]: { [path]: newValue } }];
 }
 
 /**

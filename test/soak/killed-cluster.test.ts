@@ -62,10 +62,10 @@ it.skipIf(process.platform !== 'linux')(
     await expect
       .poll(() => listPodStates(workspace.api), { timeout: 60_000 })
       .toEqual(['ready', 'ready', 'ready']);
-    await expect.poll(() => workspace.survivors, { timeout: 10_000 }).toEqual([]);
+    await expect.poll(() => workspace.leakedPids, { timeout: 10_000 }).toEqual([]);
     expect(workspace.runFolders).toHaveLength(1);
     await workspace.down();
-    expect(workspace.survivors).toEqual([]);
+    expect(workspace.leakedPids).toEqual([]);
     expect(workspace.runFolders).toEqual([]);
   },
   60_000 + kills * 20_000,

@@ -85,7 +85,7 @@ export class LiveWorkspace {
   }
 
   /**
-   * Kills a process with SIGKILL, after recording the cluster's current processes for `survivors`.
+   * Kills a process with SIGKILL, after recording the cluster's current processes for `leakedPids`.
    * A killed daemon stays down until `up`.
    */
   async kill(pid: number): Promise<void> {
@@ -98,7 +98,7 @@ export class LiveWorkspace {
   }
 
   /** Leaked processes: those that once belonged to the cluster and should have exited. */
-  get survivors(): number[] {
+  get leakedPids(): number[] {
     const current = new Set(this.#cluster ? this.processes.map(({ pid }) => pid) : []);
     return this.#seenPids.filter((pid) => !current.has(pid) && readCommand(pid) !== '');
   }

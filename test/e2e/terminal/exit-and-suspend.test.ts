@@ -108,7 +108,7 @@ async function continueInBackground(): Promise<void> {
   await expect.poll(readJobState).toBe('T');
 }
 
-async function expectReturnTo(savedScreen: string): Promise<void> {
+async function expectResumeAt(savedScreen: string): Promise<void> {
   terminal.send('clear', 'Enter', launch, 'Enter');
   expect(await terminal.waitFor(bodyOf(savedScreen))).toContain(bodyOf(savedScreen));
 }
@@ -123,7 +123,7 @@ describe.runIf(hasTmux())('the terminal stays usable, and the next launch resume
     const savedScreen = await openLesson();
     terminal.send('C-c');
     await expectUsableShell('after');
-    await expectReturnTo(savedScreen);
+    await expectResumeAt(savedScreen);
   });
 
   it('after kill -9', async () => {
@@ -131,14 +131,14 @@ describe.runIf(hasTmux())('the terminal stays usable, and the next launch resume
     for (const pid of terminal.children()) process.kill(pid, 'SIGKILL');
     await terminal.waitFor('The course was killed, but your work is safe.');
     await expectUsableShell('after');
-    await expectReturnTo(savedScreen);
+    await expectResumeAt(savedScreen);
   });
 
   it('after SIGTERM', async () => {
     const savedScreen = await openLesson();
     for (const pid of terminal.children()) process.kill(pid, 'SIGTERM');
     await expectUsableShell('after');
-    await expectReturnTo(savedScreen);
+    await expectResumeAt(savedScreen);
   });
 
   it('while suspended by Ctrl+Z, and fg restores the screen', async () => {
@@ -216,7 +216,7 @@ describe.runIf(hasTmux())('the terminal stays usable, and the next launch resume
     await expect.poll(() => readFileSync(exitCodeFile, 'utf8')).toBe('129\n');
     terminal = openShell(80, 24, folder);
     await terminal.waitFor('shell>');
-    await expectReturnTo(savedScreen);
+    await expectResumeAt(savedScreen);
   });
 });
 
