@@ -2,11 +2,11 @@ import { readCatalog } from '../exercises/index.ts';
 import { courseRoot, courseVersion } from '../grader/index.ts';
 import {
   completeClone,
-  courseOutline,
   createLearnerSession,
   findWorkspace,
   followAssignment,
   type LearnerSession,
+  readCourseOutline,
 } from '../learner/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { printText } from './terminal.ts';
@@ -16,7 +16,7 @@ import { printText } from './terminal.ts';
  * stderr. Throws UsageError.
  */
 export async function openSession(flag: string | undefined): Promise<LearnerSession> {
-  const course = await courseOutline(courseRoot);
+  const course = await readCourseOutline(courseRoot);
   const search = { from: process.cwd(), flag, courseVersion };
   const workspace = findWorkspace(search);
   const session = createLearnerSession(await followAssignment(course, workspace.dir), workspace);

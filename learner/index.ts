@@ -34,7 +34,7 @@ export {
   showsAll,
 } from './outline/active-path.ts';
 export { listPathTexts } from './outline/core-path-texts.ts';
-export { type CourseOutline, courseOutline } from './outline/course-outline.ts';
+export { type CourseOutline, readCourseOutline } from './outline/course-outline.ts';
 export {
   announceMilestone,
   isMilestoneReached,

@@ -14,9 +14,9 @@ import { checkLearnerFile, findWorkspace, learnerFile, tryFindWorkspace } from '
 
 prepareWorker();
 
-function catchUsageError(act: () => unknown): UsageError {
+function catchUsageError(action: () => unknown): UsageError {
   try {
-    act();
+    action();
   } catch (error) {
     if (error instanceof UsageError) return error;
     throw error;

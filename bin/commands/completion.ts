@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { finaleId, readGoals } from '../../cluster/index.ts';
 import { listExercisesWithGuide, listLanguages } from '../../exercises/index.ts';
 import { courseRoot, kitTypes } from '../../grader/index.ts';
-import { courseOutline, itemsOf } from '../../learner/index.ts';
+import { itemsOf, readCourseOutline } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { getCompletions } from '../completion/get-completions.ts';
 import { completionScript, type Shell, shells } from '../completion/scripts.ts';
@@ -24,7 +24,7 @@ export async function completion(
 }
 
 async function completeWords(program: Command, words: readonly string[]): Promise<string> {
-  const { outline, catalog } = await courseOutline(courseRoot);
+  const { outline, catalog } = await readCourseOutline(courseRoot);
   const ids = (kind: string) =>
     itemsOf(outline).flatMap((item) => (item.kind === kind ? [item.id] : []));
   const goals = readGoals(courseRoot).map(({ name }) => name);

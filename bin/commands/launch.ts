@@ -1,6 +1,5 @@
 import { courseRoot } from '../../grader/index.ts';
 import {
-  courseOutline,
   followAssignment,
   getCorePath,
   isDone,
@@ -9,6 +8,7 @@ import {
   type OutlineItem,
   openProgress,
   type Progress,
+  readCourseOutline,
   tryFindWorkspace,
 } from '../../learner/index.ts';
 import { getCurrentLanguage } from '../choose-language.ts';
@@ -32,7 +32,7 @@ export async function launch({ workspace }: LaunchOptions): Promise<ExitCode> {
   }
   repairClonedWorkspace(workspace);
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
-  const course = await courseOutline(courseRoot, getCurrentLanguage(workspace));
+  const course = await readCourseOutline(courseRoot, getCurrentLanguage(workspace));
   const { outline } = existingWorkspace
     ? await followAssignment(course, existingWorkspace.dir)
     : course;

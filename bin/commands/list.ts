@@ -1,6 +1,5 @@
 import { ansiPaint, courseRoot, plainPaint } from '../../grader/index.ts';
 import {
-  courseOutline,
   exerciseProgress,
   followAssignment,
   isDone,
@@ -12,6 +11,7 @@ import {
   type OutlineItem,
   openProgress,
   type Progress,
+  readCourseOutline,
   readLastVerdict,
   scoreAssignment,
   showsAll,
@@ -33,7 +33,10 @@ interface ListOptions {
  * done.
  */
 export async function list({ all, json, workspace }: ListOptions): Promise<void> {
-  const course = await courseOutline(courseRoot, json ? undefined : getCurrentLanguage(workspace));
+  const course = await readCourseOutline(
+    courseRoot,
+    json ? undefined : getCurrentLanguage(workspace),
+  );
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
   const { outline } = existingWorkspace
     ? await followAssignment(course, existingWorkspace.dir)

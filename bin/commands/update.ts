@@ -2,10 +2,10 @@ import { courseRoot, courseVersion } from '../../grader/index.ts';
 import type { LineRange, UpdateStep } from '../../learner/index.ts';
 import {
   courseContents,
-  courseOutline,
   type ExerciseUpdate,
   findWorkspace,
   planUpdate,
+  readCourseOutline,
   updateWorkspace,
 } from '../../learner/index.ts';
 import { printText } from '../terminal.ts';
@@ -17,7 +17,7 @@ interface UpdateOptions {
 
 /** Merges the course's new stubs with the learner's edits, and prints the outcome for each file. */
 export async function update({ dryRun, workspace: flag }: UpdateOptions): Promise<void> {
-  const { catalog } = await courseOutline(courseRoot);
+  const { catalog } = await readCourseOutline(courseRoot);
   const workspace = findWorkspace({ from: process.cwd(), flag, courseVersion });
   const runUpdate = dryRun ? planUpdate : updateWorkspace;
   printText(formatUpdates(runUpdate(workspace, courseContents(catalog)), Boolean(dryRun)));

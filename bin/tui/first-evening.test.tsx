@@ -10,14 +10,14 @@ import {
 import type { Exercise } from '../../exercises/catalog.ts';
 import { estimateMinutes } from '../../grader/author/effort.ts';
 import { courseRoot, type Grader, openGrader, type ResultRecord } from '../../grader/index.ts';
-import { courseOutline } from '../../learner/outline/course-outline.ts';
+import { readCourseOutline } from '../../learner/outline/course-outline.ts';
 import { createContentPort } from '../commands/launch/content-port.ts';
 import { createSimulatorPort } from '../commands/launch/simulator-port.ts';
 import { findExercise } from '../find-exercise.ts';
 import { expectGolden } from './testing/golden.ts';
 import { renderApp, small, type TestApp } from './testing/render-app.tsx';
 
-const { catalog, outline } = await courseOutline(courseRoot);
+const { catalog, outline } = await readCourseOutline(courseRoot);
 const warmUp = findExercise(catalog, 'start/warm-up');
 const stub = readFileSync(join(warmUp.dir, 'stub.ts'), 'utf8');
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
-import { courseOutline } from '../../learner/outline/course-outline.ts';
+import { readCourseOutline } from '../../learner/outline/course-outline.ts';
 import { itemsOf } from '../../learner/outline/outline.ts';
 import { setLanguage } from '../../learner/progress/progress-state.ts';
 import { lineWidth, plainText } from '../../text/line.ts';
@@ -30,7 +30,7 @@ beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), 'course-language-'));
   const cwd = process.cwd();
   process.chdir(home);
-  workspace = new LearnerContext(await courseOutline(courseRoot, 'zh-CN'), undefined);
+  workspace = new LearnerContext(await readCourseOutline(courseRoot, 'zh-CN'), undefined);
   workspace.create();
   process.chdir(cwd);
   const content = createContentPort(workspace);

@@ -53,12 +53,12 @@ export class SegmentReader {
   }
 
   /** Returns undefined if the whole file is unparsable. */
-  read(isSourceText: boolean): Segment[] | undefined {
+  read(isOriginal: boolean): Segment[] | undefined {
     const text = this.lines.join('\n');
     if (this.file.endsWith('.yaml'))
       return this.attempt(() => this.readKeys(readYaml(text, this.file, 'the file'), []));
     if (this.kind !== 'lesson') return this.readBlocks(lex(text));
-    const readHead = isSourceText ? readFrontMatter : readTranslatedFrontMatter;
+    const readHead = isOriginal ? readFrontMatter : readTranslatedFrontMatter;
     const parts = this.attempt(() =>
       readHead(text, this.file).frontMatter.outdated.map(({ was, now }) => {
         this.line += 1;

@@ -101,9 +101,9 @@ export function canUndo(workspace: Workspace, exercise?: string): boolean {
 
 function restoreStep(workspace: Workspace, { replacement, backupName: text }: JournalStep): Backup {
   const { exercise, file } = replacement;
-  const backupName = createJournalFiles(workspace).backUp(replacement);
+  const newBackup = createJournalFiles(workspace).backUp(replacement);
   writeLearnerFile(learnerFile(workspace, replacement), readBackup(workspace, text)!);
-  return { exercise, file, backupPath: backupName && getBackupPath(workspace, backupName) };
+  return { exercise, file, backupPath: newBackup && getBackupPath(workspace, newBackup) };
 }
 
 function createJournalFiles(workspace: Workspace): JournalFiles {

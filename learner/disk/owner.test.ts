@@ -61,9 +61,9 @@ it('never suggests taking ownership of a system directory', onlyAsRoot, () => {
   expect(description).not.toContain('chown');
 });
 
-function catchFix(act: () => void): string {
+function catchFix(action: () => void): string {
   try {
-    act();
+    action();
     return '';
   } catch (error) {
     return (error as { fix: string }).fix;

@@ -18,7 +18,7 @@ export interface CourseOutline {
 }
 
 /** Reads the outline of the course in `root`. Throws AuthorError. */
-export async function courseOutline(
+export async function readCourseOutline(
   root: string,
   language: string = originalLanguage,
 ): Promise<CourseOutline> {
@@ -28,9 +28,9 @@ export async function courseOutline(
   const outline = buildOutline(heads, catalog);
   if (language === originalLanguage) return { catalog, outline };
   const wording = (await importWording()).readWording(root, language);
-  const components = outline.components.map((part) => ({
-    ...part,
-    title: phrase(part.title, wording),
+  const components = outline.components.map((component) => ({
+    ...component,
+    title: phrase(component.title, wording),
   }));
   return { catalog, outline: { ...outline, components }, wording };
 }

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { markLessonRead, noProgress, recordGrading } from '../progress/progress-state.ts';
 import { formatPathProgress, minutesLeft } from './active-path.ts';
-import { courseOutline } from './course-outline.ts';
+import { readCourseOutline } from './course-outline.ts';
 import { announceMilestone, listMilestones, nextMilestone } from './milestones.ts';
 import { getCorePath } from './outline.ts';
 
-const { outline } = await courseOutline(courseRoot);
+const { outline } = await readCourseOutline(courseRoot);
 const milestones = listMilestones(outline);
 const fit = 'scheduler/node-resources-fit';
 

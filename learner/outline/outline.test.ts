@@ -9,7 +9,7 @@ import {
   recordGrading,
   setCurrent,
 } from '../progress/progress-state.ts';
-import { courseOutline } from './course-outline.ts';
+import { readCourseOutline } from './course-outline.ts';
 import {
   buildOutline,
   currentExercise,
@@ -169,7 +169,7 @@ describe('the core path', () => {
 });
 
 describe('the real course', async () => {
-  const { outline: realOutline } = await courseOutline(courseRoot);
+  const { outline: realOutline } = await readCourseOutline(courseRoot);
 
   it('starts with the warm-up, followed by the overview lesson', () => {
     expect(describeItem(nextItem(realOutline, noProgress))).toBe('exercise start/warm-up');

@@ -2,7 +2,7 @@ import { readGoals } from '../../cluster/index.ts';
 import type { Lesson } from '../../content/index.ts';
 import { type Glossary, readGlossary, readLesson } from '../../content/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { courseOutline, itemsOf, type Outline } from '../../learner/index.ts';
+import { itemsOf, type Outline, readCourseOutline } from '../../learner/index.ts';
 import { originalLanguage } from '../../text/index.ts';
 import { SiteMessages } from '../frame/site-messages.ts';
 
@@ -18,7 +18,7 @@ export interface Course {
 
 /** Reads the course in the given language. Throws AuthorError. */
 export async function readCourse(language = originalLanguage, original?: Course): Promise<Course> {
-  const { outline } = await courseOutline(courseRoot, language);
+  const { outline } = await readCourseOutline(courseRoot, language);
   const glossary = readGlossary(courseRoot, language);
   const goals = readGoals(courseRoot);
   const lessons = itemsOf(outline).flatMap((item) =>

@@ -16,8 +16,8 @@ export interface TypeRequest {
 const loading = fetch(declarationsName).then(
   async (response) => new TypeService(await response.json()),
 );
-// The page is notified of a worker's errors but not its unhandled rejections, so report it as an
-// error.
+// Report a load failure as an error, because the page isn't notified of a worker's unhandled
+// rejections.
 loading.then(() => postMessage('ready'), reportError);
 
 self.onmessage = async ({ data: { path, workspace, method, args } }: MessageEvent<TypeRequest>) => {

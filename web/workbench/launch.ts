@@ -1,6 +1,6 @@
 import { LearnerContext, runTerminalUi } from '../../bin/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { courseOutline } from '../../learner/index.ts';
+import { readCourseOutline } from '../../learner/index.ts';
 import { CrashMarker } from '../storage/crash-marker.ts';
 import { readAddress, syncAddressBar } from './address-bar.ts';
 import { Editor } from './editor.ts';
@@ -14,7 +14,7 @@ import { workbenchMessages } from './wording.ts';
 export async function launch(): Promise<never> {
   const crashMarker = new CrashMarker();
   const context = new LearnerContext(
-    await courseOutline(courseRoot, document.documentElement.lang),
+    await readCourseOutline(courseRoot, document.documentElement.lang),
     undefined,
   );
   // There's only one possible workspace location in a browser, so don't ask.

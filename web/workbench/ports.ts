@@ -37,15 +37,15 @@ export async function createBrowserPorts(
 ): Promise<Ports> {
   const content = createContentPort(context);
   await content.prepare();
-  const installed = createWorkspacePort(context);
-  const updated = updateStubs(context);
+  const basePort = createWorkspacePort(context);
+  const updateNotice = updateStubs(context);
   const workspace = {
-    ...installed,
+    ...basePort,
     storageName: workbenchMessages.storageName,
     cd: () => `cd ${basename(context.path)}`,
     // The page has already applied every update it could, and its notice lists the rest.
     outdated: () => [],
-    notice: () => installed.notice() ?? updated,
+    notice: () => basePort.notice() ?? updateNotice,
   };
   const progress = ignoreUnchangedAutosaves(
     withReadingEvents(createProgressPort(context), context),

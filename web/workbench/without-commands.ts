@@ -17,9 +17,9 @@ function reword(text: string, isTranslated = false): string {
 /** Rewrites briefs and hints to mention keys instead of CLI commands, which the browser lacks. */
 export function rewordExercises(content: ContentPort): ContentPort {
   const rewordAll = memoizeLast((texts: readonly SearchDocument[]) =>
-    texts.map((document) => ({
-      ...document,
-      text: document.kind === 'exercise' ? reword(document.text) : document.text,
+    texts.map((doc) => ({
+      ...doc,
+      text: doc.kind === 'exercise' ? reword(doc.text) : doc.text,
     })),
   );
   return {

@@ -9,7 +9,7 @@ let time: LearnerTime;
 
 /** Starts a cluster's core, or runs one exchange with it. Errors from the core propagate. */
 export function driveCore({ command, text, load }: CoreCommand): WorkerResult {
-  if (load) time = new LearnerTime({ test: load.timeLimitMs, total: Number.POSITIVE_INFINITY });
+  if (load) time = new LearnerTime({ testMs: load.timeLimitMs, totalMs: Number.POSITIVE_INFINITY });
   time.startTest();
   try {
     const output = charge(time, () => {

@@ -9,7 +9,7 @@ import { asNodeStack } from './stack.ts';
 /** Runs a suite against the learner's code. Throws if the suite itself is broken. */
 export async function grade(command: GradingCommand): Promise<WorkerResult> {
   const { imports, timeLimitMs, hungTests } = command;
-  const time = new LearnerTime({ test: timeLimitMs, total: timeLimitMs * totalLimitFactor });
+  const time = new LearnerTime({ testMs: timeLimitMs, totalMs: timeLimitMs * totalLimitFactor });
   let test = 0;
   const { run } = await runGrading(command.grade, createDirectSandboxProvider(imports, time), {
     onTestStart() {

@@ -1,6 +1,8 @@
 import { outputStream, printValue, timers } from '../../grader/browser.ts';
 
-/** The globals that learner code has in a real sandbox, where a worker's differ or are missing. */
+/**
+ * Overrides for the worker's globals, so that learner code sees the same ones as in a real sandbox.
+ */
 export const learnerGlobals: Readonly<Record<string, unknown>> = {
   ...timers,
   global: globalThis,

@@ -17,25 +17,25 @@ let iterations = 0;
  * expose CPU time.
  */
 export class LearnerTime {
-  /** Why the current sandbox must stop, if it must. */
+  /** Set when the current sandbox must stop, with the reason. */
   loss: SandboxLoss | undefined;
-  private test = 0;
-  private total = 0;
+  private testMs = 0;
+  private totalMs = 0;
 
-  constructor(private readonly limits: { readonly test: number; readonly total: number }) {}
+  constructor(private readonly limits: { readonly testMs: number; readonly totalMs: number }) {}
 
   get isUsedUp(): boolean {
-    return this.total >= this.limits.total;
+    return this.totalMs >= this.limits.totalMs;
   }
 
   startTest(): void {
-    this.test = 0;
+    this.testMs = 0;
   }
 
   add(ms: number): void {
-    this.test += ms;
-    this.total += ms;
-    if (this.test < this.limits.test && !this.isUsedUp) return;
+    this.testMs += ms;
+    this.totalMs += ms;
+    if (this.testMs < this.limits.testMs && !this.isUsedUp) return;
     const detail = this.isUsedUp ? 'all tests together' : '';
     this.loss ??= { reason: 'timed-out', detail, stack: new Error().stack ?? '' };
   }

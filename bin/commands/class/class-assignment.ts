@@ -6,13 +6,13 @@ import {
 } from '../../../classroom/index.ts';
 import { readGoals } from '../../../cluster/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { courseOutline, itemsOf } from '../../../learner/index.ts';
+import { itemsOf, readCourseOutline } from '../../../learner/index.ts';
 import { printData } from '../../terminal.ts';
 
 /** Prints the version of an assignment that can be shared with learners. */
 export async function classAssignment(path: string): Promise<void> {
   const file = readAssignmentFile(path);
-  const { catalog, outline } = await courseOutline(courseRoot);
+  const { catalog, outline } = await readCourseOutline(courseRoot);
   const { lessons = [], goals = [] } = await readAssignment(file, catalog);
   const lessonIds = itemsOf(outline).flatMap(({ kind, id }) => (kind === 'lesson' ? [id] : []));
   requireKnown(path, 'lesson', lessons, lessonIds);

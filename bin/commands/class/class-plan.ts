@@ -4,10 +4,10 @@ import { readAssignmentFile } from '../../../classroom/index.ts';
 import { readGoals } from '../../../cluster/index.ts';
 import { courseRoot, type ScoringMode } from '../../../grader/index.ts';
 import {
-  courseOutline,
   formatAssignment,
   formatTermPlan,
   listDueDays,
+  readCourseOutline,
   readPlan,
   type Week,
 } from '../../../learner/index.ts';
@@ -32,7 +32,7 @@ interface WeekFile {
 
 /** Prints the plan for a term. With `--start`, writes its weekly assignments instead. */
 export async function classPlan({ start, ...options }: PlanOptions): Promise<void> {
-  const { outline } = await courseOutline(courseRoot);
+  const { outline } = await readCourseOutline(courseRoot);
   const weeks = readPlan(courseRoot, outline, readGoals(courseRoot));
   if (start !== undefined) return writeAssignments(weeks, start, options);
   if (Object.keys(options).length > 0)

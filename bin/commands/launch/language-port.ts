@@ -1,6 +1,6 @@
 import { listLanguages } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { courseOutline, setLanguage } from '../../../learner/index.ts';
+import { readCourseOutline, setLanguage } from '../../../learner/index.ts';
 import { originalLanguage } from '../../../text/index.ts';
 import { findCharsetLimitation } from '../../locale.ts';
 import type { LanguagePort } from '../../tui/ports.ts';
@@ -19,7 +19,7 @@ export function createLanguagePort(
       const languages = listLanguages(courseRoot);
       const index = languages.indexOf(context.course.wording?.language ?? originalLanguage);
       const language = languages[(index + 1) % languages.length]!;
-      const course = await courseOutline(courseRoot, language);
+      const course = await readCourseOutline(courseRoot, language);
       context.session?.progress.update((before) => setLanguage(before, language));
       context.course = course;
       await context.followAssignment();

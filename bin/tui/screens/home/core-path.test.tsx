@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { courseRoot } from '../../../../grader/index.ts';
-import { courseOutline } from '../../../../learner/outline/course-outline.ts';
+import { readCourseOutline } from '../../../../learner/outline/course-outline.ts';
 import { getCorePath, titleOf } from '../../../../learner/outline/outline.ts';
 import { parseProgress, serializeProgress } from '../../../../learner/progress/progress-format.ts';
 import {
@@ -51,7 +51,7 @@ it('lists and measures the full course after work outside the core path, and can
 });
 
 it('groups the core path by milestone, and counts progress toward the next one', async () => {
-  const { outline } = await courseOutline(courseRoot);
+  const { outline } = await readCourseOutline(courseRoot);
   const passed = { status: 'passed', points: 100, maxPoints: 100 } as const;
   const progress = [
     'start/warm-up',
