@@ -99,10 +99,10 @@ export function canUndo(workspace: Workspace, exercise?: string): boolean {
   );
 }
 
-function restoreStep(workspace: Workspace, { replacement, backupName: text }: JournalStep): Backup {
+function restoreStep(workspace: Workspace, { replacement, backupName }: JournalStep): Backup {
   const { exercise, file } = replacement;
   const newBackup = createJournalFiles(workspace).backUp(replacement);
-  writeLearnerFile(learnerFile(workspace, replacement), readBackup(workspace, text)!);
+  writeLearnerFile(learnerFile(workspace, replacement), readBackup(workspace, backupName)!);
   return { exercise, file, backupPath: newBackup && getBackupPath(workspace, newBackup) };
 }
 
