@@ -31,14 +31,9 @@ const write = (path: string, text: string) => {
 };
 
 beforeAll(() => {
-  for (const path of [
-    'package.json',
-    'bin/course.ts',
-    'cluster/index.ts',
-    'exercises/catalog.ts',
-    'grader/index.ts',
-  ])
-    write(path, '{}');
+  write('package.json', '{}');
+  const layers = 'bin classroom cluster content exercises grader learner platform text';
+  for (const layer of layers.split(' ')) write(`${layer}/index.ts`, '{}');
   write('esbuild.config.mjs', fakeBuild);
   write(script, '');
   for (const path of [script, 'bin/start.mjs'])

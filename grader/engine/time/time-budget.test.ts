@@ -25,15 +25,15 @@ function sampleUntilTimeout(
 
 describe('TimeBudget', () => {
   it('charges CPU time', () => {
-    expect(sampleUntilTimeout(() => busySecond)).toEqual({ verdict: 'test', looks: 3 });
+    expect(sampleUntilTimeout(() => busySecond)).toEqual({ verdict: 'test', samples: 3 });
   });
 
   it('charges time that the code sleeps while the suite waits for it', () => {
     const sleeping = { ...busySecond, elapsedMs: 100, cpuMs: 0, asleep: true };
-    expect(sampleUntilTimeout(() => sleeping)).toEqual({ verdict: 'test', looks: 30 });
+    expect(sampleUntilTimeout(() => sleeping)).toEqual({ verdict: 'test', samples: 30 });
     expect(sampleUntilTimeout(() => ({ ...sleeping, elapsedMs: 5000 }))).toEqual({
       verdict: 'test',
-      looks: 30,
+      samples: 30,
     });
   });
 
@@ -44,12 +44,12 @@ describe('TimeBudget', () => {
 
   it('reports starvation at the wall-clock limit when a busy machine withholds the CPU', () => {
     const starved = { ...busySecond, cpuMs: 50 };
-    expect(sampleUntilTimeout(() => starved)).toEqual({ verdict: 'starved', looks: 30 });
+    expect(sampleUntilTimeout(() => starved)).toEqual({ verdict: 'starved', samples: 30 });
   });
 
   it('waits longer on a busy machine with a higher wall-clock factor', () => {
     const starved = { ...busySecond, cpuMs: 50 };
-    expect(sampleUntilTimeout(() => starved, 100)).toEqual({ verdict: 'test', looks: 60 });
+    expect(sampleUntilTimeout(() => starved, 100)).toEqual({ verdict: 'test', samples: 60 });
   });
 
   it("doesn't charge time during which the machine was suspended", () => {
@@ -67,11 +67,11 @@ describe('TimeBudget', () => {
 
   it("doesn't charge time that the suite itself spends computing", () => {
     const computing = { ...busySecond, waiting: false, asleep: true, cpuMs: 0 };
-    expect(sampleUntilTimeout(() => computing)).toEqual({ verdict: 'stuck', looks: 30 });
+    expect(sampleUntilTimeout(() => computing)).toEqual({ verdict: 'stuck', samples: 30 });
   });
 
   it('resets the limit for each test, but enforces the total', () => {
     const slow = (n: number): TimeSample => ({ ...busySecond, test: Math.floor(n / 2) });
-    expect(sampleUntilTimeout(slow)).toEqual({ verdict: 'total', looks: 15 });
+    expect(sampleUntilTimeout(slow)).toEqual({ verdict: 'total', samples: 15 });
   });
 });

@@ -31,8 +31,8 @@ it('installs, upgrades and uninstalls a chart', () => {
 
 it("prints the outcome for each object, followed by the chart's notes", () => {
   const outcomes = [
-    { did: 'created', kind: 'Service', name: 'web' },
-    { did: 'unchanged', kind: 'Deployment', name: 'web' },
+    { action: 'created', kind: 'Service', name: 'web' },
+    { action: 'unchanged', kind: 'Deployment', name: 'web' },
   ] as const;
   const release = { name: 'web', manifest: '', notes: 'Visit it.', outcomes };
   expect(formatInstallResult({ ...release, revision: 2 })).toBe(
