@@ -69,7 +69,7 @@ export async function buildCoreBundle(
       if (from === entryFile)
         return specifier === 'core' ? { file: 'core.js', code: core } : parts.get(specifier)!;
       const reader = readers.get(from);
-      if (!reader) return { refused: `${from} can import only course/kit` };
+      if (!reader) return { rejected: `${from} can import only course/kit` };
       const response = await reader.importModule(from, specifier);
       // A file that several parts import is a single shared module, owned by the first part to read
       // it.

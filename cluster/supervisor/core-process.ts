@@ -172,7 +172,7 @@ export class CoreProcess {
   async #load(): Promise<void> {
     await this.#wait(startTimeoutFactor);
     const loading = this.#wait(startTimeoutFactor);
-    this.#frames.send({ do: 'load', file: entryFile, code: this.bundle.entryCode });
+    this.#frames.send({ op: 'load', file: entryFile, code: this.bundle.entryCode });
     readReply(await loading);
   }
 
@@ -193,7 +193,7 @@ export class CoreProcess {
 
   async #call(name: string, text: Wire, factor: number): Promise<unknown> {
     const waiting = this.#wait(factor);
-    this.#frames.send({ do: 'call', on: { export: name }, method: null, args: [text] });
+    this.#frames.send({ op: 'call', on: { export: name }, method: null, args: [text] });
     return readReply(await waiting);
   }
 
@@ -217,11 +217,11 @@ export class CoreProcess {
 
   async #receive(frame: Record<string, unknown>): Promise<void> {
     // Console output from a part needs no reply, and is discarded.
-    if ('said' in frame) return;
+    if ('output' in frame) return;
     const query = frame as unknown as SandboxQuery;
-    if (query.ask === 'module')
+    if (query.queryType === 'module')
       this.#frames.send(await this.bundle.importModule(query.from, query.specifier));
-    else if (query.ask === 'call' && this.#serve) await this.#serveCall(this.#serve, query.args);
+    else if (query.queryType === 'call' && this.#serve) await this.#serveCall(this.#serve, query.args);
     else this.#settle?.('ready' in frame ? { value: frame.ready } : (frame as unknown as Reply));
   }
 

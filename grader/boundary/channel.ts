@@ -57,7 +57,7 @@ export class Channel {
     try {
       let { frame } = this.receive();
       // Discard output that the previous file printed after its last reply.
-      while ('said' in frame) frame = this.receive().frame;
+      while ('output' in frame) frame = this.receive().frame;
       if (!('ready' in frame)) throw new WireError('the sandbox never reported that it was ready');
     } catch (error) {
       throw toChannelBroken(error);
@@ -69,7 +69,7 @@ export class Channel {
    * ChannelClosed.
    */
   reset(): void {
-    this.send(stringify({ do: 'renew' } satisfies ResetMessage));
+    this.send(stringify({ op: 'reset' } satisfies ResetMessage));
   }
 
   /** Resets the byte count for the next test. */
@@ -85,7 +85,7 @@ export class Channel {
     try {
       for (let next = message; ; ) {
         const { frame, text } = this.exchange(next, host);
-        if (!('ask' in frame)) return { frame: parseReply(frame), text };
+        if (!('queryType' in frame)) return { frame: parseReply(frame), text };
         next = handleQuery(frame, text, host);
       }
     } catch (error) {
@@ -99,8 +99,8 @@ export class Channel {
       this.send(message);
       for (;;) {
         const received = this.receive();
-        if (!('said' in received.frame)) return received;
-        host.onOutput(String(received.frame.said).slice(0, wireLimits.textBytes));
+        if (!('output' in received.frame)) return received;
+        host.onOutput(String(received.frame.output).slice(0, wireLimits.textBytes));
       }
     } finally {
       this.onWait(false);
@@ -164,7 +164,7 @@ export function parseOutcome(value: Wire | undefined): Outcome {
  */
 export function handleQuery(frame: Record<string, Wire>, text: string, host: QueryHost): string {
   const query = frame as unknown as SandboxQuery;
-  switch (query.ask) {
+  switch (query.queryType) {
     case 'call':
       return host.call(query.ref, parseMethodName(query.method), query.args, text);
     case 'read':

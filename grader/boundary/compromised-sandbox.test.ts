@@ -46,9 +46,9 @@ function serve(answer) { for (;;) send(answer(receive())); }
 /** Replies like a well-behaved sandbox that holds one Notebook instance. */
 const instance = ['\\0', 9, 1, 'instance', 'Notebook', ['write', 'read', 'watch'], ['size']];
 const polite = (request) =>
-  request.do === 'construct' ? { value: instance }
-  : request.do === 'load' ? { value: ['\\0', 1] }
-  : request.do === 'batch' ? { value: request.steps.map(() => ({ value: true })) }
+  request.op === 'construct' ? { value: instance }
+  : request.op === 'load' ? { value: ['\\0', 1] }
+  : request.op === 'batch' ? { value: request.steps.map(() => ({ value: true })) }
   : { value: ['\\0', 1] };
 `;
 
@@ -91,11 +91,11 @@ describe('a compromised sandbox', () => {
     ["isn't JSON", `'{"value":'`],
     ["isn't an object", `'[]'`],
     ['is neither a reply nor a query', `'{}'`],
-    ['is an unknown kind of query', `'{"ask":"secrets"}'`],
+    ['is an unknown kind of query', `'{"queryType":"secrets"}'`],
     ['has an unknown tag', `'{"value":["\\\\u0000",77]}'`],
     ['refers to an unknown id', `'{"value":["\\\\u0000",10,4711]}'`],
-    ['calls an unknown id', `'{"ask":"call","ref":4711,"method":null,"args":[]}'`],
-    ['calls a method that has no name', `'{"ask":"call","ref":1,"method":{},"args":[]}'`],
+    ['calls an unknown id', `'{"queryType":"call","ref":4711,"method":null,"args":[]}'`],
+    ['calls a method that has no name', `'{"queryType":"call","ref":1,"method":{},"args":[]}'`],
   ])('is no longer trusted after a frame that %s', async (_, frame) => {
     const record = await gradeWithProgram(
       `send({ ready: 1 }); send(polite(receive())); serve(() => ${frame});`,
@@ -116,15 +116,15 @@ describe('a compromised sandbox', () => {
       send({ ready: 1 });
       const found = [];
       serve((request) => {
-        if (request.do !== 'call' || request.method !== 'watch') return polite(request);
+        if (request.op !== 'call' || request.method !== 'watch') return polite(request);
         const [[, , ref]] = request.args;
-        for (const ask of [
-          { ask: 'call', ref, method: 'constructor', args: ['return process'] },
-          { ask: 'call', ref, method: 'call', args: [null] },
-          { ask: 'call', ref, method: 'bind', args: [null] },
-          { ask: 'read', ref, key: 'constructor' },
-          { ask: 'read', ref, key: '__proto__' },
-        ]) { send(ask); found.push(receive()); }
+        for (const query of [
+          { queryType: 'call', ref, method: 'constructor', args: ['return process'] },
+          { queryType: 'call', ref, method: 'call', args: [null] },
+          { queryType: 'call', ref, method: 'bind', args: [null] },
+          { queryType: 'read', ref, key: 'constructor' },
+          { queryType: 'read', ref, key: '__proto__' },
+        ]) { send(query); found.push(receive()); }
         return { value: ['\\0', 1], printed: JSON.stringify(found) };
       });`;
     const record = await gradeWithProgram(script);
@@ -140,8 +140,8 @@ describe('a compromised sandbox', () => {
       serve((request) => {
         if (request.method !== 'watch') return { ...polite(request), printed: heard };
         const [[, , ref]] = request.args;
-        send({ ask: 'call', ref, method: null, args: [{ key: 'a', text: 'b', rev: 9 }] });
-        for (let frame; (frame = receive()), heard += JSON.stringify(frame), 'do' in frame; ) send({ value: 'wrong' });
+        send({ queryType: 'call', ref, method: null, args: [{ key: 'a', text: 'b', rev: 9 }] });
+        for (let frame; (frame = receive()), heard += JSON.stringify(frame), 'op' in frame; ) send({ value: 'wrong' });
         return { value: ['\\0', 1], printed: heard };
       });`;
     const record = await gradeWithProgram(script);
@@ -157,14 +157,14 @@ describe('a compromised sandbox', () => {
     ['with an array-like object', '{ length: r.steps.length }'],
   ])('is rejected if it replies to a batch %s', async (_, results) => {
     const record = await gradeWithProgram(
-      `send({ ready: 1 }); serve((r) => (r.do === 'batch' ? { value: ${results} } : polite(r)));`,
+      `send({ ready: 1 }); serve((r) => (r.op === 'batch' ? { value: ${results} } : polite(r)));`,
     );
     expect(getMessages(record)).toContain('a batch returned the wrong number of results');
   });
 
   it('is no longer trusted after a malformed result in a batch', async () => {
     const record = await gradeWithProgram(
-      "send({ ready: 1 }); serve((r) => (r.do === 'batch' ? { value: r.steps.map(() => ({})) } : polite(r)));",
+      "send({ ready: 1 }); serve((r) => (r.op === 'batch' ? { value: r.steps.map(() => ({})) } : polite(r)));",
     );
     expect(getMessages(record)).toContain('a frame is neither a response nor a request');
   });
@@ -179,7 +179,7 @@ describe('a compromised sandbox', () => {
   it('times out if it writes without reading and both sides block', async () => {
     const flood = `
       send({ ready: 1 });
-      const question = JSON.stringify({ ask: 'module', from: 'x'.repeat(3000), specifier: './none' });
+      const question = JSON.stringify({ queryType: 'module', from: 'x'.repeat(3000), specifier: './none' });
       for (;;) send(question);`;
     expect(await gradeWithProgram(flood)).toMatchObject({ status: 'timed-out', points: 0 });
   });
@@ -212,8 +212,8 @@ describe('a compromised sandbox', () => {
         if (request.method !== 'watch' && request.method !== 'write') return polite(request);
         const ref = request.method === 'watch' ? (answer.ref = request.args[0][2]) : answer.ref;
         if (!ref) return polite(request);
-        send({ ask: 'call', ref, method: null, args: [{ key: 'a', text: '', rev: 1 }] });
-        for (let frame; (frame = receive()), 'do' in frame; ) send(answer(frame));
+        send({ queryType: 'call', ref, method: null, args: [{ key: 'a', text: '', rev: 1 }] });
+        for (let frame; (frame = receive()), 'op' in frame; ) send(answer(frame));
         return { value: ['\\0', 1] };
       }
       serve(answer);`;

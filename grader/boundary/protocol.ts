@@ -1,6 +1,6 @@
 // The JSON messages between the trusted side, which runs the suite, and the sandbox, which runs the
-// learner's code. The trusted side sends requests (tagged with `do`). While handling one, the
-// sandbox may send queries back (tagged with `ask`).
+// learner's code. The trusted side sends requests (tagged with `op`). While handling one, the
+// sandbox may send queries back (tagged with `queryType`).
 import type { DeclaredExports } from './declared/declared-type.ts';
 import type { Wire } from './wire.ts';
 
@@ -15,16 +15,16 @@ export type Target =
 
 /** A single operation on the learner's code. */
 export type Step =
-  | { readonly do: 'construct'; readonly on: Target; readonly args: Wire }
+  | { readonly op: 'construct'; readonly on: Target; readonly args: Wire }
   | {
-      readonly do: 'call';
+      readonly op: 'call';
       readonly on: Target;
       readonly method: string | null;
       readonly args: Wire;
       readonly copyBack?: boolean;
     }
-  | { readonly do: 'read'; readonly on: Target; readonly key: string }
-  | { readonly do: 'write'; readonly on: Target; readonly key: string; readonly value: Wire };
+  | { readonly op: 'read'; readonly on: Target; readonly key: string }
+  | { readonly op: 'write'; readonly on: Target; readonly key: string; readonly value: Wire };
 
 /**
  * A file compiled to CommonJS. An exercise's file also has `types`, and the loader narrows its
@@ -38,8 +38,8 @@ export interface ModuleFile {
 
 /** A request from the trusted side. The sandbox sends exactly one Reply to each. */
 export type Request =
-  | ({ readonly do: 'load'; readonly watching?: WatchMode } & ModuleFile)
-  | { readonly do: 'report' }
+  | ({ readonly op: 'load'; readonly watching?: WatchMode } & ModuleFile)
+  | { readonly op: 'report' }
   | Step
   | Batch;
 
@@ -83,13 +83,13 @@ export interface CallError {
 
 /** Several steps sent in one round trip. */
 export interface Batch {
-  readonly do: 'batch';
+  readonly op: 'batch';
   readonly steps: readonly Step[];
 }
 
 /** Sent between files. The sandbox unloads the current file and reports again that it's ready. */
 export interface ResetMessage {
-  readonly do: 'renew';
+  readonly op: 'reset';
 }
 
 /** The outcome of one step: its encoded result or the error that it threw. */
@@ -103,19 +103,19 @@ export type Reply = Outcome & { readonly printed?: string };
 
 /** Output that the learner's code printed during a request. It gets no response. */
 export interface OutputMessage {
-  readonly said: string;
+  readonly output: string;
 }
 
 /** A query that the sandbox sends to the trusted side during a request. */
 export type SandboxQuery =
   | {
-      readonly ask: 'call';
+      readonly queryType: 'call';
       readonly ref: number;
       readonly method: string | null;
       readonly args: Wire;
     }
-  | { readonly ask: 'read'; readonly ref: number; readonly key: string }
-  | { readonly ask: 'module'; readonly from: string; readonly specifier: string };
+  | { readonly queryType: 'read'; readonly ref: number; readonly key: string }
+  | { readonly queryType: 'module'; readonly from: string; readonly specifier: string };
 
 /** The response to a module query: the file's code, or the reason why it can't be imported. */
-export type ModuleResponse = ModuleFile | { readonly refused: string };
+export type ModuleResponse = ModuleFile | { readonly rejected: string };

@@ -99,7 +99,7 @@ function resolveTargets(steps: readonly BatchStep[]): (RemoteHandle | number)[] 
 function prepareBatch(steps: readonly BatchStep[], remotes: readonly (RemoteHandle | number)[]) {
   const { sender } = remotes.find((target) => typeof target === 'object')!;
   const message = {
-    do: 'batch',
+    op: 'batch',
     steps: steps.map((step, i) => encodeStep(step, remotes[i]!, sender)),
   } as const;
   const getStepLabels = () => steps.map((step, i) => formatStepLabel(step, remotes[i]!, remotes));
@@ -112,10 +112,10 @@ function resolveTarget(on: StepTarget): RemoteHandle | number | undefined {
 
 function encodeStep(step: BatchStep, target: RemoteHandle | number, sender: Sender): Step {
   const on: Target = typeof target === 'number' ? { step: target } : target.on;
-  if ('get' in step) return { do: 'read', on, key: step.get };
+  if ('get' in step) return { op: 'read', on, key: step.get };
   const args = sender.encode([...(step.args ?? [])]);
-  if ('new' in step) return { do: 'construct', on, args };
-  return { do: 'call', on, method: step.method ?? null, args };
+  if ('new' in step) return { op: 'construct', on, args };
+  return { op: 'call', on, method: step.method ?? null, args };
 }
 
 /** Formats a batch's summary for the call log: `election.tick: 12 calls in a row`. */

@@ -50,7 +50,7 @@ class RemoteInstance {
     if (key === remoteHandleKey) return this.handle;
     if (typeof key === 'symbol' || !mayBeCallable(key)) return undefined;
     const label = `${this.label}.${key}`;
-    if (!this.methods.has(key)) return this.sender.send({ do: 'read', on: this.on, key }, label);
+    if (!this.methods.has(key)) return this.sender.send({ op: 'read', on: this.on, key }, label);
     if (!this.boundMethods.has(key))
       this.boundMethods.set(key, createRemoteFunction(this.on, key, label, this.sender));
     return this.boundMethods.get(key);
@@ -59,7 +59,7 @@ class RemoteInstance {
   set(key: string | symbol, value: unknown): boolean {
     if (typeof key === 'symbol') return false;
     const wire = this.sender.encode(value);
-    this.sender.send({ do: 'write', on: this.on, key, value: wire }, `${this.label}.${key} =`);
+    this.sender.send({ op: 'write', on: this.on, key, value: wire }, `${this.label}.${key} =`);
     return true;
   }
 }
@@ -74,5 +74,5 @@ export function createRemoteFunction(
   label: string,
   sender: Sender,
 ): (...args: unknown[]) => unknown {
-  return (...args) => sender.send({ do: 'call', on, method, args: sender.encode(args) }, label);
+  return (...args) => sender.send({ op: 'call', on, method, args: sender.encode(args) }, label);
 }

@@ -25,7 +25,7 @@ function createExportProxy(name: string, sender: Sender): object {
   const handle: RemoteHandle = { on, label: name, sender };
   const statics = new Map<string, unknown>();
   const construct = (args: unknown[]) =>
-    sender.send({ do: 'construct', on, args: sender.encode(args) }, `new ${name}`) as object;
+    sender.send({ op: 'construct', on, args: sender.encode(args) }, `new ${name}`) as object;
   return new Proxy(function exported() {}, {
     apply: (_, __, args) => createRemoteFunction(on, null, name, sender)(...args),
     construct: (_, args) => construct(args),

@@ -53,7 +53,7 @@ export function callWithCopies(
 ): { value: unknown; args: unknown[] } {
   const wire = sender.encode([...args]);
   const name = method === null ? label : `${label}.${method}`;
-  const step = { do: 'call', on, method, args: wire, copyBack: true } as const;
+  const step = { op: 'call', on, method, args: wire, copyBack: true } as const;
   return sender.guardProtocol(() => validateCopiedArgs(sender.send(step, name), args.length));
 }
 

@@ -2,7 +2,7 @@ import { isKitError } from './errors.ts';
 import type { CallError, ChangedArgument, Step, WatchReport } from './protocol.ts';
 import { getShape } from './shape.ts';
 
-type Call = Step & { readonly do: 'call' | 'construct' };
+type Call = Step & { readonly op: 'call' | 'construct' };
 
 /** A shallow copy of an array, object, map or set inside an argument, taken before the call. */
 interface Snapshot {
@@ -41,7 +41,7 @@ export class CallWatcher {
   watchCall(step: Call, args: readonly unknown[], work: () => unknown): unknown {
     if (this.isInCall) return work();
     this.calls += 1;
-    const method = step.do === 'call' ? step.method : null;
+    const method = step.op === 'call' ? step.method : null;
     const callee = method ?? ('export' in step.on ? step.on.export : 'the returned function');
     const snapshots = snapshotArguments(args);
     this.depth += 1;
@@ -83,7 +83,7 @@ export class CallWatcher {
         argument,
         path: path + change.at,
         how: change.how,
-        isChecked: step.do === 'call' && step.copyBack === true,
+        isChecked: step.op === 'call' && step.copyBack === true,
       };
       return;
     }

@@ -49,8 +49,8 @@ export function createModuleLoader(
 
   function requireFrom(from: string, specifier: string): unknown {
     if (specifier === 'course/kit') return kit;
-    const response = query({ ask: 'module', from, specifier }) as ModuleResponse;
-    if ('refused' in response) throw new ImportError(response.refused);
+    const response = query({ queryType: 'module', from, specifier }) as ModuleResponse;
+    if ('rejected' in response) throw new ImportError(response.rejected);
     return load(response);
   }
 

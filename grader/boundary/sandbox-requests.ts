@@ -55,8 +55,8 @@ class LearnerFile {
     this.modules = this.createLoader();
     this.side = new Side({
       call: (ref, method, args) =>
-        this.unwrapOutcome(this.query({ ask: 'call', ref, method, args: this.side.encode(args) })),
-      read: (ref, key) => this.unwrapOutcome(this.query({ ask: 'read', ref, key })),
+        this.unwrapOutcome(this.query({ queryType: 'call', ref, method, args: this.side.encode(args) })),
+      read: (ref, key) => this.unwrapOutcome(this.query({ queryType: 'read', ref, key })),
       createInstanceProxy: () => {
         throw new WireError('the sandbox has no instances from the trusted side');
       },
@@ -66,7 +66,7 @@ class LearnerFile {
   }
 
   handleRequest(request: Request, isPlain: boolean): string {
-    switch (request.do) {
+    switch (request.op) {
       case 'load':
         if (request.watching) this.watcher = new CallWatcher();
         if (request.watching === 'forgetting') this.fileToReload = request;
@@ -98,7 +98,7 @@ class LearnerFile {
 
   private runStep(step: Step, results: readonly StepResult[], isPlain: boolean): unknown {
     const target = this.resolveTarget(step.on, results);
-    switch (step.do) {
+    switch (step.op) {
       case 'construct': {
         const args = this.decode(step.args, isPlain) as unknown[];
         const construct = () => new (target as Constructor)(...args);
@@ -195,7 +195,7 @@ function attachCallerStack(thrown: unknown): unknown {
   return thrown;
 }
 
-function callTarget(target: unknown, { method }: Step & { do: 'call' }, args: unknown[]): unknown {
+function callTarget(target: unknown, { method }: Step & { op: 'call' }, args: unknown[]): unknown {
   const callable = method === null ? target : (target as Record<string, unknown>)[method];
   if (typeof callable !== 'function') throw missingFunctionError(target, method);
   return (callable as Callable).apply(method === null ? undefined : target, args);

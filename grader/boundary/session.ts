@@ -137,7 +137,7 @@ export class Session implements Sender, CallbackSession {
     this.suiteLabels.clear();
     this.channel = this.takeReadySandbox();
     const { frame, text } = this.exchange(
-      stringify({ do: 'load', ...this.entry } satisfies Request),
+      stringify({ op: 'load', ...this.entry } satisfies Request),
     );
     this.unwrapOutcome(frame, text);
   }
@@ -149,7 +149,7 @@ export class Session implements Sender, CallbackSession {
   fetchWatchReport(): unknown {
     if (!this.channel) return undefined;
     try {
-      const { frame } = this.exchange(stringify({ do: 'report' } satisfies Request));
+      const { frame } = this.exchange(stringify({ op: 'report' } satisfies Request));
       return 'value' in frame ? frame.value : undefined;
     } catch (error) {
       if (error instanceof SandboxLostError) return undefined;
@@ -179,9 +179,9 @@ export class Session implements Sender, CallbackSession {
       label,
       getLazyArguments(request, () => parse(message)),
     );
-    if (request.do === 'call' && request.copyBack) call.copiesBack = true;
+    if (request.op === 'call' && request.copyBack) call.copiesBack = true;
     const { frame, text } = this.openAndExchange(message);
-    if (request.do !== 'construct' || 'threw' in frame) call.outcome = () => parse(text);
+    if (request.op !== 'construct' || 'threw' in frame) call.outcome = () => parse(text);
     labelResult(this.labels, label, frame);
     return this.unwrapOutcome(frame, text);
   }
@@ -364,10 +364,10 @@ export class Session implements Sender, CallbackSession {
         const owner = this.labels.get(ref);
         const label =
           method === null ? (owner ?? 'the returned function') : formatMemberLabel(owner, method);
-        return this.send({ do: 'call', on: { ref }, method, args: side.encode(args) }, label);
+        return this.send({ op: 'call', on: { ref }, method, args: side.encode(args) }, label);
       },
       read: (ref, key) =>
-        this.send({ do: 'read', on: { ref }, key }, formatMemberLabel(this.labels.get(ref), key)),
+        this.send({ op: 'read', on: { ref }, key }, formatMemberLabel(this.labels.get(ref), key)),
       createInstanceProxy: (reference) => {
         this.labels.set(reference.id, formatInstanceLabel(reference.name));
         return createInstanceProxy(reference, this);

@@ -22,7 +22,7 @@ export function createStepCalls(
 ): LoggedCall[] {
   return steps.map((step, i) => {
     const sent = () => (parse(message) as Batch).steps[i]!;
-    const showsOutcome = step.do !== 'construct' || 'threw' in outcomes[i]!;
+    const showsOutcome = step.op !== 'construct' || 'threw' in outcomes[i]!;
     const outcome = showsOutcome ? () => parse(text).value[i] : null;
     return { by: 'test', label: labels[i]!, args: getLazyArguments(step, sent), outcome };
   });
@@ -39,7 +39,7 @@ export function countExecutedSteps(outcomes: readonly Outcome[]): number {
 
 /** Returns a lazy reader for a step's arguments. An assigned value counts as one argument. */
 export function getLazyArguments(step: Step, read: () => Step): LoggedCall['args'] {
-  if (step.do === 'read') return null;
+  if (step.op === 'read') return null;
   return () => {
     const sent = read();
     return 'value' in sent ? [sent.value] : 'args' in sent ? (sent.args as Wire) : [];

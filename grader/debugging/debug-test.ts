@@ -87,6 +87,6 @@ async function runTest(
 }
 
 function findTest(outcome: RunOutcome, id: string): RawTest | undefined {
-  if (typeof outcome === 'string' || 'broke' in outcome) return undefined;
+  if (typeof outcome === 'string' || 'internalError' in outcome) return undefined;
   return outcome.run.tests.find((test) => test.id === id);
 }

@@ -61,7 +61,7 @@ export class CurrentSandbox {
   next(previousFailed: boolean): ChannelDescriptors | SandboxRejection {
     if (this.sandbox && !previousFailed) this.recordLoss();
     this.close();
-    if (this.tainted) return { refused: 'over', message: 'grading is restarting' };
+    if (this.tainted) return { unavailable: 'over', message: 'grading is restarting' };
     if (previousFailed && !this.mayRetry())
       return createUnavailableRejection(findStartError()?.message ?? startFailureMessage);
     try {
@@ -158,5 +158,5 @@ const startFailureMessage =
   'the sandbox failed to start on this machine; run "npx course doctor" for details';
 
 function createUnavailableRejection(message: string): SandboxRejection {
-  return { refused: 'no-box', message };
+  return { unavailable: 'no-box', message };
 }

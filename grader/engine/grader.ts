@@ -184,12 +184,12 @@ export class Grader {
       };
       let outcome = await this.runner.run(command, submission, firstRunOptions, signal);
       // A reused sandbox was lost. Grade again in a fresh one, unaffected by earlier files.
-      if (outcome === 'spoiled') {
+      if (outcome === 'tainted') {
         this.runner.discardIdleSandboxes();
         outcome = await this.runner.run(command, submission, firstRunOptions, signal);
       }
       if (typeof outcome === 'string') return 'cancelled';
-      if ('broke' in outcome || !needsDiagnosis(request)) return { ...outcome, submission };
+      if ('internalError' in outcome || !needsDiagnosis(request)) return { ...outcome, submission };
       const rerun = this.createRerunner(command, submission, options, signal);
       return { run: await explainFailure(outcome.run, exercise, submission, rerun), submission };
     } catch (error) {

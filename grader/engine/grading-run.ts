@@ -15,17 +15,17 @@ import { type TimeoutKind, totalLimitFactor } from './time/time-budget.ts';
 import { Watchdog } from './time/watchdog.ts';
 
 /**
- * How the suite thread's work on one submission ended. `broke` holds an internal error. `spoiled`
+ * How the suite thread's work on one submission ended. `tainted`
  * means that a reused sandbox was lost, possibly because of an earlier file, so the result is
  * meaningless.
  */
 export type RunOutcome =
   | { readonly run: RawRun }
-  | { readonly broke: string }
+  | { readonly internalError: string }
   | 'cancelled'
-  | 'spoiled';
+  | 'tainted';
 
-type FinishedRun = { readonly run: RawRun } | { readonly broke: string };
+type FinishedRun = { readonly run: RawRun } | { readonly internalError: string };
 
 export interface RunOptions {
   readonly timeLimitMs: number;
@@ -71,7 +71,7 @@ export class GradingRun implements ThreadHost {
     const cancel = () => {
       this.stop();
       graceTimer = setTimeout(
-        () => this.finish({ broke: 'the suite could not be stopped' }),
+        () => this.finish({ internalError: 'the suite could not be stopped' }),
         cancelGraceMs,
       );
     };
@@ -92,7 +92,7 @@ export class GradingRun implements ThreadHost {
     signal.removeEventListener('abort', cancel);
     this.thread.markIdle();
     if (signal.aborted && 'run' in outcome) return 'cancelled';
-    return this.sandbox.isTainted ? 'spoiled' : outcome;
+    return this.sandbox.isTainted ? 'tainted' : outcome;
   }
 
   /**
@@ -119,7 +119,7 @@ export class GradingRun implements ThreadHost {
         this.finish({ run: event.run });
         break;
       case 'error':
-        this.finish({ broke: event.message });
+        this.finish({ internalError: event.message });
         break;
     }
   }
@@ -143,16 +143,16 @@ export class GradingRun implements ThreadHost {
     this.watchdog?.track(null);
     if (this.isStopped) {
       this.close();
-      return { refused: 'over', message: 'grading was stopped' };
+      return { unavailable: 'over', message: 'grading was stopped' };
     }
     const sandbox = this.sandbox.next(previousFailed);
-    if (this.options.prestartNextSandbox && !('refused' in sandbox))
+    if (this.options.prestartNextSandbox && !('unavailable' in sandbox))
       setImmediate(() => this.pool.prepare());
     return sandbox;
   }
 
   private handleTimeout(kind: TimeoutKind): void {
-    if (kind === 'stuck') this.finish({ broke: 'the suite never finished' });
+    if (kind === 'stuck') this.finish({ internalError: 'the suite never finished' });
     else if (kind === 'starved') this.sandbox.kill({ reason: 'starved', detail: '' });
     else if (kind === 'test') this.sandbox.stop({ reason: 'timed-out', detail: '' });
     else {

@@ -71,7 +71,7 @@ export class SuiteRunner {
 
   /** Returns whether to replace the thread: it has crashed or has reached its limit of gradings. */
   private shouldReplaceThread(outcome: RunOutcome): boolean {
-    const crashed = typeof outcome === 'object' && 'broke' in outcome;
+    const crashed = typeof outcome === 'object' && 'internalError' in outcome;
     return crashed || this.gradingCount >= maxGradingsPerThread;
   }
 

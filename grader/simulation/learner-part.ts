@@ -83,7 +83,7 @@ export class LearnerPart {
    */
   private nextSandbox(previousFailed: boolean): ThreadResponses['sandbox'] {
     if (this.sandbox.process && !previousFailed)
-      return { refused: 'over', message: 'the process has exited' };
+      return { unavailable: 'over', message: 'the process has exited' };
     return this.sandbox.next(previousFailed);
   }
 

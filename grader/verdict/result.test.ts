@@ -104,7 +104,7 @@ describe('the verdict', () => {
   });
 
   it("is an error when the engine fails, and a failure when the file can't be read", () => {
-    expect(createResultRecord(info, { broke: 'oops', submission }).status).toBe('error');
+    expect(createResultRecord(info, { internalError: 'oops', submission }).status).toBe('error');
     const problem = { kind: 'missing', message: 'not there', at: null };
     expect(createResultRecord(info, { problem })).toMatchObject({ status: 'failed', problem });
   });

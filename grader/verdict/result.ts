@@ -24,7 +24,7 @@ export interface GradingInfo {
 /** How a grading ended: the tests ran, the engine failed, or the file couldn't even be read. */
 export type GradingOutcome =
   | { readonly run: RawRun; readonly submission: LocatableSubmission }
-  | { readonly broke: string; readonly submission: LocatableSubmission }
+  | { readonly internalError: string; readonly submission: LocatableSubmission }
   | {
       readonly problem: {
         readonly kind: string;
@@ -65,7 +65,7 @@ export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): 
   if ('problem' in outcome)
     return { ...createBaseRecord(info, ''), problem: sanitizeProblem(outcome.problem) };
   const base = createBaseRecord(info, outcome.submission.hash);
-  if ('broke' in outcome) return toErrorRecord(base, outcome.broke);
+  if ('internalError' in outcome) return toErrorRecord(base, outcome.internalError);
   const { run, submission } = outcome;
   const mismatch = findTestListMismatch(run.tests, info.suite.tests);
   if (mismatch) return toErrorRecord(base, mismatch);

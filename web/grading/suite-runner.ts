@@ -45,7 +45,7 @@ export class SuiteRunner implements Pick<NodeSuiteRunner, keyof NodeSuiteRunner>
     while (!signal.aborted) {
       const outcome = await runOnce({ grade, imports, timeLimitMs, hungTests }, onEarly, signal);
       if (typeof outcome !== 'number') return outcome;
-      if (hungTests.includes(outcome)) return { broke: 'the suite never finishes' };
+      if (hungTests.includes(outcome)) return { internalError: 'the suite never finishes' };
       hungTests.push(outcome);
     }
     return 'cancelled';
@@ -72,7 +72,7 @@ async function runOnce(
   if (signal.aborted) return 'cancelled';
   if (result === 'silent') return test;
   if (result.type === 'done') return { run: result.run };
-  return { broke: result.type === 'error' ? result.message : 'unexpected response' };
+  return { internalError: result.type === 'error' ? result.message : 'unexpected response' };
 }
 
 function createUnsupportedRun(ids: readonly string[], message: string): RawRun {

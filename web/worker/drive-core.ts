@@ -33,7 +33,7 @@ function loadCore({ entry, imports }: NonNullable<CoreCommand['load']>): Stage {
   );
   const provider = createDirectSandboxProvider(imports, time);
   const modules = createModuleLoader(
-    (query) => query.ask === 'module' && provider.module(query.from, query.specifier),
+    (query) => query.queryType === 'module' && provider.module(query.from, query.specifier),
     compile,
   );
   return modules.load(entry) as unknown as Stage;

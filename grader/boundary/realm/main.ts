@@ -16,7 +16,7 @@ const { stringify, parse } = JSON;
 export function serve(host: RealmHost): void {
   installGlobals(host.functions);
   const takeOutput = captureOutput(host.format, (text) =>
-    host.send(stringify({ said: text } satisfies OutputMessage)),
+    host.send(stringify({ output: text } satisfies OutputMessage)),
   );
   setCryptoLoader(host.crypto);
   const handleRequest = createRequestHandler(sendQuery, host.compile);
@@ -34,7 +34,7 @@ export function serve(host: RealmHost): void {
     host.send(stringify(query));
     for (;;) {
       const { frame, isPlain } = receive();
-      if (!('do' in frame)) return { frame, isPlain };
+      if (!('op' in frame)) return { frame, isPlain };
       serveRequest(frame as Request, isPlain);
     }
   }
@@ -51,7 +51,7 @@ export function serve(host: RealmHost): void {
   host.send('{"ready":true}');
   for (;;) {
     const { frame, isPlain } = receive();
-    if ((frame as Request | ResetMessage).do === 'renew') return;
+    if ((frame as Request | ResetMessage).op === 'reset') return;
     serveRequest(frame as Request, isPlain);
   }
 }

@@ -68,7 +68,7 @@ describe('the graded file', () => {
       file: 'etcd/parts/index.ts',
     });
     expect(await submission.importModule('etcd/store.ts', './data.json')).toEqual({
-      refused: expect.stringContaining('put the data in one'),
+      rejected: expect.stringContaining('put the data in one'),
     });
   });
 
@@ -207,7 +207,7 @@ describe('imports in the graded code', () => {
     const responses = [];
     for (let i = 0; i < 70; i++)
       responses.push(await submission.importModule('etcd/store.ts', `./m${i}`));
-    expect(responses.filter((response) => 'refused' in response)).toHaveLength(7);
+    expect(responses.filter((response) => 'rejected' in response)).toHaveLength(7);
     expect(await submission.importModule('etcd/store.ts', './m0')).toHaveProperty('code');
   });
 

@@ -72,7 +72,7 @@ export class Submission {
       const { code } = cached ?? (await this.compile(file, this.folder.read(file)));
       return { file, code };
     } catch (error) {
-      return { refused: (error as Error).message };
+      return { rejected: (error as Error).message };
     }
   }
 

@@ -66,7 +66,8 @@ export type ThreadRequest =
  * The reason why no new sandbox is available: the grading is over, or this machine can't start one.
  */
 export interface SandboxRejection {
-  readonly refused: 'over' | 'no-box';
+  /** `no-box` means that no sandbox could be started. Result records store that spelling. */
+  readonly unavailable: 'over' | 'no-box';
   readonly message: string;
 }
 

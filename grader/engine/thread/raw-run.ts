@@ -34,6 +34,7 @@ export interface RawTest {
  * The reason why a run stopped: the file didn't load, time ran out, or the grader had a problem.
  */
 export interface RawProblem {
+  /** Stored in result records. `no-box` means that no sandbox could be started. */
   readonly kind: 'load' | 'timed-out' | 'no-box' | 'overloaded';
   readonly message: string;
   readonly stack: string | null;
