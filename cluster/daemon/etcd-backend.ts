@@ -13,7 +13,7 @@ export function createEtcdBackend(core: CoreSupervisor): EtcdBackend {
       const stop = () => void pieces.return?.();
       if (signal.aborted) stop();
       else signal.addEventListener('abort', stop, { once: true });
-      return { answer: toEtcdResponse(response), responses: parseWatchResponses(pieces) };
+      return { response: toEtcdResponse(response), responses: parseWatchResponses(pieces) };
     },
   };
 }

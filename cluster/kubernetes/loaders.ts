@@ -6,6 +6,6 @@ import type { YamlReader } from './yaml/read-yaml.ts';
  */
 export interface Loaders {
   /** Loads the CEL engine. */
-  readonly loadExpressions?: () => CelEngine;
+  readonly loadCel?: () => CelEngine;
   readonly loadYaml?: () => YamlReader;
 }

@@ -34,7 +34,7 @@ describeBothModes((isolated) => {
   it('sends SIGTERM to stop a container, and kills it after the grace period', async () => {
     host = new TestMachine({ isolated });
     const stop = (uid: string, gracePeriodSeconds: number) =>
-      host.machine.execute([{ do: 'stop-container', id: `${uid}-0`, gracePeriodSeconds }]);
+      host.machine.execute([{ type: 'stop-container', id: `${uid}-0`, gracePeriodSeconds }]);
     const [graceful, stubborn] = [host.run({ image: 'fluentd' }), host.run({ image: 'hang' })];
     for (const uid of [graceful, stubborn]) {
       // The shells print only after they have set their traps.
@@ -51,7 +51,7 @@ describeBothModes((isolated) => {
     host = new TestMachine({ isolated });
     const uid = host.run({ image: 'web' });
     await host.get(uid, 80);
-    host.machine.execute([{ do: 'stop-container', id: `${uid}-0`, gracePeriodSeconds: 0 }]);
+    host.machine.execute([{ type: 'stop-container', id: `${uid}-0`, gracePeriodSeconds: 0 }]);
     await host.waitForEvent('ended');
     host.start(uid, { image: 'web:2' }, { restartCount: 1 });
     expect(await host.get(uid, 80)).toContain('web-1 (web:2) answers');

@@ -104,8 +104,8 @@ class LocalMachine implements Machine {
       } catch (error) {
         // This can happen when the disk is full, for example. The container fails to start, and the
         // kubelet retries.
-        if (command.do === 'run-sandbox') this.#failedSandboxes.set(command.pod.uid, command);
-        if (command.do === 'start-container')
+        if (command.type === 'run-sandbox') this.#failedSandboxes.set(command.pod.uid, command);
+        if (command.type === 'start-container')
           this.#emitStartError(command.id, (error as Error).message);
       }
   }
@@ -149,17 +149,17 @@ class LocalMachine implements Machine {
   }
 
   #executeOne(command: MachineCommand): void {
-    if (command.do === 'run-sandbox') this.#runSandbox(command);
-    else if (command.do === 'start-container') this.#startContainer(command);
-    else if (command.do === 'refresh-files') this.#refreshFiles(command);
-    else if (command.do === 'stop-container')
+    if (command.type === 'run-sandbox') this.#runSandbox(command);
+    else if (command.type === 'start-container') this.#startContainer(command);
+    else if (command.type === 'refresh-files') this.#refreshFiles(command);
+    else if (command.type === 'stop-container')
       this.#getRun(command.id)?.stop(command.gracePeriodSeconds);
-    else if (command.do === 'stop-sandbox') this.#stopSandbox(command.sandbox);
-    else if (command.do === 'remove-pod') this.#removePod(command.uid);
+    else if (command.type === 'stop-sandbox') this.#stopSandbox(command.sandbox);
+    else if (command.type === 'remove-pod') this.#removePod(command.uid);
     else this.#probe(command);
   }
 
-  #runSandbox({ sandbox, pod, ip, ...config }: Omit<CommandOf<'run-sandbox'>, 'do'>): void {
+  #runSandbox({ sandbox, pod, ip, ...config }: Omit<CommandOf<'run-sandbox'>, 'type'>): void {
     const previous = this.#pods.get(pod.uid);
     const home = join(this.#folder, 'pods', pod.uid);
     const { hostname = pod.name } = config;
@@ -216,7 +216,7 @@ class LocalMachine implements Machine {
   }
 
   #emitStartError(id: string, message: string): void {
-    const ended = { news: 'ended', id, at: clusterNow(), exitCode: 128 } as const;
+    const ended = { type: 'ended', id, at: clusterNow(), exitCode: 128 } as const;
     this.#emit({ ...ended, reason: 'StartError', message });
   }
 
@@ -238,8 +238,8 @@ class LocalMachine implements Machine {
     rmSync(join(this.#folder, 'pods', uid), { recursive: true, force: true });
   }
 
-  async #probe({ question, container, probe, ports }: CommandOf<'probe'>): Promise<void> {
-    const result = { news: 'answered', question } as const;
+  async #probe({ probeId, container, probe, ports }: CommandOf<'probe'>): Promise<void> {
+    const result = { type: 'probe-result', probeId } as const;
     try {
       const { pod, run } = this.#findRun(container);
       const dialOther = (address: string, port: number) =>
@@ -292,4 +292,4 @@ class LocalMachine implements Machine {
   }
 }
 
-type CommandOf<Type extends MachineCommand['do']> = Extract<MachineCommand, { do: Type }>;
+type CommandOf<Type extends MachineCommand['type']> = Extract<MachineCommand, { type: Type }>;

@@ -36,12 +36,12 @@ async function runServer(machine: Machine, isDone: () => boolean): Promise<strin
     machine.onEvents = () => setImmediate(() => resolve(machine.takeEvents()));
     const start = { id: 'trial', sandbox, pod, container, restartCount: 0, files: [], shared: {} };
     machine.execute([
-      { do: 'run-sandbox', sandbox, pod, ip: '127.244.1.1' },
-      { do: 'start-container', ...start },
+      { type: 'run-sandbox', sandbox, pod, ip: '127.244.1.1' },
+      { type: 'start-container', ...start },
     ]);
   });
   machine.onEvents = () => {};
-  const exit = events.find((each) => each.news === 'ended');
+  const exit = events.find((each) => each.type === 'ended');
   if (exit) return exit.message ?? ((await readLog(machine)) || `exit code ${exit.exitCode}`);
   // On a busy host, the server may be reported as started before it listens.
   while (!isDone()) {

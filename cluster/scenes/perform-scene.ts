@@ -20,11 +20,16 @@ export async function performScene(
   { emit, signal }: SceneListener,
 ): Promise<string | Mismatch> {
   const { namespace } = connection;
-  const ask: SceneConnection['ask'] = async (request) => {
+  const send: SceneConnection['request'] = async (request) => {
     signal?.throwIfAborted();
-    return connection.ask(request);
+    return connection.request(request);
   };
-  const stage = new SceneStage({ namespace, listens, emit, connection: { ...connection, ask } });
+  const stage = new SceneStage({
+    namespace,
+    listens,
+    emit,
+    connection: { ...connection, request: send },
+  });
   await clearEarlierScenes(connection);
   await stage.cluster.create('namespaces', { metadata: { name: namespace, labels: stage.labels } });
   try {
@@ -37,7 +42,7 @@ export async function performScene(
 }
 
 async function cleanUp(stage: SceneStage, connection: SceneConnection): Promise<void> {
-  await connection.ask({ tap: null });
-  for (const hangUp of stage.watches) await connection.ask({ hangUp });
+  await connection.request({ tap: null });
+  for (const hangUp of stage.watches) await connection.request({ hangUp });
   await clearScene(stage.namespace, connection);
 }

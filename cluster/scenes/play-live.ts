@@ -36,7 +36,7 @@ export async function playLive(
     namespace: `scene-${randomBytes(2).toString('hex')}`,
     isSimulated: false,
     call: files.call,
-    ask: cluster.request,
+    request: cluster.request,
     pause: () => setTimeout(pollIntervalMs),
     visit: (address: string, port: number) => findResponder(cluster, address, port),
   };

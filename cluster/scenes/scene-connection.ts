@@ -14,7 +14,7 @@ export interface SceneConnection {
     args: readonly unknown[],
   ) => Promise<Pick<Call, 'result' | 'stoodIn'>>;
   /** Sends a request as the admin. */
-  readonly ask: (request: NewRequest) => Promise<CoreResponse>;
+  readonly request: (request: NewRequest) => Promise<CoreResponse>;
   /** Lets the cluster run briefly. */
   readonly pause: () => Promise<void>;
   /** Sends a request to an address, and returns the name of the Pod that responds, if any. */

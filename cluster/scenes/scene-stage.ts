@@ -117,7 +117,7 @@ export class SceneStage implements Stage {
   }
 
   async etcd(etcd: SceneEtcdCall): Promise<number> {
-    const response = await this.#options.connection.ask({ etcd });
+    const response = await this.#options.connection.request({ etcd });
     if (!('etcd' in response && 'value' in response.etcd))
       throw new Error(`etcd didn't respond as expected: ${JSON.stringify(response)}`);
     if (etcd.call === 'watch') this.watches.push(response.id);
@@ -163,7 +163,7 @@ export class SceneStage implements Stage {
    */
   async #fetchCalls(): Promise<void> {
     const { connection, listens: calls, namespace: about } = this.#options;
-    const response = await connection.ask({ tap: { calls, about } });
+    const response = await connection.request({ tap: { calls, about } });
     if (!('told' in response))
       throw new Error('failed' in response ? response.failed : 'no response');
     for (const text of response.told as string[]) this.#calls.push(JSON.parse(text));

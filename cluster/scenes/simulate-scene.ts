@@ -208,7 +208,7 @@ function connect(backend: SimulatedBackend<SceneMachine>, cluster: SceneCluster)
     namespace: 'scene-0000',
     isSimulated: true,
     call: cluster.call,
-    async ask(request) {
+    async request(request) {
       const sent =
         'web' in request
           ? { web: { ...request.web, headers: { ...request.web.headers, authorization } } }

@@ -111,7 +111,7 @@ function generateEntryCode(
       try { parts[id] = require(id); }
       catch (error) { error.message = id + ': ' + error.message; throw error; }
     Object.assign(exports, makeStage(parts, {
-      loadExpressions: () => require('expressions').expressions,
+      loadCel: () => require('expressions').expressions,
       loadYaml: () => require('yaml').yaml,
     }, ${JSON.stringify(learnerIds)}, ${mistake}));`;
 }

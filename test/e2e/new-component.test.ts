@@ -46,7 +46,7 @@ const parts = { ${partNames.map((id, i) => `'${id}': part${i}`).join(', ')} };
 const test = new TestCluster(parts as never);
 test.you.create('services', { metadata: { name: 'web' }, spec: { ports: [{ port: 80 }] } });
 test.advance(3);
-export const told = test.cluster.narrate(test.cluster.takeWrites()).map(({ sentence }) => sentence);
+export const narration = test.cluster.narrate(test.cluster.takeWrites()).map(({ sentence }) => sentence);
 export const left = test.you.list('services').items.length;`;
 
 it('runs, authorizes and narrates a new component after adding only its directory', async () => {
@@ -81,7 +81,7 @@ it('runs, authorizes and narrates a new component after adding only its director
       '#simulation': join(copy, 'exercises/simulation/index.ts'),
     },
   });
-  const { told, left } = await import(outfile);
-  expect(told).toContain('The greeting controller greets default/web.');
+  const { narration, left } = await import(outfile);
+  expect(narration).toContain('The greeting controller greets default/web.');
   expect(left).toBe(1);
 });

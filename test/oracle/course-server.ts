@@ -22,7 +22,7 @@ export function openCourseServer(parts: ClusterParts): Server {
     bindings: [],
     access: testAccess,
     newUid: () => `00000000-0000-4000-8000-${String(++uidCount).padStart(12, '0')}`,
-    loadExpressions: () => expressions,
+    loadCel: () => expressions,
     loadYaml: () => yaml,
   });
   const frontend = new ApiFrontend(cluster.apiserver);

@@ -147,7 +147,7 @@ expressions:
     subject: ^definition-rules$
     kind: taken
     real: undeclared reference to 'all'
-  - why: The course stops at the first syntax error. The real parser goes on, and tells what follows from it.
+  - why: The course stops at the first syntax error. The real parser continues and reports the follow-on errors.
     subject: ^definition-rules$
     kind: message
     real: token recognition error
@@ -165,7 +165,7 @@ expressions:
     subject: ^custom-resource-definition$
     kind: message
     real: must have exactly one version marked as storage version
-  - why: The real server tells a wrong name twice, also for `spec.version`, a field that v1 does not have.
+  - why: The real server reports an invalid name twice, also for `spec.version`, a field that v1 does not have.
     subject: ^custom-resource-definition$
     kind: fields
     real: 'spec\.version: Invalid value'

@@ -30,7 +30,7 @@ let api: ClusterApi;
 beforeEach(async () => {
   const village = new GoalHarness(parts);
   await village.advanceSeconds(2);
-  connection = { request: (request) => village.ask(request as GoalRequest) };
+  connection = { request: (request) => village.request(request as GoalRequest) };
   api = new ClusterApi(connection);
 });
 

@@ -36,7 +36,7 @@ export class CheckpointStore {
   }
 
   /** Drops the entries of logs that no longer exist. */
-  keepOnly(paths: ReadonlySet<string>): void {
+  retainOnly(paths: ReadonlySet<string>): void {
     for (const path of this.#logs.keys()) if (!paths.has(path)) this.#logs.delete(path);
   }
 

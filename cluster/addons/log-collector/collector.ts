@@ -61,7 +61,7 @@ export class Collector {
     }
     const allLogs = findNodeLogs(this.#options.logs);
     for (const log of allLogs) this.#flushAndRelease(log);
-    this.#checkpoints.keepOnly(new Set(allLogs.map(({ path }) => path)));
+    this.#checkpoints.retainOnly(new Set(allLogs.map(({ path }) => path)));
   }
 
   close(): void {

@@ -12,12 +12,15 @@ export type ControlRequest =
   | { readonly ask: 'view' }
   /** Streams views until the connection closes. */
   | { readonly ask: 'follow' }
+  /** Lists the addresses that are reachable from the host. */
   | { readonly ask: 'places' }
+  /** Injects or reverts the failure in `deed`. */
   | { readonly ask: 'interfere'; readonly deed: Interference }
   /** Sends a GET to the apiserver, as the admin. */
   | { readonly ask: 'get'; readonly url: string; readonly accept: string }
   /** Sends any client request other than a watch, as the admin. */
   | { readonly ask: 'request'; readonly request: NewRequest }
+  /** Accesses a running container. */
   | { readonly ask: 'inside'; readonly request: ContainerRequest }
   /** Switches to the currently saved files of these exercises, which have passed their tests. */
   | { readonly ask: 'use'; readonly exercises: readonly string[] }

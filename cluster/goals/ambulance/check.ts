@@ -21,7 +21,7 @@ const otherUsers = [
 ];
 
 /** A FlowSchema left over from an earlier attempt could already solve the goal. */
-export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
+export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   const leftover = (await cluster.list('flowschemas')).find(
     (schema) =>
       !hasGoalLabel(schema) && Object.values(levels).includes(getLevelName(schema as FlowSchema)),

@@ -85,12 +85,12 @@ beforeAll(async () => {
 /** Returns a connection that fails after this many writes, as if the process had been killed. */
 function killedAfter(writes: number): GoalConnection {
   let remaining = writes;
-  const ask: GoalConnection['ask'] = async (request) => {
+  const send: GoalConnection['request'] = async (request) => {
     if ('web' in request && request.web.method !== 'GET') remaining -= 1;
     if (remaining < 0) throw new Error('killed');
-    return harness.ask(request);
+    return harness.request(request);
   };
-  return { ask, pause: harness.pause };
+  return { request: send, pause: harness.pause };
 }
 
 async function expectCleanAfterClear(): Promise<void> {

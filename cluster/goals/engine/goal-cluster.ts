@@ -50,6 +50,7 @@ export type GoalRequest =
   | { readonly etcd: EtcdCall }
   | { readonly dial: Dial }
   | { readonly question: ComponentQuery }
+  /** Injects or reverts a failure. The field names are those of `CoreRequest`. */
   | { readonly deed: Interference };
 
 /** Manages the temporary cluster of a goal that breaks the control plane. */
@@ -67,7 +68,7 @@ export interface ThrowawayManager {
 
 /** The transport between a goal and its cluster. */
 export interface GoalConnection {
-  readonly ask: (request: GoalRequest) => Promise<CoreResponse>;
+  readonly request: (request: GoalRequest) => Promise<CoreResponse>;
   /**
    * Absent if the cluster can't run commands. Resolves to null if an older version started the
    * cluster.
@@ -110,7 +111,7 @@ export class GoalCluster {
    * on any other error.
    */
   async request<T = Unstructured>(api: ApiRequest): Promise<T | undefined> {
-    const response = await this.#connection.ask({ web: toWebRequest(api) });
+    const response = await this.#connection.request({ web: toWebRequest(api) });
     if (!('web' in response))
       throw new Error('failed' in response ? response.failed : 'no response');
     const { status, body } = response.web;
@@ -158,7 +159,7 @@ export class GoalCluster {
   async etcd<C extends EtcdCall['call']>(
     etcd: EtcdCall & { readonly call: C },
   ): Promise<EtcdResults[C]> {
-    const response = await this.#connection.ask({ etcd });
+    const response = await this.#connection.request({ etcd });
     if ('etcd' in response && 'value' in response.etcd)
       return response.etcd.value as EtcdResults[C];
     throw new Error(`etcd didn't respond: ${JSON.stringify(response)}`);
@@ -166,7 +167,7 @@ export class GoalCluster {
 
   /** Queries a component, such as the DNS server. Rejects if the query fails. */
   async queryComponent<T>(query: ComponentQuery): Promise<T> {
-    const response = await this.#connection.ask({ question: query });
+    const response = await this.#connection.request({ question: query });
     if ('told' in response) return response.told as T;
     throw new Error('failed' in response ? response.failed : 'no response');
   }
@@ -176,7 +177,7 @@ export class GoalCluster {
    * refused or dropped.
    */
   async dial(dial: Dial): Promise<Pick<Dial, 'address' | 'port'> | undefined> {
-    const response = await this.#connection.ask({ dial });
+    const response = await this.#connection.request({ dial });
     if ('dial' in response) return typeof response.dial === 'string' ? undefined : response.dial;
     throw new Error('failed' in response ? response.failed : 'no response');
   }
@@ -188,7 +189,7 @@ export class GoalCluster {
 
   /** Stops or starts a component. Only for goals with a throwaway cluster. */
   async interfere(action: Interference): Promise<void> {
-    await this.#connection.ask({ deed: action });
+    await this.#connection.request({ deed: action });
   }
 
   /** Saves an etcd snapshot for the learner. Only for goals with a throwaway cluster. */

@@ -52,7 +52,7 @@ export interface GoalRules {
    * Runs before anything is created. Returns how the goal would conflict with the learner's objects
    * and what to do about it, or undefined if it can start.
    */
-  readonly tellObstacle?: (cluster: GoalCluster) => Promise<string | undefined>;
+  readonly findConflict?: (cluster: GoalCluster) => Promise<string | undefined>;
   /**
    * Undoes changes that the goal label can't track, such as changes to a node. Must be idempotent
    * and handle a partial setup.

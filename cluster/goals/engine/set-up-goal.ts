@@ -52,19 +52,19 @@ function withAbortSignal(
   connection: GoalConnection,
 ): GoalConnection {
   if (!signal) return connection;
-  const send: GoalConnection['ask'] = async (request) => {
+  const send: GoalConnection['request'] = async (request) => {
     signal.throwIfAborted();
-    return connection.ask(request);
+    return connection.request(request);
   };
-  return { ...connection, ask: send };
+  return { ...connection, request: send };
 }
 
 async function buildGoal(
   cluster: GoalCluster,
   planned: readonly PlannedObject[],
-  { tellObstacle, prepare }: GoalRules,
+  { findConflict, prepare }: GoalRules,
 ): Promise<void> {
-  const conflict = (await checkNameConflicts(cluster, planned)) ?? (await tellObstacle?.(cluster));
+  const conflict = (await checkNameConflicts(cluster, planned)) ?? (await findConflict?.(cluster));
   if (conflict) throw new Error(conflict);
   for (const { url, object } of planned)
     if (!(await cluster.request({ method: 'POST', url, body: object })))

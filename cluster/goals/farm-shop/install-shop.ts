@@ -1,15 +1,14 @@
 import { join } from 'node:path';
 import { courseRoot } from '../../../grader/index.ts';
 import { installChart } from '../../addons/helm/install.ts';
-import type { GoalCluster, GoalRequest } from '../engine/goal-cluster.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
 
 /** Installs or upgrades the release. `text` is the argument of Helm's `--set`. */
 export async function installShop(
   { connection, namespace }: GoalCluster,
   text: string,
 ): Promise<void> {
-  const helmConnection = { request: (request: GoalRequest) => connection.ask(request) };
-  await installChart(helmConnection, {
+  await installChart(connection, {
     chart: join(courseRoot, 'cluster', 'charts', 'shop'),
     name: 'farm-shop',
     namespace,

@@ -16,7 +16,7 @@ const labels = { app: 'parade' };
  * The `parade` DaemonSet requests 5Gi of each node's 8Gi, so it would preempt learner Pods that
  * need more than the remaining 3Gi.
  */
-export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
+export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   const list = await cluster.request<{ items: Pod[] }>({ method: 'GET', url: '/api/v1/pods' });
   const pods = list?.items ?? [];
   const nodes = await cluster.list('nodes');

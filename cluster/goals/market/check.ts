@@ -5,7 +5,7 @@ const node = 'node-1';
 /** A namespace annotation with the UID of the `customer` Pod, which must not be replaced. */
 const customerUidAnnotation = 'market.example/customer';
 
-export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
+export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   const hasTwoNodes = async () => (await cluster.list('nodes')).length > 1;
   if (!(await cluster.waitFor(hasTwoNodes, 20))) return 'the cluster has only one node.';
   if (!(await cluster.get('nodes', node))?.spec?.unschedulable) return undefined;

@@ -15,7 +15,7 @@ const signer = 'kubernetes.io/kube-apiserver-client';
 const verbs = ['get', 'list', 'create'];
 const resource = 'configmaps';
 
-export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) =>
+export const findConflict: GoalRules['findConflict'] = async (cluster) =>
   (await cluster.get(csrResource, name)) &&
   `you already have a CertificateSigningRequest "${name}", and the goal needs that name.`;
 

@@ -13,7 +13,7 @@ const crdUrl = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/greeting
 const maxPolls = 40;
 
 /** Deleting the CRD would also delete the learner's own Greetings. */
-export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) =>
+export const findConflict: GoalRules['findConflict'] = async (cluster) =>
   (await hasLearnerGreetings(cluster))
     ? 'you already have Greetings, and the goal has to start without that kind. `kubectl get greetings -A` lists them.'
     : undefined;

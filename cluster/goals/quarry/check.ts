@@ -11,7 +11,7 @@ import { createPodCheck, listOwnedPods } from '../engine/workload-pods.ts';
 
 const volumeName = 'quarry-stones';
 
-export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) =>
+export const findConflict: GoalRules['findConflict'] = async (cluster) =>
   (await cluster.get('persistentvolumes', volumeName)) &&
   `you already have a PersistentVolume "${volumeName}", and the goal needs that name.`;
 

@@ -11,7 +11,7 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 
 const nodePort = 30606;
 
-export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
+export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   for (const { metadata } of await cluster.list('namespaces')) {
     const services = await cluster.inNamespace(metadata.name).list('services');
     const owner = services.find(({ spec }) => spec?.ports?.some((p) => p.nodePort === nodePort));

@@ -24,7 +24,7 @@ async function setStormTaints(cluster: GoalCluster, stormTaints: readonly object
   });
 }
 
-export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
+export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   const nodeExists = async () => Boolean(await cluster.get('nodes', taintedNode));
   return (await cluster.waitFor(nodeExists, 20))
     ? undefined

@@ -28,7 +28,7 @@ it("populates a ServiceAccount's token Secret with a token that authenticates", 
   const { data = {} } = test.you.get('secrets', 'default', 'robot-token');
   const read = (key: string) => utf8(fromBase64(data[key]!));
   expect([read('namespace'), read('ca.crt')]).toEqual(['default', testAccess.serverAuthority]);
-  const user = test.cluster.apiserver.guards.authenticate({
+  const user = test.cluster.apiserver.auth.authenticate({
     headers: { authorization: [`Bearer ${read('token')}`] },
   });
   expect(user.name).toBe('system:serviceaccount:default:robot');

@@ -121,7 +121,7 @@ export class ApiServer implements Component, ApiBackend {
   readonly #dryRegistries: Registries;
   readonly #log: WriteLog;
   readonly #hasRoom: () => boolean;
-  readonly guards: Auth;
+  readonly auth: Auth;
   /** Outbound calls, such as webhooks, that a request must wait for. */
   readonly calls: ExternalCalls;
   readonly admission: Admission;
@@ -155,7 +155,7 @@ export class ApiServer implements Component, ApiBackend {
     const catalog = new Catalog(() => customResources);
     this.catalog = catalog;
     this.calls = new ExternalCalls(clock);
-    const compiler = new ExpressionCompiler(options.loadExpressions);
+    const compiler = new ExpressionCompiler(options.loadCel);
     const admission = new Admission({
       chain: parts['apiserver/admission'],
       plugins: (request) => plugins(request),
@@ -194,7 +194,7 @@ export class ApiServer implements Component, ApiBackend {
     const plugins = createPluginLister({
       compiler,
       catalog,
-      auth: () => this.guards,
+      auth: () => this.auth,
       findKind: (apiVersion, kind) => catalog.findKind(apiVersion, kind),
       caches: this.#caches,
       client: () => this.#registries.client,
@@ -206,7 +206,7 @@ export class ApiServer implements Component, ApiBackend {
       warn,
     });
     this.#compactor = new Compactor(etcd, clock);
-    this.guards = this.#createAuth(options);
+    this.auth = this.#createAuth(options);
     const { client } = this.#registries;
     bootstrapCluster(client, options.components, options.bindings);
     if (options.access) {
@@ -253,7 +253,7 @@ export class ApiServer implements Component, ApiBackend {
     const { client } = dryRun ? this.#dryRegistries : this.#registries;
     const relay: Relay = (request, execute) =>
       callAsRemote(() => {
-        const user = this.guards.checkComponentRequest(token, request);
+        const user = this.auth.checkComponentRequest(token, request);
         const { verb, resource, name } = request;
         if (verb === 'create' && !this.#hasRoom())
           throw quotaExceededError(apiResources[resource], name);
@@ -267,8 +267,8 @@ export class ApiServer implements Component, ApiBackend {
   admit(user: User, resource: ApiResource, writeOptions: WriteOptions = {}): ResourceRegistry {
     const { dryRun = false, subresource, options = {} } = writeOptions;
     const registries = dryRun ? this.#dryRegistries : this.#registries;
-    const { guards } = this;
-    const grantor = { user, auth: guards, client: registries.client };
+    const { auth } = this;
+    const grantor = { user, auth, client: registries.client };
     const quotaEnforced = enforceStorageQuota(
       registries.inVersion(resource),
       resource,

@@ -293,12 +293,12 @@ describe('the apiserver over HTTP', () => {
     });
 
     it("responds with 500 and reports the error when an exercise's code throws", () => {
-      const { clock, access, requests, catalog, guards, merges, newUid } =
+      const { clock, access, requests, catalog, auth, merges, newUid } =
         testCluster.cluster.apiserver;
       const admit = () => {
         throw new TypeError('a mistake');
       };
-      const base = { clock, access, requests, catalog, guards, merges, newUid };
+      const base = { clock, access, requests, catalog, auth, merges, newUid };
       const broken = {
         ...base,
         admit,

@@ -65,7 +65,7 @@ export class ApiFrontend {
     try {
       const info = resolveRequestInfo(this.#apiserver.requests, request);
       const credentials = `${JSON.stringify(request.headers)}${request.clientCertificate}`;
-      const user = users.get(credentials) ?? this.#apiserver.guards.authenticate(request);
+      const user = users.get(credentials) ?? this.#apiserver.auth.authenticate(request);
       users.set(credentials, user);
       return { ...info, user };
     } catch {
@@ -95,7 +95,7 @@ export class ApiFrontend {
     let user: User | undefined;
     try {
       info = caller ?? resolveRequestInfo(this.#apiserver.requests, request);
-      user = caller?.user ?? this.#apiserver.guards.authenticate(request);
+      user = caller?.user ?? this.#apiserver.auth.authenticate(request);
       this.#authorize({ ...info, user });
       const response = this.#dispatch(info, request, user);
       onRequest({ info, user, status: response.status });
@@ -117,7 +117,7 @@ export class ApiFrontend {
   }
 
   #authorize(attributes: RequestAttributes): void {
-    const { allowed, reason } = this.#apiserver.guards.authorize(attributes);
+    const { allowed, reason } = this.#apiserver.auth.authorize(attributes);
     if (!allowed) throw accessDeniedError(attributes, reason);
   }
 

@@ -19,7 +19,7 @@ async function start() {
       .filter((line) => line.startsWith(`${name}{`))
       .filter((line) => Object.entries(labels).every(([k, v]) => line.includes(`${k}="${v}"`)))
       .reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0);
-  const interfere = (deed: Interference) => backend.callCore({ deed }, 'done');
+  const interfere = (action: Interference) => backend.callCore({ deed: action }, 'done');
   return { cluster, backend, scrape, read, interfere };
 }
 

@@ -38,7 +38,7 @@ export class TestCluster {
       users,
       bindings: [],
       newUid,
-      loadExpressions: () => expressions,
+      loadCel: () => expressions,
       ...(access && { access }),
       ...(metrics && { metrics }),
       saved: saved ?? emptyState,

@@ -7,9 +7,9 @@ import { TestMachine } from '../testing/test-machine.ts';
  * A fake database that listens on the last port in its arguments and responds with those arguments.
  */
 const server = `
-const told = [process.env.PGDATA ?? '', ...process.argv.slice(2)].join(' ');
-const port = [...told.matchAll(/port[ =](\\d+)/g)].at(-1)[1];
-require('node:net').createServer((caller) => caller.resume().end(told)).listen(Number(port), '127.0.0.1');`;
+const settings = [process.env.PGDATA ?? '', ...process.argv.slice(2)].join(' ');
+const port = [...settings.matchAll(/port[ =](\\d+)/g)].at(-1)[1];
+require('node:net').createServer((caller) => caller.resume().end(settings)).listen(Number(port), '127.0.0.1');`;
 
 let test: TestMachine;
 let programs: string;

@@ -24,7 +24,7 @@ export const exerciseImages: readonly Image[] = [
   {
     names: ['http-echo'],
     description: 'Responds with its -text argument on port 5678.',
-    runs: { site: 'told', ports: [5678], portSettings: ['listen'] },
+    runs: { site: 'httpEcho', ports: [5678], portSettings: ['listen'] },
     commands: ['http-echo'],
   },
   {

@@ -133,9 +133,9 @@ describeBothModes((isolated) => {
     const disk = mkdtempSync(join(tmpdir(), 'disk-'));
     harness = new TestMachine({ isolated, disk });
     const run = (type: string, path: string) => {
-      const demands = [{ volume: 'data', path, type }];
+      const hostPathChecks = [{ volume: 'data', path, type }];
       const shared = { '/data': `/host${path}` };
-      const uid = harness.run({ command: ['true'] }, { shared, demands }, { disk: true });
+      const uid = harness.run({ command: ['true'] }, { shared, hostPathChecks }, { disk: true });
       return harness.waitForEvent('ended', `${uid}-0`);
     };
     expect((await run('Directory', '/a')).message).toBe(
@@ -215,7 +215,7 @@ describeIsolated('with isolation', () => {
     harness = new TestMachine();
     const folders = ['/data/conf'];
     const file = (name: string, text: string) => ({ path: `/data/conf/${name}`, text });
-    const alone = { ...file('alone', 'kept\n'), isAlone: true } as const;
+    const alone = { ...file('alone', 'kept\n'), isSubPath: true } as const;
     const script = 'until grep new a; do sleep 0.1; done; cat alone; ls';
     const uid = harness.run(
       { command: ['sh', '-c', script], workingDir: '/data/conf' },
@@ -223,7 +223,7 @@ describeIsolated('with isolation', () => {
     );
     await harness.waitForEvent('started');
     const files = [file('a', 'new\n')];
-    harness.machine.execute([{ do: 'refresh-files', id: `${uid}-0`, files, folders }]);
+    harness.machine.execute([{ type: 'refresh-files', id: `${uid}-0`, files, folders }]);
     await harness.waitForEvent('ended');
     expect(await harness.log(uid)).toBe('new\nkept\na\nalone\n');
   });

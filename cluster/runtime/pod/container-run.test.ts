@@ -15,24 +15,24 @@ const log = { capture: async () => {}, close: () => {} } as unknown as LogWriter
 async function collectEvents(
   stdin: boolean,
   exits: 'at once' | 'later',
-): Promise<MachineEvent['news'][][]> {
+): Promise<MachineEvent['type'][][]> {
   let exit = (_: number) => {};
   const exitCode = new Promise<number>((resolve) => {
     exit = resolve;
   });
   if (exits === 'at once') exit(0);
-  const ticks: MachineEvent['news'][][] = [];
+  const ticks: MachineEvent['type'][][] = [];
   let isSameTick = false;
   const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
   const running = { ...streams, exitCode, getTerminationMessage: () => undefined };
   const pod = { ready: Promise.resolve(), run: async () => running } as unknown as PodProcess;
-  const run = new ContainerRun('one', { name: 'app', stdin }, log, ({ news }) => {
+  const run = new ContainerRun('one', { name: 'app', stdin }, log, ({ type }) => {
     if (!isSameTick) ticks.push([]);
     isSameTick = true;
     queueMicrotask(() => {
       isSameTick = false;
     });
-    ticks.at(-1)!.push(news);
+    ticks.at(-1)!.push(type);
     setImmediate(exit, 0);
   });
   await run.execute(pod, {} as Command);

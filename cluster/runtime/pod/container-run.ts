@@ -71,7 +71,7 @@ export class ContainerRun {
         ? pause(attachDelayMs)
         : awaitServer(pod, this.container, exited);
       const earlyExitCode = await Promise.race([exited, ready]);
-      const emitStarted = () => this.#emit({ news: 'started', id: this.id, at });
+      const emitStarted = () => this.#emit({ type: 'started', id: this.id, at });
       if (earlyExitCode === undefined) emitStarted();
       const exitCode = earlyExitCode ?? (await exited);
       const message = this.#running.getTerminationMessage() ?? (await this.#readLogTail(exitCode));
@@ -136,7 +136,7 @@ export class ContainerRun {
     clearTimeout(this.#killTimer);
     this.log.close();
     this.#emit({
-      news: 'ended',
+      type: 'ended',
       id: this.id,
       at: clusterNow(),
       exitCode,

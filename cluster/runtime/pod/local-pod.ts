@@ -20,7 +20,7 @@ import { ContainerRun } from './container-run.ts';
 import { resolveContainerUser } from './container-user.ts';
 import { PodProcess, type PodProcessOptions } from './pod-process.ts';
 
-type StartContainerCommand = Extract<MachineCommand, { do: 'start-container' }>;
+type StartContainerCommand = Extract<MachineCommand, { type: 'start-container' }>;
 
 export interface PodOptions {
   /** The sandbox ID. */
@@ -97,7 +97,7 @@ export class LocalPod {
     restartCount,
     shared,
     readOnly = [],
-    demands: hostPathChecks = [],
+    hostPathChecks = [],
     ...mounts
   }: StartContainerCommand): void {
     const {
@@ -110,7 +110,7 @@ export class LocalPod {
     const image = findImage(reference);
     if (missing || !image) {
       const message = missing ?? '';
-      this.#options.emit({ news: 'no-image', id, at: clusterNow(), message });
+      this.#options.emit({ type: 'no-image', id, at: clusterNow(), message });
       return;
     }
     const env = this.#options.environment.getEnv(name, container.env ?? []);
@@ -134,7 +134,7 @@ export class LocalPod {
       folders,
       shared,
       readOnly,
-      demands: hostPathChecks,
+      hostPathChecks,
       terminationMessagePath,
       image: [...baseFiles, ...this.#options.environment.createWrappers(image, this.ip)],
     };

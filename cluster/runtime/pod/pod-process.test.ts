@@ -53,7 +53,7 @@ it('closes a stream that arrives after its request has failed', async () => {
 it('allows closing the stdin of a command that exits immediately', async () => {
   const pod = await startPod(quickExitShim);
   const { stdin, exitCode } = await pod.run(command);
-  stdin.end('nobody hears this');
+  stdin.end('unread input');
   expect(await exitCode).toBe(0);
   await pod.stop();
 });

@@ -115,12 +115,12 @@ export class PodProcess {
 
   /** Creates a container's rootfs. Call this before running anything in the container. */
   createRootfs(rootfs: Rootfs): void {
-    this.#send({ do: 'furnish', ...rootfs });
+    this.#send({ type: 'create-rootfs', ...rootfs });
   }
 
   /** Updates the mounted files of a running container. */
   refreshFiles(container: string, files: ContainerFiles): void {
-    this.#send({ do: 'refurnish', container, ...files });
+    this.#send({ type: 'refresh-files', container, ...files });
   }
 
   /** Starts a command in a container. Rejects if the program doesn't exist. */
@@ -138,7 +138,7 @@ export class PodProcess {
       stdout,
       stderr,
       pid = 0,
-    } = await this.#request(id, { do: 'run', id, ...command });
+    } = await this.#request(id, { type: 'run', id, ...command });
     return {
       pid,
       exitCode,
@@ -147,15 +147,20 @@ export class PodProcess {
       stdin: stdin ?? new PassThrough().resume(),
       stdout: stdout!,
       ...(stderr && { stderr }),
-      signal: (signal) => this.#send({ do: 'signal', id, signal }),
-      resize: (columns, rows) => this.#send({ do: 'resize', id, columns, rows }),
+      signal: (signal) => this.#send({ type: 'signal', id, signal }),
+      resize: (columns, rows) => this.#send({ type: 'resize', id, columns, rows }),
     };
   }
 
   /** Connects to a port in the Pod. The server sees `caller` as the source address. */
   async dial(port: number, caller?: string): Promise<Socket> {
     const id = ++this.#lastRequestId;
-    const { stdout } = await this.#request(id, { do: 'dial', id, port, ...(caller && { caller }) });
+    const { stdout } = await this.#request(id, {
+      type: 'dial',
+      id,
+      port,
+      ...(caller && { caller }),
+    });
     if (stdout) return stdout;
     throw new Error('the connection was closed immediately');
   }
@@ -164,7 +169,7 @@ export class PodProcess {
   async dialDatagrams(caller?: string): Promise<UdpSocket> {
     const id = ++this.#lastRequestId;
     const { stdout } = await this.#request(id, {
-      do: 'dial-datagrams',
+      type: 'dial-datagrams',
       id,
       ...(caller && { caller }),
     });
@@ -175,7 +180,7 @@ export class PodProcess {
   updateNetwork(config: PodNetworkConfig): void {
     this.#networkConfig = config;
     this.#droppedPorts.retain(this.isAlive ? config.peers : []);
-    this.#send({ do: 'know', ...config });
+    this.#send({ type: 'update-network', ...config });
   }
 
   /** Stops the shim and everything running in the Pod. */
@@ -207,18 +212,18 @@ export class PodProcess {
 
   #handleEvent(event: ShimEvent, stream?: Socket): void {
     // The client may have disconnected before its socket arrives.
-    if (!stream && (event.type === 'calls' || event.type === 'datagrams')) return;
+    if (!stream && (event.type === 'peer-connection' || event.type === 'datagrams')) return;
     if (event.type === 'datagrams') {
       const { type: _, ...peer } = event;
       this.#onDatagrams(peer, this.#trackUdpSocket(stream as unknown as UdpSocket));
       return;
     }
-    if (event.type === 'drops') {
+    if (event.type === 'blocked-listener') {
       if (stream) this.#holdDroppedPort(event, stream as unknown as SilentSocket);
       return;
     }
     if (stream) prepareStream(stream);
-    if (event.type === 'calls') this.#onConnection(event, stream!);
+    if (event.type === 'peer-connection') this.#onConnection(event, stream!);
     else if (event.type === 'ended') this.#handleExit(event.id, event.exitCode, event.message);
     else if (event.type === 'failed') this.#fail(event.id, new Error(event.message));
     else if (event.type === 'stream') this.#storeStream(event.id, event.name, stream);

@@ -15,15 +15,15 @@ async function probeContainer(
 ): Promise<string> {
   const probe = { ...action, ...timing };
   await harness.waitForEvent('started', `${uid}-0`);
-  const probeId = `question-${++probeCount}`;
+  const probeId = `probe-${++probeCount}`;
   const ports = [{ name: 'http', containerPort: 8080 }];
   harness.machine.execute([
-    { do: 'probe', question: probeId, container: `${uid}-0`, type: 'readiness', probe, ports },
+    { type: 'probe', probeId, container: `${uid}-0`, probeType: 'readiness', probe, ports },
   ]);
   for (;;) {
-    await harness.waitForEvent('answered');
-    const event = harness.events.find((each) => 'question' in each && each.question === probeId);
-    if (event?.news === 'answered') return event.message || event.result;
+    await harness.waitForEvent('probe-result');
+    const event = harness.events.find((each) => 'probeId' in each && each.probeId === probeId);
+    if (event?.type === 'probe-result') return event.message || event.result;
     await new Promise((resolve) => setTimeout(resolve, 10));
     harness.events.push(...harness.machine.takeEvents());
   }

@@ -6,7 +6,7 @@ import type { ShimRequest } from './messages.ts';
 import type { PodLayout } from './rootfs/pod-layout.ts';
 
 /** Connects to a port in the Pod and hands the connection to the daemon. */
-export function dial(layout: PodLayout, request: Extract<ShimRequest, { do: 'dial' }>): void {
+export function dial(layout: PodLayout, request: Extract<ShimRequest, { type: 'dial' }>): void {
   const { id } = request;
   const stream = connect(resolveAddress(layout, request));
   // Don't read anything here, or the daemon would miss those bytes.
@@ -19,7 +19,7 @@ export function dial(layout: PodLayout, request: Extract<ShimRequest, { do: 'dia
 export function dialDatagrams({
   id,
   caller,
-}: Extract<ShimRequest, { do: 'dial-datagrams' }>): void {
+}: Extract<ShimRequest, { type: 'dial-datagrams' }>): void {
   const socket = createSocket('udp4');
   socket.once('error', ({ message }) => sendEvent({ type: 'failed', id, message }));
   socket.bind(0, caller ?? '127.0.0.1', () => sendUdpSocket({ type: 'connected', id }, socket));
@@ -32,7 +32,7 @@ export function dialDatagrams({
  */
 function resolveAddress(
   { system, home }: PodLayout,
-  { port, caller }: Extract<ShimRequest, { do: 'dial' }>,
+  { port, caller }: Extract<ShimRequest, { type: 'dial' }>,
 ): NetConnectOpts {
   if (system) return { host: '127.0.0.1', port, ...(caller && { localAddress: caller }) };
   const leased = findLeasedPort(home, port);

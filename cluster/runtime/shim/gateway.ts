@@ -25,7 +25,7 @@ export function openGateway(listPeerPorts: () => readonly PeerPort[]): void {
       );
       if (!peer) return stream.destroy();
       stream.pause().write('+');
-      return sendEvent({ type: 'calls', ...peer }, stream);
+      return sendEvent({ type: 'peer-connection', ...peer }, stream);
     });
   });
   // The Pod can still run without a gateway.

@@ -3,21 +3,26 @@ import type { ContainerFiles, MountedFile, SharedFolders } from '#small-cluster'
 /** A request from the daemon to a Pod's shim. All events about a request carry its `id`. */
 export type ShimRequest =
   /** Creates a container's rootfs. */
-  | ({ readonly do: 'furnish' } & Rootfs)
+  | ({ readonly type: 'create-rootfs' } & Rootfs)
   /** Updates a container's mounted files. */
-  | ({ readonly do: 'refurnish'; readonly container: string } & ContainerFiles)
-  | ({ readonly do: 'run'; readonly id: number } & Command)
-  | { readonly do: 'signal'; readonly id: number; readonly signal: 'SIGTERM' | 'SIGKILL' }
-  | { readonly do: 'resize'; readonly id: number; readonly columns: number; readonly rows: number }
+  | ({ readonly type: 'refresh-files'; readonly container: string } & ContainerFiles)
+  | ({ readonly type: 'run'; readonly id: number } & Command)
+  | { readonly type: 'signal'; readonly id: number; readonly signal: 'SIGTERM' | 'SIGKILL' }
+  | {
+      readonly type: 'resize';
+      readonly id: number;
+      readonly columns: number;
+      readonly rows: number;
+    }
   /**
    * Connects to a port in the Pod. The server sees `caller` as the source address, by default
    * 127.0.0.1.
    */
-  | { readonly do: 'dial'; readonly id: number; readonly port: number; readonly caller?: string }
+  | { readonly type: 'dial'; readonly id: number; readonly port: number; readonly caller?: string }
   /** Requests a UDP socket that can send to 127.0.0.1. */
-  | { readonly do: 'dial-datagrams'; readonly id: number; readonly caller?: string }
+  | { readonly type: 'dial-datagrams'; readonly id: number; readonly caller?: string }
   /** Updates the peer addresses that the shim listens on, and the Pod's DNS files. */
-  | ({ readonly do: 'know' } & PodNetworkConfig);
+  | ({ readonly type: 'update-network' } & PodNetworkConfig);
 
 /** Describes the file system of one container. */
 export interface Rootfs extends ContainerFiles, SharedFolders {
@@ -85,9 +90,9 @@ export type ShimEvent =
   /** Transfers the dialed socket. */
   | { readonly type: 'connected'; readonly id: number }
   /** Transfers a connection that a process in the Pod opened to a peer. */
-  | ({ readonly type: 'calls' } & PeerPort)
+  | ({ readonly type: 'peer-connection' } & PeerPort)
   /** Transfers the listening socket of a blocked peer. */
-  | ({ readonly type: 'drops' } & PeerPort)
+  | ({ readonly type: 'blocked-listener' } & PeerPort)
   /** Transfers the UDP socket that receives the Pod's datagrams for a peer. */
   | ({ readonly type: 'datagrams' } & PeerPort);
 

@@ -57,7 +57,7 @@ export class PeerListeners {
 
   #listenTcp(key: string, { address, port, isDropped }: PeerPort): void {
     const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (stream) =>
-      sendEvent({ type: 'calls', address, port }, stream),
+      sendEvent({ type: 'peer-connection', address, port }, stream),
     );
     // For a blocked peer, the daemon takes over the socket and closes it.
     this.#open.set(key, isDropped ? { close() {} } : server);
@@ -66,7 +66,7 @@ export class PeerListeners {
     if (!isDropped) server.listen(port, address);
     else
       server.listen({ port, host: address, backlog }, () =>
-        sendListeningSocket({ type: 'drops', address, port }, server, () =>
+        sendListeningSocket({ type: 'blocked-listener', address, port }, server, () =>
           fillQueue(address, port),
         ),
       );

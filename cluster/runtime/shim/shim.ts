@@ -33,15 +33,16 @@ export function runShim(layout: PodLayout): void {
   sendEvent({ type: 'ready' });
 
   function handleRequest(request: ShimRequest): void {
-    if (request.do === 'furnish')
+    if (request.type === 'create-rootfs')
       rootfsByContainer.set(request.container, tryCreateRootfs(layout, request));
-    else if (request.do === 'refurnish')
+    else if (request.type === 'refresh-files')
       refreshMountedFiles(layout, getRootfs(request.container), request);
-    else if (request.do === 'run') commands.run(request.id, getRootfs(request.container), request);
-    else if (request.do === 'signal') commands.signal(request.id, request.signal);
-    else if (request.do === 'resize') commands.resize(request.id, request.columns, request.rows);
-    else if (request.do === 'dial') dial(layout, request);
-    else if (request.do === 'dial-datagrams') dialDatagrams(request);
+    else if (request.type === 'run')
+      commands.run(request.id, getRootfs(request.container), request);
+    else if (request.type === 'signal') commands.signal(request.id, request.signal);
+    else if (request.type === 'resize') commands.resize(request.id, request.columns, request.rows);
+    else if (request.type === 'dial') dial(layout, request);
+    else if (request.type === 'dial-datagrams') dialDatagrams(request);
     else peerListeners.update(request);
   }
 

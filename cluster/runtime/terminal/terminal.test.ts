@@ -128,7 +128,7 @@ describeBothModes((isolated) => {
     await expect(open(uid, ['nano-pico'])).rejects.toThrow(
       'exec: "nano-pico": executable file not found in $PATH',
     );
-    harness.machine.execute([{ do: 'remove-pod', uid }]);
+    harness.machine.execute([{ type: 'remove-pod', uid }]);
     await expect(open(uid, ['true'])).rejects.toThrow('container not found ("app")');
   });
 });

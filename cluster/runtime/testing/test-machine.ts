@@ -44,7 +44,7 @@ export class TestMachine {
     const uid = `pod-${++this.#podCount}`;
     const pod = { namespace: 'default', name: `web-${this.#podCount}`, uid };
     const ip = `127.244.1.${this.#podCount}`;
-    this.machine.execute([{ do: 'run-sandbox', sandbox: `sandbox-${uid}`, pod, ip, ...config }]);
+    this.machine.execute([{ type: 'run-sandbox', sandbox: `sandbox-${uid}`, pod, ip, ...config }]);
     this.start(uid, container, overrides);
     return uid;
   }
@@ -60,7 +60,7 @@ export class TestMachine {
     const name = container.name ?? 'app';
     this.machine.execute([
       {
-        do: 'start-container',
+        type: 'start-container',
         id: `${uid}-${restartCount}`,
         sandbox: `sandbox-${uid}`,
         pod,
@@ -74,16 +74,16 @@ export class TestMachine {
   }
 
   /** Waits for the first event of this type, optionally for a specific container ID. */
-  async waitForEvent<Kind extends MachineEvent['news']>(
+  async waitForEvent<Kind extends MachineEvent['type']>(
     kind: Kind,
     id?: string,
-  ): Promise<Extract<MachineEvent, { news: Kind }>> {
+  ): Promise<Extract<MachineEvent, { type: Kind }>> {
     for (;;) {
       this.events.push(...this.machine.takeEvents());
       const event = this.events.find(
-        (each) => each.news === kind && (id === undefined || ('id' in each && each.id === id)),
+        (each) => each.type === kind && (id === undefined || ('id' in each && each.id === id)),
       );
-      if (event) return event as Extract<MachineEvent, { news: Kind }>;
+      if (event) return event as Extract<MachineEvent, { type: Kind }>;
       await new Promise<void>((resolve) => {
         this.machine.onEvents = resolve;
       });
@@ -120,4 +120,4 @@ export class TestMachine {
   }
 }
 
-type StartContainerCommand = Extract<MachineCommand, { do: 'start-container' }>;
+type StartContainerCommand = Extract<MachineCommand, { type: 'start-container' }>;

@@ -8,9 +8,9 @@ export interface EtcdBackend {
   watch(request: EtcdWatchCall, signal: AbortSignal): Promise<OpenedWatch>;
 }
 
-/** The result of a watch request (`answer`), and the stream of responses that follows it. */
+/** The result of a watch request (`response`), and the stream of responses that follows it. */
 export interface OpenedWatch {
-  readonly answer: EtcdResponse;
+  readonly response: EtcdResponse;
   /**
    * If this ends without a `canceled` response, the client is told to resume the watch where it
    * left off.

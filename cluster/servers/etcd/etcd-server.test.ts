@@ -116,12 +116,12 @@ describe('a watch stream', () => {
     });
     const watch = backend.watch.bind(backend);
     backend.watch = async (request, signal) => {
-      const { answer, responses } = await watch(request, signal);
+      const { response, responses } = await watch(request, signal);
       async function* delayed() {
         await held;
         yield* responses;
       }
-      return { answer, responses: delayed() };
+      return { response, responses: delayed() };
     };
     const { say: send, next } = openWatch();
     backend.cluster.put('a', 'x');

@@ -48,7 +48,7 @@ export class RequestContext {
 
   /** Opens a watch and returns its responses. Throws RpcError. */
   async watch(call: EtcdWatchCall, signal: AbortSignal) {
-    const { answer: response, responses } = await this.#etcd.watch(call, signal);
+    const { response, responses } = await this.#etcd.watch(call, signal);
     this.unwrap(response);
     return responses;
   }

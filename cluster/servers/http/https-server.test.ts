@@ -100,11 +100,11 @@ describe('a request', () => {
 
   it('gets a Status with the reason if the handler throws', async () => {
     const port = await open(() => {
-      throw new Error('the box has ended');
+      throw new Error('the sandbox has exited');
     });
     const { status, body } = await sendAndRead(port, '/');
     expect(status).toBe(500);
-    expect(JSON.parse(body).message).toBe('Internal error occurred: the box has ended');
+    expect(JSON.parse(body).message).toBe('Internal error occurred: the sandbox has exited');
   });
 
   it("isn't blocked by a slow one", async () => {

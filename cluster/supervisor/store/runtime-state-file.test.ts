@@ -7,7 +7,7 @@ import { RuntimeStateFile } from './runtime-state-file.ts';
 let folder: string;
 let path: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'books-'));
+  folder = mkdtempSync(join(tmpdir(), 'runtime-state-'));
   path = join(folder, 'containers.json');
 });
 afterEach(() => rmSync(folder, { recursive: true }));

@@ -38,7 +38,7 @@ export interface MountedFile {
   /**
    * Set if it's mounted without the rest of its volume (`subPath`), so it doesn't receive updates.
    */
-  readonly isAlone?: true;
+  readonly isSubPath?: true;
 }
 
 /** The files to mount into a container. */
@@ -71,7 +71,7 @@ export interface SharedFolders {
   /** The mount paths that are read-only in this container. */
   readonly readOnly?: readonly string[];
   /** The `hostPath` checks that must pass before the container starts. */
-  readonly demands?: readonly HostPathRequirement[];
+  readonly hostPathChecks?: readonly HostPathRequirement[];
 }
 
 /**
@@ -80,14 +80,14 @@ export interface SharedFolders {
  */
 export type MachineCommand =
   | ({
-      readonly do: 'run-sandbox';
+      readonly type: 'run-sandbox';
       readonly sandbox: string;
       readonly pod: PodIdentity;
       /** The sandbox's unique IP address, or '' if it uses the node's (`hostNetwork`). */
       readonly ip: string;
     } & PodSandboxConfig)
   | ({
-      readonly do: 'start-container';
+      readonly type: 'start-container';
       readonly id: string;
       readonly sandbox: string;
       readonly pod: PodIdentity;
@@ -98,32 +98,32 @@ export type MachineCommand =
     } & ContainerFiles &
       SharedFolders)
   /** Sent when the ConfigMap or Secret behind a running container's files changes. */
-  | ({ readonly do: 'refresh-files'; readonly id: string } & ContainerFiles)
-  | { readonly do: 'stop-container'; readonly id: string; readonly gracePeriodSeconds: number }
-  | { readonly do: 'stop-sandbox'; readonly sandbox: string }
+  | ({ readonly type: 'refresh-files'; readonly id: string } & ContainerFiles)
+  | { readonly type: 'stop-container'; readonly id: string; readonly gracePeriodSeconds: number }
+  | { readonly type: 'stop-sandbox'; readonly sandbox: string }
   /** Stops whatever still runs in the Pod, and removes its files and logs. */
-  | { readonly do: 'remove-pod'; readonly uid: string }
+  | { readonly type: 'remove-pod'; readonly uid: string }
   | {
-      readonly do: 'probe';
-      /** A request ID, which is echoed in the response. */
-      readonly question: string;
+      readonly type: 'probe';
+      /** Identifies this run of the probe, and is echoed in its result. */
+      readonly probeId: string;
       readonly container: string;
       /** Hooks run like probes, and succeed once they complete. */
-      readonly type: ProbeType | HookType;
+      readonly probeType: ProbeType | HookType;
       readonly probe: Probe;
       /** The container's ports, so that a probe can refer to one by name. */
       readonly ports: Container['ports'];
     };
 
 /**
- * An event from a machine to its kubelet, with its type in `news`. Times are in milliseconds since
+ * An event from a machine to its kubelet. Times are in milliseconds since
  * 1970. Starting a container results in `started` and then `ended`, only `ended` (including when
  * it's stopped before it can start), or `no-image`.
  */
 export type MachineEvent =
-  | { readonly news: 'started'; readonly id: string; readonly at: number }
+  | { readonly type: 'started'; readonly id: string; readonly at: number }
   | {
-      readonly news: 'ended';
+      readonly type: 'ended';
       readonly id: string;
       readonly at: number;
       readonly exitCode: number;
@@ -133,14 +133,14 @@ export type MachineEvent =
     }
   /** The image doesn't exist on this machine. The message lists the ones that do. */
   | {
-      readonly news: 'no-image';
+      readonly type: 'no-image';
       readonly id: string;
       readonly at: number;
       readonly message: string;
     }
   | {
-      readonly news: 'answered';
-      readonly question: string;
+      readonly type: 'probe-result';
+      readonly probeId: string;
       readonly result: 'success' | 'failure';
       /** A failed probe's output, such as `connection refused`. */
       readonly message: string;

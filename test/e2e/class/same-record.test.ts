@@ -21,7 +21,7 @@ import { getGroupRows } from '../../../grader/report/graded-exercise.ts';
 const cliPath = builtFile('course.js');
 const hasBubblewrap = (await getSandboxReport()).strength === 'bubblewrap';
 if (!hasBubblewrap)
-  console.warn('SKIPPED: a class is graded in a bubblewrap box, and this machine has none.');
+  console.warn('SKIPPED: a class is graded in a bubblewrap sandbox, which this machine lacks.');
 
 /**
  * Hostile solutions that print escape sequences, throw unprintable errors, tamper with the

@@ -75,7 +75,7 @@ for (const goal of readGoals(courseRoot)) {
     `${goal.name}:`,
     () => {
       for (const scenario of scenarios) {
-        const { title, reaches, says = '', script } = scenario;
+        const { title, reaches, expectedMessage = '', script } = scenario;
         const isFirst = scenarios.find((each) => each.reaches === reaches) === scenario;
         const options = smokeTestGoals.includes(goal.name) && isFirst ? {} : nightly;
 
@@ -89,7 +89,7 @@ for (const goal of readGoals(courseRoot)) {
           let message = '';
           const getUnexpectedMessage = async () => {
             message = await checkGoal();
-            return message === 'reached' || message.includes(says) ? '' : message;
+            return message === 'reached' || message.includes(expectedMessage) ? '' : message;
           };
           await expect.poll(getUnexpectedMessage, pollOptions).toBe('');
           const isReached = async () => {
@@ -98,8 +98,10 @@ for (const goal of readGoals(courseRoot)) {
           };
           // A scenario with no expected message yet can't tell when the check has caught it, so it
           // polls for longer.
-          expect(await cluster.waitFor(isReached, says ? extraPolls : 5 * extraPolls)).toBe(false);
-          if (!says) console.info(`# says: ${message}`);
+          expect(
+            await cluster.waitFor(isReached, expectedMessage ? extraPolls : 5 * extraPolls),
+          ).toBe(false);
+          if (!expectedMessage) console.info(`# says: ${message}`);
         });
       }
     },

@@ -118,7 +118,7 @@ async function runSolution(goal: Goal, lessonCluster: LessonCluster): Promise<vo
   const player = { meanwhile: async () => {} };
   const pause = () => sleep(250).then(() => player.meanwhile());
   const rules = await loadRules(goal.name);
-  const cluster = await setUpGoal(goal, rules, { ask: request, accessContainer, pause });
+  const cluster = await setUpGoal(goal, rules, { request, accessContainer, pause });
   const { solution } = await import(`../../../cluster/goals/${goal.name}/plays.ts`);
   await solution(cluster, player);
   const isReached = async () => (await rules.check(cluster)) === undefined;

@@ -189,7 +189,7 @@ describeInBrowsers((context) => {
     await visitor.writeBeforeReturn(solution);
     await visitor.waitFor(passedPattern);
     await visitor.waitFor('is probably full');
-    await visitor.tab.evaluate('void (IDBObjectStore.prototype.put = window.refused)');
+    await visitor.tab.evaluate('void (IDBObjectStore.prototype.put = window.originalMethod)');
     await visitor.writeBeforeReturn(' ');
     await expect.poll(() => visitor.readText()).not.toContain('is probably full');
     await visitor.reload();
@@ -226,8 +226,8 @@ function readWarmUp(workspace: string): string {
 
 /**
  * Returns a page expression that makes a browser method throw. The original is saved in
- * `window.refused`.
+ * `window.originalMethod`.
  */
 function stubToThrow(method: string, error: string): string {
-  return `window.refused = ${method}, ${method} = () => { throw new DOMException('', '${error}'); }`;
+  return `window.originalMethod = ${method}, ${method} = () => { throw new DOMException('', '${error}'); }`;
 }

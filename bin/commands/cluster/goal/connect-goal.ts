@@ -25,7 +25,7 @@ export async function connectGoal(options: ClusterOptions): Promise<GoalConnecti
     ? withThrowawayCluster(throwaway)
     : withOwnCluster(options);
   return {
-    ask: (request) => withCluster((cluster) => cluster.request(request)),
+    request: (request) => withCluster((cluster) => cluster.request(request)),
     accessContainer: (request) => withCluster((cluster) => cluster.accessContainer(request)),
     async findHttpsPort() {
       const { addons } = await withCluster((cluster) => cluster.view());

@@ -49,7 +49,7 @@ it('describes both ends of a connection, without repeating itself', () => {
 });
 
 it("rejects instead of guessing when an older plugin doesn't support hypothetical Pods", async () => {
-  const oldConnection = { ask: async () => ({ id: 0, told: [] }), pause: async () => {} };
+  const oldConnection = { request: async () => ({ id: 0, told: [] }), pause: async () => {} };
   const result = findAllowedConnection(
     new GoalCluster('default', oldConnection),
     [vault],

@@ -42,7 +42,7 @@ export class GoalHarness implements GoalConnection {
   readonly throwaway: ThrowawayManager = {
     start: async (_, mistake) => this.#startCluster([], mistake),
     remove: async () => false,
-    backUp: async (name) => void this.#backups.set(name, await saveSnapshot(this.ask)),
+    backUp: async (name) => void this.#backups.set(name, await saveSnapshot(this.request)),
   };
 
   /** Simulates `course cluster restore` with a snapshot that the goal has saved. */
@@ -57,7 +57,7 @@ export class GoalHarness implements GoalConnection {
     this.#backend = client.backend;
   }
 
-  readonly ask = async (request: GoalRequest): Promise<CoreResponse> => {
+  readonly request = async (request: GoalRequest): Promise<CoreResponse> => {
     const authenticated = 'web' in request ? { web: asAdmin(request.web) } : request;
     const { responses } = await this.#backend.exchange([authenticated], []);
     this.#throwComponentError();

@@ -12,7 +12,7 @@ import {
   type StartCommand,
 } from './predict-container.ts';
 
-type ProbeCommand = Extract<MachineCommand, { do: 'probe' }>;
+type ProbeCommand = Extract<MachineCommand, { type: 'probe' }>;
 
 /** The available images, and the port that each one listens on. */
 const images: Readonly<Record<string, number>> = {
@@ -100,11 +100,11 @@ export class GoalTestMachine {
   #exit(id: string, exit: ContainerExit): void {
     this.#exits.delete(id);
     if (this.#running.delete(id))
-      this.#events.push({ news: 'ended', id, at: this.clock.now(), ...exit });
+      this.#events.push({ type: 'ended', id, at: this.clock.now(), ...exit });
   }
 
   #apply(command: MachineCommand, at: number): MachineEvent[] {
-    switch (command.do) {
+    switch (command.type) {
       case 'run-sandbox':
         this.#addresses.set(command.sandbox, command.ip);
         return [];
@@ -112,7 +112,7 @@ export class GoalTestMachine {
         return [this.#start(command, at)];
       case 'stop-container':
         if (!this.#running.delete(command.id)) return [];
-        return [{ news: 'ended', id: command.id, at, exitCode: 0, reason: 'Completed' }];
+        return [{ type: 'ended', id: command.id, at, exitCode: 0, reason: 'Completed' }];
       case 'probe':
         return [this.#runProbe(command)];
       default:
@@ -123,18 +123,18 @@ export class GoalTestMachine {
   #start(command: StartCommand, at: number): MachineEvent {
     const { id, container } = command;
     const [name = ''] = (container.image ?? '').split(':');
-    if (!(name in images)) return { news: 'no-image', id, at, message: `no image ${name}` };
+    if (!(name in images)) return { type: 'no-image', id, at, message: `no image ${name}` };
     this.#running.set(id, command);
     this.#started.push(command);
     const exit = predictExit(command);
     const runMs = shortRunMs + 1000 * (exit?.sleepSeconds ?? 0);
     if (exit) this.#exits.set(id, { ...exit, at: at + runMs });
-    return { news: 'started', id, at };
+    return { type: 'started', id, at };
   }
 
-  #runProbe({ question, container, probe }: ProbeCommand): MachineEvent {
+  #runProbe({ probeId, container, probe }: ProbeCommand): MachineEvent {
     const message = this.#findFailure(this.#running.get(container), probe);
-    return { news: 'answered', question, result: message ? 'failure' : 'success', message };
+    return { type: 'probe-result', probeId, result: message ? 'failure' : 'success', message };
   }
 
   /** Returns the message that this probe would fail with, or '' if it would succeed. */

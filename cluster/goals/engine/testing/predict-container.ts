@@ -5,7 +5,7 @@ import { type Container, parseQuantity } from 'course/kit';
 import type { MachineCommand } from '../../../../exercises/small-cluster/node/machine.ts';
 import { findImage } from '../../../runtime/images/find-image.ts';
 
-export type StartCommand = Extract<MachineCommand, { do: 'start-container' }>;
+export type StartCommand = Extract<MachineCommand, { type: 'start-container' }>;
 
 /** How a container exits on its own. */
 export interface ContainerExit {

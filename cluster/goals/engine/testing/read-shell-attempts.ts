@@ -9,7 +9,7 @@ export interface ShellAttempt {
   readonly title: string;
   readonly reaches: boolean;
   /** For an attempt that must fail, a substring of the check's message. */
-  readonly says: string | undefined;
+  readonly expectedMessage: string | undefined;
   readonly script: string;
 }
 
@@ -27,7 +27,7 @@ export function readShellAttempts(goal: string): ShellAttempt[] {
   return sections.map((section) => ({
     title: /: (.*)/.exec(section)![1]!,
     reaches: section.startsWith('# reaches'),
-    says: /^# says: (.*)/m.exec(section)?.[1],
+    expectedMessage: /^# says: (.*)/m.exec(section)?.[1],
     script: preamble + section,
   }));
 }

@@ -23,7 +23,7 @@ beforeEach(() => {
     bindings: [],
     access: testAccess,
     newUid: () => `uid-${++uids}`,
-    loadExpressions: () => expressions,
+    loadCel: () => expressions,
     loadYaml: () => yaml,
   });
   client = apiserver.clientOf('you');

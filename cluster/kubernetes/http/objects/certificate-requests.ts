@@ -76,7 +76,7 @@ function authorizeForSigner(
 ) {
   const { signerName } = spec;
   const isAllowedFor = (name: string) =>
-    apiserver.guards.authorize({
+    apiserver.auth.authorize({
       ...info,
       user,
       verb,

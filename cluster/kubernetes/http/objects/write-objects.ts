@@ -40,7 +40,7 @@ export function storeNew(call: ApiCall, object: Unstructured): WebResponse {
  */
 function authorizeCreation({ info, user, apiserver }: ApiCall): void {
   const attributes = { ...info, verb: 'create', user };
-  const { allowed, reason } = apiserver.guards.authorize(attributes);
+  const { allowed, reason } = apiserver.auth.authorize(attributes);
   if (!allowed) throw accessDeniedError(attributes, reason);
 }
 

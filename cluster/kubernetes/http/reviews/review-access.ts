@@ -59,9 +59,7 @@ function respondToReview(
     ...validateScope(review, call.info.namespace),
   ];
   if (errors.length > 0) throw invalid({ group, kind: '' }, '', errors);
-  const { allowed, reason } = call.apiserver.guards.authorize(
-    toRequestAttributes(review.spec, user),
-  );
+  const { allowed, reason } = call.apiserver.auth.authorize(toRequestAttributes(review.spec, user));
   const status = { allowed, ...(reason && { reason }) };
   return jsonResponse(normalizeEmptyFields({ ...review, kind, apiVersion, status }), 201);
 }
@@ -138,10 +136,7 @@ function toRequestAttributes(spec: SubjectAccessReviewSpec, user: User): Request
 export function reviewOwnRules(call: ApiCall): WebResponse {
   const { spec } = decodeBody(call).object as { spec?: { namespace?: string } };
   if (!spec?.namespace) throw badRequest('no namespace on request');
-  const status: SubjectRulesReviewStatus = call.apiserver.guards.rulesFor(
-    call.user,
-    spec.namespace,
-  );
+  const status: SubjectRulesReviewStatus = call.apiserver.auth.rulesFor(call.user, spec.namespace);
   const { kind, apiVersion } = call.resource;
   return jsonResponse({ kind, apiVersion, metadata: {}, spec: {}, status }, 201);
 }

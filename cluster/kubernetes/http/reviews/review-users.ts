@@ -42,7 +42,7 @@ function authenticateToken(
   audiences: string[],
 ): TokenReview['status'] {
   try {
-    const user = apiserver.guards.authenticateToken(token, audiences);
+    const user = apiserver.auth.authenticateToken(token, audiences);
     const tokenAudiences = [readToken(token)?.claims.aud ?? audiences].flat();
     const shared = audiences.filter((each) => tokenAudiences.includes(each));
     return { authenticated: true, user: toUserInfo(user), audiences: shared };

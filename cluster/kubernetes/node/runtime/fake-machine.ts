@@ -1,7 +1,7 @@
 import type { Clock } from 'course/kit';
 import type { MachineCommand, MachineEvent } from '#small-cluster';
 
-type CommandOf<Type extends MachineCommand['do']> = Extract<MachineCommand, { do: Type }>;
+type CommandOf<Type extends MachineCommand['type']> = Extract<MachineCommand, { type: Type }>;
 
 /**
  * A machine that runs no processes. It completes pending commands the next time it's polled for
@@ -42,15 +42,15 @@ export class FakeMachine {
   }
 
   /** Returns all commands of one type received so far. */
-  commandsOfType<Type extends MachineCommand['do']>(type: Type): CommandOf<Type>[] {
-    return this.commands.filter((command): command is CommandOf<Type> => command.do === type);
+  commandsOfType<Type extends MachineCommand['type']>(type: Type): CommandOf<Type>[] {
+    return this.commands.filter((command): command is CommandOf<Type> => command.type === type);
   }
 
   /** Simulates a container exiting on its own. */
   end(id: string, exitCode: number): MachineEvent {
     this.#running.delete(id);
     const reason = exitCode === 0 ? 'Completed' : 'Error';
-    return { news: 'ended', id, at: this.#clock.now(), exitCode, reason };
+    return { type: 'ended', id, at: this.#clock.now(), exitCode, reason };
   }
 
   crash(id: string): MachineEvent {
@@ -59,18 +59,18 @@ export class FakeMachine {
 
   #execute(command: MachineCommand): MachineEvent[] {
     const at = this.#clock.now();
-    if (command.do === 'start-container') {
+    if (command.type === 'start-container') {
       const { id, container } = command;
       const message = `available images: ${[...this.images].join(', ')}`;
-      if (!this.images.has(container.image ?? '')) return [{ news: 'no-image', id, at, message }];
+      if (!this.images.has(container.image ?? '')) return [{ type: 'no-image', id, at, message }];
       this.#running.add(id);
-      return [{ news: 'started', id, at }];
+      return [{ type: 'started', id, at }];
     }
-    if (command.do === 'stop-container' && this.#running.delete(command.id))
-      return [{ news: 'ended', id: command.id, at, exitCode: 143, reason: 'Error' }];
-    if (command.do !== 'probe') return [];
-    const { question } = command;
+    if (command.type === 'stop-container' && this.#running.delete(command.id))
+      return [{ type: 'ended', id: command.id, at, exitCode: 143, reason: 'Error' }];
+    if (command.type !== 'probe') return [];
+    const { probeId } = command;
     const result = this.probeFailure ? 'failure' : 'success';
-    return [{ news: 'answered', question, result, message: this.probeFailure }];
+    return [{ type: 'probe-result', probeId, result, message: this.probeFailure }];
   }
 }

@@ -33,8 +33,8 @@ export function startHook(
   const durationSeconds = Math.min(timeoutSeconds, sleep?.seconds ?? timeoutSeconds);
   const hook = { type, question: probeId, since: now, until: now + durationSeconds * 1000 };
   if (sleep) return { hook };
-  const request = { question: probeId, container: id, type, probe: { ...probe, timeoutSeconds } };
-  return { hook, command: { do: 'probe', ...request, ports: wishes?.ports } };
+  const request = { probeId, container: id, probeType: type, probe: { ...probe, timeoutSeconds } };
+  return { hook, command: { type: 'probe', ...request, ports: wishes?.ports } };
 }
 
 /** Returns the grace period that remains after a preStop hook, in seconds. */

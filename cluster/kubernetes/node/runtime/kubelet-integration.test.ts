@@ -104,7 +104,7 @@ it("doesn't restart running or starting containers when the kubelet restarts", (
   expect(node.state).toBe('ready');
   node.restart();
   expect(node.advance(5)).toEqual([]);
-  expect(node.machine.commands.map((command) => command.do)).toEqual([
+  expect(node.machine.commands.map((command) => command.type)).toEqual([
     'run-sandbox',
     'start-container',
   ]);
@@ -178,7 +178,7 @@ it('retries a container whose volume failed to mount', () => {
   node.advance(1);
   const { id } = node.machine.commandsOfType('start-container')[0]!;
   const message = 'MountVolume.SetUp failed for volume "data" : /data is not a directory';
-  const ended = { news: 'ended', id, at: 0, exitCode: 128, reason: 'StartError', message } as const;
+  const ended = { type: 'ended', id, at: 0, exitCode: 128, reason: 'StartError', message } as const;
   node.runtime.handleEvents([ended]);
   expect(node.advance(1)).toEqual([`FailedMount: ${message}`]);
   expect(node.state).toBe('ContainerCreating');
@@ -219,7 +219,7 @@ it('stops and cleans up a Pod that is deleted while its container is starting', 
   expect(node.advance(1)).toContain('Killing: Stopping container app');
   node.advance(3);
   expect(node.cluster.server.list('pods').items).toEqual([]);
-  expect(node.machine.commands.map((command) => command.do)).toEqual([
+  expect(node.machine.commands.map((command) => command.type)).toEqual([
     'run-sandbox',
     'start-container',
     'stop-container',

@@ -1,8 +1,8 @@
 import type { Container, Probe, ProbeType } from 'course/kit';
 import type { MachineCommand, MachineEvent } from '#small-cluster';
 
-type ProbeCommand = Extract<MachineCommand, { do: 'probe' }>;
-type ProbeResultEvent = Extract<MachineEvent, { news: 'answered' }>;
+type ProbeCommand = Extract<MachineCommand, { type: 'probe' }>;
+type ProbeResultEvent = Extract<MachineEvent, { type: 'probe-result' }>;
 
 const probeFields = {
   startup: 'startupProbe',
@@ -13,7 +13,7 @@ const probeFields = {
 /** Tracks the probes in flight, and returns each result once. */
 export class PendingProbes {
   /** Keyed by container id and probe type. */
-  readonly #pending = new Map<string, { readonly question: string; result?: ProbeResultEvent }>();
+  readonly #pending = new Map<string, { readonly probeId: string; result?: ProbeResultEvent }>();
 
   /**
    * Returns the probe's result if it has arrived, undefined if it's still running, and otherwise
@@ -29,16 +29,23 @@ export class PendingProbes {
     const pending = this.#pending.get(key);
     if (pending?.result) this.#pending.delete(key);
     if (pending) return pending.result;
-    const question = newProbeId();
-    this.#pending.set(key, { question });
+    const probeId = newProbeId();
+    this.#pending.set(key, { probeId });
     const probe: Probe = container[probeFields[type]] ?? {};
-    return { do: 'probe', question, container: id, type, probe, ports: container.ports };
+    return {
+      type: 'probe',
+      probeId,
+      container: id,
+      probeType: type,
+      probe,
+      ports: container.ports,
+    };
   }
 
   /** Stores a result. Ignores it if the probe is unknown or its container has exited. */
   recordResult(event: ProbeResultEvent): void {
     for (const pending of this.#pending.values())
-      if (pending.question === event.question) pending.result = event;
+      if (pending.probeId === event.probeId) pending.result = event;
   }
 
   /** Drops the probes of a container that has exited. */

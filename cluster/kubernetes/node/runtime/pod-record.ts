@@ -55,7 +55,7 @@ export interface PodRecord {
   readonly refusals: Readonly<Record<string, StartFailure>>;
 }
 
-type ExitEvent = Extract<MachineEvent, { news: 'ended' }>;
+type ExitEvent = Extract<MachineEvent, { type: 'ended' }>;
 
 /** The reason that a run failed to start. */
 export interface StartFailure {

@@ -37,18 +37,18 @@ it('reports a container as Created until the machine starts it, and as Exited on
   const { runtime, run, stateOf, sandbox } = startWeb();
   expect(run.id).toMatch(/^containerd:\/\/[0-9a-f]{64}$/);
   expect(runtime.takeCommands()).toMatchObject([
-    { do: 'run-sandbox', sandbox: sandbox.id, ip: '127.244.1.1', pod: { name: 'web' } },
-    { do: 'start-container', id: run.id, sandbox: sandbox.id, container: app, restartCount: 0 },
+    { type: 'run-sandbox', sandbox: sandbox.id, ip: '127.244.1.1', pod: { name: 'web' } },
+    { type: 'start-container', id: run.id, sandbox: sandbox.id, container: app, restartCount: 0 },
   ]);
   expect(runtime.takeCommands()).toEqual([]);
   expect(stateOf()).toMatchObject({ state: 'Created' });
-  runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
+  runtime.handleEvents([{ type: 'started', id: run.id, at: 2000 }]);
   expect(stateOf()).toMatchObject({ state: 'Running', startedAt: 2000 });
-  const ended = { news: 'ended', id: run.id, at: 3000, exitCode: 1, reason: 'Error' } as const;
+  const ended = { type: 'ended', id: run.id, at: 3000, exitCode: 1, reason: 'Error' } as const;
   runtime.handleEvents([
     ended,
     { ...ended, exitCode: 2 },
-    { news: 'started', id: run.id, at: 4000 },
+    { type: 'started', id: run.id, at: 4000 },
   ]);
   expect(stateOf()).toMatchObject({ state: 'Exited', finishedAt: 3000, exitCode: 1 });
 });
@@ -56,7 +56,7 @@ it('reports a container as Created until the machine starts it, and as Exited on
 it('drops a container whose image is missing, and reports the reason', () => {
   const { runtime, web, run } = startWeb();
   const message = 'there are busybox and web';
-  runtime.handleEvents([{ news: 'no-image', id: run.id, at: 2000, message }]);
+  runtime.handleEvents([{ type: 'no-image', id: run.id, at: 2000, message }]);
   expect(runtime.podStatus('web').containers).toEqual([]);
   expect(runtime.startFailure(run.id)).toBe(message);
   expect(runtime.startContainer(web, app).restartCount).toBe(0);
@@ -68,8 +68,8 @@ it('sends a second stop command only to shorten the grace period', () => {
   runtime.takeCommands();
   for (const seconds of [30, 30, 60, 0]) runtime.stopContainer(run.id, seconds);
   expect(runtime.takeCommands()).toEqual([
-    { do: 'stop-container', id: run.id, gracePeriodSeconds: 30 },
-    { do: 'stop-container', id: run.id, gracePeriodSeconds: 0 },
+    { type: 'stop-container', id: run.id, gracePeriodSeconds: 30 },
+    { type: 'stop-container', id: run.id, gracePeriodSeconds: 0 },
   ]);
 });
 
@@ -87,16 +87,16 @@ it('gives each running Pod a unique IP, and reuses the IPs of stopped Pods', () 
 
 it('requests a probe once and returns its result once', () => {
   const { runtime, web, run } = startWeb();
-  runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
+  runtime.handleEvents([{ type: 'started', id: run.id, at: 2000 }]);
   runtime.takeCommands();
   const probe = () => runtime.runProbe(web, app, 'readiness');
   expect(probe).toThrow(NotAnsweredYet);
   expect(probe).toThrow(NotAnsweredYet);
   const commands = runtime.takeCommands();
-  expect(commands).toMatchObject([{ do: 'probe', container: run.id, probe: app.readinessProbe }]);
-  const { question } = commands[0] as { question: string };
+  expect(commands).toMatchObject([{ type: 'probe', container: run.id, probe: app.readinessProbe }]);
+  const { probeId } = commands[0] as { probeId: string };
   runtime.handleEvents([
-    { news: 'answered', question, result: 'failure', message: 'connection refused' },
+    { type: 'probe-result', probeId, result: 'failure', message: 'connection refused' },
   ]);
   expect(probe()).toEqual({ failure: 'connection refused' });
   expect(probe).toThrow(NotAnsweredYet);
@@ -105,7 +105,7 @@ it('requests a probe once and returns its result once', () => {
 
 it('restores running containers from saved state without repeating commands', () => {
   const { runtime, run, sandbox } = startWeb();
-  runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
+  runtime.handleEvents([{ type: 'started', id: run.id, at: 2000 }]);
   runtime.takeCommands();
   const next = startRuntime(runtime.save(), 2);
   expect(next.takeCommands()).toEqual([]);
@@ -115,7 +115,7 @@ it('restores running containers from saved state without repeating commands', ()
 
 it('marks all sandboxes and containers as stopped after a reboot', () => {
   const { runtime, web, run } = startWeb();
-  runtime.handleEvents([{ news: 'started', id: run.id, at: 2000 }]);
+  runtime.handleEvents([{ type: 'started', id: run.id, at: 2000 }]);
   runtime.startContainer(web, { name: 'slow' });
   runtime.reboot();
   const { sandboxes, containers } = runtime.podStatus('web');
@@ -129,15 +129,18 @@ it('runs the preStop hook before stopping, and deducts its time from the grace p
   runtime.runSandbox(web, 0);
   const preStop = { exec: { command: ['save'] } };
   const { id } = runtime.startContainer(web, { ...app, lifecycle: { preStop } });
-  runtime.handleEvents([{ news: 'started', id, at: clock.now() }]);
+  runtime.handleEvents([{ type: 'started', id, at: clock.now() }]);
   runtime.takeCommands();
   runtime.stopContainer(id, 30);
   const [command, ...others] = runtime.takeCommands();
-  expect([command, others]).toMatchObject([{ do: 'probe', type: 'preStop', probe: preStop }, []]);
+  expect([command, others]).toMatchObject([
+    { type: 'probe', probeType: 'preStop', probe: preStop },
+    [],
+  ]);
   clock.advance(10_000);
-  const { question } = command as { question: string };
-  runtime.handleEvents([{ news: 'answered', question, result: 'failure', message: 'no' }]);
-  expect(runtime.takeCommands()).toEqual([{ do: 'stop-container', id, gracePeriodSeconds: 20 }]);
+  const { probeId } = command as { probeId: string };
+  runtime.handleEvents([{ type: 'probe-result', probeId, result: 'failure', message: 'no' }]);
+  expect(runtime.takeCommands()).toEqual([{ type: 'stop-container', id, gracePeriodSeconds: 20 }]);
 });
 
 it('abandons a preStop hook when the grace period expires or is shortened', () => {
@@ -147,16 +150,16 @@ it('abandons a preStop hook when the grace period expires or is shortened', () =
   const lifecycle = { preStop: { exec: { command: ['hang'] } } };
   const start = (name: string) => runtime.startContainer(web, { name, lifecycle }).id;
   const [slow, hurried] = [start('slow'), start('hurried')];
-  runtime.handleEvents([slow, hurried].map((id) => ({ news: 'started', id, at: clock.now() })));
+  runtime.handleEvents([slow, hurried].map((id) => ({ type: 'started', id, at: clock.now() })));
   for (const id of [slow, hurried]) runtime.stopContainer(id, 5);
   runtime.takeCommands();
   runtime.stopContainer(hurried, 0);
   expect(runtime.takeCommands()).toEqual([
-    { do: 'stop-container', id: hurried, gracePeriodSeconds: 0 },
+    { type: 'stop-container', id: hurried, gracePeriodSeconds: 0 },
   ]);
   clock.advance(5000);
   expect(startRuntime(runtime.save(), 3).takeCommands()).toEqual([
-    { do: 'stop-container', id: slow, gracePeriodSeconds: 2 },
+    { type: 'stop-container', id: slow, gracePeriodSeconds: 2 },
   ]);
 });
 
@@ -167,13 +170,13 @@ it('keeps a container Created during its postStart hook, and stops it if the hoo
   const lifecycle = { postStart: { httpGet: { port: 80 } } };
   const { id } = runtime.startContainer(web, { ...app, lifecycle });
   runtime.takeCommands();
-  runtime.handleEvents([{ news: 'started', id, at: clock.now() }]);
+  runtime.handleEvents([{ type: 'started', id, at: clock.now() }]);
   const stateOf = () => runtime.podStatus('web').containers[0];
   expect(stateOf()).toMatchObject({ state: 'Created' });
   const [command] = runtime.takeCommands();
-  const { question } = command as { question: string };
-  runtime.handleEvents([{ news: 'answered', question, result: 'failure', message: 'refused' }]);
-  expect(runtime.takeCommands()).toEqual([{ do: 'stop-container', id, gracePeriodSeconds: 30 }]);
-  runtime.handleEvents([{ news: 'ended', id, at: clock.now(), exitCode: 143, reason: 'Error' }]);
+  const { probeId } = command as { probeId: string };
+  runtime.handleEvents([{ type: 'probe-result', probeId, result: 'failure', message: 'refused' }]);
+  expect(runtime.takeCommands()).toEqual([{ type: 'stop-container', id, gracePeriodSeconds: 30 }]);
+  runtime.handleEvents([{ type: 'ended', id, at: clock.now(), exitCode: 143, reason: 'Error' }]);
   expect(stateOf()).toMatchObject({ message: 'PostStartHook failed: refused' });
 });

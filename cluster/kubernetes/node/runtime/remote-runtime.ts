@@ -78,7 +78,7 @@ export class RemoteRuntime implements ContainerRuntime {
   /** Applies events from the machine. Duplicate events have no effect. */
   handleEvents(events: readonly MachineEvent[]): void {
     for (const event of events)
-      if (event.news !== 'answered') this.#handleRunEvent(event);
+      if (event.type !== 'probe-result') this.#handleRunEvent(event);
       else if (!this.#handleHookResult(event)) this.#probes.recordResult(event);
   }
 
@@ -119,7 +119,13 @@ export class RemoteRuntime implements ContainerRuntime {
     const runs = record.runs.filter(({ name }) => !initNames.includes(name));
     this.#state.write({ ...record, sandboxes, runs, refusals: {} });
     const config = getSandboxConfig(pod);
-    this.#commands.push({ do: 'run-sandbox', sandbox: sandbox.id, pod: record.pod, ip, ...config });
+    this.#commands.push({
+      type: 'run-sandbox',
+      sandbox: sandbox.id,
+      pod: record.pod,
+      ip,
+      ...config,
+    });
     return sandbox;
   }
 
@@ -150,7 +156,7 @@ export class RemoteRuntime implements ContainerRuntime {
     const runs = [run, ...(previous ? [previous] : []), ...others];
     this.#state.write({ ...record, runs, refusals });
     this.#commands.push({
-      do: 'start-container',
+      type: 'start-container',
       id: run.id,
       sandbox: record.sandboxes[0]!.id,
       pod: record.pod,
@@ -162,7 +168,7 @@ export class RemoteRuntime implements ContainerRuntime {
   }
 
   refreshFiles(id: string, files: ContainerFiles): void {
-    this.#commands.push({ do: 'refresh-files', id, ...files });
+    this.#commands.push({ type: 'refresh-files', id, ...files });
   }
 
   startFailure(id: string): string | undefined {
@@ -179,19 +185,19 @@ export class RemoteRuntime implements ContainerRuntime {
     this.#state.updateRun(id, { graceSeconds: gracePeriodSeconds, hook: undefined });
     const canRunPreStop = !isStopping && run.state === 'Running';
     if (!canRunPreStop || !this.#startHook(run, 'preStop', gracePeriodSeconds))
-      this.#commands.push({ do: 'stop-container', id, gracePeriodSeconds });
+      this.#commands.push({ type: 'stop-container', id, gracePeriodSeconds });
   }
 
   stopSandboxes(uid: string): void {
     const record = this.#state.find(uid);
     if (!record) return;
     for (const { id, state } of record.sandboxes)
-      if (state === 'Ready') this.#commands.push({ do: 'stop-sandbox', sandbox: id });
+      if (state === 'Ready') this.#commands.push({ type: 'stop-sandbox', sandbox: id });
     this.#state.write({ ...record, sandboxes: closeSandboxes(record) });
   }
 
   removePod(uid: string): void {
-    if (this.#state.delete(uid)) this.#commands.push({ do: 'remove-pod', uid });
+    if (this.#state.delete(uid)) this.#commands.push({ type: 'remove-pod', uid });
   }
 
   /**
@@ -202,18 +208,18 @@ export class RemoteRuntime implements ContainerRuntime {
     const run = this.#state.getOrEmpty(pod).runs.find(({ name }) => name === container.name);
     if (run?.state !== 'Running') throw new NotAnsweredYet(container.name);
     const outcome = this.#probes.poll(run.id, container, type, () => this.#newId());
-    if (outcome && 'do' in outcome) this.#commands.push(outcome);
-    if (!outcome || 'do' in outcome) throw new NotAnsweredYet(container.name);
+    if (outcome?.type === 'probe') this.#commands.push(outcome);
+    if (outcome?.type !== 'probe-result') throw new NotAnsweredYet(container.name);
     return outcome.result === 'success' ? 'success' : { failure: outcome.message };
   };
 
-  #handleRunEvent(event: Exclude<MachineEvent, { news: 'answered' }>): void {
+  #handleRunEvent(event: Exclude<MachineEvent, { type: 'probe-result' }>): void {
     const found = this.#state.findRun(({ id }) => id === event.id);
     if (!found || !isAlive(found.run)) return;
     const { record, run } = found;
-    if (event.news === 'no-image' || (event.news === 'ended' && isMountFailure(event)))
+    if (event.type === 'no-image' || (event.type === 'ended' && isMountFailure(event)))
       this.#state.write(recordStartFailure(record, run, event.message ?? ''));
-    else if (event.news === 'ended') {
+    else if (event.type === 'ended') {
       this.#state.updateRun(run.id, getExitFields(run, event));
       this.#probes.forget(run.id);
     } else if (run.startedAt === undefined) {
@@ -234,11 +240,11 @@ export class RemoteRuntime implements ContainerRuntime {
 
   /** Returns false if the result doesn't belong to a hook. */
   #handleHookResult({
-    question,
+    probeId,
     result,
     message,
-  }: Extract<MachineEvent, { news: 'answered' }>): boolean {
-    const run = this.#state.findRun(({ hook }) => hook?.question === question)?.run;
+  }: Extract<MachineEvent, { type: 'probe-result' }>): boolean {
+    const run = this.#state.findRun(({ hook }) => hook?.question === probeId)?.run;
     if (run?.hook) this.#finishHook(run, run.hook, result === 'success' ? undefined : message);
     return run !== undefined;
   }
@@ -264,7 +270,7 @@ export class RemoteRuntime implements ContainerRuntime {
         graceSeconds,
         this.#options.clock.now(),
       );
-      this.#commands.push({ do: 'stop-container', id, gracePeriodSeconds });
+      this.#commands.push({ type: 'stop-container', id, gracePeriodSeconds });
     } else if (failure !== undefined) {
       this.#state.updateRun(id, { message: `PostStartHook failed: ${failure}` });
       this.stopContainer(id, graceSeconds);

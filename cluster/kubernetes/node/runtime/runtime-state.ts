@@ -3,6 +3,7 @@ import { identifyPod, type PodRecord, type Run } from './pod-record.ts';
 
 /** The persisted form of `RuntimeState`. Its field names are part of the saved cluster format. */
 interface SavedRuntimeState {
+  /** One record per Pod. */
   readonly rooms: readonly PodRecord[];
   /** The most recently allocated Pod IP. */
   readonly address: string;

@@ -51,12 +51,12 @@ export class TimedMachine extends FakeMachine {
         at: this.#clock.now() + seconds * 1000,
         ...(code !== undefined && { code }),
       });
-    if (command.do === 'start-container' && command.container.command?.[0] === 'sleep')
+    if (command.type === 'start-container' && command.container.command?.[0] === 'sleep')
       exitIn(command.id, Number(command.container.command[1]));
-    if (command.do === 'remove-pod')
+    if (command.type === 'remove-pod')
       for (const { id, pod } of this.commandsOfType('start-container'))
         if (pod.uid === command.uid) exitIn(id, 0, 137);
-    if (command.do !== 'stop-container') return false;
+    if (command.type !== 'stop-container') return false;
     const [signalHandling] =
       this.commandsOfType('start-container').find(({ id }) => id === command.id)?.container.args ??
       [];

@@ -73,7 +73,7 @@ export function refreshMountedFiles(
   rootfs: Rootfs,
   { files, folders = [] }: ContainerFiles,
 ): void {
-  const all = [...files, ...rootfs.files.filter(({ isAlone }) => isAlone)];
+  const all = [...files, ...rootfs.files.filter(({ isSubPath }) => isSubPath)];
   for (const folder of folders) {
     const base = findBaseFolder(layout, rootfs, `${folder}/`);
     const present = all.filter(({ path }) => path.startsWith(`${folder}/`));

@@ -19,9 +19,10 @@ export interface Mount {
  */
 export function resolveVolumeMounts(
   layout: PodLayout,
-  { container, shared, demands = [] }: Rootfs,
+  { container, shared, hostPathChecks = [] }: Rootfs,
 ): Mount[] {
-  for (const requirement of demands) if (layout.disk) checkHostPathType(layout.disk, requirement);
+  for (const requirement of hostPathChecks)
+    if (layout.disk) checkHostPathType(layout.disk, requirement);
   return Object.keys(shared)
     .sort()
     .map((path) => {

@@ -104,7 +104,7 @@ it("serves an image's fixed pages, either one for all paths or one per path", as
 });
 
 it('http-echo responds with its -text flag', async () => {
-  const response = await serveAndGet({ image: 'http-echo', site: 'told' }, '/', ['-text=hi']);
+  const response = await serveAndGet({ image: 'http-echo', site: 'httpEcho' }, '/', ['-text=hi']);
   expect(response).toMatchObject({ status: 200, body: 'hi\n' });
 });
 

@@ -50,7 +50,7 @@ const sites = {
     withServerHeader(fileSite(`${root}/usr/share/nginx/html`, 'nginx'), 'nginx'),
   pages: (_, { pages }) => pagesSite(pages),
   podinfo: (_, { flags }) => podinfoSite(flags),
-  told: () => httpEchoSite,
+  httpEcho: () => httpEchoSite,
   whoami: () => whoamiSite,
   working: () => hpaExampleSite,
 } satisfies Readonly<Record<string, (root: string, input: SiteInput) => Site>>;

@@ -28,16 +28,16 @@ export class ReferenceEtcd implements EtcdBackend {
   }
 
   async call(request: Parameters<EtcdBackend['call']>[0]) {
-    const answer = handleEtcdCall(this.cluster, request, () => {});
+    const response = handleEtcdCall(this.cluster, request, () => {});
     this.#notifyWatchers();
-    return answer;
+    return response;
   }
 
   async watch(request: Parameters<EtcdBackend['watch']>[0], signal: AbortSignal) {
     const ids: number[] = [];
-    const answer = handleEtcdCall(this.cluster, request, (id) => ids.push(id));
+    const response = handleEtcdCall(this.cluster, request, (id) => ids.push(id));
     const stream = new EtcdStream(this.cluster, ids[0]!, request.reportsProgress);
-    return { answer, responses: this.#responses(ids[0]!, stream, signal) };
+    return { response, responses: this.#responses(ids[0]!, stream, signal) };
   }
 
   async *#responses(

@@ -111,7 +111,7 @@ export class ContainerPreparer {
       shared[mountPoint] = subPath ? `${contents.folder}/${subPath}` : contents.folder;
       if (mount.readOnly) readOnly.push(mountPoint);
     }
-    const demands = listHostPathRequirements(pod, volumeMounts);
+    const hostPathChecks = listHostPathRequirements(pod, volumeMounts);
     const hasServiceAccountMount = volumeMounts.some(
       (mount) => normalizeMountPath(mount) === serviceAccountDir,
     );
@@ -122,7 +122,7 @@ export class ContainerPreparer {
       folders,
       shared,
       ...(readOnly.length > 0 && { readOnly }),
-      ...(demands.length > 0 && { demands }),
+      ...(hostPathChecks.length > 0 && { hostPathChecks }),
     };
   }
 
@@ -171,9 +171,9 @@ function mountFiles(contents: VolumeFiles, mountPoint: string, subPath: string):
   const folder = mountPoint === '/' ? '' : mountPoint;
   return Object.entries(contents).flatMap(([path, file]) => {
     if (!subPath) return [{ path: `${folder}/${path}`, ...file }];
-    if (path === subPath) return [{ path: folder, ...file, isAlone: true }];
+    if (path === subPath) return [{ path: folder, ...file, isSubPath: true }];
     if (!path.startsWith(`${subPath}/`)) return [];
-    return [{ path: folder + path.slice(subPath.length), ...file, isAlone: true }];
+    return [{ path: folder + path.slice(subPath.length), ...file, isSubPath: true }];
   });
 }
 

@@ -28,7 +28,7 @@ export interface WebhookRequest {
   readonly keyData: object;
   readonly body: (uid: string) => object;
   /** Called with the raw result of the call, even if it failed. */
-  readonly onResponse?: (answer: ExternalResponse) => void;
+  readonly onResponse?: (response: ExternalResponse) => void;
 }
 
 /**
