@@ -2,10 +2,10 @@ import type { Check } from '../client/check.ts';
 import type { ConformanceClient } from './conformance-client.ts';
 
 /**
- * Something that a check requires of the host. `walls` means Pod isolation (each Pod has its own
+ * Something that a check requires of the host. `isolation` means sandboxed Pods (each Pod has its own
  * files, users and network), and the others are commands.
  */
-export type HostRequirement = 'walls' | 'bash' | 'ip' | 'script';
+export type HostRequirement = 'isolation' | 'bash' | 'ip' | 'script';
 
 /** A check modeled on one of the Kubernetes conformance tests. */
 export interface ConformanceCheck extends Check<ConformanceClient> {

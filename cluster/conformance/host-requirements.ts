@@ -23,7 +23,7 @@ export function getHostCapabilities(hasIsolation: boolean): HostCapabilities {
 
 /** Marks each check as requiring Pod isolation. */
 export function requireIsolation(checks: readonly ConformanceCheck[]): ConformanceCheck[] {
-  return checks.map((check) => ({ ...check, needs: ['walls', ...(check.needs ?? [])] }));
+  return checks.map((check) => ({ ...check, needs: ['isolation', ...(check.needs ?? [])] }));
 }
 
 /**
@@ -46,9 +46,9 @@ function getSkipReason(
   { needs = [] }: ConformanceCheck,
   host: HostCapabilities,
 ): string | undefined {
-  if (needs.includes('walls') && !host.hasIsolation)
+  if (needs.includes('isolation') && !host.hasIsolation)
     return 'Pods need their own files, users and network, which requires bubblewrap on Linux. Run `npx course doctor` for details.';
-  const program = needs.find((each) => each !== 'walls' && !host.hasProgram(each));
-  if (!program || program === 'walls') return undefined;
+  const program = needs.find((each) => each !== 'isolation' && !host.hasProgram(each));
+  if (!program || program === 'isolation') return undefined;
   return `Pods need the ${program} command. Install it with: ${formatInstallCommand({ apt: debianPackages[program] })}`;
 }

@@ -85,12 +85,12 @@ async function areFoldersDeleted(cluster: GoalCluster): Promise<boolean> {
 }
 
 /**
- * Runs the goal's `leave` hook, if it has one. There are no rules for a goal's extra namespaces, or
+ * Runs the goal's `cleanUp` hook, if it has one. There are no rules for a goal's extra namespaces, or
  * for a goal from another version of the course.
  */
 async function runLeaveHook(cluster: GoalCluster): Promise<void> {
   const rules = await loadRules(cluster.namespace).catch(() => undefined);
-  await rules?.leave?.(cluster);
+  await rules?.cleanUp?.(cluster);
 }
 
 function removeLabeled(cluster: GoalCluster, resources: readonly ApiResource[]): Promise<void> {

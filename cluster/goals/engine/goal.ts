@@ -57,7 +57,7 @@ export interface GoalRules {
    * Undoes changes that the goal label can't track, such as changes to a node. Must be idempotent
    * and handle a partial setup.
    */
-  readonly leave?: (cluster: GoalCluster) => Promise<void>;
+  readonly cleanUp?: (cluster: GoalCluster) => Promise<void>;
   /** Runs after the objects are created, for setup steps that a manifest can't express. */
   readonly prepare?: (cluster: GoalCluster) => Promise<void>;
   /**

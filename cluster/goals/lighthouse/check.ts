@@ -7,7 +7,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.etcd({ call: 'put', key, value: 'tom' });
 };
 
-export const leave: GoalRules['leave'] = async (cluster) => {
+export const cleanUp: GoalRules['cleanUp'] = async (cluster) => {
   await cluster.etcd({ call: 'deleteRange', key });
 };
 

@@ -13,7 +13,7 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
 };
 
 /** Uncordons the node that the learner drained. */
-export const leave: GoalRules['leave'] = (cluster) =>
+export const cleanUp: GoalRules['cleanUp'] = (cluster) =>
   cluster.patch('nodes', node, { spec: { unschedulable: null } });
 
 /**

@@ -23,7 +23,7 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) =>
  * The request is cluster-scoped, so it isn't deleted with the namespace. The task dictates its
  * name.
  */
-export const leave: GoalRules['leave'] = (cluster) => cluster.delete(csrResource, name);
+export const cleanUp: GoalRules['cleanUp'] = (cluster) => cluster.delete(csrResource, name);
 
 export const check = checkRequirements({
   'Request a certificate for `nora`': async (cluster) =>

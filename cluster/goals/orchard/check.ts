@@ -19,7 +19,7 @@ async function createTree(cluster: GoalCluster, namespace: string, name: string)
 }
 
 /** Deletes the Trees that are left behind if the namespace was force-deleted. */
-export const leave: GoalRules['leave'] = async (cluster) => {
+export const cleanUp: GoalRules['cleanUp'] = async (cluster) => {
   for (const tree of (await listTrees(cluster, northNamespace)) ?? [])
     await forceDelete(cluster, {
       ...tree,

@@ -19,7 +19,7 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) =>
     : undefined;
 
 /** Deletes the learner's CRD, which is cluster-scoped and has no goal label. */
-export const leave: GoalRules['leave'] = async (cluster) => {
+export const cleanUp: GoalRules['cleanUp'] = async (cluster) => {
   if (await hasLearnerGreetings(cluster)) return;
   await cluster.request({ method: 'DELETE', url: crdUrl });
   // The CRD remains until its objects are gone.
@@ -30,7 +30,7 @@ export const leave: GoalRules['leave'] = async (cluster) => {
 };
 
 /** Older versions of the course left the CRD behind. */
-export const prepare: GoalRules['prepare'] = (cluster) => leave(cluster);
+export const prepare: GoalRules['prepare'] = (cluster) => cleanUp(cluster);
 
 async function hasLearnerGreetings(cluster: GoalCluster): Promise<boolean> {
   const url = '/apis/course.example/v1/greetings';

@@ -24,7 +24,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 };
 
 /** Labels the learner's volume so that it's deleted with the goal. The task dictates its name. */
-export const leave: GoalRules['leave'] = (cluster) =>
+export const cleanUp: GoalRules['cleanUp'] = (cluster) =>
   cluster.patch('persistentvolumes', volumeName, {
     metadata: { labels: { [goalLabel]: cluster.namespace } },
   });

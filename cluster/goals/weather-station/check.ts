@@ -44,7 +44,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await setStormTaints(cluster, [stormTaint]);
 };
 
-export const leave: GoalRules['leave'] = (cluster) => setStormTaints(cluster, []);
+export const cleanUp: GoalRules['cleanUp'] = (cluster) => setStormTaints(cluster, []);
 
 const checkNodes: GoalRules['check'] = async (cluster) => {
   const set = await cluster.get('daemonsets', 'sensor');

@@ -58,7 +58,7 @@ async function getFirstNodeName(cluster: ConformanceClient): Promise<string> {
 export const jobChecks: readonly ConformanceCheck[] = [
   {
     name: 'Job should run a job to completion when tasks sometimes fail and are locally restarted',
-    needs: ['walls'],
+    needs: ['isolation'],
     suspect,
     async run(cluster) {
       const container = { image: busybox, command: failOnce, ...dataMount };
@@ -134,7 +134,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Job should allow to use a pod failure policy to ignore failure matching on DisruptionTarget condition',
-    needs: ['walls'],
+    needs: ['isolation'],
     async run(cluster) {
       const marker = '/data/$JOB_COMPLETION_INDEX';
       const command = shellCommand(

@@ -72,7 +72,7 @@ const sortedNames = (pods: readonly Stored<Pod>[]) =>
 export const statefulSetChecks: readonly ConformanceCheck[] = [
   {
     name: `${prefix} Scaling should happen in predictable order and halt if any stateful pod is unhealthy`,
-    needs: ['walls'],
+    needs: ['isolation'],
     suspect,
     async run(cluster) {
       const events = await cluster.watch(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
@@ -98,7 +98,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
   },
   {
     name: `${prefix} Burst scaling should run to completion even with unhealthy pods`,
-    needs: ['walls'],
+    needs: ['isolation'],
     suspect,
     async run(cluster) {
       const spec = { replicas: 1, podManagementPolicy: 'Parallel' };

@@ -31,7 +31,7 @@ const automountCases: readonly (readonly [
 export const serviceAccountChecks: readonly ConformanceCheck[] = [
   {
     name: 'ServiceAccounts should mount an API token into pods',
-    needs: ['walls'],
+    needs: ['isolation'],
     suspect,
     async run(cluster) {
       await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });
@@ -84,7 +84,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'ServiceAccounts should mount projected service account token',
-    needs: ['walls'],
+    needs: ['isolation'],
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
       const sources = [{ serviceAccountToken: { path: 'token', expirationSeconds: 3600 } }];
@@ -98,7 +98,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'ServiceAccounts ServiceAccountIssuerDiscovery should support OIDC discovery of service account issuer',
-    needs: ['walls'],
+    needs: ['isolation'],
     suspect,
     async run(cluster) {
       const audience = 'checked';

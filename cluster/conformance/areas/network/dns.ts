@@ -139,7 +139,7 @@ export const dnsChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'DNS should support configurable pod DNS nameservers',
-    needs: ['walls'],
+    needs: ['isolation'],
     async run(cluster) {
       const dnsConfig = { nameservers: ['1.1.1.1'], searches: ['resolv.conf.local'] };
       const dnsSpec = { dnsPolicy: 'None', dnsConfig };

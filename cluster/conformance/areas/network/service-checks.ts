@@ -158,7 +158,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
   })),
   {
     name: 'Services should serve endpoints on same port and different protocols',
-    needs: ['walls', 'bash'],
+    needs: ['isolation', 'bash'],
     suspect,
     async run(cluster) {
       await Promise.all([startServers(cluster, 1), startClient(cluster)]);

@@ -34,7 +34,7 @@ const protocols = [
   },
   {
     protocol: 'udp',
-    needs: ['walls', 'bash'],
+    needs: ['isolation', 'bash'],
     send: (cluster: ConformanceClient, ip: string) => sendUdpFromClient(cluster, ip, 8080),
   },
 ] as const;
@@ -72,7 +72,7 @@ export const trafficChecks: readonly ConformanceCheck[] = [
   ...networkingChecks,
   {
     name: 'HostPort validates that there is no conflict between pods with same hostPort but different hostIP and protocol',
-    needs: ['walls', 'bash'],
+    needs: ['isolation', 'bash'],
     async run(cluster) {
       const { items } = await cluster.get(cluster.url('nodes'));
       const nodeName = items[0].metadata.name;

@@ -40,7 +40,7 @@ export const containerCommandChecks: readonly ConformanceCheck[] = [
   ...overrideCases.map(
     ([title, overrides, expectedOutput]): ConformanceCheck => ({
       name: `Containers should be able to override ${title}`,
-      needs: overrides.command ? ['walls'] : [],
+      needs: overrides.command ? ['isolation'] : [],
       suspect: 'kubelet/compute-pod-actions',
       async run(cluster) {
         const log = await runPod(cluster, makePod('teller', { image: agnhost, ...overrides }));

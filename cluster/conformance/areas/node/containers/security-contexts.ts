@@ -9,7 +9,7 @@ const containerContext: SecurityContext = { runAsUser: 1002, runAsGroup: 2002 };
 export const securityContextChecks: readonly ConformanceCheck[] = [
   {
     name: 'Security Context When creating a container with runAsUser should run the container with uid 65534',
-    needs: ['walls'],
+    needs: ['isolation'],
     async run(cluster) {
       const securityContext = { runAsUser: 65534 };
       const log = await runPod(
@@ -21,7 +21,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Security Context should support pod.Spec.SecurityContext.RunAsUser And pod.Spec.SecurityContext.RunAsGroup',
-    needs: ['walls'],
+    needs: ['isolation'],
     async run(cluster) {
       const pod = makePod('who', { command: shellCommand('id') }, { securityContext: podContext });
       cluster.expect(parseIds(await runPod(cluster, pod)), ['1001', '2001']);
@@ -29,7 +29,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Security Context should support container.SecurityContext.RunAsUser And container.SecurityContext.RunAsGroup',
-    needs: ['walls'],
+    needs: ['isolation'],
     async run(cluster) {
       const container = { command: shellCommand('id'), securityContext: containerContext };
       const pod = makePod('who', container, { securityContext: podContext });
@@ -48,7 +48,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Security Context When creating a pod with privileged should run the container as unprivileged when false',
-    needs: ['walls', 'ip'],
+    needs: ['isolation', 'ip'],
     async run(cluster) {
       const command = shellCommand('ip link add dummy0 type dummy || true');
       const pod = makePod('maker', { command, securityContext: { privileged: false } });
@@ -59,7 +59,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Security Context when creating containers with AllowPrivilegeEscalation should not allow privilege escalation when false',
-    needs: ['walls'],
+    needs: ['isolation'],
     async run(cluster) {
       const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.3';
       const securityContext = { allowPrivilegeEscalation: false, runAsUser: 1000 };

@@ -65,7 +65,7 @@ const terminationMessageCases: readonly (readonly [
 export const terminationChecks: readonly ConformanceCheck[] = [
   {
     name: 'Container Runtime blackbox test when starting a container that exits should run with the expected status',
-    needs: ['walls'],
+    needs: ['isolation'],
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
       await Promise.all(
@@ -78,7 +78,7 @@ export const terminationChecks: readonly ConformanceCheck[] = [
   ...terminationMessageCases.map(
     ([title, container, expectedMessage]): ConformanceCheck => ({
       name: `Container Runtime blackbox test on terminated container should report termination message ${title}`,
-      needs: container.command!.join().includes('/dev/') ? ['walls'] : [],
+      needs: container.command!.join().includes('/dev/') ? ['isolation'] : [],
       suspect: 'kubelet/pod-phase-and-conditions',
       async run(cluster) {
         const { spec } = makePod(longName, container);

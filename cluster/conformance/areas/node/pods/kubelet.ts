@@ -45,7 +45,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Kubelet when scheduling a read only busybox container should not write to root filesystem',
-    needs: ['walls'],
+    needs: ['isolation'],
     async run(cluster) {
       const securityContext = { readOnlyRootFilesystem: true };
       const command = shellCommand('echo test > /file; sleep 240');
@@ -58,7 +58,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Kubelet when scheduling an agnhost Pod with hostAliases should write entries to /etc/hosts',
-    needs: ['walls'],
+    needs: ['isolation'],
     async run(cluster) {
       const hostAliases = [{ ip: '123.45.67.89', hostnames: ['foo', 'bar'] }];
       const pod = makePod('p', { image: agnhost, args: ['etc-hosts'] }, { hostAliases });
@@ -68,7 +68,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'KubeletManagedEtcHosts should test kubelet managed /etc/hosts file',
-    needs: ['walls'],
+    needs: ['isolation'],
     async run(cluster) {
       await startPod(
         cluster,

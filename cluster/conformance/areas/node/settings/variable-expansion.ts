@@ -36,7 +36,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
   ),
   {
     name: 'Variable Expansion should allow substituting values in a volume subpath',
-    needs: ['walls'],
+    needs: ['isolation'],
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
       const pod = makeSubPathPod('$(POD_NAME)', 'test -d /whole/reader; echo $?', [
@@ -74,7 +74,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
   },
   {
     name: 'Variable Expansion should succeed in writing subpaths in container',
-    needs: ['walls'],
+    needs: ['isolation'],
     suspect: 'kubelet/compute-pod-actions',
     async run(cluster) {
       await startPod(cluster, makeAnnotationSubPathPod());
