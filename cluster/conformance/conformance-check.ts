@@ -2,8 +2,8 @@ import type { Check } from '../client/check.ts';
 import type { ConformanceClient } from './conformance-client.ts';
 
 /**
- * Something that a check requires of the host. `isolation` means sandboxed Pods (each Pod has its own
- * files, users and network), and the others are commands.
+ * Something that a check requires of the host. `isolation` means sandboxed Pods (each Pod has its
+ * own files, users and network), and the others are commands.
  */
 export type HostRequirement = 'isolation' | 'bash' | 'ip' | 'script';
 

@@ -85,8 +85,8 @@ async function areFoldersDeleted(cluster: GoalCluster): Promise<boolean> {
 }
 
 /**
- * Runs the goal's `cleanUp` hook, if it has one. There are no rules for a goal's extra namespaces, or
- * for a goal from another version of the course.
+ * Runs the goal's `cleanUp` hook, if it has one. There are no rules for a goal's extra namespaces,
+ * or for a goal from another version of the course.
  */
 async function runLeaveHook(cluster: GoalCluster): Promise<void> {
   const rules = await loadRules(cluster.namespace).catch(() => undefined);
