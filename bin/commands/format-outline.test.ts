@@ -2,19 +2,19 @@ import { expect, it } from 'vitest';
 import { plainPaint } from '../../grader/index.ts';
 import { markLessonRead } from '../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../tui/fixture/outline.ts';
-import { passAll, stars } from '../tui/fixture/passes.ts';
-import { begunProgress } from '../tui/fixture/ports.ts';
+import { corePathIds, createPassedProgress } from '../tui/fixture/passes.ts';
+import { partialProgress } from '../tui/fixture/ports.ts';
 import { formatOutline } from './format-outline.ts';
 
 it('the short list shows only the core path and says how to see the rest', () => {
-  const text = formatOutline(fixtureOutline, begunProgress, false, plainPaint);
+  const text = formatOutline(fixtureOutline, partialProgress, false, plainPaint);
   expect(text).toContain('etcd/watch');
   expect(text).not.toContain('etcd/lease');
   expect(text).toContain('npx course list --all');
 });
 
 it('shows the ending as next after the last ★ exercise, until something else is started', () => {
-  const atEnd = passAll(stars, stars.at(-1)!);
+  const atEnd = createPassedProgress(corePathIds, corePathIds.at(-1)!);
   const due = formatOutline(fixtureOutline, atEnd, true, plainPaint);
   expect(due).toContain('Next: The end of the core path.');
   expect(due).not.toContain('<- next');
@@ -25,8 +25,8 @@ it('shows the ending as next after the last ★ exercise, until something else i
 });
 
 it('estimates the time left for the path that the learner is on', () => {
-  const offCorePath = markLessonRead(begunProgress, 'etcd/leases', 0);
-  expect(formatOutline(fixtureOutline, begunProgress, true, plainPaint)).toContain(
+  const offCorePath = markLessonRead(partialProgress, 'etcd/leases', 0);
+  expect(formatOutline(fixtureOutline, partialProgress, true, plainPaint)).toContain(
     'Core path: 2 of 5 built, about 2 h 20 left.',
   );
   expect(formatOutline(fixtureOutline, offCorePath, true, plainPaint)).toMatch(

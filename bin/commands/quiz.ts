@@ -52,13 +52,13 @@ export async function quiz(id: string, { answers, workspace }: QuizOptions): Pro
   const readline = createInterface({ input: process.stdin, output: process.stdout });
   handleSuspend(readline);
   try {
-    await askAll(lesson, progress, style, (prompt) => readline.question(prompt));
+    await askQuestions(lesson, progress, style, (prompt) => readline.question(prompt));
   } finally {
     readline.close();
   }
 }
 
-async function askAll(
+async function askQuestions(
   lesson: Lesson,
   progress: ProgressFile,
   style: PrintOptions,

@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
 import { widthOf } from '../../text/width.ts';
 import { frontScreen } from './app-state.ts';
-import { fixtureCluster } from './fixture/cluster.ts';
-import { begunProgress } from './fixture/ports.ts';
+import { createFixtureCluster } from './fixture/cluster.ts';
+import { partialProgress } from './fixture/ports.ts';
 import { failedRecord, passedRecord } from './fixture/records.ts';
 import type { Cell } from './input/gesture.ts';
 import type { ExerciseState } from './screens/exercise/exercise-state.ts';
@@ -12,19 +12,19 @@ let app: TestApp;
 afterEach(() => app.unmount());
 
 function openHome(size = small) {
-  app = renderApp({ progress: begunProgress, cluster: fixtureCluster() }, size);
+  app = renderApp({ progress: partialProgress, cluster: createFixtureCluster() }, size);
 }
 
 function openLesson(size = small) {
   const place = { screen: 'lesson', id: 'etcd/revisions' } as const;
-  app = renderApp({ progress: { ...begunProgress, place } }, size);
+  app = renderApp({ progress: { ...partialProgress, place } }, size);
 }
 
 function openExercise(size = small) {
   const place = { screen: 'exercise', id: 'etcd/mvcc-store' } as const;
-  app = renderApp({ progress: { ...begunProgress, exercises: {}, place } }, size);
+  app = renderApp({ progress: { ...partialProgress, exercises: {}, place } }, size);
   app.ports.save();
-  app.ports.verdict(failedRecord);
+  app.ports.finishGrading(failedRecord);
 }
 
 const front = () => frontScreen(app.session.current());
@@ -184,7 +184,7 @@ it('clicking a term in a brief shows its definition below', async () => {
 it('clicking the prompts opens the guide and then reveals its answer', async () => {
   openExercise();
   app.ports.save();
-  app.ports.verdict(passedRecord);
+  app.ports.finishGrading(passedRecord);
   expect(await click('Press o to see the real code')).toContain('A guide to the real code');
   app.press('G');
   expect(await click('Press a to see the answer')).toContain('It keeps a tombstone.');

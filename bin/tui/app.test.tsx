@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { begunProgress } from './fixture/ports.ts';
+import { partialProgress } from './fixture/ports.ts';
 import { expectGolden } from './testing/golden.ts';
 import { large, renderApp, small, type TestApp } from './testing/render-app.tsx';
 
@@ -12,7 +12,7 @@ it('the first run offers to create the workspace', async () => {
   app = renderApp({ hasWorkspace: false }, small);
   expectGolden(`${folder}/screens/first-run`, 'first-80x24', await app.lastFrame());
   app.press('enter');
-  expect(app.ports.done[0]).toBe('create');
+  expect(app.ports.calls[0]).toBe('create');
   expect(await app.lastFrame()).toContain('Your code is in /home/ada/my-cluster.');
 });
 
@@ -22,7 +22,7 @@ it('renders the first-run screen in a large terminal', async () => {
 });
 
 it("? shows the current screen's keys, and why a key is disabled", async () => {
-  app = renderApp({ progress: begunProgress }, large);
+  app = renderApp({ progress: partialProgress }, large);
   app.press('j', 'enter', 'x', '?');
   expectGolden(`${folder}/screens/help`, 'exercise-120x40', await app.lastFrame());
   app.press('?');
@@ -30,13 +30,13 @@ it("? shows the current screen's keys, and why a key is disabled", async () => {
 });
 
 it('the help scrolls in a small terminal', async () => {
-  app = renderApp({ progress: begunProgress }, small);
+  app = renderApp({ progress: partialProgress }, small);
   app.press('?', 'G');
   expectGolden(`${folder}/screens/help`, 'end-80x24', await app.lastFrame());
 });
 
 it('shows a notice in a terminal that is too small, where only q works', async () => {
-  app = renderApp({ progress: begunProgress }, { columns: 40, rows: 10 });
+  app = renderApp({ progress: partialProgress }, { columns: 40, rows: 10 });
   expectGolden(`${folder}/screens/too-small`, '40x10', await app.lastFrame());
   app.press('enter');
   expect(await app.lastFrame()).toContain('Resize it to');
@@ -45,7 +45,7 @@ it('shows a notice in a terminal that is too small, where only q works', async (
 });
 
 it('every frame fits the terminal and leaves its last row empty', async () => {
-  app = renderApp({ progress: begunProgress }, large);
+  app = renderApp({ progress: partialProgress }, large);
   const sizes = [
     small,
     large,
@@ -64,7 +64,7 @@ it('every frame fits the terminal and leaves its last row empty', async () => {
 });
 
 it('handles keys from the terminal, including several in one chunk', async () => {
-  app = renderApp({ progress: begunProgress }, small);
+  app = renderApp({ progress: partialProgress }, small);
   app.type('g');
   app.type('jj');
   expect(await app.lastFrame()).toContain('▸ ● lesson    Revisions');
@@ -75,7 +75,7 @@ it('handles keys from the terminal, including several in one chunk', async () =>
 });
 
 it("reports an unbound key, and doesn't redraw when it's repeated", async () => {
-  app = renderApp({ progress: begunProgress }, small);
+  app = renderApp({ progress: partialProgress }, small);
   app.press('Z');
   expect(await app.lastFrame()).toContain('Z does nothing here. Press ? for help.');
   const framesBefore = app.frameCount();
@@ -84,8 +84,8 @@ it("reports an unbound key, and doesn't redraw when it's repeated", async () => 
 });
 
 it("doesn't redraw when only time passes", async () => {
-  app = renderApp({ progress: begunProgress }, small);
+  app = renderApp({ progress: partialProgress }, small);
   const before = app.frameCount();
-  app.ports.pass();
+  app.ports.runTimers();
   expect(app.frameCount()).toBe(before);
 });

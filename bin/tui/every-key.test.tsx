@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
 import { type AppState, frontScreen, getActiveMode, getKeyContext, pressKey } from './app-state.ts';
-import { fixtureCluster } from './fixture/cluster.ts';
-import { begunProgress, type FixtureFacts } from './fixture/ports.ts';
-import { begunRecord, brokenRecord, failedRecord, passedRecord } from './fixture/records.ts';
+import { createFixtureCluster } from './fixture/cluster.ts';
+import { type FixtureOptions, partialProgress } from './fixture/ports.ts';
+import { brokenRecord, failedRecord, firstStepRecord, passedRecord } from './fixture/records.ts';
 import type { Mode } from './input/key-context.ts';
 import { footerBindings } from './input/key-help.ts';
 import { stripStyles } from './testing/recording-frame-buffer.ts';
@@ -18,7 +18,7 @@ afterEach(() => {
 
 const startAt = (screen: 'lesson' | 'exercise', id: string, passed = false) => ({
   progress: {
-    ...begunProgress,
+    ...partialProgress,
     // Otherwise a learner who has finished the current item would be taken to the next one.
     current: null,
     ...(passed ? {} : { exercises: {} }),
@@ -30,26 +30,26 @@ const lesson = startAt('lesson', 'etcd/revisions');
 type Input = string | (() => void);
 const saveAndGrade = (record: typeof failedRecord) => () => {
   app.ports.save();
-  app.ports.verdict(record);
+  app.ports.finishGrading(record);
 };
 
 const reachGoal = () => {
   app.ports.goals.missing = undefined;
-  app.ports.pass();
+  app.ports.runTimers();
 };
 
-const cluster = fixtureCluster();
+const cluster = createFixtureCluster();
 
 /**
  * Each scenario is a starting fixture followed by inputs. The state after every input is checked.
  */
-const scenarios: readonly (readonly [FixtureFacts, ...Input[]])[] = [
+const scenarios: readonly (readonly [FixtureOptions, ...Input[]])[] = [
   [{ hasWorkspace: false }, '?', 'G', 'esc', 'enter', 'G', 'I', 'esc', 'i', 'c'],
-  [{ progress: begunProgress }, 'right', 'right', 'i'],
-  [{ progress: begunProgress }, 'a', 'G', 'enter'],
-  [{ progress: begunProgress, hasPanes: true }, 'r', 'enter', 'enter', 'h', reachGoal, 'x'],
-  [{ progress: begunProgress }, '/', 'p', 'enter', 'n', 'esc', 'left', 'f', 'r', 'down'],
-  [{ progress: begunProgress }, 'f', ...'tombstone', 'enter', 'esc', 'esc', 'ctrl+u', 'z'],
+  [{ progress: partialProgress }, 'right', 'right', 'i'],
+  [{ progress: partialProgress }, 'a', 'G', 'enter'],
+  [{ progress: partialProgress, hasPanes: true }, 'r', 'enter', 'enter', 'h', reachGoal, 'x'],
+  [{ progress: partialProgress }, '/', 'p', 'enter', 'n', 'esc', 'left', 'f', 'r', 'down'],
+  [{ progress: partialProgress }, 'f', ...'tombstone', 'enter', 'esc', 'esc', 'ctrl+u', 'z'],
   [
     lesson,
     '/',
@@ -70,8 +70,8 @@ const scenarios: readonly (readonly [FixtureFacts, ...Input[]])[] = [
   [exercise(), 'h', 'h', 'h', 'esc', 'd', 'esc', 'R', 'y', 'u', 'tab', '?', 'esc', '/', 'a'],
   [
     exercise(),
-    saveAndGrade(begunRecord),
-    saveAndGrade(begunRecord),
+    saveAndGrade(firstStepRecord),
+    saveAndGrade(firstStepRecord),
     'enter',
     'h',
     'esc',
@@ -113,14 +113,14 @@ const scenarios: readonly (readonly [FixtureFacts, ...Input[]])[] = [
     'enter',
     'w',
   ],
-  [exercise(true), 'w', ...Array(3).fill(() => app.ports.pass()), 'r', 'esc'],
+  [exercise(true), 'w', ...Array(3).fill(() => app.ports.runTimers()), 'r', 'esc'],
   [startAt('exercise', 'addons/cluster-dns'), 'tab', 'esc', 'esc'],
   [{ ...exercise(), editor: null }, 'tab'],
-  [{ progress: begunProgress }, 'K', 'enter', 'esc'],
+  [{ progress: partialProgress }, 'K', 'enter', 'esc'],
   [
-    { progress: begunProgress, cluster },
+    { progress: partialProgress, cluster },
     'K',
-    () => void (cluster.pass() && cluster.pass()),
+    () => void (cluster.advance() && cluster.advance()),
     'k',
     'm',
     'a',

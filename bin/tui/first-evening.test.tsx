@@ -83,19 +83,19 @@ it('a new learner reads little and presses few keys before writing the first lin
   const save = async (line: string, expectedText: string) => {
     const record = await gradeWith(line);
     app.ports.save();
-    app.ports.verdict(record);
+    app.ports.finishGrading(record);
     await waitForPods(expectedText);
   };
 
   await capture('The first launch');
   app.press('enter');
   keys += 1;
-  app.ports.start();
-  app.ports.verdict(await gradeWith('$&'));
+  app.ports.startGrading();
+  app.ports.finishGrading(await gradeWith('$&'));
   await waitForPods('6 Pods, overloaded');
   await capture('Enter makes the workspace, and the warm-up opens');
   await capture('e opens the file', 'e');
-  expect(app.ports.done.join()).toContain('edit /home/ada/my-cluster/start/warm-up.ts');
+  expect(app.ports.calls.join()).toContain('edit /home/ada/my-cluster/start/warm-up.ts');
   expect(countWords([...frames, stub])).toBeLessThanOrEqual(400);
   expect(keys).toBeLessThanOrEqual(10);
 

@@ -12,7 +12,7 @@ import { createLanguagePort } from '../commands/launch/language-port.ts';
 import { openLearnerContext } from '../commands/launch/launch-ui.ts';
 import { LearnerContext } from '../commands/launch/learner-context.ts';
 import { frontScreen } from './app-state.ts';
-import { fixturePorts } from './fixture/ports.ts';
+import { createFixturePorts } from './fixture/ports.ts';
 import type { ItemRef } from './ports.ts';
 import { exercisePages } from './screens/exercise/exercise-pages.ts';
 import { findKeys } from './screens/find/find-keys.ts';
@@ -35,7 +35,11 @@ beforeEach(async () => {
   process.chdir(cwd);
   const content = createContentPort(workspace);
   await content.prepare();
-  const ports = { ...fixturePorts({}), content, language: createLanguagePort(workspace, content) };
+  const ports = {
+    ...createFixturePorts({}),
+    content,
+    language: createLanguagePort(workspace, content),
+  };
   const terminal = { handOver: async () => {}, suspend: async () => {}, quit: () => {} };
   const size = { columns: 80, rows: 24 };
   session = new Session(ports, terminal, {

@@ -5,9 +5,9 @@ import { nextFromLastScreen } from '../../learner/outline/active-path.ts';
 import { titleOf } from '../../learner/outline/outline.ts';
 import { markLessonRead, noProgress, setPlace } from '../../learner/progress/progress-state.ts';
 import { frontScreen } from './app-state.ts';
-import { fixtureContent } from './fixture/course.ts';
+import { createFixtureContent } from './fixture/course.ts';
 import { fixtureOutline } from './fixture/outline.ts';
-import { begunProgress } from './fixture/ports.ts';
+import { partialProgress } from './fixture/ports.ts';
 import { passedRecord } from './fixture/records.ts';
 import { nextItem } from './session/screen-context.ts';
 import { renderApp, type TestApp } from './testing/render-app.tsx';
@@ -19,10 +19,10 @@ const inLesson = (progress = noProgress) => ({
   progress: setPlace(progress, { screen: 'lesson', id: 'etcd/revisions' }),
 });
 const front = () => frontScreen(app.session.current()).kind;
-const savedAnswers = () => app.ports.done.filter((action) => action.startsWith('keep answer'));
+const savedAnswers = () => app.ports.calls.filter((action) => action.startsWith('keep answer'));
 
 it("a query from f doesn't hide a lesson's Next line", async () => {
-  app = renderApp({ progress: begunProgress });
+  app = renderApp({ progress: partialProgress });
   app.press('f', ...'tombstone', 'enter', 'G');
   expect(await app.lastFrame()).toMatch(/Next: MVCC store \(press \]\) +\/tombstone/);
 });
@@ -33,7 +33,7 @@ it("a search in the brief doesn't hide the Next line after a pass", async () => 
   });
   app.press('/', ...'key', 'enter');
   app.ports.save();
-  app.ports.verdict(passedRecord);
+  app.ports.finishGrading(passedRecord);
   expect(await app.lastFrame()).not.toContain('/key');
 });
 
@@ -44,7 +44,7 @@ it('one Esc returns to the map after many steps with x and ]', () => {
 });
 
 it('three presses of Esc return to the map after many searches', () => {
-  app = renderApp({ progress: begunProgress });
+  app = renderApp({ progress: partialProgress });
   for (const query of ['Leases', 'Taints', 'Phases', 'Names', 'tombstone'])
     app.press('f', ...query, 'enter');
   expect(front()).toBe('lesson');
@@ -70,8 +70,8 @@ it("while reading, a digit answers a question only if it's in view", () => {
 });
 
 it.each([
-  ['only revisited', begunProgress],
-  ['just read, whose exercise has passed', { ...begunProgress, lessons: {} }],
+  ['only revisited', partialProgress],
+  ['just read, whose exercise has passed', { ...partialProgress, lessons: {} }],
   ['just read', markLessonRead(noProgress, 'etcd/watching', 0)],
 ])(
   'the exit message names the same next item as the end of a lesson that was %s',
@@ -84,7 +84,7 @@ it.each([
 );
 
 it("after finishing an item, ] skips what's already done, as c and the next launch do", () => {
-  app = renderApp(inLesson({ ...begunProgress, lessons: {} }));
+  app = renderApp(inLesson({ ...partialProgress, lessons: {} }));
   app.press('G');
   const { kind, id } = nextItem(fixtureOutline, app.ports.progress.read())!;
   app.press(']');
@@ -103,7 +103,7 @@ it.each(['enter', 'space'])("%s closes a simulation's choices to show the result
 });
 
 it('p plays a simulation inside a collapsed More section', async () => {
-  const content = fixtureContent(fixtureOutline);
+  const content = createFixtureContent(fixtureOutline);
   const lesson = await content.lesson('etcd/revisions');
   const others = lesson.blocks.filter(({ type }) => type !== 'simulation');
   const blocks = [

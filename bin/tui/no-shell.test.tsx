@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { typeset } from '../../content/typeset/typeset.ts';
 import { plainText } from '../../text/line.ts';
-import { begunProgress } from './fixture/ports.ts';
+import { partialProgress } from './fixture/ports.ts';
 import { renderApp, type TestApp } from './testing/render-app.tsx';
 
 const noShell = 'There is no shell here.';
@@ -10,7 +10,7 @@ afterEach(() => app?.unmount());
 
 function openExercise(): TestApp {
   const place = { screen: 'exercise', id: 'etcd/watch' } as const;
-  const options = { progress: { ...begunProgress, place }, real: { noShell } };
+  const options = { progress: { ...partialProgress, place }, real: { noShell } };
   app = renderApp(options, { columns: 200, rows: 70 });
   return app;
 }

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { type FixtureCluster, fixtureCluster } from './fixture/cluster.ts';
+import { createFixtureCluster, type FixtureCluster } from './fixture/cluster.ts';
 import { shortOutline } from './fixture/outline.ts';
 import { failedRecord, passedRecord } from './fixture/records.ts';
 import type { ResultRecord } from './ports.ts';
@@ -18,19 +18,19 @@ interface Step {
 
 /** Simulates grading the file without a save, as happens when an exercise opens. */
 function gradeWithoutSaving(exercise: string, record: ResultRecord): void {
-  app.ports.start();
-  app.ports.verdict({ ...record, exercise });
+  app.ports.startGrading();
+  app.ports.finishGrading({ ...record, exercise });
 }
 
 function saveAndGrade(exercise: string, record = passedRecord): void {
   app.ports.save();
-  app.ports.verdict({ ...record, exercise });
+  app.ports.finishGrading({ ...record, exercise });
 }
 
 let cluster: FixtureCluster;
 
 function rollOut(): void {
-  for (let tick = 0; tick < 4; tick++) cluster.pass();
+  for (let tick = 0; tick < 4; tick++) cluster.advance();
 }
 
 const warmUp = 'start/warm-up';
@@ -101,7 +101,7 @@ it.each([
   ['80x24', small],
   ['120x40', large],
 ])('a learner can get from the first launch to the final screen at %s', async (name, size) => {
-  cluster = fixtureCluster();
+  cluster = createFixtureCluster();
   app = renderApp({ outline: shortOutline, hasWorkspace: false, untouched: true, cluster }, size);
   const frames: string[] = [];
   for (const { label, keys = [], trigger } of steps) {

@@ -31,11 +31,11 @@ export function pictureMarkup(picture: ClusterPicture, controls?: PictureControl
   const podsMarkup = (pods: readonly PodPicture[]) =>
     markup`<ul class="pods">${pods.map((pod) => podMarkup(pod, maxRequests, controls))}</ul>`;
   const isInRows = parts.length > 4 || parts.some(({ items }) => items);
-  const pendingLane = markup`<div class="lane"><span>${waiting.length > 0 && 'no node yet'}</span>${podsMarkup(waiting)}</div>`;
+  const unscheduledRow = markup`<div class="lane"><span>${waiting.length > 0 && 'no node yet'}</span>${podsMarkup(waiting)}</div>`;
   return markup`<div class="${classes('picture', isBrief && 'brief', isInRows && 'in-rows')}">
 <ul class="parts">${parts.map(partMarkup)}</ul>
 <p class="call">${call ? callMarkup(call) : null}</p>
-${(nodes.length > 0 || waiting.length > 0) && pendingLane}
+${(nodes.length > 0 || waiting.length > 0) && unscheduledRow}
 <ul class="nodes">${nodes.map((node) => nodeMarkup(node, podsMarkup(node.pods), controls))}</ul>
 <svg class="wire" aria-hidden="true"><path pathLength="1"/><circle r="4"/></svg>
 </div>`;

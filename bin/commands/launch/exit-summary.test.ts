@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fixtureOutline } from '../../tui/fixture/outline.ts';
-import { passAll, stars } from '../../tui/fixture/passes.ts';
+import { corePathIds, createPassedProgress } from '../../tui/fixture/passes.ts';
 import { failedRecord, passedRecord } from '../../tui/fixture/records.ts';
 import { formatExitMessage, getNextTitle, wrapExitMessage } from './exit-summary.ts';
 
@@ -20,9 +20,13 @@ it("the exit message is one line with the verdict, what's next and how to resume
 });
 
 it('the ending is next only after the last ★ exercise has passed', () => {
-  const last = stars.at(-1)!;
-  expect(getNextTitle(fixtureOutline, passAll(stars, last))).toBe('The end of the core path');
-  expect(getNextTitle(fixtureOutline, passAll(stars.slice(1), last))).not.toContain('The end');
+  const last = corePathIds.at(-1)!;
+  expect(getNextTitle(fixtureOutline, createPassedProgress(corePathIds, last))).toBe(
+    'The end of the core path',
+  );
+  expect(
+    getNextTitle(fixtureOutline, createPassedProgress(corePathIds.slice(1), last)),
+  ).not.toContain('The end');
 });
 
 it('a long exit message wraps between words, but not inside the command', () => {

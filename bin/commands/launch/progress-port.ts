@@ -43,12 +43,12 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
     keepSolutionSeen: (exercise) => update((before) => markSolutionSeen(before, exercise)),
     keepGoalHint: (goal, hints) => update((before) => revealGoalHint(before, goal, hints)),
     keepGoalReached: (goal) => update((before) => markGoalReached(before, goal, Date.now())),
-    keepVerdict: (record, asked) => {
+    keepVerdict: (record, requested) => {
       const { session } = context;
       const exercise = session?.catalog.find(({ id }) => id === record.exercise);
       if (session && exercise)
         saveGrading(session, record, getExerciseSteps(exercise), {
-          requested: asked,
+          requested,
           now: Date.now(),
         });
     },

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { noProgress } from '../../../learner/progress/progress-state.ts';
 import { frontScreen } from '../app-state.ts';
-import { begunProgress, type FixtureFacts, fixturePorts } from '../fixture/ports.ts';
+import { createFixturePorts, type FixtureOptions, partialProgress } from '../fixture/ports.ts';
 import { failedRecord, passedRecord } from '../fixture/records.ts';
 import { hasPassed } from './screen-context.ts';
 import { Session } from './session.ts';
 
-function open(options: FixtureFacts = {}) {
-  const ports = fixturePorts({ progress: begunProgress, ...options });
+function open(options: FixtureOptions = {}) {
+  const ports = createFixturePorts({ progress: partialProgress, ...options });
   const terminalCalls: string[] = [];
   const terminal = {
     handOver: async (use: () => Promise<void>) => {
@@ -37,7 +37,7 @@ function open(options: FixtureFacts = {}) {
 }
 
 const resumeAt = (screen: 'lesson' | 'exercise', id: string) => ({
-  progress: { ...begunProgress, place: { screen, id } },
+  progress: { ...partialProgress, place: { screen, id } },
 });
 
 it('resumes on the screen that was last open', () => {
@@ -46,7 +46,7 @@ it('resumes on the screen that was last open', () => {
 });
 
 it('resumes at the next item if the current one was finished', () => {
-  const { current } = begunProgress;
+  const { current } = partialProgress;
   expect(current).toEqual({ kind: 'exercise', id: 'etcd/mvcc-store' });
   expect(open(resumeAt('exercise', 'etcd/mvcc-store')).topScreen()).toBe('lesson etcd/watching');
   expect(open(resumeAt('exercise', 'scheduler/node-affinity')).topScreen()).toBe(
@@ -104,7 +104,7 @@ it('opens the warm-up on the first launch, and goes through the map to the first
   press('enter');
   expect(topScreen()).toBe('exercise start/warm-up');
   ports.save();
-  ports.verdict({ ...passedRecord, exercise: 'start/warm-up' });
+  ports.finishGrading({ ...passedRecord, exercise: 'start/warm-up' });
   expect(session.current().context.completed).toBeNull();
   press(']');
   expect(topScreen()).toBe('home');
@@ -121,8 +121,8 @@ it("browsing doesn't change the next item or the default exercise for commands",
   expect(topScreen()).toBe('lesson etcd/revisions');
   press('esc', 'esc', 'a', '/', ...'dns', 'enter', 'enter');
   expect(topScreen()).toBe('exercise addons/cluster-dns');
-  ports.start();
-  ports.verdict({ ...failedRecord, exercise: 'addons/cluster-dns' });
+  ports.startGrading();
+  ports.finishGrading({ ...failedRecord, exercise: 'addons/cluster-dns' });
   press('esc');
   expect(session.current().context.progress.current).toBe(before);
   press('c');
@@ -133,7 +133,7 @@ it('only watches the exercise on the top screen', () => {
   const { press, ports } = open(resumeAt('exercise', 'etcd/watch'));
   press('L', 'x', 'esc', 'esc');
   expect(
-    ports.done.filter((entry) => entry.includes('watch '.trim()) && !entry.startsWith('keep')),
+    ports.calls.filter((entry) => entry.includes('watch '.trim()) && !entry.startsWith('keep')),
   ).toEqual([
     'watch etcd/watch',
     'stop watching etcd/watch',
@@ -145,8 +145,8 @@ it('only watches the exercise on the top screen', () => {
 it('saves a verdict before showing it, and stays on the exercise', () => {
   const { ports, session, topScreen } = open(resumeAt('exercise', 'etcd/watch'));
   ports.save();
-  ports.verdict({ ...passedRecord, exercise: 'etcd/watch' });
-  expect(ports.done.at(-1)).toBe('keep verdict passed');
+  ports.finishGrading({ ...passedRecord, exercise: 'etcd/watch' });
+  expect(ports.calls.at(-1)).toBe('keep verdict passed');
   expect(hasPassed(session.current().context.progress, 'etcd/watch')).toBe(true);
   expect(topScreen()).toBe('exercise etcd/watch');
   expect(session.current().lastVerdict?.status).toBe('passed');
@@ -162,11 +162,11 @@ it('notifies subscribers once per key press', () => {
 
 it('hands the terminal over to a terminal editor', async () => {
   const { press, ports, terminalCalls } = open(resumeAt('exercise', 'etcd/watch'));
-  ports.verdict({ ...failedRecord, exercise: 'etcd/watch' });
+  ports.finishGrading({ ...failedRecord, exercise: 'etcd/watch' });
   press('e');
   await new Promise((resolve) => setImmediate(resolve));
   expect(terminalCalls).toEqual(['lent', 'taken back']);
-  expect(ports.done.at(-1)).toMatch('edit /home/ada/my-cluster/etcd/watch.ts');
+  expect(ports.calls.at(-1)).toMatch('edit /home/ada/my-cluster/etcd/watch.ts');
 });
 
 it("shows the error and stays on the previous screen when a lesson can't be read", () => {
@@ -177,7 +177,7 @@ it("shows the error and stays on the previous screen when a lesson can't be read
   press('g', 'j', 'j', 'enter');
   expect(topScreen()).toBe('home');
   expect(session.current().message).toBe('lessons/etcd/01-revisions/en.md: is missing.');
-  expect(ports.done).toContain('log Error: lessons/etcd/01-revisions/en.md: is missing.');
+  expect(ports.calls).toContain('log Error: lessons/etcd/01-revisions/en.md: is missing.');
 });
 
 it('asks for a restart when the course was updated while it was running', async () => {
@@ -195,7 +195,7 @@ it('asks for a restart when the course was updated while it was running', async 
   expect(session.current().message).toBe(
     'The course was updated. Press q and launch it again. Your work is safe.',
   );
-  expect(ports.done.join()).toContain('log Error: Cannot find module');
+  expect(ports.calls.join()).toContain('log Error: Cannot find module');
 });
 
 it("shows the error when the workspace can't be created, and allows a retry", () => {
@@ -213,8 +213,8 @@ it("shows the error when the workspace can't be created, and allows a retry", ()
 
 it('shows an internal grading error and keeps the previous verdict', () => {
   const { ports, session } = open(resumeAt('exercise', 'etcd/watch'));
-  ports.verdict({ ...failedRecord, exercise: 'etcd/watch' });
-  ports.fail(new Error('the box could not be started'));
+  ports.finishGrading({ ...failedRecord, exercise: 'etcd/watch' });
+  ports.failGrading(new Error('the box could not be started'));
   expect(frontScreen(session.current())).toMatchObject({
     error: 'the box could not be started',
     record: { status: 'failed' },
@@ -226,8 +226,8 @@ it('saves the reading position on quit, without asking for confirmation', () => 
   press('space', 'q');
   expect(terminalCalls).toEqual(['quit']);
   session.close();
-  expect(ports.done.some((entry) => entry.startsWith('keep position'))).toBe(true);
-  expect(ports.done.at(-1)).toBe('keep place lesson etcd/revisions');
+  expect(ports.calls.some((entry) => entry.startsWith('keep position'))).toBe(true);
+  expect(ports.calls.at(-1)).toBe('keep place lesson etcd/revisions');
 });
 
 it("ignores keys and actions after it's closed", () => {

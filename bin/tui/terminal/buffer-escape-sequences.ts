@@ -10,7 +10,7 @@ const pasteEnd = `${esc}[201~`;
  * Prefixes of escape sequences, and how long to wait for the rest. A lone Esc is delayed by the
  * same 40 ms, which isn't noticeable.
  */
-const partialSequences: readonly (readonly [pattern: RegExp, patienceMs: number])[] = [
+const partialSequences: readonly (readonly [pattern: RegExp, timeoutMs: number])[] = [
   [/^\u001b{1,2}O?$/, 40],
   [/^\u001b{1,2}\[(?:<?[\d;-]*|M[^\u001b]{0,2})$/, 2000],
 ];

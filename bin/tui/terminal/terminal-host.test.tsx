@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { beforeEach, expect, it } from 'vitest';
 import type { AppSource } from '../app.tsx';
-import { begunProgress, fixturePorts } from '../fixture/ports.ts';
+import { createFixturePorts, partialProgress } from '../fixture/ports.ts';
 import { Session } from '../session/session.ts';
 import { detectTheme } from '../theme.ts';
 import { TerminalHost } from './terminal-host.tsx';
@@ -32,7 +32,7 @@ beforeEach(() => {
   );
   const terminal = { handOver: () => Promise.resolve(), suspend: async () => {}, quit: () => {} };
   const settings = { size: host.size(), ticks: false, spoken: false, reducedMotion: false };
-  session = new Session(fixturePorts({ progress: begunProgress }), terminal, settings);
+  session = new Session(createFixturePorts({ progress: partialProgress }), terminal, settings);
 });
 
 function fakeStdout() {

@@ -1,6 +1,6 @@
 import { render } from 'ink';
 import { App } from '../app.tsx';
-import { type FixtureFacts, type FixturePorts, fixturePorts } from '../fixture/ports.ts';
+import { createFixturePorts, type FixtureOptions, type FixturePorts } from '../fixture/ports.ts';
 import type { Size } from '../session/screen-context.ts';
 import { Session } from '../session/session.ts';
 import { detectTheme } from '../theme.ts';
@@ -37,12 +37,12 @@ export const large: Size = { columns: 120, rows: 40 };
 
 /** Renders the fixture course in a fake terminal of the given size. */
 export function renderApp(
-  options: FixtureFacts = {},
+  options: FixtureOptions = {},
   size: Size = small,
   spoken = false,
   env: Readonly<Record<string, string>> = {},
 ): TestApp {
-  const ports = fixturePorts(options);
+  const ports = createFixturePorts(options);
   const terminalCalls: string[] = [];
   const terminal = {
     handOver: (use: () => Promise<void>) => use(),

@@ -1,10 +1,10 @@
 // Runs the fixture course with a deliberate bug that crashes the UI when it renders a lesson.
 import { printExitSummary } from '../../../bin/commands/launch/exit-summary.ts';
 import type { LearnerContext } from '../../../bin/commands/launch/learner-context.ts';
-import { begunProgress, fixturePorts } from '../../../bin/tui/fixture/ports.ts';
+import { createFixturePorts, partialProgress } from '../../../bin/tui/fixture/ports.ts';
 import { runTerminalUi } from '../../../bin/tui/launch.tsx';
 
-const ports = fixturePorts({ progress: begunProgress });
+const ports = createFixturePorts({ progress: partialProgress });
 const lesson = (id: string) => ({ ...ports.content.lesson(id), blocks: null }) as never;
 const broken = { ...ports.content, lesson };
 const log = { path: '/home/ada/my-cluster/.course/log.txt', write: () => {} };

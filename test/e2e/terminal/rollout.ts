@@ -1,10 +1,10 @@
 // Runs the fixture course with a fake cluster that changes over time. Press K to see it. Start it
 // with `node test/e2e/terminal/play-rollout.mjs`.
-import { fixtureCluster } from '../../../bin/tui/fixture/cluster.ts';
-import { begunProgress, fixturePorts } from '../../../bin/tui/fixture/ports.ts';
+import { createFixtureCluster } from '../../../bin/tui/fixture/cluster.ts';
+import { createFixturePorts, partialProgress } from '../../../bin/tui/fixture/ports.ts';
 import { runTerminalUi } from '../../../bin/tui/launch.tsx';
 
-const cluster = fixtureCluster();
+const cluster = createFixtureCluster();
 const clock = {
   after: (ms: number, callback: () => void) => {
     const timer = setTimeout(callback, ms);
@@ -12,7 +12,7 @@ const clock = {
   },
 };
 const ticker = setInterval(() => {
-  if (!cluster.pass()) clearInterval(ticker);
+  if (!cluster.advance()) clearInterval(ticker);
 }, 700);
-await runTerminalUi({ ...fixturePorts({ progress: begunProgress, cluster }), clock });
+await runTerminalUi({ ...createFixturePorts({ progress: partialProgress, cluster }), clock });
 clearInterval(ticker);

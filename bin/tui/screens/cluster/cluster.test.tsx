@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import { type FixtureCluster, fixtureCluster } from '../../fixture/cluster.ts';
-import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
+import { createFixtureCluster, type FixtureCluster } from '../../fixture/cluster.ts';
+import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import type { Size } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
@@ -16,8 +16,8 @@ const sizes = [
 ] as const;
 
 /** Opens the cluster screen from home and returns its frame. */
-async function openCluster(options: FixtureFacts, size: Size = small, spoken = false, env = {}) {
-  app = renderApp({ progress: begunProgress, ...options }, size, spoken, env);
+async function openCluster(options: FixtureOptions, size: Size = small, spoken = false, env = {}) {
+  app = renderApp({ progress: partialProgress, ...options }, size, spoken, env);
   app.press('K');
   await app.lastFrame();
   return app.lastFrame();
@@ -25,26 +25,26 @@ async function openCluster(options: FixtureFacts, size: Size = small, spoken = f
 
 /** Advances the fixture's rollout by up to `steps` steps. */
 function advanceRollout(cluster: FixtureCluster, steps = 99): void {
-  for (let remaining = steps; remaining > 0 && cluster.pass(); remaining--);
+  for (let remaining = steps; remaining > 0 && cluster.advance(); remaining--);
 }
 
 it.each(sizes)('shows a rollout request by request at %s', async (name, size) => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster }, size);
   advanceRollout(cluster);
   expectGolden(folder, `rollout-${name}`, await app.lastFrame());
 });
 
 it('suggests commands to run before anything has happened', async () => {
-  expectGolden(folder, 'quiet-80x24', await openCluster({ cluster: fixtureCluster() }));
+  expectGolden(folder, 'quiet-80x24', await openCluster({ cluster: createFixtureCluster() }));
 });
 
 it.each(sizes)(
   'explains how to create Pods while there are none, even once requests are logged, at %s',
   async (_, size) => {
-    const cluster = fixtureCluster();
+    const cluster = createFixtureCluster();
     await openCluster({ cluster }, size);
-    cluster.pass();
+    cluster.advance();
     const frame = await app.lastFrame();
     expect(frame).toContain('create Deployment web');
     expect(frame).toContain('npx course cluster shell');
@@ -53,7 +53,7 @@ it.each(sizes)(
 );
 
 it.each(sizes)('Tab focuses the objects, machines and code panes at %s', async (name, size) => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster }, size);
   advanceRollout(cluster);
   cluster.fail();
@@ -64,11 +64,11 @@ it.each(sizes)('Tab focuses the objects, machines and code panes at %s', async (
 });
 
 it('explains how to start a cluster when none is running, and Enter starts it', async () => {
-  const cluster = fixtureCluster();
-  expectGolden(folder, 'absent-80x24', await openCluster({ cluster, clusterWaits: true }));
+  const cluster = createFixtureCluster();
+  expectGolden(folder, 'absent-80x24', await openCluster({ cluster, isClusterStopped: true }));
   app.press('enter');
   expect(await app.lastFrame()).toContain('2 of 2 nodes ready');
-  expect(app.ports.done).toContain('start cluster');
+  expect(app.ports.calls).toContain('start cluster');
 });
 
 it('shows the error when the cluster fails to start', async () => {
@@ -80,10 +80,10 @@ it('shows the error when the cluster fails to start', async () => {
 });
 
 it('notices a cluster that is started or stopped in another window', async () => {
-  const cluster = fixtureCluster();
-  await openCluster({ cluster, clusterWaits: true });
+  const cluster = createFixtureCluster();
+  await openCluster({ cluster, isClusterStopped: true });
   await app.ports.cluster.start();
-  app.ports.pass();
+  app.ports.runTimers();
   await app.lastFrame();
   expect(await app.lastFrame()).toContain('2 of 2 nodes ready');
   app.ports.stopCluster();
@@ -96,14 +96,14 @@ it("doesn't redraw while nothing changes", async () => {
   await openCluster({});
   const before = app.frameCount();
   for (let polls = 0; polls < 5; polls++) {
-    app.ports.pass();
+    app.ports.runTimers();
     await app.lastFrame();
   }
   expect(app.frameCount()).toBe(before);
 });
 
 it('disconnects and reconnects a node, and says what to watch for each time', async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster });
   app.press('tab', 'tab', 's');
   await app.lastFrame();
@@ -119,7 +119,7 @@ it('disconnects and reconnects a node, and says what to watch for each time', as
 });
 
 it('L stops the etcd leader, shows the new one, and warns when the majority is lost', async () => {
-  await openCluster({ cluster: fixtureCluster() });
+  await openCluster({ cluster: createFixtureCluster() });
   app.press('L');
   await app.lastFrame();
   expectGolden(folder, 'new-leader-80x24', await app.lastFrame());
@@ -132,7 +132,7 @@ it('L stops the etcd leader, shows the new one, and warns when the majority is l
 });
 
 it('freezes the log while scrolled back, until its end is reached', async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster });
   advanceRollout(cluster, 4);
   app.press('k');
@@ -145,7 +145,7 @@ it('freezes the log while scrolled back, until its end is reached', async () => 
 });
 
 it('draws the selected request as an arrow in the cluster picture', async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster });
   advanceRollout(cluster);
   expect(await app.lastFrame()).toContain('╰── controllers  “report on Deployment web”');
@@ -154,7 +154,7 @@ it('draws the selected request as an arrow in the cluster picture', async () => 
 });
 
 it('m shows only the learner and their code, and a adds reads, heartbeats and events', async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster }, large);
   advanceRollout(cluster);
   app.press('m');
@@ -169,7 +169,7 @@ it('m shows only the learner and their code, and a adds reads, heartbeats and ev
 });
 
 it('r cycles through the resources', async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster });
   advanceRollout(cluster);
   app.press('tab', 'r');
@@ -179,15 +179,15 @@ it('r cycles through the resources', async () => {
 });
 
 it("e opens the learner's file at the line that failed", async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster });
   cluster.fail();
   app.press('e');
-  expect(app.ports.done).toContain('edit /home/ada/my-cluster/scheduler/scheduling-cycle.ts:41:7');
+  expect(app.ports.calls).toContain('edit /home/ada/my-cluster/scheduler/scheduling-cycle.ts:41:7');
 });
 
 it('disconnects from the cluster when the screen closes and reconnects when it reopens', async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster });
   app.press('esc');
   const before = app.frameCount();
@@ -200,7 +200,7 @@ it('disconnects from the cluster when the screen closes and reconnects when it r
 });
 
 it('with a screen reader, shows one pane and only refreshes on request', async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster }, small, true);
   advanceRollout(cluster);
   expect(await app.lastFrame()).toContain('Nothing has happened yet.');
@@ -209,7 +209,7 @@ it('with a screen reader, shows one pane and only refreshes on request', async (
 });
 
 it('renders the same screen in an ASCII-only terminal', async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openCluster({ cluster }, small, false, { COURSE_ASCII: '1' });
   advanceRollout(cluster);
   expectGolden(folder, 'ascii-80x24', await app.lastFrame());

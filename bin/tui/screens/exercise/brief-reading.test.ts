@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import type { EvaluatedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/line.ts';
-import { fixturePorts } from '../../fixture/ports.ts';
+import { createFixturePorts } from '../../fixture/ports.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
 import { topLineAt } from '../../text/page.ts';
 import { scrollToCurrentStep } from './brief-reading.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
-const context = createScreenContext(fixturePorts(), {
+const context = createScreenContext(createFixturePorts(), {
   size: { columns: 80, rows: 24 },
   ticks: false,
   spoken: false,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { isFailure } from '../../../../grader/index.ts';
-import { fixturePorts } from '../../fixture/ports.ts';
+import { createFixturePorts } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, passedRecord } from '../../fixture/records.ts';
 import type { Action } from '../../session/action.ts';
 import { applyActionToScreen } from '../../session/apply-action.ts';
@@ -15,7 +15,7 @@ const pages = {
   overlay: createPage([], 10),
 };
 const exercise = 'etcd/mvcc-store';
-const context = createScreenContext(fixturePorts(), {
+const context = createScreenContext(createFixturePorts(), {
   size: { columns: 120, rows: 40 },
   ticks: false,
   spoken: false,

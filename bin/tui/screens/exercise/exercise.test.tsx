@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
-import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
+import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import {
-  begunRecord,
   brokenRecord,
   failedRecord,
+  firstStepRecord,
   halfRecord,
   longRecord,
   passedRecord,
@@ -16,15 +16,15 @@ afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
 const progress = {
-  ...begunProgress,
+  ...partialProgress,
   exercises: {},
   place: { screen: 'exercise', id: 'etcd/mvcc-store' },
 } as const;
-const inExercise: FixtureFacts = { progress };
+const inExercise: FixtureOptions = { progress };
 
 function saveAndGrade(record = failedRecord) {
   app.ports.save();
-  app.ports.verdict(record);
+  app.ports.finishGrading(record);
 }
 
 const sizes = [
@@ -92,12 +92,12 @@ it.each([
   "doesn't count unimplemented steps as failures, and selects the next one, at %s",
   async (name, size) => {
     app = renderApp({ ...inExercise, untouched: true }, size);
-    saveAndGrade(begunRecord);
+    saveAndGrade(firstStepRecord);
     expectGolden(folder, `begun-${name}`, await app.lastFrame());
     app.press('enter');
     expect(await app.lastFrame()).toContain('3 tests waiting for step 2: range');
     app.press('e');
-    expect(app.ports.done.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:40:11');
+    expect(app.ports.calls.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:40:11');
     app.press('h');
     expect(await app.lastFrame()).toContain('Hints for “Ranges”');
   },
@@ -117,16 +117,16 @@ it('only marks tests of implemented steps as failed', async () => {
   expect(await app.lastFrame()).toContain('┃ ▸ ○ Deleting');
   app.press('t');
   await app.lastFrame();
-  expect(app.ports.done.at(-1)).toContain('the end of a range is not part of it');
+  expect(app.ports.calls.at(-1)).toContain('the end of a range is not part of it');
 });
 
 it('lists the test groups instead of a verdict while the stub is unchanged', async () => {
   app = renderApp({ ...inExercise, untouched: true, lastVerdict: failedRecord }, large);
-  app.ports.start();
-  app.ports.verdict(failedRecord);
+  app.ports.startGrading();
+  app.ports.finishGrading(failedRecord);
   expectGolden(folder, 'new-120x40', await app.lastFrame());
   app.ports.save();
-  app.ports.verdict(failedRecord);
+  app.ports.finishGrading(failedRecord);
   expect(await app.lastFrame()).toContain('Not passing yet');
 });
 
@@ -175,7 +175,7 @@ it('expands type errors and printed output', async () => {
 it('keeps showing a pass until the learner moves on', async () => {
   app = renderApp(inExercise, large);
   saveAndGrade(passedRecord);
-  app.ports.pass();
+  app.ports.runTimers();
   expectGolden(folder, 'passed-120x40', await app.lastFrame());
 });
 
@@ -221,16 +221,16 @@ it('reopens the brief at the saved position', async () => {
   app.press('G');
   const frameBeforeLeaving = await app.lastFrame();
   app.press('esc', 'enter');
-  app.ports.pass();
+  app.ports.runTimers();
   expect(await app.lastFrame()).toBe(frameBeforeLeaving);
-  expect(app.ports.done.some((entry) => entry.startsWith('keep brief'))).toBe(true);
+  expect(app.ports.calls.some((entry) => entry.startsWith('keep brief'))).toBe(true);
 });
 
 it('reopens on the verdict pane if it had focus last time', async () => {
   app = renderApp({ ...inExercise, lastVerdict: failedRecord }, small);
   app.press('tab');
   app.session.close();
-  expect(app.ports.done).toContain('keep place exercise etcd/mvcc-store verdict');
+  expect(app.ports.calls).toContain('keep place exercise etcd/mvcc-store verdict');
   const place = { ...progress.place, pane: 'verdict' } as const;
   app = renderApp({ progress: { ...progress, place }, lastVerdict: failedRecord }, small);
   expect(await app.lastFrame()).toContain('[Verdict] ✗ 30 of 100');
@@ -264,7 +264,7 @@ it("reveals the failing group's hints one at a time", async () => {
   expect(await app.lastFrame()).toContain('Hints for “Ranges”, 1 of 3');
   app.press('h', 'h', 'h');
   expect(await app.lastFrame()).toContain('That was the last hint for this group.');
-  expect(app.ports.done.filter((entry) => entry.startsWith('keep hint'))).toEqual([
+  expect(app.ports.calls.filter((entry) => entry.startsWith('keep hint'))).toEqual([
     'keep hint Ranges 1',
     'keep hint Ranges 2',
     'keep hint Ranges 3',
@@ -281,7 +281,7 @@ it('h shows hints for the selected failure, or says that there are none', async 
   expect(await app.lastFrame()).toContain('There are no hints for “Compaction”.');
   app.press('enter', 'j', 'enter');
   expect(await app.lastFrame()).toMatch(/the brief \(Tab\), the lesson \(L\) /);
-  expect(app.ports.done.filter((entry) => entry.startsWith('keep hint'))).toEqual([
+  expect(app.ports.calls.filter((entry) => entry.startsWith('keep hint'))).toEqual([
     'keep hint Deleting 1',
   ]);
 });
@@ -387,7 +387,7 @@ it("doesn't reset the file when pasted text contains the reset keys", async () =
   await app.lastFrame();
   app.type('Registry');
   expect(await app.lastFrame()).toContain('Reset to the stub?');
-  expect(app.ports.done).not.toContain('reset');
+  expect(app.ports.calls).not.toContain('reset');
 });
 
 it('asks for confirmation before a reset, and Esc cancels it', async () => {
@@ -397,9 +397,9 @@ it('asks for confirmation before a reset, and Esc cancels it', async () => {
     'Reset to the stub? Your file is backed up; u restores it.',
   );
   app.press('esc');
-  expect(app.ports.done).not.toContain('reset');
+  expect(app.ports.calls).not.toContain('reset');
   app.press('R', 'y');
-  expect(app.ports.done).toContain('reset');
+  expect(app.ports.calls).toContain('reset');
   expect(await app.lastFrame()).toContain('Reset to the stub. Your file was backed up');
 });
 
@@ -420,12 +420,12 @@ it('undoes a reset only once', async () => {
 it('adds late type errors to the verdict without switching panes', async () => {
   app = renderApp(inExercise, small);
   app.ports.save();
-  app.ports.verdict({ ...failedRecord, typeErrors: null });
-  app.ports.verdict(failedRecord);
+  app.ports.finishGrading({ ...failedRecord, typeErrors: null });
+  app.ports.finishGrading(failedRecord);
   expect(await app.lastFrame()).toContain('[Brief]');
   app.press('tab', 'G');
   expect(await app.lastFrame()).toContain('1 type error');
-  expect(app.ports.done.filter((entry) => entry === 'keep verdict failed')).toHaveLength(1);
+  expect(app.ports.calls.filter((entry) => entry === 'keep verdict failed')).toHaveLength(1);
 });
 
 it('shows the most relevant type error at the bottom without moving anything else', async () => {
@@ -435,7 +435,7 @@ it('shows the most relevant type error at the bottom without moving anything els
   app.press('j');
   const rows = async () => (await app.lastFrame()).split('\n');
   const before = await rows();
-  app.ports.verdict(failedRecord);
+  app.ports.finishGrading(failedRecord);
   const after = await rows();
   const errorRow = after.findIndex((row) => row.includes('Type error on line 48'));
   expect(after[errorRow + 1]).toContain('╰');
@@ -464,7 +464,7 @@ it('indicates a slow grading while keeping the previous verdict readable', async
   app.ports.save();
   expect(await app.lastFrame()).not.toContain('grading …');
   expect(await app.lastFrame()).toContain(footer!);
-  app.ports.pass();
+  app.ports.runTimers();
   expect(await app.lastFrame()).toContain('grading …');
   expect(await app.lastFrame()).toContain('the end of a range is not part of it');
 });
@@ -473,7 +473,7 @@ it('opens the editor at the failing line', async () => {
   app = renderApp(inExercise, large);
   saveAndGrade();
   app.press('tab', 'j', 'enter', 'j', 'e');
-  expect(app.ports.done.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:41:7');
+  expect(app.ports.calls.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:41:7');
 });
 
 it('opens the editor at the last function that the test called if only a value is wrong', async () => {
@@ -481,14 +481,14 @@ it('opens the editor at the last function that the test called if only a value i
   saveAndGrade();
   saveAndGrade();
   app.press('e');
-  expect(app.ports.done.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:17');
+  expect(app.ports.calls.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:17');
 });
 
 it('opens the editor at a syntax error', async () => {
   app = renderApp(inExercise, small);
   saveAndGrade(brokenRecord);
   app.press('e');
-  expect(app.ports.done.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:12:3');
+  expect(app.ports.calls.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:12:3');
 });
 
 it('e explains which variable to set when no editor is found', async () => {

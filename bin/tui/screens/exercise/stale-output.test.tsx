@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { begunProgress } from '../../fixture/ports.ts';
+import { partialProgress } from '../../fixture/ports.ts';
 import { brokenRecord, failedRecord, longRecord } from '../../fixture/records.ts';
 import type { ResultRecord } from '../../ports.ts';
 import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
@@ -10,7 +10,7 @@ afterEach(() => app.unmount());
 /** Opens an exercise and saves twice, which focuses the verdict. */
 function open(id: string, record: ResultRecord = failedRecord): void {
   app = renderApp(
-    { progress: { ...begunProgress, exercises: {}, place: { screen: 'exercise', id } } },
+    { progress: { ...partialProgress, exercises: {}, place: { screen: 'exercise', id } } },
     small,
   );
   save(id);
@@ -19,7 +19,7 @@ function open(id: string, record: ResultRecord = failedRecord): void {
 
 function save(exercise: string, record: ResultRecord = failedRecord): void {
   app.ports.save();
-  app.ports.verdict({ ...record, exercise });
+  app.ports.finishGrading({ ...record, exercise });
 }
 
 const warmUp = 'start/warm-up';

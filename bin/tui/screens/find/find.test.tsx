@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { begunProgress } from '../../fixture/ports.ts';
+import { partialProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
@@ -8,7 +8,7 @@ afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
 const openFind = (size = small, spoken = false) => {
-  app = renderApp({ progress: begunProgress }, size, spoken);
+  app = renderApp({ progress: partialProgress }, size, spoken);
   app.press('f');
 };
 

@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
 import { markGoalReached } from '../../../../learner/progress/progress-state.ts';
-import { fixtureCluster } from '../../fixture/cluster.ts';
-import { fixtureContent } from '../../fixture/course.ts';
+import { createFixtureCluster } from '../../fixture/cluster.ts';
+import { createFixtureContent } from '../../fixture/course.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
-import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
+import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
@@ -19,27 +19,27 @@ async function press(...keys: string[]): Promise<string> {
 }
 
 /** Opens the first goal without setting it up. */
-function openGoal(options: FixtureFacts = {}, size = small, spoken = false): Promise<string> {
-  app = renderApp({ progress: begunProgress, ...options }, size, spoken);
+function openGoal(options: FixtureOptions = {}, size = small, spoken = false): Promise<string> {
+  app = renderApp({ progress: partialProgress, ...options }, size, spoken);
   return press('r', 'enter');
 }
 
 /** Makes the next goal check return `missing`, runs it, and returns the frame. */
 function runCheck(missing: string | undefined | Error): Promise<string> {
   app.ports.goals.missing = missing;
-  app.ports.pass();
+  app.ports.runTimers();
   return app.lastFrame();
 }
 
 const savedGoal = () => app.ports.progress.read().goals?.mill;
-const content = fixtureContent(fixtureOutline);
+const content = createFixtureContent(fixtureOutline);
 const withGoals = (goals: ReturnType<typeof content.goals>) => ({
   real: { content: { ...content, goals: () => goals } },
 });
 
 it("Enter sets up a goal, and the screen keeps showing what's missing", async () => {
   expect(await openGoal()).toContain('Press Enter to set up this goal');
-  expect(app.ports.done).not.toContain('set up mill');
+  expect(app.ports.calls).not.toContain('set up mill');
   expect(await press('enter')).toContain('Not yet: 0 of 2 Pods are ready.');
   expect(await runCheck('1 of 2 Pods are ready.')).toContain('Not yet: 1 of 2');
   expect(savedGoal()).toEqual({ hints: 0 });
@@ -74,10 +74,10 @@ it('saves and explains a reached goal, and links to its lesson and the next goal
 });
 
 it("shows the goal's Pods, and K opens its namespace", async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   await openGoal({ cluster, ...withGoals([{ ...content.goals()[0]!, name: 'default' }]) }, narrow);
   await press('enter');
-  while (cluster.pass());
+  while (cluster.advance());
   expectGolden(import.meta.dirname, 'playing-60x20', await app.lastFrame());
   expect(await press('K')).toContain('namespace default');
   expect(await press('esc')).toMatch(/web-.*Not yet/s);
@@ -94,11 +94,11 @@ it('opens a shell in this terminal, or in a pane only inside tmux', async () => 
   await openGoal();
   expect(await press('s')).toContain("The goal isn't set up");
   expect(await press('enter', 's', 't')).toContain("isn't running inside tmux");
-  expect(app.ports.done.filter((each) => /shell|pane/.test(each))).toEqual(['shell for mill']);
+  expect(app.ports.calls.filter((each) => /shell|pane/.test(each))).toEqual(['shell for mill']);
   app.unmount();
   await openGoal({ hasPanes: true });
   await press('enter', 't');
-  expect(app.ports.done).toContain('open pane');
+  expect(app.ports.calls).toContain('open pane');
 });
 
 it('Esc explains how to remove a goal, reopening resumes it, and x removes it', async () => {
@@ -109,7 +109,7 @@ it('Esc explains how to remove a goal, reopening resumes it, and x removes it', 
   await runCheck('1 of 2');
   expect(await press('enter')).toContain('Not yet: 1 of 2');
   expect(await press('x')).toMatch(/Press Enter to set up this goal.*Goal removed/s);
-  expect(app.ports.done.filter((each) => each.endsWith(' mill'))).toEqual([
+  expect(app.ports.calls.filter((each) => each.endsWith(' mill'))).toEqual([
     'set up mill',
     'leave mill',
   ]);
@@ -131,9 +131,9 @@ it("doesn't count a goal as reached while it's still being set up", async () => 
 
 it('shows cluster errors, and Enter retries', async () => {
   await openGoal();
-  app.ports.goals.meanwhile = () => Promise.reject(new Error('No room.\nClose a program.'));
+  app.ports.goals.onSetUp = () => Promise.reject(new Error('No room.\nClose a program.'));
   expect(await press('enter')).toMatch(/No room\. *\n Close a program\..*Enter set up/s);
-  app.ports.goals.meanwhile = async () => {};
+  app.ports.goals.onSetUp = async () => {};
   expect(await press('enter')).toContain('Not yet');
   expect(await runCheck(new Error('Your cluster has stopped.'))).toMatch(
     /has stopped.*Enter set up/s,
@@ -141,11 +141,11 @@ it('shows cluster errors, and Enter retries', async () => {
 });
 
 it("only updates what's missing when a screen reader is in use", async () => {
-  const cluster = fixtureCluster();
+  const cluster = createFixtureCluster();
   const goals = withGoals([{ ...content.goals()[0]!, name: 'default' }]);
   await openGoal({ cluster, ...goals }, small, true);
   const before = await press('enter');
-  while (cluster.pass());
+  while (cluster.advance());
   expect(await app.lastFrame()).toBe(before);
   expectGolden(import.meta.dirname, 'spoken-80x24', before);
 });
@@ -156,7 +156,7 @@ it('with forty goals, shows the next three on the map and all of them in the lis
     name: `goal-${index}`,
     title: `Place ${index}.`,
   }));
-  app = renderApp({ progress: markGoalReached(begunProgress, 'goal-0', 0), ...withGoals(forty) });
+  app = renderApp({ progress: markGoalReached(partialProgress, 'goal-0', 0), ...withGoals(forty) });
   const map = await press('a', 'G');
   expect(map.match(/(?<=goal +)Place \d+/g)).toEqual(['Place 1', 'Place 2', 'Place 3']);
   expect(map).toContain('1 of 40 reached');

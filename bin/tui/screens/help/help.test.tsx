@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { begunProgress } from '../../fixture/ports.ts';
+import { partialProgress } from '../../fixture/ports.ts';
 import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
@@ -14,7 +14,7 @@ const places = [
 it.each(places)(
   'the help for $screen is only a few pages long and truncates no text',
   async (place) => {
-    app = renderApp({ progress: { ...begunProgress, place } }, small);
+    app = renderApp({ progress: { ...partialProgress, place } }, small);
     app.press('?');
     const first = await app.lastFrame();
     expect(Number(/▼ (\d+) lines below/.exec(first)?.[1])).toBeLessThan(60);

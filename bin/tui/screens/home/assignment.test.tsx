@@ -3,8 +3,8 @@ import { readAssignment } from '../../../../classroom/index.ts';
 import { itemsOf } from '../../../../learner/outline/outline.ts';
 import { withAssignment } from '../../../../learner/plan/follow-assignment.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
-import { begunProgress } from '../../fixture/ports.ts';
-import { begunRecord } from '../../fixture/records.ts';
+import { partialProgress } from '../../fixture/ports.ts';
+import { firstStepRecord } from '../../fixture/records.ts';
 import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
@@ -18,7 +18,7 @@ async function renderWithAssignment(exercise: string, now: string): Promise<Test
   const definition = { title: 'Week 4', exercises: { [exercise]: 12 }, due: '2027-01-15T12:00Z' };
   const assignment = await readAssignment({ text: JSON.stringify(definition), path: '' }, catalog);
   const outline = withAssignment(fixtureOutline, assignment, Date.parse(now));
-  return renderApp({ outline, progress: begunProgress }, small);
+  return renderApp({ outline, progress: partialProgress }, small);
 }
 
 it('shows the assignment with its deadline and remaining work, and c continues it', async () => {
@@ -56,13 +56,13 @@ it.each([
       0,
     );
     const progress = {
-      ...begunProgress,
+      ...partialProgress,
       exercises: {},
       place: { screen: 'exercise', id },
     } as const;
     app = renderApp({ outline, progress, untouched: true }, small);
     app.ports.save();
-    app.ports.verdict(begunRecord);
+    app.ports.finishGrading(firstStepRecord);
     const frame = await app.lastFrame();
     expect(frame.match(/[\d.]+ of +\d+ points/g)).toEqual([`${earned} of 12 points`]);
   },

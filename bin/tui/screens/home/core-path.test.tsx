@@ -10,7 +10,7 @@ import {
   recordGrading,
 } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
-import { begunProgress } from '../../fixture/ports.ts';
+import { partialProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
@@ -20,7 +20,7 @@ afterEach(() => app.unmount());
 const nonCoreLesson = 'What etcd is for';
 
 it("initially lists only the core path, in its own order, with each row's kind", async () => {
-  app = renderApp({ progress: begunProgress }, { columns: 160, rows: 40 });
+  app = renderApp({ progress: partialProgress }, { columns: 160, rows: 40 });
   const rows = [...(await app.lastFrame()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
   expect(rows.map(([, kind, title]) => [kind, title])).toEqual(
     getCorePath(fixtureOutline).map((item) => [item.kind, titleOf(item)]),
@@ -28,7 +28,7 @@ it("initially lists only the core path, in its own order, with each row's kind",
 });
 
 it('a lists the full course and persists, while the progress bar still measures the core path', async () => {
-  app = renderApp({ progress: begunProgress }, small);
+  app = renderApp({ progress: partialProgress }, small);
   app.press('a');
   expectGolden(import.meta.dirname, 'all-80x24', await app.lastFrame());
   const progress = app.ports.progress.read();
@@ -43,7 +43,7 @@ it('a lists the full course and persists, while the progress bar still measures 
 });
 
 it('lists and measures the full course after work outside the core path, and can switch back', async () => {
-  app = renderApp({ progress: markLessonRead(begunProgress, 'etcd/leases', 0) }, large);
+  app = renderApp({ progress: markLessonRead(partialProgress, 'etcd/leases', 0) }, large);
   expect(await app.lastFrame()).toContain(nonCoreLesson);
   expect(await app.lastFrame()).toMatch(/full course .* 3 of 24 built/);
   app.press('a');
@@ -66,7 +66,7 @@ it('groups the core path by milestone, and counts progress toward the next one',
 });
 
 it('searches the full course, and returns to the core path afterwards', async () => {
-  app = renderApp({ progress: begunProgress }, large);
+  app = renderApp({ progress: partialProgress }, large);
   app.press('/', ...'is for', 'enter');
   expect(await app.lastFrame()).toContain(`▸   ● lesson    ${nonCoreLesson}`);
   app.press('esc');
@@ -74,7 +74,7 @@ it('searches the full course, and returns to the core path afterwards', async ()
 });
 
 it('lists the goals at the end of the full course, and opens one with its task', async () => {
-  app = renderApp({ progress: markGoalReached(begunProgress, 'mill', 0) }, small);
+  app = renderApp({ progress: markGoalReached(partialProgress, 'mill', 0) }, small);
   app.press('a', 'G');
   expectGolden(import.meta.dirname, 'goals-80x24', await app.lastFrame());
   app.press('enter');

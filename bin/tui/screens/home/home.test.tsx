@@ -6,7 +6,7 @@ import {
   recordGrading,
 } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline, fullOutline } from '../../fixture/outline.ts';
-import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
+import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
@@ -14,7 +14,7 @@ import { large, narrow, renderApp, small, type TestApp } from '../../testing/ren
 let app: TestApp;
 afterEach(() => app.unmount());
 
-const started: FixtureFacts = { progress: begunProgress };
+const started: FixtureOptions = { progress: partialProgress };
 const folder = import.meta.dirname;
 
 it("shows the cluster map, the list and the selected item's details", async () => {

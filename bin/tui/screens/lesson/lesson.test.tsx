@@ -1,13 +1,13 @@
 import { afterEach, expect, it } from 'vitest';
-import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
+import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 let app: TestApp;
 afterEach(() => app.unmount());
 
-const inLesson: FixtureFacts = {
-  progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/revisions' } },
+const inLesson: FixtureOptions = {
+  progress: { ...partialProgress, place: { screen: 'lesson', id: 'etcd/revisions' } },
 };
 const folder = import.meta.dirname;
 
@@ -84,14 +84,14 @@ it('] on the last question goes to the next item', async () => {
   app = renderApp(inLesson, small);
   app.press('G', 'tab', '2', 'tab', 'enter', ']');
   expect(await app.lastFrame()).toContain('MVCC store');
-  expect(app.ports.done).toContain('keep place exercise etcd/mvcc-store brief');
+  expect(app.ports.calls).toContain('keep place exercise etcd/mvcc-store brief');
 });
 
 it('saves each answer and allows another try', async () => {
   app = renderApp(inLesson, small);
   app.press('tab', 'enter', 'r', '2');
-  expect(app.ports.done).toContain('keep answer same-value 0');
-  expect(app.ports.done).toContain('keep answer same-value 1');
+  expect(app.ports.calls).toContain('keep answer same-value 0');
+  expect(app.ports.calls).toContain('keep answer same-value 1');
   expect(await app.lastFrame()).toContain('✓ Correct.');
 });
 
@@ -133,9 +133,9 @@ it('replaces a diagram with its description for screen readers', async () => {
 it('saves the reading position once scrolling stops, and keeps it across a resize', async () => {
   app = renderApp(inLesson, small);
   app.press('space', 'space');
-  expect(app.ports.done.join()).not.toContain('keep position');
-  app.ports.pass();
-  expect(app.ports.done.at(-1)).toMatch(/^keep position \d+:\d+$/);
+  expect(app.ports.calls.join()).not.toContain('keep position');
+  app.ports.runTimers();
+  expect(app.ports.calls.at(-1)).toMatch(/^keep position \d+:\d+$/);
   const [first] = (await app.lastFrame()).split('\n').slice(2);
   app.resize(large);
   expect((await app.lastFrame()).split('\n')[2]).toContain(first!.trim().slice(0, 20));
@@ -143,10 +143,10 @@ it('saves the reading position once scrolling stops, and keeps it across a resiz
 
 it('marks a lesson as read at its end', async () => {
   app = renderApp({
-    progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
+    progress: { ...partialProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
   app.press('G');
-  expect(app.ports.done).toContain('keep read etcd/leases');
+  expect(app.ports.calls).toContain('keep read etcd/leases');
 });
 
 it.each([small, large])(
@@ -154,13 +154,13 @@ it.each([small, large])(
   async (size) => {
     const short = { screen: 'lesson', id: 'etcd/leases' } as const;
     app = renderApp(
-      { progress: { ...begunProgress, place: short, showsAll: true } },
+      { progress: { ...partialProgress, place: short, showsAll: true } },
       { ...size, rows: size.rows * 5 },
     );
     app.press('esc');
-    expect(app.ports.done).not.toContain('keep read etcd/leases');
+    expect(app.ports.calls).not.toContain('keep read etcd/leases');
     app.press('enter', ']');
-    expect(app.ports.done).toContain('keep read etcd/leases');
+    expect(app.ports.calls).toContain('keep read etcd/leases');
   },
 );
 
@@ -176,7 +176,7 @@ it("scrolls an answer's result into view, and only offers a retry after a wrong 
 
 it('shows that a lesson has been read', async () => {
   app = renderApp({
-    progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
+    progress: { ...partialProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
   expect(await app.lastFrame()).not.toContain('✓ read');
   app.press('G');
@@ -185,7 +185,7 @@ it('shows that a lesson has been read', async () => {
 
 it('x says so when the lesson has no exercise', async () => {
   app = renderApp({
-    progress: { ...begunProgress, place: { screen: 'lesson', id: 'etcd/what-etcd-is-for' } },
+    progress: { ...partialProgress, place: { screen: 'lesson', id: 'etcd/what-etcd-is-for' } },
   });
   app.press('x');
   expect(await app.lastFrame()).toContain('This lesson has no exercise.');

@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { fixtureCluster } from '../../fixture/cluster.ts';
-import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
+import { createFixtureCluster } from '../../fixture/cluster.ts';
+import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
-import { fixtureScene } from '../../fixture/scene.ts';
+import { createFixtureScene } from '../../fixture/scene.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
@@ -12,10 +12,10 @@ afterEach(() => app.unmount());
 const store = 'etcd/mvcc-store';
 
 /** Returns fixture options that open an exercise passed in an earlier session. */
-function passedAt(id: string, options: FixtureFacts = {}): FixtureFacts {
+function passedAt(id: string, options: FixtureOptions = {}): FixtureOptions {
   return {
     progress: {
-      ...begunProgress,
+      ...partialProgress,
       current: null,
       place: { screen: 'exercise', id, pane: 'verdict' },
     },
@@ -27,7 +27,7 @@ function passedAt(id: string, options: FixtureFacts = {}): FixtureFacts {
 /** Returns the frame after this many reading pauses, each sixteen ticks long. */
 async function frameAfter(pauses: number): Promise<string> {
   await app.lastFrame();
-  for (let pause = 0; pause < pauses * 16; pause++) app.ports.pass();
+  for (let pause = 0; pause < pauses * 16; pause++) app.ports.runTimers();
   return app.lastFrame();
 }
 
@@ -79,9 +79,9 @@ it.each(['esc', 'enter'])('%s stops a playing scene', async (key) => {
   app = renderApp(passedAt(store));
   app.press('w');
   await frameAfter(0);
-  expect(app.ports.done).not.toContain(`stop scene ${store}`);
+  expect(app.ports.calls).not.toContain(`stop scene ${store}`);
   app.press(key);
-  expect(app.ports.done).toContain(`stop scene ${store}`);
+  expect(app.ports.calls).toContain(`stop scene ${store}`);
 });
 
 it('Enter goes to the same place as ] does from the exercise', async () => {
@@ -107,7 +107,7 @@ it.each([
 it('shows nothing until the scene is over when motion is reduced', async () => {
   const reducedMotionEnv = { REDUCED_MOTION: '1' };
   app = renderApp(
-    passedAt(store, { scene: fixtureScene(store).slice(0, -1) }),
+    passedAt(store, { scene: createFixtureScene(store).slice(0, -1) }),
     small,
     false,
     reducedMotionEnv,
@@ -133,11 +133,11 @@ it("doesn't call the warm-up a part of the cluster", async () => {
 });
 
 it("w starts the cluster and filters to the learner's code if the exercise has no scene", async () => {
-  const options = { cluster: fixtureCluster(), clusterWaits: true };
+  const options = { cluster: createFixtureCluster(), clusterWaits: true };
   app = renderApp(passedAt('scheduler/node-affinity', options));
   app.press('w');
   expect(await app.lastFrame()).toContain('only you and your code');
-  expect(app.ports.done).toContain('start cluster');
+  expect(app.ports.calls).toContain('start cluster');
 });
 
 it('shows the error when the cluster fails to start', async () => {
@@ -169,7 +169,7 @@ it("sends the scene's pictures to an external display instead of drawing them", 
   app = renderApp(passedAt(store, { real: { picture } }), small);
   app.press('w');
   await app.lastFrame();
-  const [, step, call] = fixtureScene(store);
+  const [, step, call] = createFixtureScene(store);
   expect(show).toHaveBeenLastCalledWith(step!.picture);
   app.press('l');
   const text = await app.lastFrame();

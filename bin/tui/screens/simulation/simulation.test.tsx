@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
+import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 import { messages } from './wording.ts';
@@ -8,16 +8,16 @@ let app: TestApp;
 afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
-const inLesson: FixtureFacts = {
+const inLesson: FixtureOptions = {
   progress: {
-    ...begunProgress,
+    ...partialProgress,
     exercises: {},
     place: { screen: 'lesson', id: 'etcd/revisions' },
   },
 };
-const inExercise: FixtureFacts = {
+const inExercise: FixtureOptions = {
   progress: {
-    ...begunProgress,
+    ...partialProgress,
     current: null,
     place: { screen: 'exercise', id: 'etcd/mvcc-store' },
   },
@@ -104,19 +104,19 @@ it("runs automatically at an adjustable speed until it's paused or over", async 
   app = renderApp(inLesson, small);
   await press('p', 'r');
   expect(await app.lastFrame()).toContain('Running. Press r to pause.');
-  app.ports.pass();
+  app.ports.runTimers();
   await app.lastFrame();
-  app.ports.pass();
+  app.ports.runTimers();
   expect(await app.lastFrame()).toContain('moment 2');
   await press('+');
   expect(await app.lastFrame()).toContain('One step every 400 ms.');
-  app.ports.pass();
+  app.ports.runTimers();
   await press('r');
-  app.ports.pass();
+  app.ports.runTimers();
   expect(await app.lastFrame()).toContain('moment 3');
   await press('r');
   for (let ticks = 0; ticks < 12; ticks++) {
-    app.ports.pass();
+    app.ports.runTimers();
     await app.lastFrame();
   }
   expectGolden(folder, 'over-80x24', await app.lastFrame());
@@ -127,7 +127,7 @@ it("runs automatically at an adjustable speed until it's paused or over", async 
 it('pauses when the learner rewinds', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'r', 'left');
-  app.ports.pass();
+  app.ports.runTimers();
   expect(await app.lastFrame()).toContain('moment 1 of 2, rewound');
 });
 
@@ -144,7 +144,7 @@ it('produces different events with a new seed', async () => {
 it('resumes where the learner left off', async () => {
   app = renderApp(inLesson, small);
   await press('p', 'space', 'space', 'left', 'esc');
-  expect(app.ports.done).toContain('end etcd/mvcc-store');
+  expect(app.ports.calls).toContain('end etcd/mvcc-store');
   expect(await app.lastFrame()).toContain('The problem');
   await press('p');
   expect(await app.lastFrame()).toContain('moment 1 of 2, rewound');
@@ -153,7 +153,7 @@ it('resumes where the learner left off', async () => {
 it("uses the learner's file once it has passed", async () => {
   app = renderApp(inExercise, small);
   await press('p', 'space');
-  expect(app.ports.done).toContain('play etcd/mvcc-store with etcd/mvcc-store');
+  expect(app.ports.calls).toContain('play etcd/mvcc-store with etcd/mvcc-store');
   const learnerFrame = await app.lastFrame();
   expect(learnerFrame).toContain('with your mvcc-store');
   expect(learnerFrame).toContain('made with your own');
@@ -164,14 +164,14 @@ it("uses the learner's file once it has passed", async () => {
 });
 
 it("uses the learner's passing files in the story too, and says so", async () => {
-  app = renderApp({ progress: { ...begunProgress, place: { screen: 'home', id: '' } } }, small);
+  app = renderApp({ progress: { ...partialProgress, place: { screen: 'home', id: '' } } }, small);
   await press('p');
   const passed = ['etcd/mvcc-store', 'scheduler/node-affinity', 'proxy/service-proxy'];
-  expect(app.ports.done).toContain(`play course/story with ${passed.join(' with ')}`);
+  expect(app.ports.calls).toContain(`play course/story with ${passed.join(' with ')}`);
   const frame = await app.lastFrame();
   expect(frame).toContain('The simulation uses 3 of your files. Press w to switch.');
   await press('w');
-  expect(app.ports.done).toContain('play course/story');
+  expect(app.ports.calls).toContain('play course/story');
   expect(await app.lastFrame()).toContain('made with the reference');
   await press('esc', 'p');
   expect(await app.lastFrame()).toContain('made with the reference');
@@ -193,17 +193,17 @@ it('uses the reference solution before a pass, and w explains why', async () => 
 
 it('p says so when the exercise has no simulation', async () => {
   app = renderApp({
-    progress: { ...begunProgress, place: { screen: 'exercise', id: 'etcd/watch' } },
+    progress: { ...partialProgress, place: { screen: 'exercise', id: 'etcd/watch' } },
   });
   await press('p');
   expect(await app.lastFrame()).toContain("There's no simulation here.");
 });
 
 it("shows the error when the simulation can't load, and Esc goes back", async () => {
-  const simulationTrouble = 'etcd/mvcc-store.ts cannot be played: etcd/mvcc-store.ts:3:1.';
-  app = renderApp({ ...inExercise, simulationTrouble }, small);
+  const simulationError = 'etcd/mvcc-store.ts cannot be played: etcd/mvcc-store.ts:3:1.';
+  app = renderApp({ ...inExercise, simulationError }, small);
   await press('p');
-  expect(await app.lastFrame()).toContain(simulationTrouble);
+  expect(await app.lastFrame()).toContain(simulationError);
   expect(await app.lastFrame()).toMatch(/Or press w to\s+run\s+it\s+without\s+your files\./);
   await press('esc');
   expect(await app.lastFrame()).toContain('Brief');

@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
 import { markLessonRead } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
-import { passAll, stars } from '../../fixture/passes.ts';
-import type { FixtureFacts } from '../../fixture/ports.ts';
+import { corePathIds, createPassedProgress } from '../../fixture/passes.ts';
+import type { FixtureOptions } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
 import { itemsOf } from '../../session/screen-context.ts';
 import { expectGolden } from '../../testing/golden.ts';
@@ -11,24 +11,24 @@ import { large, narrow, renderApp, small, type TestApp } from '../../testing/ren
 let app: TestApp;
 afterEach(() => app.unmount());
 
-const last = stars.at(-1)!;
+const last = corePathIds.at(-1)!;
 const completeTitle = '✓ The core path is complete';
 
-function passAsLast(id: string, size = small, options: FixtureFacts = {}): void {
-  const others = stars.filter((star) => star !== id);
-  app = renderApp({ progress: passAll(others, id), ...options }, size);
+function passAsLast(id: string, size = small, options: FixtureOptions = {}): void {
+  const others = corePathIds.filter((star) => star !== id);
+  app = renderApp({ progress: createPassedProgress(others, id), ...options }, size);
   app.ports.save();
-  app.ports.verdict({ ...passedRecord, exercise: id });
+  app.ports.finishGrading({ ...passedRecord, exercise: id });
 }
 
-it.each(stars)(
+it.each(corePathIds)(
   'with %s as the last core path exercise, ] leads to the final scene and then the summary',
   async (id) => {
     passAsLast(id);
     expect(await app.lastFrame()).toContain('The core path is complete. Press ] for a summary.');
     app.press(']');
     await app.lastFrame();
-    expect(app.ports.done).toContain('play scene finale');
+    expect(app.ports.calls).toContain('play scene finale');
     app.press('enter');
     expect(await app.lastFrame()).toContain(completeTitle);
   },
@@ -84,7 +84,7 @@ it.each([narrow, small, large])(
 );
 
 it("doesn't offer I before the core path is complete", async () => {
-  app = renderApp({ progress: passAll(stars.slice(0, -1), last) });
+  app = renderApp({ progress: createPassedProgress(corePathIds.slice(0, -1), last) });
   app.press('esc');
   expect(await app.lastFrame()).toContain('c continue');
   expect(await app.lastFrame()).not.toContain('I built');
@@ -96,9 +96,9 @@ it('c opens the course summary even though no lesson or exercise is left', async
   const others = idsOf('exercise').filter((id) => id !== last);
   const read = idsOf('lesson').reduce(
     (all, id) => markLessonRead(all, id, 0),
-    passAll(others, last),
+    createPassedProgress(others, last),
   );
-  const { current, place } = passAll([], last);
+  const { current, place } = createPassedProgress([], last);
   passAsLast(last, small, { progress: { ...read, current, place } });
   app.press('esc', 'j');
   expect(await app.lastFrame()).toContain('Next: The end of the course');
@@ -107,15 +107,15 @@ it('c opens the course summary even though no lesson or exercise is left', async
 });
 
 it('drops T from the footer once the exercise passes', async () => {
-  app = renderApp({ progress: passAll([], last) }, large);
+  app = renderApp({ progress: createPassedProgress([], last) }, large);
   expect(await app.lastFrame()).toContain('T types');
   app.ports.save();
-  app.ports.verdict({ ...passedRecord, exercise: last });
+  app.ports.finishGrading({ ...passedRecord, exercise: last });
   expect(await app.lastFrame()).not.toContain('T types');
 });
 
 it('reopens on the summary after quitting right after the last pass, until the learner moves on', async () => {
-  app = renderApp({ progress: passAll(stars, last) });
+  app = renderApp({ progress: createPassedProgress(corePathIds, last) });
   expect(await app.lastFrame()).toContain(completeTitle);
   app.press('enter');
   await app.lastFrame();
@@ -126,9 +126,9 @@ it('reopens on the summary after quitting right after the last pass, until the l
 });
 
 it('s saves the summary and shows the file name', async () => {
-  app = renderApp({ progress: passAll(stars, last) });
+  app = renderApp({ progress: createPassedProgress(corePathIds, last) });
   app.press('s');
-  expect(app.ports.done).toContain('save built');
+  expect(app.ports.calls).toContain('save built');
   expect(await app.lastFrame()).toContain('Saved as what-i-built.md');
 });
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { noProgress, recordGrading } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
-import { begunProgress } from '../../fixture/ports.ts';
+import { partialProgress } from '../../fixture/ports.ts';
 import { failedRecord, passedRecord } from '../../fixture/records.ts';
 import type { Progress } from '../../ports.ts';
 import { itemsOf } from '../../session/screen-context.ts';
@@ -27,17 +27,17 @@ function passAllBut(...missing: string[]): Progress {
         { exercise: id, status: 'passed', points: 100, maxPoints: 100 },
         startDate + index * dayMs,
       ),
-    begunProgress,
+    partialProgress,
   );
 }
 
 /** Opens the one remaining exercise of a component or the course, and passes it. */
 function passLast(progress: Progress, id: string, size = small) {
   app = renderApp({ progress: { ...progress, place: { screen: 'exercise', id } } }, size);
-  app.ports.start();
-  app.ports.verdict({ ...failedRecord, exercise: id });
+  app.ports.startGrading();
+  app.ports.finishGrading({ ...failedRecord, exercise: id });
   app.ports.save();
-  app.ports.verdict({ ...passedRecord, exercise: id });
+  app.ports.finishGrading({ ...passedRecord, exercise: id });
 }
 
 const last = 'etcd/raft-log-replication';
@@ -76,10 +76,10 @@ it('] leads to the final summary from the exercise that is last in course order'
 
 it('still offers the summary after the learner plays a simulation first', async () => {
   const { 'etcd/mvcc-store': _, ...exercises } = passAllBut('apiserver/registry').exercises;
-  passLast({ ...begunProgress, exercises }, 'etcd/mvcc-store');
+  passLast({ ...partialProgress, exercises }, 'etcd/mvcc-store');
   app.press('p');
   await app.lastFrame();
-  expect(app.ports.done).toContain('play etcd/mvcc-store with etcd/mvcc-store with etcd/watch');
+  expect(app.ports.calls).toContain('play etcd/mvcc-store with etcd/mvcc-store with etcd/watch');
   app.press('esc');
   expect(await app.lastFrame()).toContain('etcd is complete. Press ] for a summary.');
   app.press(']');
@@ -108,14 +108,14 @@ it('Esc after completing a component goes home and names the key for its summary
 it("doesn't complete anything on a failure", async () => {
   app = renderApp({ progress: { ...passAllBut(last), place: { screen: 'exercise', id: last } } });
   app.ports.save();
-  app.ports.verdict({ ...failedRecord, exercise: last });
+  app.ports.finishGrading({ ...failedRecord, exercise: last });
   app.press('esc');
   expect(await app.lastFrame()).toContain('Raft log replication');
   expect(await app.lastFrame()).not.toContain('complete');
 });
 
 it('on the home screen, i summarizes a component and I the whole cluster', async () => {
-  app = renderApp({ progress: begunProgress }, small);
+  app = renderApp({ progress: partialProgress }, small);
   app.press('i');
   expectGolden(folder, 'begun-80x24', await app.lastFrame());
   app.press('esc', 'I');
@@ -134,7 +134,7 @@ it('I counts the parts that the learner wrote, excluding the warm-up', async () 
   app.press('I');
   expect(await app.lastFrame()).toContain("You haven't built any components yet.");
   app.unmount();
-  app = renderApp({ progress: begunProgress }, small);
+  app = renderApp({ progress: partialProgress }, small);
   app.press('I');
   expect(await app.lastFrame()).toContain("You've written 3 of its 24 components.");
   app.unmount();
@@ -148,7 +148,7 @@ it("doesn't count exercises that the cluster doesn't run, like cluster status", 
     parts: () => ['etcd/mvcc-store', 'etcd/watch', 'etcd/transactions'],
     open: () => Promise.reject(new Error('nothing is played here')),
   };
-  app = renderApp({ progress: begunProgress, real: { simulator } }, small);
+  app = renderApp({ progress: partialProgress, real: { simulator } }, small);
   app.press('I');
   expect(await app.lastFrame()).toContain("You've written 1 of its 3 components.");
 });
