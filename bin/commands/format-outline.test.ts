@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { plainPaint } from '../../grader/index.ts';
 import { markLessonRead } from '../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../tui/fixture/outline.ts';
-import { corePathIds, createPassedProgress } from '../tui/fixture/passes.ts';
+import { corePathIds, createPassedProgress } from '../tui/fixture/passed-progress.ts';
 import { partialProgress } from '../tui/fixture/ports.ts';
 import { formatOutline } from './format-outline.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fixtureOutline } from '../../tui/fixture/outline.ts';
-import { corePathIds, createPassedProgress } from '../../tui/fixture/passes.ts';
+import { corePathIds, createPassedProgress } from '../../tui/fixture/passed-progress.ts';
 import { failedRecord, passedRecord } from '../../tui/fixture/records.ts';
 import { formatExitMessage, getNextTitle, wrapExitMessage } from './exit-summary.ts';
 

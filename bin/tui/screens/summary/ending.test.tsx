@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { markLessonRead } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
-import { corePathIds, createPassedProgress } from '../../fixture/passes.ts';
+import { corePathIds, createPassedProgress } from '../../fixture/passed-progress.ts';
 import type { FixtureOptions } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
 import { itemsOf } from '../../session/screen-context.ts';
