@@ -93,6 +93,11 @@ const sharedOptions = {
 };
 
 findClusterParts('.');
+// Released manuals tell teachers to copy these templates from their old path.
+cpSync('classroom/pipelines', 'grader/classroom/pipelines', {
+  recursive: true,
+  filter: (path) => !path.endsWith('.test.ts'),
+});
 rmSync('dist', { recursive: true, force: true });
 const programs = await build({
   ...sharedOptions,
@@ -155,10 +160,5 @@ writeLicenses(
   [programs, ...bundles].map(({ metafile }) => metafile),
   'dist/THIRD-PARTY-LICENSES.txt',
 );
-// Released manuals tell teachers to copy these templates from their old path.
-cpSync('classroom/pipelines', 'grader/classroom/pipelines', {
-  recursive: true,
-  filter: (path) => !path.endsWith('.test.ts'),
-});
 await buildContent();
 rmSync('dist/build-content.js');
