@@ -10,7 +10,7 @@ const folders =
   '.ci .github bench bin classroom cluster content docs exercises grader learner lessons platform scripts test text web'.split(' ');
 /** Build output, and paths that only exist on users' machines. */
 const notInRepository =
-  /^(dist|site|my-cluster|\.course|results|submissions)\/|^bench\/bundle|^watch\.ts$/;
+  /^(dist|site|my-cluster|\.course|results|submissions)\/|^bench\/bundle|^grader\/classroom|^watch\.ts$/;
 /** Only files that a fresh clone has, so stray local files can't make a dead path pass. */
 const files = [
   ...readdirSync(root, { withFileTypes: true }).flatMap((each) => (each.isFile() ? each.name : [])),

@@ -16,10 +16,10 @@ it.each([
   ['works', 'A case, rule 1.', [1], 'A case.'],
   ['works', 'Rule 1 says so.', [1], 'Rule 1 says so.'],
   ['works', 'A case.', [3, 4], 'A case.'],
-])('the name “%s” with the message “%s” refers to rules %j', (name, message, numbers, remark) => {
+])('the name “%s” with the message “%s” refers to rules %j', (name, message, numbers, note) => {
   const parts = splitFailure(createFailedTest(name, message), rules);
   expect(parts.rules.map(({ number }) => number)).toEqual(numbers);
-  expect(parts).toMatchObject({ name: 'works', remark });
+  expect(parts).toMatchObject({ name: 'works', note });
 });
 
 it.each([
@@ -31,7 +31,7 @@ it.each([
     createFailedTest('works (rule 2)', `${cause}\nRule 2: a case.`),
     rules,
   );
-  expect(parts).toMatchObject({ name: 'works', cause, rules: [], remark: 'a case.' });
+  expect(parts).toMatchObject({ name: 'works', cause, rules: [], note: 'a case.' });
 });
 
 it('quotes the rule and prints random input after the values', () => {

@@ -37,6 +37,9 @@ export function prepareWorker(): void {
       platform: 'node',
       format: 'cjs',
       target: 'node20',
+      // Reachable through the layers' indexes, but unused here and impossible to bundle.
+      external: ['@stryker-mutator/instrumenter', '@dodona/dolos-lib', 'libsql', 'esbuild'],
+      logLevel: 'error',
     });
   });
   afterAll(() => rmSync(join(bundle, '..'), { recursive: true }));

@@ -56,7 +56,7 @@ describe('Cluster', () => {
   it('drops messages to a stopped node, and restarts it with only its persisted state', () => {
     const cluster = createRing(2);
     for (let i = 0; i < 3; i += 1) cluster.tick();
-    expect(cluster.node(2)).toMatchObject({ heard: 3, ticks: { count: 3 } });
+    expect(cluster.node(2)).toMatchObject({ received: 3, ticks: { count: 3 } });
     cluster.stop(2);
     cluster.stop(2);
     expect([cluster.running, cluster.stopped]).toEqual([[1], [2]]);

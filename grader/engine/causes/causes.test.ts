@@ -192,7 +192,7 @@ describe('the wrong kind of error', () => {
     [
       'apiserver/authentication',
       /threw a plain `Error` .* a `CredentialError`/,
-      ["new CredentialError(wrong.join('; '))", "new Error(wrong.join('; '))"],
+      ["new CredentialError(errors.join('; '))", "new Error(errors.join('; '))"],
     ],
     [
       'apiserver/authentication',
