@@ -32,15 +32,15 @@ export function parseHints(text: string, path: string): HintLadder[] {
   return sections.map((section) => {
     const end = section.indexOf('\n');
     const group = section.slice(0, end).trim();
-    const rungs = parseNumberedList(section.slice(end));
-    if (rungs.length < minHints || rungs.length > maxHints)
+    const levels = parseNumberedList(section.slice(end));
+    if (levels.length < minHints || levels.length > maxHints)
       throw new AuthorError(
         path,
         `"## ${group}"`,
-        `has ${rungs.length} ${rungs.length === 1 ? 'hint' : 'hints'}`,
+        `has ${levels.length} ${levels.length === 1 ? 'hint' : 'hints'}`,
         `write ${minHints} to ${maxHints} numbered items`,
       );
-    return { group, rungs };
+    return { group, rungs: levels };
   });
 }
 

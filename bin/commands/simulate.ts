@@ -104,7 +104,7 @@ async function advance(
   if (choice !== null) requireChoice(before, choice, step);
   const input: SimulationInput = choice === null ? { do: 'step' } : { do: 'choose', id: choice };
   const did = before.choices.find(({ id }) => id === choice)?.label ?? null;
-  for (const frame of await simulator.give([input])) played.push({ step, did, frame });
+  for (const frame of await simulator.applyInputs([input])) played.push({ step, did, frame });
 }
 
 function isOver(played: readonly RecordedFrame[]): boolean {

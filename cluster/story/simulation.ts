@@ -11,6 +11,6 @@ export const simulation: Simulation<object, ClusterParts> = {
   about:
     'Every component you build in this course, working together in one cluster. The arrow on the left shows who talks to whom.',
   uses: partNames,
-  inOneBox: true,
+  needsSingleSandbox: true,
   begin: (_, seed, parts) => new StoryRun(parts, seed),
 };

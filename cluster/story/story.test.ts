@@ -21,7 +21,7 @@ const story = getStoryOwner(courseRoot);
 /** Plays the story from start to finish. */
 async function playToEnd(simulator: Simulator, seed: number): Promise<SimulationFrame[]> {
   const frames = await simulator.begin(seed, steps(150));
-  while (frames.at(-1)!.over === null) frames.push(...(await simulator.give(steps(50))));
+  while (frames.at(-1)!.over === null) frames.push(...(await simulator.applyInputs(steps(50))));
   return frames;
 }
 

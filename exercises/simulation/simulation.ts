@@ -18,7 +18,7 @@ export interface Simulation<Part, Others = Record<string, never>> {
    * Set if the parts call each other too often to run in separate sandboxes. If any part is the
    * learner's, the whole simulation then runs in one sandbox.
    */
-  readonly inOneBox?: true;
+  readonly needsSingleSandbox?: true;
   /**
    * Starts a run. `others` holds every part by exercise id, including those in `uses`. Each is the
    * reference solution or the learner's file.

@@ -14,7 +14,7 @@ export interface SimulationCode extends Pick<Bundle, 'code' | 'inputs'> {
    * If true and any part is the learner's, the simulation and all its parts run in a single
    * sandbox.
    */
-  readonly inOneBox: boolean;
+  readonly needsSingleSandbox: boolean;
 }
 
 /** Returns the path of an exercise's prebuilt simulation, relative to the course root. */

@@ -38,7 +38,9 @@ describe('the rollout simulation', () => {
   it('uses the singular for one deleted Pod', async () => {
     const simulator = await harness.open(rollout);
     await simulator.begin(1, [{ do: 'choose', id: 'release' }, ...steps(1)]);
-    const undone = getSentences(await simulator.give([{ do: 'choose', id: 'undo' }, ...steps(4)]));
+    const undone = getSentences(
+      await simulator.applyInputs([{ do: 'choose', id: 'undo' }, ...steps(4)]),
+    );
     expect(undone).toContain('ReplicaSet v2 deletes 1 Pod, which was not available.');
   });
 
@@ -53,10 +55,10 @@ describe('the rollout simulation', () => {
       /up/,
     );
     expect(narration.filter((each) => /scales ReplicaSet v1 up from 5/.test(each))).toHaveLength(1);
-    const paused = getSentences(await simulator.give(steps(6)));
+    const paused = getSentences(await simulator.applyInputs(steps(6)));
     expect(paused).not.toContainEqual(expect.stringMatching(/scales ReplicaSet/));
     const resumed = getSentences(
-      await simulator.give([{ do: 'choose', id: 'resume' }, ...steps(30)]),
+      await simulator.applyInputs([{ do: 'choose', id: 'resume' }, ...steps(30)]),
     );
     expect(resumed).toContain('The Deployment has converged: 9 Pods of v2, all available.');
   });
@@ -145,7 +147,7 @@ describe('the node lifecycle simulation', () => {
       'Zone b is in state FullDisruption: no node can get a NoExecute taint.',
     );
     expect(narration).toContain('n1 loses the taint unreachable:NoExecute.');
-    const later = getSentences(await harness.simulator.give(steps(40)));
+    const later = getSentences(await harness.simulator.applyInputs(steps(40)));
     expect(later).not.toContainEqual(expect.stringMatching(/evicted/));
   });
 
@@ -181,7 +183,7 @@ describe('the volume controller simulation', () => {
       'claim-8',
     );
     expect(narration.at(-1)).toBe('You create claim-3, which wants 8Gi.');
-    const rest = getSentences(await simulator.give(steps(10)));
+    const rest = getSentences(await simulator.applyInputs(steps(10)));
     expect(rest).toContain(
       'Controller 2 records in claim-1 that its volume is disk-3. Then it crashes.',
     );

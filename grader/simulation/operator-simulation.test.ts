@@ -17,7 +17,7 @@ describe('the operator simulation', () => {
     const simulator = await harness.open(id);
     const down = getSentences(await simulator.begin(1, deleteWhileDown));
     expect(down).toContain('You delete the Website. A finalizer keeps it around.');
-    const back = getSentences(await simulator.give([choose('power'), ...steps(2)]));
+    const back = getSentences(await simulator.applyInputs([choose('power'), ...steps(2)]));
     expect(back).toContain('The operator changes ConfigMap kube-public/websites (keys: none).');
     expect(back).toContain(
       'The garbage collector deletes Service shop/blog, because its owner is gone.',

@@ -50,7 +50,7 @@ describe('the packet simulation', () => {
       'The packet is sent to 10.244.1.4:8080: a on n1, which responds. All such packets go there.',
     );
     const outside = getSentences(
-      await harness.simulator.give([
+      await harness.simulator.applyInputs([
         { do: 'choose', id: 'sender' },
         { do: 'choose', id: 'sender' },
         ...steps(9),
@@ -86,8 +86,8 @@ describe('the packet simulation', () => {
       'POSTROUTING: the packet is not marked, so it keeps its source.',
       'The packet is sent to 10.244.1.4:8080: a on n1, which responds. All such packets go there.',
     ]);
-    await harness.simulator.give([{ do: 'choose', id: 'pod-a' }]);
-    const dropped = getSentences(await harness.simulator.give(steps(6)));
+    await harness.simulator.applyInputs([{ do: 'choose', id: 'pod-a' }]);
+    const dropped = getSentences(await harness.simulator.applyInputs(steps(6)));
     expect(dropped).toContain('The client gets no reply and keeps waiting.');
   });
 

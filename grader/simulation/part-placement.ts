@@ -66,7 +66,7 @@ export async function placeParts(
       .filter((each) => !isLearnerPart(each))
       .map(async (each) => ({ id: each.id, reference: await loadReferenceCode(each) })),
   );
-  if (learnerExercises.length > 0 && code.inOneBox) {
+  if (learnerExercises.length > 0 && code.needsSingleSandbox) {
     const part = await placeInSharedSandbox(code, references, learnerExercises, own!.root);
     return { simulation: null, references: [], learnerParts: [part] };
   }

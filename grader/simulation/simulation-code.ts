@@ -23,8 +23,8 @@ export async function compileSimulation(source: string): Promise<SimulationCode>
   const { code, inputs } = await bundleSource(source, ['course/kit', '#exercise/*'], {
     minify: true,
   });
-  const { title, about, uses = [], inOneBox = false } = loadSimulation(code);
-  return { code, title, about, uses, inOneBox, inputs };
+  const { title, about, uses = [], needsSingleSandbox = false } = loadSimulation(code);
+  return { code, title, about, uses, needsSingleSandbox, inputs };
 }
 
 /**

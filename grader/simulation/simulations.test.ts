@@ -22,11 +22,11 @@ describe('the MVCC store simulation', () => {
     const cut = { do: 'choose', id: 'cut-1' } as const;
     const connect = { do: 'choose', id: 'connect-1' } as const;
     const compact = { do: 'choose', id: 'compact-newest' } as const;
-    const narration = getSentences(await simulator.give([cut, put, put, connect]));
+    const narration = getSentences(await simulator.applyInputs([cut, put, put, connect]));
     expect(
       narration.filter((sentence) => /^Watcher 1 receives revision/.test(sentence)),
     ).toHaveLength(2);
-    const rejected = getSentences(await simulator.give([cut, put, compact, connect]));
+    const rejected = getSentences(await simulator.applyInputs([cut, put, compact, connect]));
     expect(rejected).toContainEqual(
       expect.stringMatching(
         /^Watcher 1 gets an error: "etcdserver: mvcc: required revision has been compacted"/,
@@ -58,11 +58,11 @@ describe('the MVCC store simulation', () => {
     const simulator = await harness.open(store.id);
     for (const seed of [1, 2, 3, 4]) {
       await simulator.begin(seed, steps(5));
-      const away = await simulator.give([{ do: 'choose', id: 'cut-2' }, ...steps(40)]);
+      const away = await simulator.applyInputs([{ do: 'choose', id: 'cut-2' }, ...steps(40)]);
       expect(getSentences(away)).not.toContainEqual(
         expect.stringMatching(/^Watcher 2 (reconn|receives)/),
       );
-      const back = getSentences(await simulator.give([{ do: 'choose', id: 'connect-2' }]));
+      const back = getSentences(await simulator.applyInputs([{ do: 'choose', id: 'connect-2' }]));
       expect(back[1]).toMatch(/^Watcher 2 receives revision/);
     }
   });
@@ -151,16 +151,16 @@ describe('the scheduler simulation', () => {
   it('sets aside a Pod that every node rejects, and requeues it only after a relevant change', async () => {
     const narration = await play(await openScheduler(), 1, ...cordonAll, /is set aside/);
     expect(narration).toContain('Node a is rejected by cordon: node(s) were unschedulable.');
-    const frames = await harness.simulator.give([{ do: 'choose', id: 'label-a' }]);
+    const frames = await harness.simulator.applyInputs([{ do: 'choose', id: 'label-a' }]);
     expect(getSentences(frames)).not.toContainEqual(expect.stringMatching(/requeued/));
-    const after = await harness.simulator.give([{ do: 'choose', id: 'cordon-a' }]);
+    const after = await harness.simulator.applyInputs([{ do: 'choose', id: 'cordon-a' }]);
     expect(getSentences(after)).toContainEqual(expect.stringMatching(/requeued/));
   });
 
   it("applies the user's weight to the next score", async () => {
     const narration = await play(await openScheduler(), 1, 'more-room', /passes/);
     expect(narration).toContainEqual(expect.stringMatching(/room \d+ times 2, for a total of/));
-    const less = await harness.simulator.give([{ do: 'choose', id: 'less-room' }]);
+    const less = await harness.simulator.applyInputs([{ do: 'choose', id: 'less-room' }]);
     expect(getSentences(less)).toEqual(['Points for room now count 1 time.']);
   });
 });

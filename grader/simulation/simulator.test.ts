@@ -53,7 +53,7 @@ describe('a simulation with the reference solution', () => {
     const [first] = await opened.begin(1);
     expect(first).toMatchObject({ over: null, failed: false });
     expect(first!.sentences[0]).toContain('revision 1');
-    const frames = await opened.give([...steps(3), choose('put-web')]);
+    const frames = await opened.applyInputs([...steps(3), choose('put-web')]);
     expect(frames).toHaveLength(4);
     expect(frames.at(-1)!.sentences[0]).toMatch(/^You put web=\S+ That creates revision \d+/);
     expect(pictureText(frames.at(-1)!)).toContain('web=');
@@ -62,7 +62,7 @@ describe('a simulation with the reference solution', () => {
   it("doesn't continue the run of a closed simulator", async () => {
     await (await open()).begin(1);
     await simulator!.close();
-    expect(await (await open()).give(steps(1))).toEqual([]);
+    expect(await (await open()).applyInputs(steps(1))).toEqual([]);
   });
 
   it('is deterministic for a seed and inputs, and differs for another seed', async () => {
@@ -76,9 +76,12 @@ describe('a simulation with the reference solution', () => {
   it('explains an unknown or unavailable choice', async () => {
     const opened = await open();
     await opened.begin(1);
-    const [unknown] = await opened.give([choose('fly')]);
+    const [unknown] = await opened.applyInputs([choose('fly')]);
     expect(unknown!.sentences).toEqual(["There's no choice named fly right now."]);
-    const [, rejected] = await opened.give([choose('compact-newest'), choose('compact-newest')]);
+    const [, rejected] = await opened.applyInputs([
+      choose('compact-newest'),
+      choose('compact-newest'),
+    ]);
     expect(rejected!.sentences[0]).toMatch(/^Not available right now: compact at 1, the latest\. /);
   });
 });
@@ -99,7 +102,7 @@ describe('a simulation with the learner’s file', () => {
     expect(only).toMatchObject({ failed: true, choices: [] });
     expect(only!.over).toContain('your code threw NotImplemented');
     expect(only!.sentences).toContainEqual(`This happened in ${store.file}, line ${line}.`);
-    expect(await simulator!.give(steps(1))).toEqual([]);
+    expect(await simulator!.applyInputs(steps(1))).toEqual([]);
   });
 
   it.each([

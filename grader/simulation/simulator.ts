@@ -90,7 +90,7 @@ export class Simulator {
   }
 
   /** Applies inputs to the current run. Returns one frame per input, or fewer if the run ends. */
-  give(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
+  applyInputs(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
     return this.enqueue(() => this.waitForFrames({ inputs }));
   }
 

@@ -16,10 +16,10 @@ describe('the StatefulSet simulation', () => {
     const simulator = await harness.open(id);
     await simulator.begin(1, steps(4));
     const whileUnreachable = getSentences(
-      await simulator.give([choose('cut'), choose('delete-1'), ...steps(9)]),
+      await simulator.applyInputs([choose('cut'), choose('delete-1'), ...steps(9)]),
     );
     expect(whileUnreachable).not.toContainEqual(expect.stringMatching(/creates db-1/));
-    const afterRejoin = getSentences(await simulator.give([choose('join'), ...steps(2)]));
+    const afterRejoin = getSentences(await simulator.applyInputs([choose('join'), ...steps(2)]));
     expect(afterRejoin).toContain('The controller creates db-1 with image v1.');
     expect(afterRejoin).toContain('db-1 is ready. It finds 12 rows on its disk.');
   });

@@ -70,7 +70,7 @@ describe("the warm-up's first frame", () => {
 it('replaces the Pods of a stopped node, using the function to place them', async () => {
   const simulator = await harness.open(warmUp);
   await simulator.begin(1);
-  const frames = await simulator.give([{ do: 'choose', id: 'node-1' }, ...steps(1)]);
+  const frames = await simulator.applyInputs([{ do: 'choose', id: 'node-1' }, ...steps(1)]);
   expect(getSentences(frames)).toEqual([
     'node-1 is no longer ready.',
     'Its 3 Pods stop.',
@@ -83,7 +83,7 @@ it('replaces the Pods of a stopped node, using the function to place them', asyn
 it('uses the singular when one Pod is replaced', async () => {
   const simulator = await harness.open(warmUp);
   await simulator.begin(1, steps(3));
-  const frames = await simulator.give([{ do: 'choose', id: 'node-3' }, ...steps(1)]);
+  const frames = await simulator.applyInputs([{ do: 'choose', id: 'node-3' }, ...steps(1)]);
   expect(getSentences(frames).slice(1, 3)).toEqual([
     'Its Pod stops.',
     'A new Pod replaces the one on node-3.',

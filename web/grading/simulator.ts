@@ -62,7 +62,7 @@ export class Simulator implements Pick<NodeSimulator, keyof NodeSimulator> {
     });
   }
 
-  give(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
+  applyInputs(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
     return this.enqueue(async () =>
       this.lastFrame?.over === null ? this.waitForFrames({ inputs }) : [],
     );

@@ -43,7 +43,7 @@ export async function playStory(
     const { title, about } = simulator;
     const frames = await simulator.begin(seed, stepBatch);
     while (frames.at(-1)!.over === null && countChapters(frames) <= chapters)
-      frames.push(...(await simulator.give(stepBatch)));
+      frames.push(...(await simulator.applyInputs(stepBatch)));
     return { title, about, frames };
   } finally {
     await simulator.close();

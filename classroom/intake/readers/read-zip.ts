@@ -113,9 +113,9 @@ const regularFileFormat = 0o100000;
  * none.
  */
 function isRegularFile({ externalFileAttributes, versionMadeBy }: Entry): boolean {
-  const madeOnUnix = versionMadeBy >>> 8 === 3;
+  const isFromUnix = versionMadeBy >>> 8 === 3;
   const format = (externalFileAttributes >>> 16) & formatBits;
-  return !madeOnUnix || format === 0 || format === regularFileFormat;
+  return !isFromUnix || format === 0 || format === regularFileFormat;
 }
 
 /**

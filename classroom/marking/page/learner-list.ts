@@ -118,7 +118,13 @@ function formatGrade({ isDecided, points, of }: CellSummary): string {
   return isDecided ? `${points}/${of}` : 'no grade';
 }
 
-function formatDetails({ trouble, comments, byHand }: CellSummary): string {
+function formatDetails({
+  trouble: noVerdictReason,
+  comments,
+  byHand: hasManualPoints,
+}: CellSummary): string {
   const commented = comments > 0 && `${comments} comment${comments > 1 ? 's' : ''}`;
-  return [trouble, commented, byHand && 'manual points'].filter(Boolean).join(', ');
+  return [noVerdictReason, commented, hasManualPoints && 'manual points']
+    .filter(Boolean)
+    .join(', ');
 }

@@ -77,6 +77,7 @@ export class Network {
     this.trace.note({ what: 'cut', link: [a, b] });
   }
 
+  /** Restores the link between two nodes. */
   mend(a: number, b: number): void {
     this.#cuts.delete(linkKey(a, b));
     this.trace.note({ what: 'mended', link: [a, b] });
@@ -91,6 +92,7 @@ export class Network {
     this.trace.note({ what: 'parted', groups });
   }
 
+  /** Restores every link that was cut. */
   mendAll(): void {
     if (this.#cuts.size === 0) return;
     this.#cuts.clear();

@@ -29,12 +29,12 @@ const checkNewObject = signature('newObject', {
 export function newObject(
   resource: ApiResource,
   object: Unstructured,
-  facts: NewObjectFacts,
+  serverValues: NewObjectFacts,
 ): Unstructured {
-  checkNewObject(resource, object, facts);
+  checkNewObject(resource, object, serverValues);
   const { apiVersion, kind, namespaced } = resource;
   const { metadata = {}, ...sent } = object;
-  const { name, uid, now } = facts;
+  const { name, uid, now } = serverValues;
   return {
     ...sent,
     apiVersion,

@@ -24,10 +24,10 @@ class Phonebook {
 }
 
 it('counts the entries that a call iterates over', () => {
-  const book = new Phonebook();
-  for (let i = 0; i < 50; i++) book.add(`person ${i}`, `number ${i}`);
-  expect(countLooks(book, ['findNumber', 'person 49'])).toBe(0);
-  expect(countLooks(book, ['findName', 'number 49'])).toBeGreaterThanOrEqual(50);
+  const phonebook = new Phonebook();
+  for (let i = 0; i < 50; i++) phonebook.add(`person ${i}`, `number ${i}`);
+  expect(countLooks(phonebook, ['findNumber', 'person 49'])).toBe(0);
+  expect(countLooks(phonebook, ['findName', 'number 49'])).toBeGreaterThanOrEqual(50);
 });
 
 it('counts the entries that repeated calls leave behind', () => {

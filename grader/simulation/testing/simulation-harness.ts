@@ -94,7 +94,7 @@ export async function play(
   const narration = getSentences(await simulator.begin(seed));
   for (const action of script)
     if (typeof action === 'string')
-      narration.push(...getSentences(await simulator.give([{ do: 'choose', id: action }])));
+      narration.push(...getSentences(await simulator.applyInputs([{ do: 'choose', id: action }])));
     else narration.push(...(await playUntil(simulator, action)));
   return narration;
 }
@@ -102,7 +102,7 @@ export async function play(
 async function playUntil(simulator: Simulator, pattern: RegExp): Promise<string[]> {
   const narration: string[] = [];
   for (let step = 0; step < 150; step++) {
-    narration.push(...getSentences(await simulator.give(steps(1))));
+    narration.push(...getSentences(await simulator.applyInputs(steps(1))));
     if (narration.some((sentence) => pattern.test(sentence))) return narration;
   }
   throw new Error(`no sentence matched ${pattern}:\n${narration.join('\n')}`);

@@ -31,7 +31,7 @@ export async function play(id: string, files: Files, inputs: readonly Simulation
     own,
   });
   try {
-    return [...(await simulator.begin(1)), ...(await simulator.give(inputs))];
+    return [...(await simulator.begin(1)), ...(await simulator.applyInputs(inputs))];
   } finally {
     await simulator.close();
   }

@@ -39,7 +39,7 @@ function describeRunning(running: readonly Placed[], total: number, why: () => s
   const [[first]] = counts as [[string, number]];
   const perNode = counts.map(([name, count]) => `${count} on ${name}`);
   const where = counts.length === 1 ? ` on ${first}` : `: ${formatList(perNode)}`;
-  const isGood = running.every(({ hadFewest }) => hadFewest);
+  const isGood = running.every(({ hadFewestPods }) => hadFewestPods);
   const praise = total === 1 ? ', the ready node with the fewest Pods' : '';
   const verb = running.length === 1 ? 'runs' : 'run';
   return `${formatSubject(running.length, total)} ${verb}${where}${isGood ? praise : `, ${why()}`}.`;

@@ -5,7 +5,7 @@ export type ChooseNode = typeof chooseNode;
 
 /** The result of scheduling one Pod. */
 export type Placement =
-  | { readonly node: NodeLoad; readonly hadFewest: boolean }
+  | { readonly node: NodeLoad; readonly hadFewestPods: boolean }
   | { readonly waitsBecause: string };
 
 /** Calls `choose` for each pending Pod, binds it if possible, and returns the results. */
@@ -44,7 +44,7 @@ function placeNext(nodes: readonly NodeLoad[], choose: ChooseNode): Placement {
   const { answer, threw } = tryChoose(choose, nodes);
   const ready = nodes.filter((node) => node.ready);
   const node = nodes.find(({ name }) => name === answer);
-  if (node) return { node, hadFewest: ready.every(({ pods }) => pods >= node.pods) };
+  if (node) return { node, hadFewestPods: ready.every(({ pods }) => pods >= node.pods) };
   if (threw) return { waitsBecause: `your code threw ${threw}` };
   if (answer !== null)
     return { waitsBecause: `your code returned ${describeValue(answer)}, which isn't a node name` };

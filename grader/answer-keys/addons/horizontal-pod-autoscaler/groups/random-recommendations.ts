@@ -63,9 +63,12 @@ export function testRandomRecommendations(): void {
 }
 
 /** Returns the arguments for each call to `highest`. */
-function toCalls({ start, wishes }: History): [wanted: number, now: number, windowMs: number][] {
+function toCalls({
+  start,
+  wishes: recommendations,
+}: History): [wanted: number, now: number, windowMs: number][] {
   let now = start;
-  return wishes.map(([wanted, delayMs]) => {
+  return recommendations.map(([wanted, delayMs]) => {
     now += delayMs;
     return [wanted, now, windowMs];
   });

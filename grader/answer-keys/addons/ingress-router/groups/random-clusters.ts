@@ -14,7 +14,7 @@ interface Case {
   readonly ingresses: readonly (readonly [
     name: string,
     lines: readonly string[],
-    facts: { readonly namespace: string; readonly minute: number; readonly className: string },
+    options: { readonly namespace: string; readonly minute: number; readonly className: string },
   ])[];
   readonly requests: readonly string[];
 }

@@ -123,7 +123,7 @@ type Outcomes = Parameters<typeof expectOutcomes>[1];
 function addressesOf(
   fixture: ServiceFixture,
   port: PortFixture,
-): [door: string, to: string, expected: Outcomes][] {
+): [label: string, to: string, expected: Outcomes][] {
   const external = externalOutcomes(fixture, port);
   return [
     ['the cluster IP', `${fixture.clusterIP}:${port.port}`, internalOutcomes(fixture, port)],
