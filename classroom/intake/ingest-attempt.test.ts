@@ -225,8 +225,10 @@ describe('the submission time', () => {
   const commitMs = Date.parse('2026-11-03T10:00:00Z');
 
   it('is the commit time in a working copy, unless files were modified', async () => {
-    createRepository(join(dir, 'ada'), work, '2026-11-03T10:00:00Z');
-    writeFiles(join(dir, 'ada'), { 'etcd/helper.ts': '1;'.replace('\n', '\r\n') });
+    const committed = { ...work, 'etcd/helper.ts': '1;\n' };
+    createRepository(join(dir, 'ada'), committed, '2026-11-03T10:00:00Z');
+    // Git on Windows may check files out with CRLF, which isn't a modification.
+    writeFiles(join(dir, 'ada'), { 'etcd/helper.ts': '1;\r\n' });
     expect((await ingestOnlyAttempt()).time).toEqual({ ms: commitMs, source: 'commit' });
     writeFiles(join(dir, 'ada'), { 'etcd/helper.ts': '2;' });
     expect((await ingestOnlyAttempt()).time).toMatchObject({ source: 'files' });

@@ -70,7 +70,10 @@ describe('fillCanvas', () => {
     const ungraded = [{ ...ann, percent: null }];
     const unchanged = fill(ungraded, rows);
     expect(Buffer.from(unchanged.data).toString()).toBe(rows);
-    expect(unchanged).toMatchObject({ complete: false, remarks: [/not graded.*alee.*--zeros/s] });
+    expect(unchanged).toMatchObject({
+      complete: false,
+      remarks: [expect.stringMatching(/not graded.*alee.*--zeros/s)],
+    });
     const zeros = fill(ungraded, rows, { zeros: true });
     expect(importIntoCanvas(zeros.data).scores['Week 1 (98)']).toEqual({ 1: '0' });
     expect(zeros.complete).toBe(true);
