@@ -187,7 +187,7 @@ export interface SimulationPlayer {
   /** Starts a run and applies the inputs. Returns every moment, starting with the initial one. */
   begin(seed: number, inputs: readonly SimulationInput[]): Promise<readonly SimulationMoment[]>;
   /** Applies more inputs to the current run and returns the new moments. */
-  give(inputs: readonly SimulationInput[]): Promise<readonly SimulationMoment[]>;
+  applyInputs(inputs: readonly SimulationInput[]): Promise<readonly SimulationMoment[]>;
   close(): Promise<void>;
 }
 

@@ -221,7 +221,8 @@ export class CoreProcess {
     const query = frame as unknown as SandboxQuery;
     if (query.queryType === 'module')
       this.#frames.send(await this.bundle.importModule(query.from, query.specifier));
-    else if (query.queryType === 'call' && this.#serve) await this.#serveCall(this.#serve, query.args);
+    else if (query.queryType === 'call' && this.#serve)
+      await this.#serveCall(this.#serve, query.args);
     else this.#settle?.('ready' in frame ? { value: frame.ready } : (frame as unknown as Reply));
   }
 

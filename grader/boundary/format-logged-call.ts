@@ -24,7 +24,8 @@ export interface DecodedCall {
   readonly label: string;
   /** Undefined for a property read. */
   readonly args: readonly unknown[] | undefined;
-  readonly answer: { readonly value: unknown } | undefined;
+  /** The return value. Undefined if the call threw or its result isn't shown. */
+  readonly result: { readonly value: unknown } | undefined;
   /** If there is no result: ` -> threw ...` or an empty string. */
   readonly ending: string;
   readonly note: string;
@@ -76,7 +77,7 @@ export function formatLoggedCall(
     prefix: prefixes[by],
     label,
     args: args?.map((item) => decodeAll(item, argumentHooks)),
-    answer: showsResult ? { value } : undefined,
+    result: showsResult ? { value } : undefined,
     ending: threw ? ` -> threw ${formatThrown(decodeAll(outcome.threw, resultHooks), print)}` : '',
     note: note ? ` (${note})` : '',
   };
@@ -86,7 +87,7 @@ export function formatLoggedCall(
 }
 
 function formatOnOneLine(call: DecodedCall, print: (value: unknown) => string): string {
-  const ending = call.answer ? ` -> ${print(call.answer.value)}` : call.ending;
+  const ending = call.result ? ` -> ${print(call.result.value)}` : call.ending;
   return call.prefix + withArguments(call.label, call.args?.map(print)) + ending + call.note;
 }
 

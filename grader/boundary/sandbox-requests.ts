@@ -55,7 +55,9 @@ class LearnerFile {
     this.modules = this.createLoader();
     this.side = new Side({
       call: (ref, method, args) =>
-        this.unwrapOutcome(this.query({ queryType: 'call', ref, method, args: this.side.encode(args) })),
+        this.unwrapOutcome(
+          this.query({ queryType: 'call', ref, method, args: this.side.encode(args) }),
+        ),
       read: (ref, key) => this.unwrapOutcome(this.query({ queryType: 'read', ref, key })),
       createInstanceProxy: () => {
         throw new WireError('the sandbox has no instances from the trusted side');

@@ -15,9 +15,8 @@ import { type TimeoutKind, totalLimitFactor } from './time/time-budget.ts';
 import { Watchdog } from './time/watchdog.ts';
 
 /**
- * How the suite thread's work on one submission ended. `tainted`
- * means that a reused sandbox was lost, possibly because of an earlier file, so the result is
- * meaningless.
+ * How the suite thread's work on one submission ended. `tainted` means that a reused sandbox was
+ * lost, possibly because of an earlier file, so the result is meaningless.
  */
 export type RunOutcome =
   | { readonly run: RawRun }

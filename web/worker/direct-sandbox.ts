@@ -36,7 +36,9 @@ export function createDirectSandboxProvider(imports: Imports, time: LearnerTime)
     onWait() {},
     getLoss: () => time.loss!,
     module: (from, specifier) =>
-      imports[from]?.[specifier] ?? { rejected: `${from} can only import with \`import ... from\`` },
+      imports[from]?.[specifier] ?? {
+        rejected: `${from} can only import with \`import ... from\``,
+      },
   };
 }
 

@@ -46,7 +46,7 @@ export class SimulationRunner {
     const { opened } = this;
     if (!opened) return;
     await this.withErrorHandling(opened, runId, async () => {
-      const moments = await (await opened.player).give(inputs);
+      const moments = await (await opened.player).applyInputs(inputs);
       this.dispatchIfCurrent(opened, runId, { type: 'simulation-gone-on', runId, moments });
     });
   }

@@ -118,13 +118,7 @@ function formatGrade({ isDecided, points, of }: CellSummary): string {
   return isDecided ? `${points}/${of}` : 'no grade';
 }
 
-function formatDetails({
-  trouble: noVerdictReason,
-  comments,
-  byHand: hasManualPoints,
-}: CellSummary): string {
+function formatDetails({ trouble, comments, byHand }: CellSummary): string {
   const commented = comments > 0 && `${comments} comment${comments > 1 ? 's' : ''}`;
-  return [noVerdictReason, commented, hasManualPoints && 'manual points']
-    .filter(Boolean)
-    .join(', ');
+  return [trouble, commented, byHand && 'manual points'].filter(Boolean).join(', ');
 }

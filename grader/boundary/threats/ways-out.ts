@@ -1,4 +1,3 @@
-// -
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose
 // Helpers that the threats import as './ways-out'. This file isn't a threat itself.

@@ -1,4 +1,3 @@
-// -
 import type { WatchReport } from '../../boundary/protocol.ts';
 import type { Difference } from '../../verdict/record.ts';
 import type { Replay } from './replay.ts';

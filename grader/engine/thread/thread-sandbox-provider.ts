@@ -22,7 +22,8 @@ export function createThreadSandboxProvider(
   return {
     take: (previousFailed) => {
       const sandbox = send({ method: 'sandbox', previousFailed });
-      if ('unavailable' in sandbox) throw new SandboxUnavailableError(sandbox.message, sandbox.unavailable);
+      if ('unavailable' in sandbox)
+        throw new SandboxUnavailableError(sandbox.message, sandbox.unavailable);
       return sandbox;
     },
     onReady: () => port.postMessage({ type: 'sandbox-ready', ...sender }),

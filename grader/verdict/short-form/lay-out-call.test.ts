@@ -20,10 +20,10 @@ export class Cache {
   get(name: string): string {}
 }`;
 
-function layOut(args: unknown[], { answer = undefined as unknown, brief = '' } = {}): string[] {
+function layOut(args: unknown[], { result = undefined as unknown, brief = '' } = {}): string[] {
   const call = { prefix: '', label: 'pick', args, ending: '', note: '' };
   const options = { maxChars: 1600, highlights: new Set<string>(), seenObjects: new Map() };
-  const completedCall = { ...call, answer: answer === undefined ? undefined : { value: answer } };
+  const completedCall = { ...call, result: result === undefined ? undefined : { value: result } };
   return layOutCall(completedCall, options, new Glossary({ stub, brief }, '')).split('\n');
 }
 
@@ -89,7 +89,7 @@ describe('a long call', () => {
   const old = pod('old', 10, { deletionTimestamp: '2026-01-01T10:00:00Z' });
 
   it('lists its arguments by name, and shows only the title of a returned argument', () => {
-    expect(layOut([[old, pod('db', 500)], function each() {}], { answer: old })).toEqual([
+    expect(layOut([[old, pod('db', 500)], function each() {}], { result: old })).toEqual([
       'pick(pods, fits) -> Pod old',
       '  pods: [',
       '    Pod old (deletionTimestamp: "2026-01-01T10:00:00Z",',
@@ -99,7 +99,7 @@ describe('a long call', () => {
   });
 
   it('prints a returned object again if it has changed', () => {
-    const [head] = layOut([[old, pod('db', 500)]], { answer: pod('db', 501) });
+    const [head] = layOut([[old, pod('db', 500)]], { result: pod('db', 501) });
     expect(head).toBe('pick(pods) -> Pod db (priority: 501)');
   });
 
@@ -113,8 +113,8 @@ describe('a long call', () => {
     let deep: unknown = 1;
     for (let i = 0; i < 150; i++) deep = { a: deep, b: [[[['x'.repeat(50)]]]] };
     const many = Array.from({ length: 50_000 }, (_, i) => pod(`p${i}`, i));
-    for (const answer of [deep, many, 'x'.repeat(1e6)])
-      expect(layOut([], { answer }).join('\n').length).toBeLessThan(2000);
+    for (const result of [deep, many, 'x'.repeat(1e6)])
+      expect(layOut([], { result }).join('\n').length).toBeLessThan(2000);
   });
 });
 

@@ -14,12 +14,12 @@ export function layOutCall(
   { maxChars, highlights, seenObjects }: LayoutOptions,
   glossary: Glossary,
 ): string {
-  const { prefix, label, args, ending, answer, note } = call;
+  const { prefix, label, args, ending, result: returned, note } = call;
   const names = prefix === '' ? glossary.getParameterNames(label) : undefined;
   const options = {
     highlights,
     truncateEncoded: true,
-    noise: findNoise([args, answer], glossary.unmentionedFields),
+    noise: findNoise([args, returned], glossary.unmentionedFields),
   };
   const argumentOptions =
     prefix === '' ? { onApiObject: trackSeenObjects(seenObjects) } : { seenObjects };
@@ -31,7 +31,7 @@ export function layOutCall(
   const heading = breakIntoLines(withLabel(prefix.trimStart(), head), indent);
   const lines = below.flatMap((doc) => breakIntoLines(doc, indent + 2));
   const last = heading.pop()!;
-  const result = answer && abbreviate(answer.value, maxChars, { ...options, seenObjects });
+  const result = returned && abbreviate(returned.value, maxChars, { ...options, seenObjects });
   const end = result ? ` -> ${printInline(result)}` : ending;
   if (!result || (last + end).length <= callWidth)
     return [...heading, last + end + note, ...lines].join('\n');

@@ -1,4 +1,3 @@
-// -
 // fast-check generators for histories, which are random sequences of store calls.
 import { fromKey } from 'course/kit';
 import fc from 'fast-check';

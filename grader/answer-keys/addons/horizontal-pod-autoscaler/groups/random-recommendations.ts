@@ -63,12 +63,9 @@ export function testRandomRecommendations(): void {
 }
 
 /** Returns the arguments for each call to `highest`. */
-function toCalls({
-  start,
-  wishes: recommendations,
-}: History): [wanted: number, now: number, windowMs: number][] {
+function toCalls({ start, wishes }: History): [wanted: number, now: number, windowMs: number][] {
   let now = start;
-  return recommendations.map(([wanted, delayMs]) => {
+  return wishes.map(([wanted, delayMs]) => {
     now += delayMs;
     return [wanted, now, windowMs];
   });

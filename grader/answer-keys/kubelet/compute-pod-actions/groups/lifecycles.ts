@@ -59,6 +59,7 @@ function applyEvent(runtime: FakeRuntime, { what, which }: NodeEvent): void {
 interface Lifecycle {
   readonly inits: readonly string[];
   readonly mains: readonly string[];
+  /** The events on the node, in order. */
   readonly happenings: readonly NodeEvent[];
   /** The trace of the run, which is printed if the test fails. */
   story: readonly string[];
