@@ -24,11 +24,11 @@ const text = `## Replay
 it('parses one ladder per group and preserves the indentation of code', () => {
   const [replay, live] = parseHints(text, 'hints.md');
   expect(replay!.group).toBe('Replay');
-  expect(replay!.rungs).toHaveLength(3);
-  expect(replay!.rungs[1]).toBe(
+  expect(replay!.levels).toHaveLength(3);
+  expect(replay!.levels[1]).toBe(
     'Where is the past?\nIt is two lines:\n\n```ts\nfor (const change of log) {\n  send(change);\n}\n```',
   );
-  expect(live).toEqual({ group: 'Live', rungs: ['a', 'b', 'c'] });
+  expect(live).toEqual({ group: 'Live', levels: ['a', 'b', 'c'] });
 });
 
 it('rejects a group with too few hints and suggests a fix', () => {

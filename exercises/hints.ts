@@ -3,12 +3,12 @@ import { readTextFile } from './translations.ts';
 import { AuthorError } from './validate-content.ts';
 
 /**
- * The hints for one group of tests: three to five Markdown levels (`rungs`), from a nudge to almost the
+ * The hints for one group of tests: three to five Markdown levels, from a nudge to almost the
  * full code.
  */
 export interface HintLadder {
   readonly group: string;
-  readonly rungs: readonly string[];
+  readonly levels: readonly string[];
 }
 
 const minHints = 3;
@@ -40,7 +40,7 @@ export function parseHints(text: string, path: string): HintLadder[] {
         `has ${levels.length} ${levels.length === 1 ? 'hint' : 'hints'}`,
         `write ${minHints} to ${maxHints} numbered items`,
       );
-    return { group, rungs: levels };
+    return { group, levels: levels };
   });
 }
 

@@ -81,7 +81,7 @@ function formatOwnParts(own: readonly string[]): string {
 
 const maxListedParts = 4;
 
-/** Formats a run as JSON in the `course/simulation/v1` format. */
+/** Formats a run as JSON in the `course/simulation/v1` format, which calls the frames `moments`. */
 export function formatSimulationJson(
   info: SimulationRunInfo,
   frames: readonly RecordedFrame[],

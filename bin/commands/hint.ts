@@ -39,7 +39,7 @@ export async function hint(
   const seen = exerciseProgress(session.progress.read(), exercise.id).hints[groupHints.group] ?? 0;
   const level =
     levelArg === undefined
-      ? Math.min(seen + 1, groupHints.rungs.length)
+      ? Math.min(seen + 1, groupHints.levels.length)
       : parseHintLevel(levelArg, groupHints);
   session.progress.update((before) => revealHint(before, exercise.id, groupHints.group, level));
   printColored(
@@ -83,12 +83,12 @@ function findGroupHints(allHints: readonly HintLadder[], requestedGroup: string)
   );
 }
 
-function parseHintLevel(levelArg: string, { group, rungs }: HintLadder): number {
+function parseHintLevel(levelArg: string, { group, levels }: HintLadder): number {
   const number = Number(levelArg);
-  if (Number.isInteger(number) && number >= 1 && number <= rungs.length) return number;
+  if (Number.isInteger(number) && number >= 1 && number <= levels.length) return number;
   throw new UsageError(
     `There's no hint "${levelArg}" for ${group}.`,
-    `Use a number from 1 to ${rungs.length}, or omit it to get the next hint.`,
+    `Use a number from 1 to ${levels.length}, or omit it to get the next hint.`,
   );
 }
 
@@ -98,16 +98,16 @@ function formatNextCommand({ id }: Exercise, { group }: HintOptions): string {
 }
 
 function formatHint(
-  { group, rungs }: HintLadder,
+  { group, levels }: HintLadder,
   level: number,
   next: string,
   wording?: Wording,
 ): string {
   const style = getPageStyle();
   const footer =
-    level < rungs.length ? `Next hint: ${next}` : 'That was the last hint for this group.';
+    level < levels.length ? `Next hint: ${next}` : 'That was the last hint for this group.';
   const layout = createPrintOptions(style, wording);
-  const text = withTranslationNotice(typesetAll(parseMarkdown(rungs[level - 1]!), layout), layout);
-  const title = line(`${group}, hint ${level} of ${rungs.length}`);
+  const text = withTranslationNotice(typesetAll(parseMarkdown(levels[level - 1]!), layout), layout);
+  const title = line(`${group}, hint ${level} of ${levels.length}`);
   return renderLines(joinBlocks([[title], text, [line(footer)]]), style);
 }

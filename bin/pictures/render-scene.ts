@@ -49,13 +49,13 @@ export interface ScenePictureOptions {
   readonly rows: number;
   readonly travel?: number | undefined;
   /** Whether to describe the picture in sentences, for a screen reader. */
-  readonly spoken: boolean;
+  readonly screenReader: boolean;
 }
 
 /** Renders the picture of a scene's cluster. */
 export function renderScenePicture(picture: ClusterPicture, options: ScenePictureOptions): Line[] {
   // A screen reader only rereads the rows that change, so each sentence starts on its own row.
-  if (options.spoken)
+  if (options.screenReader)
     return narrateCluster(picture).flatMap((sentence) => wrapLine(line(sentence), options.columns));
   const { columns, rows, travel: callProgress } = options;
   return renderPicture({ picture: drawCluster(picture, { columns, rows, callProgress }) });

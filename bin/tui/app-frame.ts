@@ -44,7 +44,7 @@ export function drawFrame(state: AppState): Frame {
   const footer = [
     margin,
     ...escapeHint,
-    ...footerLine(getActiveMode(state), getKeyContext(state), footerWidth, context.noShell),
+    ...footerLine(getActiveMode(state), getKeyContext(state), footerWidth, context.noShellMessage),
   ];
   return {
     rows: rows - 1,

@@ -218,7 +218,7 @@ async function expectKeysToWork(state: AppState, where: string): Promise<void> {
 
 async function hasVisibleEffect(state: AppState, key: string, before: string): Promise<boolean> {
   const step = pressKey(state, key);
-  if (step.effects.some(({ effect }) => !effect.startsWith('keep-') && effect !== 'watch'))
+  if (step.effects.some(({ effect }) => !effect.startsWith('save-') && effect !== 'watch'))
     return true;
   return (await canvas!.render({ ...step.state, message: null, disabledKey: null })) !== before;
 }

@@ -44,8 +44,8 @@ beforeEach(async () => {
   const size = { columns: 80, rows: 24 };
   session = new Session(ports, terminal, {
     size,
-    ticks: false,
-    spoken: false,
+    showBackticks: false,
+    screenReader: false,
     reducedMotion: true,
   });
 });

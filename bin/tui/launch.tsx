@@ -38,17 +38,17 @@ const exitSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  */
 export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise<ExitSummary> {
   const { stdin, stdout, env } = process;
-  const spoken = isScreenReader(env);
-  const reducedMotion = spoken || (env.REDUCED_MOTION ?? '0') !== '0';
-  const mouse = !spoken && env.COURSE_MOUSE !== '0';
+  const screenReader = isScreenReader(env);
+  const reducedMotion = screenReader || (env.REDUCED_MOTION ?? '0') !== '0';
+  const mouse = !screenReader && env.COURSE_MOUSE !== '0';
   const theme = detectTheme(env);
   const exit = new ExitLatch();
   const crash = (error: Error) => {
     ports.log.write(error.stack ?? String(error));
     exit.resolve({ crash: error });
   };
-  const watchdog = spoken || isWindows ? null : new TerminalWatchdog(process.stdout.fd);
-  const terminal = new TerminalHost({ stdin, stdout, theme, spoken, mouse, watchdog }, crash);
+  const watchdog = screenReader || isWindows ? null : new TerminalWatchdog(process.stdout.fd);
+  const terminal = new TerminalHost({ stdin, stdout, theme, screenReader, mouse, watchdog }, crash);
   const session: Session = new Session(
     ports,
     {
@@ -58,8 +58,8 @@ export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise
     },
     {
       size: terminal.size(),
-      ticks: theme.name === 'plain' || spoken,
-      spoken,
+      showBackticks: theme.name === 'plain' || screenReader,
+      screenReader,
       reducedMotion,
       mouse,
     },

@@ -19,7 +19,7 @@ const inLesson = (progress = noProgress) => ({
   progress: setPlace(progress, { screen: 'lesson', id: 'etcd/revisions' }),
 });
 const front = () => frontScreen(app.session.current()).kind;
-const savedAnswers = () => app.ports.calls.filter((action) => action.startsWith('keep answer'));
+const savedAnswers = () => app.ports.calls.filter((action) => action.startsWith('save answer'));
 
 it("a query from f doesn't hide a lesson's Next line", async () => {
   app = renderApp({ progress: partialProgress });

@@ -4,13 +4,13 @@ import { plainText } from '../../text/line.ts';
 import { partialProgress } from './fixture/ports.ts';
 import { renderApp, type TestApp } from './testing/render-app.tsx';
 
-const noShell = 'There is no shell here.';
+const noShellMessage = 'There is no shell here.';
 let app: TestApp | undefined;
 afterEach(() => app?.unmount());
 
 function openExercise(): TestApp {
   const place = { screen: 'exercise', id: 'etcd/watch' } as const;
-  const options = { progress: { ...partialProgress, place }, real: { noShell } };
+  const options = { progress: { ...partialProgress, place }, real: { noShellMessage } };
   app = renderApp(options, { columns: 200, rows: 70 });
   return app;
 }
@@ -20,7 +20,7 @@ it.each(['K', 'D', 'ctrl+z'])(
   async (key) => {
     const { press, lastFrame } = openExercise();
     press(key);
-    expect(await lastFrame()).toContain(noShell);
+    expect(await lastFrame()).toContain(noShellMessage);
   },
 );
 
@@ -29,7 +29,7 @@ it("without a shell, a scene plays but can't open the cluster screen", async () 
   press('w');
   expect(await lastFrame()).toContain('Your code in action');
   press('K');
-  expect(await lastFrame()).toContain(noShell);
+  expect(await lastFrame()).toContain(noShellMessage);
 });
 
 it('without a shell, keys that need one are hidden from the footer and listed separately in the help', async () => {
@@ -43,7 +43,7 @@ it('without a shell, keys that need one are hidden from the footer and listed se
 
 it('without a shell, text that mentions commands says where to run them', () => {
   const render = (block: Parameters<typeof typeset>[0]) =>
-    typeset(block, { width: 100, noShell }).map(plainText);
+    typeset(block, { width: 100, noShellMessage }).map(plainText);
   expect(render({ kind: 'paragraph', text: [{ text: 'Type npx course list.' }] })).toEqual([
     'Type npx course list. (Commands require the installed course.)',
   ]);

@@ -1,6 +1,6 @@
 import type { ClusterPicture } from '#simulation';
 import type {
-  ActivityEntry as ClusterHappening,
+  ActivityEntry,
   ClusterView,
   ComponentView,
   ConformanceScore,
@@ -15,10 +15,10 @@ import type { Lesson, LessonBlock, Question, Wording } from '../../content/index
 import type { Guide } from '../../exercises/index.ts';
 import type {
   Difference,
-  SourceLocation as FilePlace,
   ResultRecord,
   SimulationInput,
   SimulationFrame as SimulationMoment,
+  SourceLocation,
   TestResult,
 } from '../../grader/index.ts';
 import type {
@@ -35,13 +35,12 @@ import type { KitTypes } from '../kit-types/kit-type.ts';
 
 /** Types that the screens share with the rest of the course. */
 export type {
-  ClusterHappening,
+  ActivityEntry,
   ClusterView,
   ComponentView,
   ConformanceScore,
   Difference,
   ExerciseItem,
-  FilePlace,
   Goal,
   Lesson,
   LessonBlock,
@@ -60,6 +59,7 @@ export type {
   SceneEvent,
   SimulationInput,
   SimulationMoment,
+  SourceLocation,
   TestResult,
 };
 
@@ -67,8 +67,8 @@ export type {
 export interface ExerciseText {
   /** Markdown. */
   readonly brief: string;
-  /** The hint levels (`rungs`) of each test group, in suite order. */
-  readonly hints: readonly { readonly group: string; readonly rungs: readonly string[] }[];
+  /** The hint levels of each test group, in suite order. */
+  readonly hints: readonly { readonly group: string; readonly levels: readonly string[] }[];
   readonly guide?: Guide | undefined;
   /** Translation metadata for each of the three texts, if it's translated. */
   readonly wordings?: Readonly<Record<'brief' | 'hints' | 'guide', Wording | undefined>>;
@@ -113,30 +113,30 @@ export interface LanguagePort {
 }
 
 /**
- * Stores the learner's progress. Each `keep…` method writes to disk before it returns, or throws.
+ * Stores the learner's progress. Each `save…` method writes to disk before it returns, or throws.
  */
 export interface ProgressPort {
   read(): Progress;
   /** Subscribes to changes made outside the UI. Returns a function that unsubscribes. */
   watch?(onChange: () => void): () => void;
-  keepPlace(place: Place): void;
-  keepShowsAll(showsAll: boolean): void;
-  keepSeenEnd(ending: string): void;
-  keepPosition(lesson: string, position: Position): void;
-  keepRead(lesson: string): void;
-  keepAnswer(lesson: string, question: string, choice: number): void;
+  savePlace(place: Place): void;
+  saveShowsAll(showsAll: boolean): void;
+  saveEndingSeen(ending: string): void;
+  saveLessonPosition(lesson: string, position: Position): void;
+  saveLessonRead(lesson: string): void;
+  saveAnswer(lesson: string, question: string, choice: number): void;
   /** Saves the reading position in an exercise's brief. */
-  keepBrief(exercise: string, position: Position): void;
-  keepHint(exercise: string, group: string, revealed: number): void;
-  keepSolutionSeen(exercise: string): void;
+  saveBriefPosition(exercise: string, position: Position): void;
+  saveHint(exercise: string, group: string, revealed: number): void;
+  saveSolutionSeen(exercise: string): void;
   /** Saves how many of a goal's hints have been revealed. */
-  keepGoalHint(goal: string, hints: number): void;
-  keepGoalReached(goal: string): void;
+  saveGoalHint(goal: string, hints: number): void;
+  saveGoalReached(goal: string): void;
   /**
    * `requested` is whether the learner triggered the grading. Just opening an exercise also grades
    * it.
    */
-  keepVerdict(record: ResultRecord, requested: boolean): void;
+  saveVerdict(record: ResultRecord, requested: boolean): void;
   /** Returns the exercise's last saved verdict, if any. */
   lastVerdict(exercise: string): ResultRecord | null;
 }
@@ -334,8 +334,8 @@ export interface EditorPort {
   open(path: string, position: EditorPosition | null): Promise<void>;
 }
 
-/** The cluster that the current screen shows. `coming` means that it's still being computed. */
-export type ShownCluster = ClusterPicture | 'coming' | undefined;
+/** The cluster that the current screen shows. `pending` means that it's still being computed. */
+export type ShownCluster = ClusterPicture | 'pending' | undefined;
 
 /** Draws a picture of a cluster next to the UI. */
 export interface PicturePort {
@@ -385,5 +385,5 @@ export interface Ports {
    * Set when there is no shell, and therefore no commands, cluster or debugger. Keys that need a
    * shell show this message.
    */
-  readonly noShell?: string;
+  readonly noShellMessage?: string;
 }

@@ -69,7 +69,12 @@ const unclippedSize = { columns: 400, rows: 1000 };
  * For an exercise, that's both the brief and the verdict.
  */
 export function getScreenReaderLines(state: AppState): string[] {
-  const context = { ...state.context, spoken: true, ticks: false, size: unclippedSize };
+  const context = {
+    ...state.context,
+    screenReader: true,
+    showBackticks: false,
+    size: unclippedSize,
+  };
   const screen = activeScreen({ ...state, context });
   const [header, body, footer] = drawFrame({ ...state, context }).parts.map(({ lines }) => lines);
   const bodies =

@@ -17,7 +17,11 @@ it.each([76, 40])('renders Markdown at %i columns', (width) => {
 });
 
 it('keeps backticks when color is off, and replaces a diagram with its alt text for screen readers', () => {
-  expectGolden(folder, 'sample-spoken', render({ width: 60, ticks: true, spoken: true }));
+  expectGolden(
+    folder,
+    'sample-spoken',
+    render({ width: 60, showBackticks: true, screenReader: true }),
+  );
 });
 
 it('renders a checkbox once in both tight and loose lists', () => {

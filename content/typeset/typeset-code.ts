@@ -9,7 +9,7 @@ const continuationMarker = span('↪ ', 'muted');
  */
 export function typesetCode(text: string, language: string, options: TypesetOptions): Line[] {
   const colored = options.highlight?.(text, language) ?? text.split('\n').map((row) => line(row));
-  if (options.spoken) return [...colored];
+  if (options.screenReader) return [...colored];
   const bar = span(getGlyphs(options).code, 'border');
   const rows = options.printed
     ? colored

@@ -12,9 +12,9 @@ export interface TypesetOptions {
    */
   readonly highlight?: ((code: string, language: string) => readonly Line[] | null) | null;
   /** Keeps the backticks around inline code, for output without color. */
-  readonly ticks?: boolean;
+  readonly showBackticks?: boolean;
   /** Screen reader mode, which replaces drawings with text. */
-  readonly spoken?: boolean;
+  readonly screenReader?: boolean;
   /**
    * Print mode, for pagers and pipes, where text gets copied and nothing is clickable. Links show
    * their URLs, and code isn't wrapped.
@@ -23,7 +23,7 @@ export interface TypesetOptions {
   /** Returns the command that changes to the workspace in a second terminal. */
   readonly cd?: () => string;
   /** Set if the reader has no shell in which to run course commands. */
-  readonly noShell?: string;
+  readonly noShellMessage?: string;
   /** Set only for translated text. */
   readonly wording?: Wording | undefined;
 }
@@ -33,7 +33,7 @@ export function createPrintOptions(
   { width, color }: PrintOptions,
   wording?: Wording,
 ): TypesetOptions {
-  return { width, ticks: !color, printed: true, wording };
+  return { width, showBackticks: !color, printed: true, wording };
 }
 
 export function getGlyphs({ printed }: TypesetOptions) {

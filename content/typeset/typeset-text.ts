@@ -14,9 +14,9 @@ export function typesetText(text: Line, options: TypesetOptions): Line[] {
  * Adds plain-text substitutes for color and hyperlinks where needed: backticks around code, and
  * URLs after links.
  */
-export function addPlainTextMarkup(text: Line, { ticks, printed }: TypesetOptions): Line {
+export function addPlainTextMarkup(text: Line, { showBackticks, printed }: TypesetOptions): Line {
   return text.flatMap((part, index) => [
-    ticks && part.as?.includes('code') ? { ...part, text: `\`${part.text}\`` } : part,
+    showBackticks && part.as?.includes('code') ? { ...part, text: `\`${part.text}\`` } : part,
     ...(printed && endsLink(text, index) ? [span(` <${part.href}>`)] : []),
   ]);
 }

@@ -21,13 +21,13 @@ export function typesetTry(steps: readonly TryStep[], options: TypesetOptions): 
 }
 
 /** Appends a note to text that mentions `npx course` if the reader has no shell to run it in. */
-export function appendInstallNote(text: Line, { noShell }: TypesetOptions): Line {
-  const needsNote = noShell && plainText(text).includes('npx course');
+export function appendInstallNote(text: Line, { noShellMessage }: TypesetOptions): Line {
+  const needsNote = noShellMessage && plainText(text).includes('npx course');
   return needsNote ? [...text, span(installNote, 'muted')] : text;
 }
 
 function typesetCaption(options: TypesetOptions): Line[] {
-  if (options.noShell) return typesetText([span(noShellCaption, 'accent')], options);
+  if (options.noShellMessage) return typesetText([span(noShellCaption, 'accent')], options);
   return [
     ...typesetText(
       [
@@ -62,13 +62,13 @@ export function deferBackgroundOutput(steps: readonly TryStep[]): TryStep[] {
  * multi-line command.
  */
 function typesetCommand(command: string, options: TypesetOptions): Line[] {
-  const { width, commandWidth = width, printed, spoken } = options;
+  const { width, commandWidth = width, printed, screenReader } = options;
   const prompt = span('$ ', 'muted');
   const availableWidth = commandWidth - prompt.text.length;
   const rows = breakCommand(command, availableWidth);
   // A word that's wider than the screen must still be fully visible, even though it then can't be
   // copied.
-  if (printed || spoken || rows.some((row) => row.length > availableWidth)) {
+  if (printed || screenReader || rows.some((row) => row.length > availableWidth)) {
     const highlight = () => [[prompt, span(command, 'strong')]];
     return typesetCode(command, 'text', { ...options, highlight });
   }

@@ -78,7 +78,7 @@ function typesetHeading(text: Line, level: number, options: TypesetOptions): Lin
 
 /** Shows only the drawing on screen. In print, its alt text comes first as a caption. */
 function typesetDiagram(alt: string, text: string, options: TypesetOptions): Line[] {
-  if (options.spoken) return typesetText(line(alt), options);
+  if (options.screenReader) return typesetText(line(alt), options);
   const drawing = text.split('\n').map((row) => line(row));
   if (!options.printed) return drawing;
   const caption = typesetText(line(phrase('Diagram: ', options.wording) + alt), options);
@@ -142,12 +142,12 @@ function addBar(lines: readonly Line[], bar: Line): Line[] {
 
 /** Draws a simulation as a button on screen, or as the command that runs it in print. */
 function typesetSimulation(id: string, title: string, options: TypesetOptions): Line[] {
-  const { width, spoken, printed } = options;
+  const { width, screenReader, printed } = options;
   if (printed)
     return typesetText([span('Simulation: '), span(getSimulationCommand(id), 'code')], options);
   const text = [span('Simulation: ', 'accent'), span(title, 'strong'), span('   ')];
   const keyHint = [span('press ', 'muted'), span('p', 'key')];
-  if (spoken) return typesetText([...text, ...keyHint], options);
+  if (screenReader) return typesetText([...text, ...keyHint], options);
   const rule = (left: string, right: string) =>
     line(`${left}${'─'.repeat(width - 2)}${right}`, 'border');
   const inner = fitLine([span('▶ ', 'accent'), ...text, ...keyHint], width - 4);

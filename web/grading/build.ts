@@ -1,4 +1,4 @@
-// The site's build steps for grading and simulations. They make `graderPort` and `simulatorPort`
+// The site's build steps for grading and simulations. They make `createGraderPort` and `createSimulatorPort`
 // from bin/commands/launch/ work in a browser.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';

@@ -40,8 +40,8 @@ export class PicturePane implements PicturePort {
     }
     const host = findHost();
     if (this.#pane.parentElement !== host) host.prepend(this.#pane);
-    this.#pane.classList.toggle('waits', cluster === 'coming');
-    if (cluster !== 'coming') this.#view.show(cluster);
+    this.#pane.classList.toggle('waits', cluster === 'pending');
+    if (cluster !== 'pending') this.#view.show(cluster);
   }
 }
 

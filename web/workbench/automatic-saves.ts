@@ -12,9 +12,9 @@ interface SaveState {
 export function ignoreUnchangedAutosaves(progress: ProgressPort, editor: SaveState): ProgressPort {
   return {
     ...progress,
-    keepVerdict(record, requested) {
+    saveVerdict(record, requested) {
       if (requested || !editor.wasAutosaved || hasNewOutcome(record, progress))
-        progress.keepVerdict(record, requested);
+        progress.saveVerdict(record, requested);
     },
   };
 }

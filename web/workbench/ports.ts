@@ -65,7 +65,7 @@ export async function createBrowserPorts(
       playScene: (id, signal) => playScene(context.path, id, signal),
     },
     picture: new PicturePane(() => editor.focus()),
-    noShell: workbenchMessages.noShell,
+    noShellMessage: workbenchMessages.noShell,
     content: rewordExercises(content),
     workspace,
     progress,

@@ -29,7 +29,7 @@ export function rewordExercises(content: ContentPort): ContentPort {
       const text = content.exercise(id);
       const hints = text.hints.map((hint) => ({
         ...hint,
-        rungs: hint.rungs.map((level) => reword(level, !!text.wordings?.hints)),
+        levels: hint.levels.map((level) => reword(level, !!text.wordings?.hints)),
       }));
       return { ...text, brief: reword(text.brief, !!text.wordings?.brief), hints };
     },

@@ -29,21 +29,22 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
   const update = (change: Change) => void context.session?.progress.update(change);
   return {
     read: () => context.session?.progress.read() ?? noProgress,
-    keepPlace: (place) => update((before) => setPlace(before, place)),
-    keepShowsAll: (all) => update((before) => setShowsAll(before, all)),
-    keepSeenEnd: (ending) => update((before) => markEndSeen(before, ending)),
-    keepPosition: (lesson, position) => update((before) => setPosition(before, lesson, position)),
-    keepRead: (lesson) => update((before) => markLessonRead(before, lesson, Date.now())),
-    keepAnswer: (lesson, question, choice) =>
+    savePlace: (place) => update((before) => setPlace(before, place)),
+    saveShowsAll: (all) => update((before) => setShowsAll(before, all)),
+    saveEndingSeen: (ending) => update((before) => markEndSeen(before, ending)),
+    saveLessonPosition: (lesson, position) =>
+      update((before) => setPosition(before, lesson, position)),
+    saveLessonRead: (lesson) => update((before) => markLessonRead(before, lesson, Date.now())),
+    saveAnswer: (lesson, question, choice) =>
       update((before) => answerQuestion(before, lesson, question, choice)),
-    keepBrief: (exercise, position) =>
+    saveBriefPosition: (exercise, position) =>
       update((before) => setBriefPosition(before, exercise, position)),
-    keepHint: (exercise, group, level) =>
+    saveHint: (exercise, group, level) =>
       update((before) => revealHint(before, exercise, group, level)),
-    keepSolutionSeen: (exercise) => update((before) => markSolutionSeen(before, exercise)),
-    keepGoalHint: (goal, hints) => update((before) => revealGoalHint(before, goal, hints)),
-    keepGoalReached: (goal) => update((before) => markGoalReached(before, goal, Date.now())),
-    keepVerdict: (record, requested) => {
+    saveSolutionSeen: (exercise) => update((before) => markSolutionSeen(before, exercise)),
+    saveGoalHint: (goal, hints) => update((before) => revealGoalHint(before, goal, hints)),
+    saveGoalReached: (goal) => update((before) => markGoalReached(before, goal, Date.now())),
+    saveVerdict: (record, requested) => {
       const { session } = context;
       const exercise = session?.catalog.find(({ id }) => id === record.exercise);
       if (session && exercise)

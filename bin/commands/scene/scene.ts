@@ -74,7 +74,7 @@ async function printEvent(
 }
 
 function drawPicture(picture: NonNullable<SceneEvent['picture']>, columns: number): Line[] {
-  const layout = { columns, rows: 24, spoken: process.env.ACCESSIBLE === '1' };
+  const layout = { columns, rows: 24, screenReader: process.env.ACCESSIBLE === '1' };
   const lines = renderScenePicture({ ...picture, call: undefined }, layout);
   return lines.filter((row) => plainText(row).trim() !== '');
 }

@@ -12,7 +12,7 @@ export interface PanelProps {
   /** Whether the panel has keyboard focus. */
   readonly focused?: boolean;
   /** In screen reader mode, the title and lines are rendered without a border. */
-  readonly spoken: boolean;
+  readonly screenReader: boolean;
 }
 
 /** The columns and rows that the border takes up. */
@@ -24,7 +24,7 @@ export const panelBorder = { columns: 4, rows: 2 } as const;
  */
 export function panel(props: PanelProps): Line[] {
   const { title, note = [], lines, below = [], width, height, focused } = props;
-  if (props.spoken)
+  if (props.screenReader)
     return [[...title, span('  '), ...note], ...lines, ...(below.length > 0 ? [below] : [])];
   const style = focused ? 'focus' : 'border';
   const innerWidth = width - panelBorder.columns;

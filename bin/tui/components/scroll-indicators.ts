@@ -9,12 +9,14 @@ import { clampTop, type Page } from '../text/page.ts';
 export function scrollIndicators(
   page: Pick<Page, 'lines' | 'height'>,
   top: number,
-  spoken: boolean,
+  screenReader: boolean,
 ): { readonly note: Line; readonly below: Line } {
   const linesAbove = clampTop(top, page);
   const linesBelow = page.lines.length - linesAbove - page.height;
   const describeHidden = (arrow: string, count: number, suffix: string) =>
-    count > 0 ? [span(`${spoken ? '' : arrow}${pluralize(count, 'line')}${suffix}`, 'muted')] : [];
+    count > 0
+      ? [span(`${screenReader ? '' : arrow}${pluralize(count, 'line')}${suffix}`, 'muted')]
+      : [];
   return {
     note: describeHidden('▲ ', linesAbove, ' above'),
     below: describeHidden('▼ ', linesBelow, ' below'),

@@ -10,7 +10,7 @@ interface SymbolInfo {
 
 const statusLabels: Readonly<Record<ItemStatus, string>> = {
   open: 'to do',
-  begun: 'started',
+  started: 'started',
   done: 'done',
 };
 
@@ -24,7 +24,7 @@ export function statusLabel(status: ItemStatus): string {
  */
 const symbolsByStatus: Readonly<Record<ItemStatus, SymbolInfo>> = {
   open: { symbol: '○', style: 'muted', description: 'not started; test group not implemented yet' },
-  begun: {
+  started: {
     symbol: '◐',
     style: 'partial',
     description: 'in progress; exercise with partial credit',

@@ -17,7 +17,7 @@ export const helpKey: SharedKeyBinding = {
 export const languageKey: SharedKeyBinding = {
   keys: ['A'],
   description: 'Switch the content language',
-  press: (state) => ({ state, effects: [{ effect: 'turn-language' }] }),
+  press: (state) => ({ state, effects: [{ effect: 'switch-language' }] }),
 };
 
 export const suspendKey: SharedKeyBinding = {

@@ -30,7 +30,11 @@ export function getKeyDisabledReason<State extends ScreenState>(
   const keymap = getActiveKeymap(state);
   const binding = findBinding(keymap, name);
   if (binding)
-    return getDisabledReason(binding, getScreen(state).keyContext(state, context), context.noShell);
+    return getDisabledReason(
+      binding,
+      getScreen(state).keyContext(state, context),
+      context.noShellMessage,
+    );
   return keymap.onTextInput || keymap.ignoresUnboundKeys
     ? null
     : `${keyLabel(name)} does nothing here. Press ? for help.`;

@@ -35,7 +35,7 @@ export type Action =
   | { readonly type: 'text-read'; readonly exercise: string; readonly text: ExerciseText }
   | { readonly type: 'undo-changed'; readonly exercise: string; readonly canUndo: boolean }
   | { readonly type: 'grading-started'; readonly exercise: string }
-  | { readonly type: 'grading-took-long'; readonly exercise: string }
+  | { readonly type: 'grading-slow'; readonly exercise: string }
   | {
       readonly type: 'graded';
       readonly exercise: string;
@@ -44,61 +44,61 @@ export type Action =
       readonly focusVerdict: boolean;
     }
   /** The file that was graded is still the untouched stub. */
-  | { readonly type: 'not-begun'; readonly exercise: string }
+  | { readonly type: 'stub-graded'; readonly exercise: string }
   /**
    * A preview of the learner's file running in the exercise's simulation, or null if it can't run
    * there.
    */
   | {
-      readonly type: 'pictured';
+      readonly type: 'preview-ready';
       readonly exercise: string;
       readonly moment: Pick<SimulationMoment, 'picture' | 'sentences'> | null;
     }
   | { readonly type: 'grading-failed'; readonly exercise: string; readonly error: string }
   | {
-      readonly type: 'diff-made';
+      readonly type: 'diff-ready';
       readonly exercise: string;
       readonly against: 'stub' | 'reference';
       readonly lines: readonly DiffLine[];
     }
   | { readonly type: 'solution-read'; readonly exercise: string; readonly text: string }
-  | { readonly type: 'trace-made'; readonly exercise: string; readonly trace: TestTrace }
+  | { readonly type: 'trace-ready'; readonly exercise: string; readonly trace: TestTrace }
   | { readonly type: 'progress-changed'; readonly progress: Progress }
   | { readonly type: 'highlighter-loaded'; readonly highlight: TypesetOptions['highlight'] }
   | { readonly type: 'simulation-ready'; readonly runId: number; readonly info: SimulationInfo }
   /** All moments of a newly started run. */
   | {
-      readonly type: 'simulation-begun';
+      readonly type: 'simulation-started';
       readonly runId: number;
       readonly moments: readonly SimulationMoment[];
     }
   /** Further moments of the current run. */
   | {
-      readonly type: 'simulation-gone-on';
+      readonly type: 'simulation-advanced';
       readonly runId: number;
       readonly moments: readonly SimulationMoment[];
     }
   | { readonly type: 'simulation-failed'; readonly runId: number; readonly error: string }
   /** The playing scene emitted an event. */
-  | { readonly type: 'scene-told'; readonly event: SceneEvent }
+  | { readonly type: 'scene-event'; readonly event: SceneEvent }
   /** One tick of a scene's animation timer. */
   | { readonly type: 'scene-beat' }
   /** The scene restarted after a save. */
-  | { readonly type: 'scene-begun' }
+  | { readonly type: 'scene-restarted' }
   | { readonly type: 'built-measured'; readonly stats: StatsByExercise }
-  | { readonly type: 'cluster-seen'; readonly view: ClusterView }
+  | { readonly type: 'cluster-updated'; readonly view: ClusterView }
   /** No cluster is running. `error` is set if one failed to start. */
   | { readonly type: 'cluster-absent'; readonly error: string | null }
   /** An action on a machine finished. */
-  | { readonly type: 'interfered'; readonly note: string }
+  | { readonly type: 'machine-action-done'; readonly note: string }
   | {
-      readonly type: 'goal-seen';
+      readonly type: 'goal-updated';
       readonly goal: string;
       readonly status: GoalStatus;
       readonly detail: string | null;
     }
-  | { readonly type: 'news'; readonly notices: readonly string[] }
+  | { readonly type: 'notices-received'; readonly notices: readonly string[] }
   /** The workspace couldn't be created. */
-  | { readonly type: 'not-created'; readonly error: string }
+  | { readonly type: 'create-workspace-failed'; readonly error: string }
   /** Shows a message in the status line. */
-  | { readonly type: 'said'; readonly message: string };
+  | { readonly type: 'show-message'; readonly message: string };

@@ -36,7 +36,7 @@ function contextReducer(context: ScreenContext, action: Action): ScreenContext {
     }
     case 'highlighter-loaded':
       return { ...context, highlight: action.highlight };
-    case 'news':
+    case 'notices-received':
       return { ...context, notices: action.notices };
     default:
       return context;
@@ -48,13 +48,13 @@ function contextReducer(context: ScreenContext, action: Action): ScreenContext {
  * cleared.
  */
 function isPass(action: Action): boolean {
-  if (action.type === 'goal-seen') return action.status === 'reached';
+  if (action.type === 'goal-updated') return action.status === 'reached';
   return action.type === 'graded' && action.record.status === 'passed';
 }
 
 function getMessage(action: Action): string | null {
-  if (action.type === 'said') return action.message;
-  return action.type === 'news' ? action.notices.join(' ') : null;
+  if (action.type === 'show-message') return action.message;
+  return action.type === 'notices-received' ? action.notices.join(' ') : null;
 }
 
 /**

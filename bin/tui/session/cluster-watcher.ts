@@ -55,9 +55,9 @@ export class ClusterWatcher {
     if (this.isFollowing && !this.cluster) await this.connect(true);
   }
 
-  async interfere(action: MachineAction, note: string): Promise<void> {
+  async applyMachineAction(action: MachineAction, note: string): Promise<void> {
     await this.cluster?.interfere(action);
-    this.dispatch({ type: 'interfered', note });
+    this.dispatch({ type: 'machine-action-done', note });
   }
 
   /**
@@ -80,7 +80,7 @@ export class ClusterWatcher {
   private subscribe(cluster: LiveCluster): void {
     const { generation } = this;
     this.cluster = cluster;
-    const unsubscribe = cluster.follow((view) => this.dispatch({ type: 'cluster-seen', view }));
+    const unsubscribe = cluster.follow((view) => this.dispatch({ type: 'cluster-updated', view }));
     this.cleanUp = () => {
       unsubscribe();
       cluster.close();

@@ -6,9 +6,9 @@ import type { ScreenContext, Size } from './screen-context.ts';
 export interface SessionSettings {
   readonly size: Size;
   /** Whether inline code keeps its backticks, because no color sets it apart. */
-  readonly ticks: boolean;
+  readonly showBackticks: boolean;
   /** Whether a screen reader is in use. */
-  readonly spoken: boolean;
+  readonly screenReader: boolean;
   /** Whether animation and autoplay are disabled. */
   readonly reducedMotion: boolean;
   /** Whether the terminal reports mouse events. */
@@ -33,7 +33,7 @@ export function createScreenContext(ports: Ports, settings: SessionSettings): Sc
     workspace: workspace.path,
     cd: workspace.cd,
     storageName: workspace.storageName,
-    noShell: ports.noShell,
+    noShellMessage: ports.noShellMessage,
     goalShellCommand: () => ports.goals.shellCommand(),
     hasPanes: ports.goals.hasPanes,
     editor: () => editor.name,

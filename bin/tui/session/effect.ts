@@ -3,13 +3,13 @@ import type { EditTarget } from '../screens/exercise/edit-target.ts';
 
 /**
  * A side effect that the pure state requests, such as writing to disk or starting a process. The
- * `keep-…` effects save progress.
+ * `save-…` effects save progress.
  */
 export type Effect =
   | { readonly effect: 'read-goals' }
   | { readonly effect: 'read-lesson'; readonly id: string }
   | { readonly effect: 'read-exercise'; readonly id: string }
-  | { readonly effect: 'turn-language' }
+  | { readonly effect: 'switch-language' }
   | { readonly effect: 'watch'; readonly exercise: string | null }
   | { readonly effect: 'grade'; readonly exercise: string }
   | { readonly effect: 'edit'; readonly exercise: string; readonly place: EditTarget }
@@ -19,24 +19,32 @@ export type Effect =
   | { readonly effect: 'debug'; readonly exercise: string; readonly test: string }
   | { readonly effect: 'reset'; readonly exercise: string }
   | { readonly effect: 'undo'; readonly exercise: string }
-  | { readonly effect: 'keep-brief'; readonly exercise: string; readonly position: Position }
   | {
-      readonly effect: 'keep-hint';
+      readonly effect: 'save-brief-position';
+      readonly exercise: string;
+      readonly position: Position;
+    }
+  | {
+      readonly effect: 'save-hint';
       readonly exercise: string;
       readonly group: string;
       readonly revealed: number;
     }
   | {
-      readonly effect: 'keep-answer';
+      readonly effect: 'save-answer';
       readonly lesson: string;
       readonly question: string;
       readonly choice: number;
     }
-  | { readonly effect: 'keep-position'; readonly lesson: string; readonly position: Position }
-  | { readonly effect: 'keep-read'; readonly lesson: string }
-  | { readonly effect: 'keep-shows-all'; readonly showsAll: boolean }
-  | { readonly effect: 'keep-seen-end'; readonly end: string }
-  | { readonly effect: 'keep-place'; readonly place: Place }
+  | {
+      readonly effect: 'save-lesson-position';
+      readonly lesson: string;
+      readonly position: Position;
+    }
+  | { readonly effect: 'save-lesson-read'; readonly lesson: string }
+  | { readonly effect: 'save-shows-all'; readonly showsAll: boolean }
+  | { readonly effect: 'save-ending-seen'; readonly end: string }
+  | { readonly effect: 'save-place'; readonly place: Place }
   /** Starts a run with these inputs, and ends any other run. */
   | {
       readonly effect: 'play';
@@ -47,7 +55,7 @@ export type Effect =
       readonly inputs: readonly SimulationInput[];
     }
   | {
-      readonly effect: 'play-on';
+      readonly effect: 'send-inputs';
       readonly runId: number;
       readonly inputs: readonly SimulationInput[];
     }
@@ -58,20 +66,24 @@ export type Effect =
   | { readonly effect: 'resume-scene' }
   | { readonly effect: 'stop-scene' }
   | { readonly effect: 'measure-built' }
-  | { readonly effect: 'save-built' }
+  | { readonly effect: 'export-built' }
   /** Polls until a cluster is running, and then streams it until `leave-cluster`. */
   | { readonly effect: 'follow-cluster'; readonly goal?: Goal | undefined }
   | { readonly effect: 'leave-cluster' }
   | { readonly effect: 'start-cluster' }
   /** Acts on a machine, and then shows `note`, which says what to watch for. */
-  | { readonly effect: 'interfere'; readonly action: MachineAction; readonly note: string }
+  | {
+      readonly effect: 'apply-machine-action';
+      readonly action: MachineAction;
+      readonly note: string;
+    }
   /** Checks this goal until it's reached, and stops checking any other. */
   | { readonly effect: 'follow-goal'; readonly goal: Goal | null }
   | { readonly effect: 'set-up-goal'; readonly goal: Goal }
   | { readonly effect: 'leave-goal'; readonly goal: Goal }
   | { readonly effect: 'open-shell'; readonly goal: Goal }
   | { readonly effect: 'open-pane' }
-  | { readonly effect: 'keep-goal-hint'; readonly goal: string; readonly hints: number }
+  | { readonly effect: 'save-goal-hint'; readonly goal: string; readonly hints: number }
   | { readonly effect: 'create-workspace' }
   | { readonly effect: 'suspend' }
   | { readonly effect: 'quit' };

@@ -27,6 +27,6 @@ export function catchDiskErrors(operation: () => void, dispatch: (action: Action
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const summary = error.message.replace(/^\/[^:]*\//, '');
-    dispatch({ type: 'said', message: `${summary} Run npx course doctor.` });
+    dispatch({ type: 'show-message', message: `${summary} Run npx course doctor.` });
   }
 }

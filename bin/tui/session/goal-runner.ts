@@ -35,14 +35,14 @@ export class GoalRunner {
   setUp(goal: Goal): Promise<void> {
     return this.enqueueChange(goal, async () => {
       await this.ports.goals.setUp(goal);
-      this.save((progress) => progress.keepGoalHint(goal.name, 0));
+      this.save((progress) => progress.saveGoalHint(goal.name, 0));
     });
   }
 
   leave(goal: Goal): Promise<void> {
     return this.enqueueChange(goal, async () => {
       await this.ports.goals.leave(goal);
-      this.dispatch({ type: 'said', message: messages.removed });
+      this.dispatch({ type: 'show-message', message: messages.removed });
     });
   }
 
@@ -61,7 +61,7 @@ export class GoalRunner {
       this.follow(this.followed);
     } catch (error) {
       if (this.followed === goal) this.stop();
-      else this.dispatch({ type: 'said', message: messages.failed(goal) });
+      else this.dispatch({ type: 'show-message', message: messages.failed(goal) });
       this.reportStatus(goal, 'absent', logAndDescribeError(error as Error, this.ports.log));
     }
   }
@@ -95,7 +95,7 @@ export class GoalRunner {
   }
 
   private markReached(goal: Goal): void {
-    this.save((progress) => progress.keepGoalReached(goal.name));
+    this.save((progress) => progress.saveGoalReached(goal.name));
     this.reportStatus(goal, 'reached');
   }
 
@@ -105,6 +105,6 @@ export class GoalRunner {
   }
 
   private reportStatus({ name }: Goal, status: GoalStatus, detail: string | null = null): void {
-    this.dispatch({ type: 'goal-seen', goal: name, status, detail });
+    this.dispatch({ type: 'goal-updated', goal: name, status, detail });
   }
 }

@@ -7,7 +7,7 @@ import { GradingRunner } from './grading-runner.ts';
 const record = { exercise: 'etcd/watch', status: 'failed' } as ResultRecord;
 
 /** Starts watching an exercise whose file is initially untouched or not. */
-function startRunner(untouched: boolean, keepVerdict = () => {}) {
+function startRunner(untouched: boolean, saveVerdict = () => {}) {
   const actions: Action[] = [];
   const file = { untouched };
   let events: WatchListener | undefined;
@@ -18,7 +18,7 @@ function startRunner(untouched: boolean, keepVerdict = () => {}) {
         return () => {};
       },
     },
-    progress: { keepVerdict, read: () => ({}) },
+    progress: { saveVerdict, read: () => ({}) },
     workspace: { isUntouched: () => file.untouched },
     clock: { after: () => () => {} },
     log: { write: () => {} },
@@ -27,7 +27,7 @@ function startRunner(untouched: boolean, keepVerdict = () => {}) {
   const verdict = () => {
     events!.started();
     events!.graded(record);
-    return actions.filter(({ type }) => type === 'graded' || type === 'not-begun').at(-1);
+    return actions.filter(({ type }) => type === 'graded' || type === 'stub-graded').at(-1);
   };
   return { file, verdict, actions, events: events! };
 }
@@ -45,7 +45,7 @@ it('shows a timed-out test immediately, but only saves the final verdict', () =>
     record: early,
     focusVerdict: true,
   });
-  expect([actions.at(-1)?.type, saveCount]).toEqual(['grading-took-long', 1]);
+  expect([actions.at(-1)?.type, saveCount]).toEqual(['grading-slow', 1]);
   events.graded(record);
   expect([actions.at(-1), saveCount]).toMatchObject([
     { type: 'graded', record, focusVerdict: false },
@@ -62,7 +62,7 @@ it("shows a verdict that can't be saved, followed by the error", () => {
   });
   expect(verdict()).toMatchObject({ type: 'graded' });
   expect(actions.at(-1)).toEqual({
-    type: 'said',
+    type: 'show-message',
     message: 'progress.json: cannot be written to (EACCES). Run npx course doctor.',
   });
 });
@@ -81,6 +81,6 @@ describe('focusing the verdict', () => {
   });
 
   it("doesn't happen while the file is still the stub", () => {
-    expect(startRunner(true).verdict()).toMatchObject({ type: 'not-begun' });
+    expect(startRunner(true).verdict()).toMatchObject({ type: 'stub-graded' });
   });
 });

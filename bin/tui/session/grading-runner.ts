@@ -84,7 +84,7 @@ export class GradingRunner {
     this.dispatch({ type: 'grading-started', exercise });
     this.cancelSlowTimer();
     this.cancelSlowTimer = this.ports.clock.after(slowGradingMs, () =>
-      this.dispatch({ type: 'grading-took-long', exercise }),
+      this.dispatch({ type: 'grading-slow', exercise }),
     );
   }
 
@@ -94,7 +94,7 @@ export class GradingRunner {
     this.hasShownPartial = true;
     this.dispatch({ type: 'graded', exercise, record, focusVerdict });
     this.dispatch({ type: 'grading-started', exercise });
-    this.dispatch({ type: 'grading-took-long', exercise });
+    this.dispatch({ type: 'grading-slow', exercise });
   }
 
   /**
@@ -119,7 +119,7 @@ export class GradingRunner {
   }
 
   private saveVerdict(record: ResultRecord, requested: boolean): void {
-    this.ports.progress.keepVerdict(record, requested);
+    this.ports.progress.saveVerdict(record, requested);
     this.dispatch({ type: 'progress-changed', progress: this.ports.progress.read() });
   }
 
@@ -127,7 +127,7 @@ export class GradingRunner {
   private toAction(record: ResultRecord, focusVerdict: boolean): Action {
     const { exercise, status } = record;
     if (status === 'failed' && this.ports.workspace.isUntouched(exercise))
-      return { type: 'not-begun', exercise };
+      return { type: 'stub-graded', exercise };
     return {
       type: 'graded',
       exercise,

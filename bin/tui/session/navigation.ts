@@ -156,7 +156,7 @@ function getForegroundOptions(screen: ScreenState): ForegroundOptions {
  */
 export function savePlaceEffects(screen: ScreenState): Effect[] {
   const { place } = getForegroundOptions(screen);
-  return place ? [{ effect: 'keep-place', place }] : [];
+  return place ? [{ effect: 'save-place', place }] : [];
 }
 
 /** Selects the open item on the home screen, so that it's selected when the learner returns. */

@@ -17,10 +17,10 @@ export async function openInEditor(
     const open = () => editor.open(path, at);
     await (editor.inTerminal ? terminal.handOver(open) : open());
     if (!editor.inTerminal && !editor.isEmbedded)
-      dispatch({ type: 'said', message: `Opened ${path} in ${editor.name}.` });
+      dispatch({ type: 'show-message', message: `Opened ${path} in ${editor.name}.` });
   } catch (error) {
     const reason = logAndDescribeError(error as Error, log);
-    dispatch({ type: 'said', message: `Couldn't open ${editor.name}: ${reason}` });
+    dispatch({ type: 'show-message', message: `Couldn't open ${editor.name}: ${reason}` });
   }
 }
 

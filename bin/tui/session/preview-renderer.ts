@@ -21,7 +21,7 @@ export class PreviewRenderer {
     this.latestRequest += 1;
     const request = this.latestRequest;
     const moment = await this.simulate(exercise);
-    if (request === this.latestRequest) this.dispatch({ type: 'pictured', exercise, moment });
+    if (request === this.latestRequest) this.dispatch({ type: 'preview-ready', exercise, moment });
   }
 
   /**

@@ -22,8 +22,9 @@ export function runEffect(effect: Effect, services: SessionServices): void {
 function reportEffectError({ effect }: Effect, error: Error, services: SessionServices): void {
   const message = logAndDescribeError(error, services.ports.log);
   if (effect === 'read-lesson' || effect === 'read-exercise') services.closeFailedScreen();
-  if (effect === 'create-workspace') services.dispatch({ type: 'not-created', error: message });
-  else services.dispatch({ type: 'said', message });
+  if (effect === 'create-workspace')
+    services.dispatch({ type: 'create-workspace-failed', error: message });
+  else services.dispatch({ type: 'show-message', message });
 }
 
 type EffectHandlers = {
@@ -49,17 +50,17 @@ const effectHandlers: EffectHandlers = {
     dispatch({ type: 'exercise-read', exercise: id, text, record, canUndo });
     loadHighlighter({ ports, dispatch });
   },
-  'turn-language': (_, services) => switchLanguage(services),
+  'switch-language': (_, services) => switchLanguage(services),
   watch: ({ exercise }, { gradings }) => gradings.watch(exercise),
   grade: ({ exercise }, { gradings }) => gradings.gradeNow(exercise),
   edit: (effect, services) => void openInEditor(effect, services),
   diff: ({ exercise, against }, { ports, dispatch }) => {
     const lines = ports.workspace.diff(exercise, against);
-    dispatch({ type: 'diff-made', exercise, against, lines });
+    dispatch({ type: 'diff-ready', exercise, against, lines });
   },
   solution: ({ exercise }, { ports, saver, dispatch }) => {
     const text = ports.workspace.solution(exercise);
-    saver.save((progress) => progress.keepSolutionSeen(exercise));
+    saver.save((progress) => progress.saveSolutionSeen(exercise));
     dispatch({ type: 'solution-read', exercise, text });
   },
   trace: (effect, services) => void replayTest(effect, services),
@@ -68,28 +69,33 @@ const effectHandlers: EffectHandlers = {
   reset: ({ exercise }, { ports, dispatch }) => {
     ports.workspace.reset(exercise);
     dispatch({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
-    dispatch({ type: 'said', message: messages.wasReset });
+    dispatch({ type: 'show-message', message: messages.wasReset });
   },
   undo: ({ exercise }, { ports, dispatch }) => {
     const undone = ports.workspace.undo(exercise);
     dispatch({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
-    dispatch({ type: 'said', message: undone ? messages.wasUndone : messages.nothingToUndo });
+    dispatch({
+      type: 'show-message',
+      message: undone ? messages.wasUndone : messages.nothingToUndo,
+    });
   },
-  'keep-brief': ({ exercise, position }, { saver }) =>
-    saver.saveDebounced((progress) => progress.keepBrief(exercise, position)),
-  'keep-hint': ({ exercise, group, revealed }, { saver }) =>
-    saver.save((progress) => progress.keepHint(exercise, group, revealed)),
-  'keep-answer': ({ lesson, question, choice }, { saver }) =>
-    saver.save((progress) => progress.keepAnswer(lesson, question, choice)),
-  'keep-read': ({ lesson }, { saver }) => saver.save((progress) => progress.keepRead(lesson)),
-  'keep-shows-all': ({ showsAll }, { saver }) =>
-    saver.save((progress) => progress.keepShowsAll(showsAll)),
-  'keep-seen-end': ({ end }, { saver }) => saver.save((progress) => progress.keepSeenEnd(end)),
-  'keep-place': ({ place }, { saver }) => saver.save((progress) => progress.keepPlace(place)),
-  'keep-position': ({ lesson, position }, { saver }) =>
-    saver.saveDebounced((progress) => progress.keepPosition(lesson, position)),
+  'save-brief-position': ({ exercise, position }, { saver }) =>
+    saver.saveDebounced((progress) => progress.saveBriefPosition(exercise, position)),
+  'save-hint': ({ exercise, group, revealed }, { saver }) =>
+    saver.save((progress) => progress.saveHint(exercise, group, revealed)),
+  'save-answer': ({ lesson, question, choice }, { saver }) =>
+    saver.save((progress) => progress.saveAnswer(lesson, question, choice)),
+  'save-lesson-read': ({ lesson }, { saver }) =>
+    saver.save((progress) => progress.saveLessonRead(lesson)),
+  'save-shows-all': ({ showsAll }, { saver }) =>
+    saver.save((progress) => progress.saveShowsAll(showsAll)),
+  'save-ending-seen': ({ end }, { saver }) =>
+    saver.save((progress) => progress.saveEndingSeen(end)),
+  'save-place': ({ place }, { saver }) => saver.save((progress) => progress.savePlace(place)),
+  'save-lesson-position': ({ lesson, position }, { saver }) =>
+    saver.saveDebounced((progress) => progress.saveLessonPosition(lesson, position)),
   play: (effect, { simulations }) => void simulations.play(effect),
-  'play-on': ({ runId, inputs }, { simulations }) => void simulations.sendInputs(runId, inputs),
+  'send-inputs': ({ runId, inputs }, { simulations }) => void simulations.sendInputs(runId, inputs),
   'run-simulation': ({ everyMs }, { simulations }) => simulations.runEvery(everyMs),
   'end-simulation': (_, { simulations }) => simulations.end(),
   'play-scene': ({ scene, paced }, { scenes }) => scenes.play(scene, paced),
@@ -97,12 +103,16 @@ const effectHandlers: EffectHandlers = {
   'stop-scene': (_, { scenes }) => scenes.stop(),
   'measure-built': (_, { ports, dispatch }) =>
     dispatch({ type: 'built-measured', stats: ports.workspace.measureBuilt() }),
-  'save-built': (_, { ports, dispatch }) =>
-    dispatch({ type: 'said', message: builtWords.savedInWorkspace(ports.workspace.saveBuilt()) }),
+  'export-built': (_, { ports, dispatch }) =>
+    dispatch({
+      type: 'show-message',
+      message: builtWords.savedInWorkspace(ports.workspace.saveBuilt()),
+    }),
   'follow-cluster': ({ goal }, { clusterWatcher }) => clusterWatcher.follow(goal),
   'leave-cluster': (_, { clusterWatcher }) => clusterWatcher.leave(),
   'start-cluster': (_, { clusterWatcher }) => clusterWatcher.start(),
-  interfere: ({ action, note }, { clusterWatcher }) => clusterWatcher.interfere(action, note),
+  'apply-machine-action': ({ action, note }, { clusterWatcher }) =>
+    clusterWatcher.applyMachineAction(action, note),
   'follow-goal': ({ goal }, { goals }) => goals.follow(goal),
   'set-up-goal': ({ goal }, { goals }) => goals.setUp(goal),
   'leave-goal': ({ goal }, { goals }) => goals.leave(goal),
@@ -110,16 +120,16 @@ const effectHandlers: EffectHandlers = {
     terminal.handOver(() => ports.goals.runShell(goal)),
   'open-pane': async (_, { ports, dispatch }) => {
     await ports.goals.openPane();
-    dispatch({ type: 'said', message: goalMessages.paneOpened });
+    dispatch({ type: 'show-message', message: goalMessages.paneOpened });
   },
-  'keep-goal-hint': ({ goal, hints }, { saver }) =>
-    saver.save((progress) => progress.keepGoalHint(goal, hints)),
+  'save-goal-hint': ({ goal, hints }, { saver }) =>
+    saver.save((progress) => progress.saveGoalHint(goal, hints)),
   'create-workspace': (_, { ports, dispatch, openFirstScreen }) => {
     ports.workspace.create();
     dispatch({ type: 'progress-changed', progress: ports.progress.read() });
     openFirstScreen();
     dispatch({
-      type: 'said',
+      type: 'show-message',
       message: `Your code is in ${ports.workspace.storageName ?? ports.workspace.path}.`,
     });
   },
@@ -134,7 +144,7 @@ const effectHandlers: EffectHandlers = {
 async function switchLanguage(services: SessionServices): Promise<void> {
   const { ports, dispatch, screens } = services;
   if (!ports.language)
-    return dispatch({ type: 'said', message: "Use the page's language setting instead." });
+    return dispatch({ type: 'show-message', message: "Use the page's language setting instead." });
   const message = await ports.language.switchToNext();
   dispatch({ type: 'outline-read', outline: ports.content.outline() });
   for (const { kind, id } of screens()) {
@@ -142,7 +152,7 @@ async function switchLanguage(services: SessionServices): Promise<void> {
     if (id && kind === 'exercise')
       dispatch({ type: 'text-read', exercise: id, text: ports.content.exercise(id) });
   }
-  dispatch({ type: 'said', message });
+  dispatch({ type: 'show-message', message });
 }
 
 /** Replays a failing test. The verdict stays on screen in the meantime. */
@@ -152,10 +162,10 @@ async function replayTest(
 ): Promise<void> {
   try {
     const trace = await ports.grader.trace(exercise, test);
-    if (trace) dispatch({ type: 'trace-made', exercise, trace });
-    else dispatch({ type: 'said', message: messages.noLongerFails });
+    if (trace) dispatch({ type: 'trace-ready', exercise, trace });
+    else dispatch({ type: 'show-message', message: messages.noLongerFails });
   } catch (error) {
-    dispatch({ type: 'said', message: logAndDescribeError(error as Error, ports.log) });
+    dispatch({ type: 'show-message', message: logAndDescribeError(error as Error, ports.log) });
   }
 }
 

@@ -42,7 +42,7 @@ export class ScenePlayer {
   /** Restarts the scene when its exercise's file is saved. */
   handleAction(action: Action): void {
     if (action.type !== 'grading-started' || action.exercise !== this.current?.scene) return;
-    this.dispatch({ type: 'scene-begun' });
+    this.dispatch({ type: 'scene-restarted' });
     this.play(this.current.scene, this.current.paced);
   }
 
@@ -76,7 +76,7 @@ export class ScenePlayer {
   }
 
   private handleEvent(event: SceneEvent): void {
-    this.dispatch({ type: 'scene-told', event });
+    this.dispatch({ type: 'scene-event', event });
     this.beats.total += getEventBeats(event);
     this.beats.remaining += getEventBeats(event);
     this.scheduleBeat();

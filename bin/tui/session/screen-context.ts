@@ -65,7 +65,7 @@ export interface ScreenContext {
   /** Where the workspace is stored if it isn't a directory that the learner can see or choose. */
   readonly storageName?: string;
   /** Set when there is no shell. Keys that need one show this message. */
-  readonly noShell?: string;
+  readonly noShellMessage?: string;
   /** Returns the command that changes to the workspace in a second terminal. */
   readonly cd: () => string;
   /** Returns the command that opens a goal's shell in a second terminal. */
@@ -83,9 +83,9 @@ export interface ScreenContext {
   /** The syntax highlighter, once it has loaded. */
   readonly highlight: TypesetOptions['highlight'];
   /** Whether inline code keeps its backticks, because no color sets it apart. */
-  readonly ticks: boolean;
+  readonly showBackticks: boolean;
   /** Whether a screen reader is in use, which calls for one column and text instead of diagrams. */
-  readonly spoken: boolean;
+  readonly screenReader: boolean;
   /** Whether animation and autoplay are disabled. */
   readonly reducedMotion: boolean;
   /** Whether the terminal reports mouse events. */
@@ -103,7 +103,7 @@ export interface ScreenContext {
 }
 
 /** The learner's progress on an item. `open` means not started. */
-export type ItemStatus = 'done' | 'begun' | 'open';
+export type ItemStatus = 'done' | 'started' | 'open';
 
 export function findItem(outline: Outline, { kind, id }: ItemRef): OutlineItem | undefined {
   return itemsOf(outline).find((item) => item.kind === kind && item.id === id);
@@ -149,11 +149,11 @@ export function isClusterPart(
 
 export function getItemStatus(item: OutlineItem, progress: Progress): ItemStatus {
   if (isDone(item, progress)) return 'done';
-  const begun =
+  const isStarted =
     item.kind === 'lesson'
       ? Object.hasOwn(progress.lessons, item.id)
       : exerciseProgress(progress, item.id).bestPoints > 0;
-  return begun ? 'begun' : 'open';
+  return isStarted ? 'started' : 'open';
 }
 
 /** Returns the component that an item belongs to. */

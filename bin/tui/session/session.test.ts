@@ -20,8 +20,8 @@ function open(options: FixtureOptions = {}) {
   };
   const settings = {
     size: { columns: 80, rows: 24 },
-    ticks: false,
-    spoken: false,
+    showBackticks: false,
+    screenReader: false,
     reducedMotion: false,
   };
   const session = new Session(ports, terminal, settings);
@@ -133,7 +133,7 @@ it('only watches the exercise on the top screen', () => {
   const { press, ports } = open(resumeAt('exercise', 'etcd/watch'));
   press('L', 'x', 'esc', 'esc');
   expect(
-    ports.calls.filter((entry) => entry.includes('watch '.trim()) && !entry.startsWith('keep')),
+    ports.calls.filter((entry) => entry.includes('watch '.trim()) && !entry.startsWith('save')),
   ).toEqual([
     'watch etcd/watch',
     'stop watching etcd/watch',
@@ -146,7 +146,7 @@ it('saves a verdict before showing it, and stays on the exercise', () => {
   const { ports, session, topScreen } = open(resumeAt('exercise', 'etcd/watch'));
   ports.save();
   ports.finishGrading({ ...passedRecord, exercise: 'etcd/watch' });
-  expect(ports.calls.at(-1)).toBe('keep verdict passed');
+  expect(ports.calls.at(-1)).toBe('save verdict passed');
   expect(hasPassed(session.current().context.progress, 'etcd/watch')).toBe(true);
   expect(topScreen()).toBe('exercise etcd/watch');
   expect(session.current().lastVerdict?.status).toBe('passed');
@@ -226,8 +226,8 @@ it('saves the reading position on quit, without asking for confirmation', () => 
   press('space', 'q');
   expect(terminalCalls).toEqual(['quit']);
   session.close();
-  expect(ports.calls.some((entry) => entry.startsWith('keep position'))).toBe(true);
-  expect(ports.calls.at(-1)).toBe('keep place lesson etcd/revisions');
+  expect(ports.calls.some((entry) => entry.startsWith('save position'))).toBe(true);
+  expect(ports.calls.at(-1)).toBe('save place lesson etcd/revisions');
 });
 
 it("ignores keys and actions after it's closed", () => {
@@ -235,6 +235,6 @@ it("ignores keys and actions after it's closed", () => {
   session.close();
   const state = session.current();
   press('enter');
-  session.dispatch({ type: 'said', message: 'late' });
+  session.dispatch({ type: 'show-message', message: 'late' });
   expect(session.current()).toBe(state);
 });

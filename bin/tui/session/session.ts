@@ -51,7 +51,7 @@ export class Session {
     const previews = new PreviewRenderer(ports, dispatch);
     const dispatchGradingAction = (action: Action) => {
       dispatch(action);
-      if (action.type === 'graded' || action.type === 'not-begun')
+      if (action.type === 'graded' || action.type === 'stub-graded')
         void previews.render(action.exercise);
       this.services.scenes.handleAction(action);
     };
@@ -96,7 +96,7 @@ export class Session {
     this.applyStep({ state: this.current(), effects: this.deferredEffects.splice(0) });
     this.services.saver.watch();
     const notices = getWorkspaceNotices(this.services.ports.workspace);
-    if (notices.length > 0) this.dispatch({ type: 'news', notices });
+    if (notices.length > 0) this.dispatch({ type: 'notices-received', notices });
   }
 
   readonly current = (): AppState => this.store.current();

@@ -37,7 +37,7 @@ export class SimulationRunner {
         info: { title, intro },
       });
       const moments = await player.begin(seed, inputs);
-      this.dispatchIfCurrent(opened, runId, { type: 'simulation-begun', runId, moments });
+      this.dispatchIfCurrent(opened, runId, { type: 'simulation-started', runId, moments });
     });
   }
 
@@ -47,7 +47,7 @@ export class SimulationRunner {
     if (!opened) return;
     await this.withErrorHandling(opened, runId, async () => {
       const moments = await (await opened.player).applyInputs(inputs);
-      this.dispatchIfCurrent(opened, runId, { type: 'simulation-gone-on', runId, moments });
+      this.dispatchIfCurrent(opened, runId, { type: 'simulation-advanced', runId, moments });
     });
   }
 

@@ -24,14 +24,19 @@ beforeEach(() => {
       stdin: fakeStdin(),
       stdout: fakeStdout(),
       theme: detectTheme({ NO_COLOR: '1' }),
-      spoken: false,
+      screenReader: false,
       mouse: true,
       watchdog: null,
     },
     (error) => errors.push(error),
   );
   const terminal = { handOver: () => Promise.resolve(), suspend: async () => {}, quit: () => {} };
-  const settings = { size: host.size(), ticks: false, spoken: false, reducedMotion: false };
+  const settings = {
+    size: host.size(),
+    showBackticks: false,
+    screenReader: false,
+    reducedMotion: false,
+  };
   session = new Session(createFixturePorts({ progress: partialProgress }), terminal, settings);
 });
 

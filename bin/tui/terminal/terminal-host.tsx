@@ -18,7 +18,7 @@ export interface TerminalHostOptions {
   readonly stdout: NodeJS.WriteStream;
   readonly theme: Theme;
   /** With a screen reader, the alternate screen isn't used and only new lines are written. */
-  readonly spoken: boolean;
+  readonly screenReader: boolean;
   readonly mouse: boolean;
   /** Restores the terminal if this process is killed. Null if nothing would need restoring. */
   readonly watchdog: TerminalWatchdog | null;
@@ -51,7 +51,9 @@ export class TerminalHost {
   ) {
     const write = (text: string) => void options.stdout.write(text);
     this.screen = new AlternateScreen(write, options.mouse);
-    this.frameBuffer = options.spoken ? new ScreenReaderWriter(write) : new FrameWriter(write);
+    this.frameBuffer = options.screenReader
+      ? new ScreenReaderWriter(write)
+      : new FrameWriter(write);
   }
 
   /** Returns the terminal's current size. */
@@ -61,10 +63,10 @@ export class TerminalHost {
   }
 
   open(source: AppSource): void {
-    const { stdin, stdout, theme, spoken } = this.options;
+    const { stdin, stdout, theme, screenReader } = this.options;
     this.onStop = () => void this.suspend(source);
     for (const signal of stopSignals) process.on(signal, this.onStop);
-    if (!spoken) this.screen.enter();
+    if (!screenReader) this.screen.enter();
     this.frameBuffer.invalidate();
     this.instance = render(<App source={source} theme={theme} frameBuffer={this.frameBuffer} />, {
       stdin: bufferEscapeSequences(stdin, source),

@@ -39,7 +39,7 @@ export const large: Size = { columns: 120, rows: 40 };
 export function renderApp(
   options: FixtureOptions = {},
   size: Size = small,
-  spoken = false,
+  screenReader = false,
   env: Readonly<Record<string, string>> = {},
 ): TestApp {
   const ports = createFixturePorts(options);
@@ -51,8 +51,8 @@ export function renderApp(
   };
   const session = new Session(ports, terminal, {
     size,
-    ticks: spoken,
-    spoken,
+    showBackticks: screenReader,
+    screenReader,
     reducedMotion: env.REDUCED_MOTION === '1',
   });
   const frameBuffer = createRecordingFrameBuffer(size);

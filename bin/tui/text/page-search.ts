@@ -22,7 +22,7 @@ export type SearchAction =
   | { readonly type: 'type-query'; readonly query: string }
   | { readonly type: 'accept-search' }
   | { readonly type: 'cancel-search' }
-  | { readonly type: 'forget-search' }
+  | { readonly type: 'clear-search' }
   | { readonly type: 'go-to-match'; readonly by: 1 | -1 };
 
 /** Creates the state for a text at this position, with no search. */
@@ -45,7 +45,7 @@ export function searchReducer<R extends ReadingState>(
       return { ...reading, search: acceptSearch(reading.search) };
     case 'cancel-search':
       return { ...reading, search: null, position: reading.searchedFrom };
-    case 'forget-search':
+    case 'clear-search':
       return { ...reading, search: null };
     case 'go-to-match':
       return goToMatch(reading, action.by, page);

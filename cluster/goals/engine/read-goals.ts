@@ -59,6 +59,6 @@ function parseGoalMarkdown(text: string, path: string) {
       'use the headings "# Title", "## Hints" and "## What happened"',
     );
   const [, title = '', task = '', hintsSection = '', explanation = ''] = parts;
-  const [{ rungs: hints } = { rungs: [] }] = parseHints(hintsSection, path);
+  const [{ levels: hints } = { levels: [] }] = parseHints(hintsSection, path);
   return { title, task: task.trim(), hints, explanation: explanation.trim() };
 }

@@ -137,8 +137,8 @@ function move(state: ClusterState, context: ScreenContext, to: Movement): Cluste
 function toggleMachine(state: ClusterState, row: Row | undefined): ClusterOutcome {
   if (!row?.toggle) return { state };
   return {
-    state: clusterReducer(state, { type: 'go-on' }),
-    effects: [{ effect: 'interfere', ...row.toggle }],
+    state: clusterReducer(state, { type: 'resume' }),
+    effects: [{ effect: 'apply-machine-action', ...row.toggle }],
   };
 }
 
@@ -154,10 +154,10 @@ function stopLeader(state: ClusterState): ClusterOutcome {
 /** Pauses or resumes updates. If the screen only updates on request, refreshes it once instead. */
 function togglePause(state: ClusterState, context: ScreenContext): ClusterOutcome {
   if (isManualRefresh(context)) {
-    const latest = clusterReducer(state, { type: 'go-on' });
+    const latest = clusterReducer(state, { type: 'resume' });
     return { state: clusterReducer(latest, { type: 'pause' }) };
   }
-  return { state: clusterReducer(state, { type: state.paused ? 'go-on' : 'pause' }) };
+  return { state: clusterReducer(state, { type: state.paused ? 'resume' : 'pause' }) };
 }
 
 function nextResource({ view, resource }: ClusterState): string {

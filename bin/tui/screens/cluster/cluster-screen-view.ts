@@ -47,10 +47,10 @@ export const clusterScreenView: ScreenView<ClusterState> = {
  * reduced motion.
  */
 export function isManualRefresh({
-  spoken,
+  screenReader,
   reducedMotion,
-}: Pick<ScreenContext, 'spoken' | 'reducedMotion'>): boolean {
-  return spoken || reducedMotion;
+}: Pick<ScreenContext, 'screenReader' | 'reducedMotion'>): boolean {
+  return screenReader || reducedMotion;
 }
 
 /** Summarizes how many nodes and etcd members are healthy. */
@@ -68,7 +68,8 @@ function drawBody(state: ClusterState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   if (state.status !== 'live') return drawPlaceholder(state, context);
   const layout = clusterLayout(context, state.pane);
-  if (context.spoken) return drawPaneForScreenReader(state, layout.rows[state.pane]!, context);
+  if (context.screenReader)
+    return drawPaneForScreenReader(state, layout.rows[state.pane]!, context);
   const description = fitBlock(
     fitDescription(descriptionLines(state, columns), layout.description),
     columns,
@@ -96,7 +97,7 @@ function drawBody(state: ClusterState, context: ScreenContext): Line[] {
     ];
   const leftWidth = columns - rightColumns - 1;
   const picture = panel({
-    spoken: false,
+    screenReader: false,
     title: [span(messages.titles.picture, 'strong')],
     lines: drawClusterPicture(state, leftWidth - panelBorder.columns, layout.picture),
     width: leftWidth,
@@ -189,7 +190,7 @@ function drawPane(
   const lines = paneLines(state, pane, innerWidth, height, context);
   if (isBordered)
     return panel({
-      spoken: false,
+      screenReader: false,
       title: [span(title, 'strong')],
       note: [span(note, 'muted')],
       lines,

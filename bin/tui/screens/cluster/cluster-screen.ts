@@ -17,7 +17,7 @@ export const clusterScreen: Screen<ClusterState, ClusterKeyContext, 'cluster' | 
   mode: ({ status }) => (status === 'live' ? 'cluster' : 'no-cluster'),
   keyContext: getClusterKeyContext,
   reducers: {
-    'cluster-seen': (state, { view }, context) => {
+    'cluster-updated': (state, { view }, context) => {
       const updated = receiveSnapshot(state, view);
       return isManualRefresh(context) ? { ...updated, paused: true } : updated;
     },
@@ -26,7 +26,7 @@ export const clusterScreen: Screen<ClusterState, ClusterKeyContext, 'cluster' | 
       state.status === 'starting' && error === null
         ? state
         : { ...state, status: 'absent', error: error ?? state.error },
-    interfered: (state, { note }) => ({ ...state, note }),
+    'machine-action-done': (state, { note }) => ({ ...state, note }),
   },
   foreground: ({ goal }) => ({ showsLiveCluster: true, goal }),
   view: clusterScreenView,

@@ -8,8 +8,7 @@ export type Pane = (typeof panes)[number];
 /** The state of the live cluster screen. */
 export interface ClusterState {
   readonly kind: 'cluster';
-  /** `looking` means that the screen is still trying to connect. */
-  readonly status: 'looking' | 'absent' | 'starting' | 'live';
+  readonly status: 'connecting' | 'absent' | 'starting' | 'live';
   /** Why the cluster couldn't be started. */
   readonly error: string | null;
   /** The snapshot on screen. It lags behind `latest` while paused. */
@@ -45,11 +44,11 @@ export type ClusterAction =
       readonly height: number;
     }
   | { readonly type: 'go-to-pane'; readonly by: 1 | -1 }
-  | { readonly type: 'pause' | 'go-on' };
+  | { readonly type: 'pause' | 'resume' };
 
 export const initialClusterState: ClusterState = {
   kind: 'cluster',
-  status: 'looking',
+  status: 'connecting',
   error: null,
   view: null,
   latest: null,
@@ -71,7 +70,7 @@ export function clusterReducer(state: ClusterState, action: ClusterAction): Clus
       return { ...state, pane: adjacentPane(state.pane, action.by) };
     case 'pause':
       return { ...state, paused: true };
-    case 'go-on':
+    case 'resume':
       return { ...state, paused: false, view: state.latest, selected: clearLogSelection(state) };
   }
 }
@@ -112,7 +111,7 @@ function move(
   const target = to === 'top' ? 0 : to === 'bottom' ? last : index + movementDelta(to, height);
   const next = Math.max(0, Math.min(target, last));
   if (state.pane === 'log' && next === last)
-    return clusterReducer({ ...state, note: null }, { type: 'go-on' });
+    return clusterReducer({ ...state, note: null }, { type: 'resume' });
   return selectRow(state, rows[next]);
 }
 

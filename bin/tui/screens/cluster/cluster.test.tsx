@@ -16,8 +16,13 @@ const sizes = [
 ] as const;
 
 /** Opens the cluster screen from home and returns its frame. */
-async function openCluster(options: FixtureOptions, size: Size = small, spoken = false, env = {}) {
-  app = renderApp({ progress: partialProgress, ...options }, size, spoken, env);
+async function openCluster(
+  options: FixtureOptions,
+  size: Size = small,
+  screenReader = false,
+  env = {},
+) {
+  app = renderApp({ progress: partialProgress, ...options }, size, screenReader, env);
   app.press('K');
   await app.lastFrame();
   return app.lastFrame();

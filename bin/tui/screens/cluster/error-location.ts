@@ -1,4 +1,4 @@
-import type { FilePlace } from '../../ports.ts';
+import type { SourceLocation } from '../../ports.ts';
 
 /**
  * Finds the first learner file location in an error message, written as
@@ -6,7 +6,7 @@ import type { FilePlace } from '../../ports.ts';
  */
 export function parseErrorLocation(
   error: string,
-): (FilePlace & { readonly exercise: string }) | undefined {
+): (SourceLocation & { readonly exercise: string }) | undefined {
   const match = /([\w-]+\/[\w-]+)\.ts(?:, line |:)(\d+)(?::(\d+))?/.exec(error);
   if (!match) return undefined;
   const [, exercise, line, column = 1] = match;

@@ -1,5 +1,5 @@
 import type { Line } from '../../../../text/index.ts';
-import type { FilePlace, MachineAction } from '../../ports.ts';
+import type { MachineAction, SourceLocation } from '../../ports.ts';
 import type { LoggedRequest } from './log/parse-request.ts';
 
 /** A row in a pane of the cluster screen. */
@@ -14,7 +14,7 @@ export interface Row {
   /** The exercise that the row's code belongs to. */
   readonly exercise?: string | undefined;
   /** Where the learner's code failed. */
-  readonly errorLocation?: FilePlace | undefined;
+  readonly errorLocation?: SourceLocation | undefined;
   /** What `s` does to the machine, and what to watch for afterwards. */
   readonly toggle?: { readonly action: MachineAction; readonly note: string };
 }

@@ -4,7 +4,7 @@ import { pluralKindOf } from './log/parse-request.ts';
 
 /** User-facing text for the cluster screen. */
 export const messages = {
-  statuses: { looking: '', absent: 'not running', starting: 'starting', live: 'running' },
+  statuses: { connecting: '', absent: 'not running', starting: 'starting', live: 'running' },
   looking: 'Looking for your cluster …',
   absent: "Your cluster isn't running. Press Enter to start it, or run this in a shell:",
   startCommand: (cd: string) => `${cd} && npx course cluster up`,

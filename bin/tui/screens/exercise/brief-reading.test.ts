@@ -10,8 +10,8 @@ import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 
 const context = createScreenContext(createFixturePorts(), {
   size: { columns: 80, rows: 24 },
-  ticks: false,
-  spoken: false,
+  showBackticks: false,
+  screenReader: false,
   reducedMotion: false,
 });
 const rules = Array.from({ length: 30 }, (_, i) => `${i + 1}. A rule.`).join('\n');

@@ -25,7 +25,7 @@ export function applyBriefAction(
   const state = exerciseReducer(before, action, exercisePages(before, context));
   const { position } = state.reading;
   if (position === before.reading.position) return { state };
-  return { state, effects: [{ effect: 'keep-brief', exercise: state.id, position }] };
+  return { state, effects: [{ effect: 'save-brief-position', exercise: state.id, position }] };
 }
 
 /**

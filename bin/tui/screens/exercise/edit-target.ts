@@ -1,6 +1,6 @@
 import { getAwaitedStep, getExerciseSteps } from '../../../../grader/index.ts';
 import { findOpenStep } from '../../../../learner/index.ts';
-import type { FilePlace, StepRef, TestResult } from '../../ports.ts';
+import type { SourceLocation, StepRef, TestResult } from '../../ports.ts';
 import { lookUpExercise, type ScreenContext } from '../../session/screen-context.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { getFocusedStep } from './focused-step.ts';
@@ -11,7 +11,7 @@ import { groupFoldId, isSelected } from './verdict/fold-page.ts';
  * definition of `name`, or the start of the file.
  */
 export interface EditTarget {
-  readonly at: FilePlace | null;
+  readonly at: SourceLocation | null;
   readonly name: string | null;
   readonly step?: StepRef | undefined;
 }

@@ -69,7 +69,7 @@ export function getExerciseKeyContext(
       : null,
     hasSimulation: exercise?.simulation != null,
     passed: hasPassed(context.progress, id),
-    noShell: context.noShell,
+    noShellMessage: context.noShellMessage,
     watchMode: getWatchMode(id, context),
     untouched: record === null,
     hasFailingTest: testToReplay(state) !== undefined,

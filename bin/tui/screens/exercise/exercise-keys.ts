@@ -195,7 +195,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     ...backKey,
     press: (state, context) =>
       state.reading.search && !state.reading.search.isPrefilled
-        ? searchBrief(state, context, { type: 'forget-search' })
+        ? searchBrief(state, context, { type: 'clear-search' })
         : goBackWithReminder(state, context),
   },
   ...commonKeys,
@@ -255,7 +255,7 @@ function move(state: ExerciseState, context: ScreenContext, to: Movement): Outco
 }
 
 function toggleFold(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
-  const toggled = exerciseReducer(state, { type: 'unfold-or-fold' }, exercisePages(state, context));
+  const toggled = exerciseReducer(state, { type: 'toggle-fold' }, exercisePages(state, context));
   const pages = exercisePages(toggled, context);
   return { state: exerciseReducer(toggled, { type: 'show-selected' }, pages) };
 }

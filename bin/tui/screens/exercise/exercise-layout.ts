@@ -15,11 +15,11 @@ export interface ExerciseLayout {
 /** Computes the panel sizes of the exercise screen. */
 export function exerciseLayout({
   size,
-  spoken,
-}: Pick<ScreenContext, 'size' | 'spoken'>): ExerciseLayout {
+  screenReader,
+}: Pick<ScreenContext, 'size' | 'screenReader'>): ExerciseLayout {
   const { columns } = size;
   const height = bodyRows(size);
-  if (!isWide(size) || spoken)
+  if (!isWide(size) || screenReader)
     return { sideBySide: false, brief: columns, verdict: columns, overlay: columns, height };
   const brief = Math.floor((columns - 1) / 2);
   return { sideBySide: true, brief, verdict: columns - 1 - brief, overlay: columns, height };

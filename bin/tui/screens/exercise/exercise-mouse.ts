@@ -46,6 +46,6 @@ function scroll(
   const position = positionAt(topLineAt(reading.position, brief) + lines, brief);
   return {
     state: { ...state, reading: { ...reading, position } },
-    effects: [{ effect: 'keep-brief', exercise: state.id, position }],
+    effects: [{ effect: 'save-brief-position', exercise: state.id, position }],
   };
 }

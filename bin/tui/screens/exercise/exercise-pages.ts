@@ -67,10 +67,18 @@ function splitBrief(text: ExerciseText, title: string | undefined): (readonly Bl
 
 function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
   const { id, text, record, steps, folds, preview } = state;
-  const { size, spoken, outline, pathOf, noShell, isTyping } = context;
+  const { size, screenReader, outline, pathOf, noShellMessage, isTyping } = context;
   return layOutVerdict(
     ...([id, text, record, steps, folds, preview] as const),
-    ...([size, spoken, outline, pathOf, getWatchMode(id, context), noShell, isTyping] as const),
+    ...([
+      size,
+      screenReader,
+      outline,
+      pathOf,
+      getWatchMode(id, context),
+      noShellMessage,
+      isTyping,
+    ] as const),
     announceMilestone(outline, context.progress, id),
   );
 }
@@ -91,15 +99,15 @@ const layOutVerdict = memoizeLast(
     folds: FoldState,
     preview: ExerciseState['preview'],
     size: ScreenContext['size'],
-    spoken: boolean,
+    screenReader: boolean,
     outline: ScreenContext['outline'],
     pathOf: ScreenContext['pathOf'],
     watchMode: WatchMode,
-    noShell: ScreenContext['noShell'],
+    noShellMessage: ScreenContext['noShellMessage'],
     isTyping: ScreenContext['isTyping'],
     milestone: string | undefined,
   ): FoldPage => {
-    const layout = exerciseLayout({ size, spoken });
+    const layout = exerciseLayout({ size, screenReader });
     const exercise = lookUpExercise(outline, id);
     if (!record) return createFoldPage([], layout.height - 2);
     const lesson = exercise && findItem(outline, { kind: 'lesson', id: exercise.lesson });
@@ -117,9 +125,9 @@ const layOutVerdict = memoizeLast(
       steps,
       preview,
       watchMode,
-      noShell,
+      noShellMessage,
       isTyping,
-      spoken,
+      screenReader,
       pathOf,
     });
     return createFoldPage(parts, layout.height - 2, typeErrorNote(record, folds, width));
@@ -137,7 +145,8 @@ const layOutOverlay = memoizeLast(
       ? overlayBlocks(overlay, text, panelInnerWidth(layout.overlay), context)
       : [];
     const page = createPage(blocks, layout.height - 2);
-    if ((overlay?.kind !== 'hints' && overlay?.kind !== 'term') || context.spoken) return page;
+    if ((overlay?.kind !== 'hints' && overlay?.kind !== 'term') || context.screenReader)
+      return page;
     // Limit the height, so that the text that the hint or term refers to stays visible above it.
     const maxHeight = Math.floor(layout.height * 0.6) - 2;
     return { ...page, height: Math.min(page.lines.length, maxHeight) };

@@ -42,13 +42,13 @@ export const exerciseReducers: Reducers<ExerciseState> = {
     );
   },
   'text-read': (state, { text }) => ({ ...state, text }),
-  pictured: (state, { moment }) => ({ ...state, preview: moment }),
+  'preview-ready': (state, { moment }) => ({ ...state, preview: moment }),
   'undo-changed': (state, { canUndo }) => ({ ...state, canUndo }),
   'grading-started': (state) => ({ ...state, grading: 'started' }),
-  'grading-took-long': showGradingIndicator,
+  'grading-slow': showGradingIndicator,
   graded: (state, { record, focusVerdict }, context) =>
     showVerdict(state, record, focusVerdict, context),
-  'not-begun': (state) => ({
+  'stub-graded': (state) => ({
     ...state,
     record: null,
     steps: [],
@@ -58,9 +58,9 @@ export const exerciseReducers: Reducers<ExerciseState> = {
     folds: initialFolds(null),
   }),
   'grading-failed': (state, { error }) => ({ ...state, grading: 'no', error }),
-  'diff-made': (state, { against, lines }) => openOverlay(state, { kind: 'diff', against, lines }),
+  'diff-ready': (state, { against, lines }) => openOverlay(state, { kind: 'diff', against, lines }),
   'solution-read': (state, { text }) => openOverlay(state, { kind: 'solution', text }),
-  'trace-made': (state, { trace }) => openOverlay(state, { kind: 'trace', ...trace }),
+  'trace-ready': (state, { trace }) => openOverlay(state, { kind: 'trace', ...trace }),
 };
 
 function openOverlay(state: ExerciseState, overlay: Overlay): ExerciseState {

@@ -17,8 +17,8 @@ const pages = {
 const exercise = 'etcd/mvcc-store';
 const context = createScreenContext(createFixturePorts(), {
   size: { columns: 120, rows: 40 },
-  ticks: false,
-  spoken: false,
+  showBackticks: false,
+  screenReader: false,
   reducedMotion: false,
 });
 const opened = createExerciseState(exercise, null);
@@ -48,7 +48,7 @@ it("has nothing to expand after a pass or a file that doesn't load", () => {
   expect(stateAfter(verdict(passedRecord)).folds.selected).toBeNull();
   expect(stateAfter(verdict(brokenRecord)).folds.selected).toBeNull();
   const passed = stateAfter(verdict(passedRecord));
-  expect(exerciseReducer(passed, { type: 'unfold-or-fold' }, pages).folds.expanded).toEqual([]);
+  expect(exerciseReducer(passed, { type: 'toggle-fold' }, pages).folds.expanded).toEqual([]);
 });
 
 it('focuses the verdict after a save, but not after the initial grading', () => {
@@ -58,7 +58,7 @@ it('focuses the verdict after a save, but not after the initial grading', () => 
 
 it("only marks a grading as slow while it's still running", () => {
   const started = dispatch({ type: 'grading-started', exercise });
-  const tookLong = dispatch({ type: 'grading-took-long', exercise });
+  const tookLong = dispatch({ type: 'grading-slow', exercise });
   expect(stateAfter(tookLong).grading).toBe('no');
   expect(stateAfter(started, tookLong).grading).toBe('slow');
   expect(stateAfter(started, verdict()).grading).toBe('no');

@@ -85,7 +85,7 @@ export type Overlay =
 export type ExerciseAction =
   | { readonly type: 'move'; readonly to: Movement }
   | { readonly type: 'search'; readonly search: SearchAction }
-  | { readonly type: 'unfold-or-fold' }
+  | { readonly type: 'toggle-fold' }
   | { readonly type: 'show-selected' };
 
 /** The brief, the verdict and the overlay, laid out for the terminal's size. */
@@ -133,7 +133,7 @@ export function exerciseReducer(
       return moveInExercise(state, action.to, pages);
     case 'search':
       return { ...state, reading: searchReducer(state.reading, action.search, pages.brief) };
-    case 'unfold-or-fold':
+    case 'toggle-fold':
       return { ...state, folds: toggleFold(state.folds) };
     case 'show-selected':
       return { ...state, folds: scrollToSelected(state.folds, pages.verdict) };

@@ -122,7 +122,7 @@ function drawBody(state: ExerciseState, context: ScreenContext): Line[] {
   const layout = exerciseLayout(context);
   const pages = exercisePages(state, context);
   const overlay = state.overlay ? overlayPanel(state, state.overlay, pages, context) : [];
-  if (overlay.length >= layout.height || (state.overlay && context.spoken)) return overlay;
+  if (overlay.length >= layout.height || (state.overlay && context.screenReader)) return overlay;
   const brief = () => inPane(briefPanel(state, pages, context), 'brief');
   const verdict = () => inPane(verdictPanel(state, pages, context), 'verdict');
   const panels = layout.sideBySide
@@ -142,9 +142,9 @@ function briefPanel(
   const top = topLineAt(state.reading.position, brief);
   const query = state.reading.search?.query ?? '';
   return panel({
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     title: tabs(state, 'Brief', context),
-    ...scrollIndicators(brief, top, context.spoken),
+    ...scrollIndicators(brief, top, context.screenReader),
     lines: highlightLines(visibleLines(brief, top), query),
     width: layout.brief,
     height: layout.height,
@@ -159,7 +159,7 @@ function verdictPanel(
 ): Line[] {
   const layout = exerciseLayout(context);
   return panel({
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     title: tabs(state, 'Verdict', context),
     ...verdictBorderLabels(state, verdict, context),
     lines: state.record
@@ -256,7 +256,7 @@ function foldLines(
   { folds, pane }: ExerciseState,
   page: FoldPage,
   width: number,
-  { spoken }: ScreenContext,
+  { screenReader }: ScreenContext,
 ): Line[] {
   const top = clampTop(folds.top, page);
   const selected = pane === 'verdict' ? page.folds.find(({ id }) => id === folds.selected) : null;
@@ -265,7 +265,7 @@ function foldLines(
     const isFirstLine = lineIndex === selected?.start;
     const isInSelection =
       selected && lineIndex >= selected.start && lineIndex < selected.end && row.length > 0;
-    if (spoken) return screenReaderRow(row, isFirstLine);
+    if (screenReader) return screenReaderRow(row, isFirstLine);
     const filled = fitLine([span(isInSelection ? '┃ ' : '  ', 'focus'), ...row], width);
     const line = isFirstLine ? withStyle(filled, 'selected') : filled;
     const fold = page.folds.find(({ start, end }) => start <= lineIndex && lineIndex < end);
@@ -276,8 +276,8 @@ function foldLines(
 }
 
 /** Pins the footer to the bottom of the panel, even if the verdict is short. */
-function footerLines({ lines, height, footer }: FoldPage, { spoken }: ScreenContext): Line[] {
-  if (spoken) return [...footer];
+function footerLines({ lines, height, footer }: FoldPage, { screenReader }: ScreenContext): Line[] {
+  if (screenReader) return [...footer];
   const gap = Array.from({ length: Math.max(0, height - lines.length) }, (): Line => []);
   return [...gap, ...indentLines(footer, [span('─ ', 'border')])];
 }
@@ -306,7 +306,7 @@ function verdictBorderLabels(
   page: FoldPage,
   context: ScreenContext,
 ) {
-  const { note: above, below } = scrollIndicators(page, folds.top, context.spoken);
+  const { note: above, below } = scrollIndicators(page, folds.top, context.screenReader);
   const { attempts } = exerciseProgress(context.progress, id);
   const showsAttempt = record !== null && attempts > 0 && above.length === 0;
   const note = showsAttempt ? [span(messages.attempt(attempts), 'muted')] : above;
@@ -326,9 +326,9 @@ function overlayPanel(
   const layout = exerciseLayout(context);
   const top = clampTop(state.overlayTop, page);
   return panel({
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     title: [span(overlayTitle(overlay, state), 'strong')],
-    ...scrollIndicators(page, top, context.spoken),
+    ...scrollIndicators(page, top, context.screenReader),
     lines: visibleLines(page, top),
     width: layout.overlay,
     height: page.height + panelBorder.rows,

@@ -223,14 +223,14 @@ it('reopens the brief at the saved position', async () => {
   app.press('esc', 'enter');
   app.ports.runTimers();
   expect(await app.lastFrame()).toBe(frameBeforeLeaving);
-  expect(app.ports.calls.some((entry) => entry.startsWith('keep brief'))).toBe(true);
+  expect(app.ports.calls.some((entry) => entry.startsWith('save brief'))).toBe(true);
 });
 
 it('reopens on the verdict pane if it had focus last time', async () => {
   app = renderApp({ ...inExercise, lastVerdict: failedRecord }, small);
   app.press('tab');
   app.session.close();
-  expect(app.ports.calls).toContain('keep place exercise etcd/mvcc-store verdict');
+  expect(app.ports.calls).toContain('save place exercise etcd/mvcc-store verdict');
   const place = { ...progress.place, pane: 'verdict' } as const;
   app = renderApp({ progress: { ...progress, place }, lastVerdict: failedRecord }, small);
   expect(await app.lastFrame()).toContain('[Verdict] ✗ 30 of 100');
@@ -264,10 +264,10 @@ it("reveals the failing group's hints one at a time", async () => {
   expect(await app.lastFrame()).toContain('Hints for “Ranges”, 1 of 3');
   app.press('h', 'h', 'h');
   expect(await app.lastFrame()).toContain('That was the last hint for this group.');
-  expect(app.ports.calls.filter((entry) => entry.startsWith('keep hint'))).toEqual([
-    'keep hint Ranges 1',
-    'keep hint Ranges 2',
-    'keep hint Ranges 3',
+  expect(app.ports.calls.filter((entry) => entry.startsWith('save hint'))).toEqual([
+    'save hint Ranges 1',
+    'save hint Ranges 2',
+    'save hint Ranges 3',
   ]);
 });
 
@@ -281,8 +281,8 @@ it('h shows hints for the selected failure, or says that there are none', async 
   expect(await app.lastFrame()).toContain('There are no hints for “Compaction”.');
   app.press('enter', 'j', 'enter');
   expect(await app.lastFrame()).toMatch(/the brief \(Tab\), the lesson \(L\) /);
-  expect(app.ports.calls.filter((entry) => entry.startsWith('keep hint'))).toEqual([
-    'keep hint Deleting 1',
+  expect(app.ports.calls.filter((entry) => entry.startsWith('save hint'))).toEqual([
+    'save hint Deleting 1',
   ]);
 });
 
@@ -425,7 +425,7 @@ it('adds late type errors to the verdict without switching panes', async () => {
   expect(await app.lastFrame()).toContain('[Brief]');
   app.press('tab', 'G');
   expect(await app.lastFrame()).toContain('1 type error');
-  expect(app.ports.calls.filter((entry) => entry === 'keep verdict failed')).toHaveLength(1);
+  expect(app.ports.calls.filter((entry) => entry === 'save verdict failed')).toHaveLength(1);
 });
 
 it('shows the most relevant type error at the bottom without moving anything else', async () => {

@@ -49,7 +49,7 @@ function explainTerm(term: string, { definition }: ScreenContext): string {
 
 /** Returns a group's hints, from the first level to the last. */
 export function getGroupHints(text: ExerciseText | null, group: string): readonly string[] {
-  return text?.hints.find((hints) => hints.group === group)?.rungs ?? [];
+  return text?.hints.find((hints) => hints.group === group)?.levels ?? [];
 }
 
 function hintBlocks(
@@ -83,7 +83,9 @@ function guideBlocks(
   const typeset = (markdown: string) => typesetAll(parseMarkdown(markdown), setting);
   return [
     withTranslationNotice(typeset(text), setting),
-    ...(context.noShell ? [] : [wrapLine(line(messages.guideUrlHint(id), 'muted'), setting.width)]),
+    ...(context.noShellMessage
+      ? []
+      : [wrapLine(line(messages.guideUrlHint(id), 'muted'), setting.width)]),
     isAnswerShown
       ? typeset(answer)
       : [

@@ -20,7 +20,7 @@ export function showNextHint(state: ExerciseState, context: ScreenContext): Outc
   const overlay = { kind: 'hints', group, revealed } as const;
   const effects =
     revealed > alreadyRevealed
-      ? [{ effect: 'keep-hint', exercise: state.id, group, revealed } as const]
+      ? [{ effect: 'save-hint', exercise: state.id, group, revealed } as const]
       : [];
   return {
     state: { ...state, overlay, overlayTop: state.overlay ? state.overlayTop : 0 },

@@ -85,12 +85,12 @@ function resultLine(
   width: number,
 ): Line {
   const titleWidth = Math.min(38, Math.floor(width * 0.36));
-  const fit = context.spoken ? truncateLine : fitLine;
+  const fit = context.screenReader ? truncateLine : fitLine;
   const title = fit(
     highlightWords([span(doc.title, ...(selected ? ['strong' as const] : []))], words),
     titleWidth,
   );
-  const kind = context.spoken ? '' : `${doc.kind.padEnd('exercise'.length)}  `;
+  const kind = context.screenReader ? '' : `${doc.kind.padEnd('exercise'.length)}  `;
   const available = width - titleWidth - kind.length - 7;
   const row = [
     span(selected ? '▸ ' : '  ', 'accent'),
@@ -107,9 +107,9 @@ function resultLine(
 }
 
 function resultSymbol({ kind, id }: SearchResult['doc'], context: ScreenContext): Span {
-  if (kind === 'term') return span(context.spoken ? 'glossary:' : '≡', 'term');
+  if (kind === 'term') return span(context.screenReader ? 'glossary:' : '≡', 'term');
   const item = findItem(context.outline, { kind, id });
-  if (!item || context.spoken) return span(`${kindLabels[kind]}:`);
+  if (!item || context.screenReader) return span(`${kindLabels[kind]}:`);
   return statusSymbol(getItemStatus(item, context.progress));
 }
 
@@ -133,7 +133,7 @@ function excerptPanel(
   const countLabel = matchCount > 1 ? `, ${matchCount} paragraphs` : '';
   const innerWidth = width - panelBorder.columns;
   return panel({
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     title: [span(doc.title, 'strong')],
     note: [span(`${kindLabels[doc.kind]}${countLabel}`, 'muted')],
     lines: words.reduce(highlightLines, wrapLine([span(excerpt)], innerWidth)),

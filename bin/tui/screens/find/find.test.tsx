@@ -7,8 +7,8 @@ let app: TestApp;
 afterEach(() => app.unmount());
 
 const folder = import.meta.dirname;
-const openFind = (size = small, spoken = false) => {
-  app = renderApp({ progress: partialProgress }, size, spoken);
+const openFind = (size = small, screenReader = false) => {
+  app = renderApp({ progress: partialProgress }, size, screenReader);
   app.press('f');
 };
 

@@ -33,7 +33,7 @@ export const firstRunScreen: Screen<FirstRunState> = {
   },
   mode: () => 'first-run',
   keyContext: () => ({}),
-  reducers: { 'not-created': (state, { error }) => ({ ...state, error }) },
+  reducers: { 'create-workspace-failed': (state, { error }) => ({ ...state, error }) },
   view: { header: () => [[span('course', 'title')], []], body: drawBody },
 };
 

@@ -139,6 +139,6 @@ function showHint(state: GoalState, context: ScreenContext): Outcome<GoalState> 
   const hints = revealedHints(state, context.progress).length + 1;
   return {
     state: { ...state, hints, top: goalPage(state, context).lines.length + 1 },
-    effects: [{ effect: 'keep-goal-hint', goal: goal.name, hints }],
+    effects: [{ effect: 'save-goal-hint', goal: goal.name, hints }],
   };
 }

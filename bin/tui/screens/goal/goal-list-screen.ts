@@ -95,11 +95,11 @@ function drawList({ selected }: GoalListState, context: ScreenContext): Line[] {
 function goalLine(
   goal: Goal,
   isSelected: boolean,
-  { size, spoken, progress }: ScreenContext,
+  { size, screenReader, progress }: ScreenContext,
 ): Line {
   const width = Math.min(size.columns - 2, 88);
   const status = goalItemStatus(goal, progress);
-  const marker = spoken ? span(`${status}:`) : statusSymbol(status);
+  const marker = screenReader ? span(`${status}:`) : statusSymbol(status);
   const left = [span(isSelected ? '▸ ' : '  ', 'accent'), marker, span(` ${goal.title}`)];
   const row = justifyLine(
     left,

@@ -62,7 +62,8 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
 function pinnedLines(state: GoalState, context: ScreenContext): Line[] {
   const { columns } = context.size;
   const pods = podLines(state, context);
-  const rule = context.spoken || pods.length > 0 ? [] : [[span('─'.repeat(columns), 'border')]];
+  const rule =
+    context.screenReader || pods.length > 0 ? [] : [[span('─'.repeat(columns), 'border')]];
   return [...pods, ...rule, ...indentLines(statusLines(state, context, columns - 2), ' ')];
 }
 
@@ -73,7 +74,7 @@ function statusLines(
   width: number,
 ): Line[] {
   const defaultText =
-    context.noShell && status === 'absent' ? messages.noShell : messages.statuses[status];
+    context.noShellMessage && status === 'absent' ? messages.noShell : messages.statuses[status];
   if (status === 'reached') {
     const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
     const suggestions = [

@@ -21,15 +21,15 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
     hasNext: goalAfter(state.goal, context) !== undefined,
     hasPanes: context.hasPanes,
   }),
-  acceptsAction: ({ goal }, action) => action.type !== 'goal-seen' || action.goal === goal.name,
+  acceptsAction: ({ goal }, action) => action.type !== 'goal-updated' || action.goal === goal.name,
   reducers: {
-    'goal-seen': (state, { status, detail }) => ({
+    'goal-updated': (state, { status, detail }) => ({
       ...state,
       status,
       detail,
       top: status === state.status ? state.top : 0,
     }),
-    'cluster-seen': (state, { view }) => ({ ...state, view }),
+    'cluster-updated': (state, { view }) => ({ ...state, view }),
     'cluster-absent': (state) => ({ ...state, view: null }),
   },
   foreground: ({ goal, status }) => ({

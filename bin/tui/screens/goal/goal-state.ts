@@ -3,7 +3,7 @@ import type { ClusterView, Goal, Progress } from '../../ports.ts';
 import type { ItemStatus, ScreenContext } from '../../session/screen-context.ts';
 
 /** A goal's status on the cluster. `absent` means that it isn't set up. */
-export type GoalStatus = 'looking' | 'absent' | 'setting-up' | 'playing' | 'reached' | 'leaving';
+export type GoalStatus = 'connecting' | 'absent' | 'setting-up' | 'playing' | 'reached' | 'leaving';
 
 /** The state of the goal screen. */
 export interface GoalState {
@@ -27,7 +27,15 @@ export interface GoalListState {
 }
 
 export function createGoalState(goal: Goal): GoalState {
-  return { kind: 'goal', goal, status: 'looking', detail: null, hints: null, view: null, top: 0 };
+  return {
+    kind: 'goal',
+    goal,
+    status: 'connecting',
+    detail: null,
+    hints: null,
+    view: null,
+    top: 0,
+  };
 }
 
 /** Returns whether the goal's objects exist on the cluster. */
@@ -53,10 +61,10 @@ export function formatGoalSummary(goal: Goal, progress: Progress): string {
   return `goal, ${goal.level}, ${isReached(goal, progress) ? 'reached' : 'not reached yet'}`;
 }
 
-/** Returns `done` if the goal was reached, `begun` if it was ever set up, and `open` otherwise. */
+/** Returns `done` if the goal was reached, `started` if it was ever set up, and `open` otherwise. */
 export function goalItemStatus(goal: Goal, progress: Progress): ItemStatus {
   if (isReached(goal, progress)) return 'done';
-  return Object.hasOwn(progress.goals ?? {}, goal.name) ? 'begun' : 'open';
+  return Object.hasOwn(progress.goals ?? {}, goal.name) ? 'started' : 'open';
 }
 
 /** Formats a count such as `3 of 40 reached`. */

@@ -19,8 +19,12 @@ async function press(...keys: string[]): Promise<string> {
 }
 
 /** Opens the first goal without setting it up. */
-function openGoal(options: FixtureOptions = {}, size = small, spoken = false): Promise<string> {
-  app = renderApp({ progress: partialProgress, ...options }, size, spoken);
+function openGoal(
+  options: FixtureOptions = {},
+  size = small,
+  screenReader = false,
+): Promise<string> {
+  app = renderApp({ progress: partialProgress, ...options }, size, screenReader);
   return press('r', 'enter');
 }
 
@@ -46,7 +50,7 @@ it("Enter sets up a goal, and the screen keeps showing what's missing", async ()
 });
 
 it("doesn't offer to start a cluster without a shell", async () => {
-  const frame = await openGoal({ real: { noShell: 'No shell.' } });
+  const frame = await openGoal({ real: { noShellMessage: 'No shell.' } });
   expect(frame).toContain("Goals need the installed course's cluster.");
   expect(frame).not.toContain('starts a cluster');
 });

@@ -5,7 +5,7 @@ export const messages = {
   onMap: 'Press Enter to open this goal, or r to list all goals.',
   about: 'In each goal, you fix or build something with kubectl.',
   statuses: {
-    looking: 'Looking for this goal on your cluster …',
+    connecting: 'Looking for this goal on your cluster …',
     absent:
       'Press Enter to set up this goal. It replaces the previous goal and starts a cluster if needed.',
     'setting-up': 'Setting up the goal. This takes a few seconds …',

@@ -31,7 +31,7 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
   const keyContext = screen.keyContext(state, context);
   const width = context.size.columns - panelBorder.columns;
   const isDisabled = (key: AnyBinding) => getDisabledReason(key, keyContext) !== null;
-  const shellOnly = keys.filter((key) => key.needsShell && context.noShell);
+  const shellOnly = keys.filter((key) => key.needsShell && context.noShellMessage);
   const others = keys.filter((key) => !isMove(key) && !shellOnly.includes(key));
   const draw = (key: AnyBinding) => keyLines(key, width);
   const blocks = [

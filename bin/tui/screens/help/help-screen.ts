@@ -32,12 +32,12 @@ export const helpScreen: Screen<HelpState, MoveKeyContext> = {
   view: { header: () => [[], []], body: drawHelp },
 };
 
-function drawHelp({ page, top }: HelpState, { spoken, size }: ScreenContext): Line[] {
+function drawHelp({ page, top }: HelpState, { screenReader, size }: ScreenContext): Line[] {
   const first = clampTop(top, page);
   return panel({
-    spoken,
+    screenReader,
     title: [span('Keys', 'strong')],
-    ...scrollIndicators(page, first, spoken),
+    ...scrollIndicators(page, first, screenReader),
     lines: visibleLines(page, first),
     width: size.columns,
     height: bodyRows(size),

@@ -42,7 +42,7 @@ const componentBoxes: Readonly<
 /** Box borders by status: dotted if not started, solid if in progress, and heavy if finished. */
 const borders: Readonly<Record<ItemStatus, string>> = {
   open: '╭╮╰╯╌┆',
-  begun: '╭╮╰╯─│',
+  started: '╭╮╰╯─│',
   done: '┏┓┗┛━┃',
 };
 
@@ -117,7 +117,7 @@ function drawConnections(canvas: Canvas<TextStyle>): void {
   canvas.put(30, 5, '│', 'border');
   canvas.put(33, 5, '╰─────────────────────────╮', 'border');
   for (let row = 6; row < 10; row++) canvas.put(59, row, '│', 'border');
-  canvas.frame([0, 10], [64, 5], borders.begun, 'border');
+  canvas.frame([0, 10], [64, 5], borders.started, 'border');
   canvas.put(2, 10, ' node ', 'muted');
 }
 
@@ -162,12 +162,12 @@ function drawSteps(
   exercises: readonly ExerciseItem[],
   { progress }: Pick<ScreenContext, 'progress'>,
 ): void {
-  const inProgress = exercises.find((item) => getItemStatus(item, progress) === 'begun');
+  const inProgress = exercises.find((item) => getItemStatus(item, progress) === 'started');
   const { worked, all } = inProgress
     ? countSteps(inProgress.exercise, progress)
     : { worked: 0, all: 0 };
   if (worked === 0) return;
-  const { text, as } = statusSymbol('begun');
+  const { text, as } = statusSymbol('started');
   canvas.put(column, row, ` ${text} `, as?.[0]);
   canvas.put(column + 3, row, `${worked} of ${all} `, 'muted');
 }

@@ -56,6 +56,6 @@ export function toggleFullCourse(state: HomeState, context: ScreenContext): Outc
   const showsAll = !isAllShown(state, context);
   return {
     state: revealSelection({ ...state, showsAll, search: null, top: 0 }, context),
-    effects: [{ effect: 'keep-shows-all', showsAll }],
+    effects: [{ effect: 'save-shows-all', showsAll }],
   };
 }

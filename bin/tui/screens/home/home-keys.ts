@@ -133,7 +133,7 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
   {
     ...backKey,
     disabledReason: ({ isOutermost }) => isOutermost && 'This is the home screen. Press q to quit.',
-    press: (state, context) => applyHomeAction(state, context, { type: 'forget-search' }),
+    press: (state, context) => applyHomeAction(state, context, { type: 'clear-search' }),
   },
   ...appKeys,
 ];

@@ -13,15 +13,19 @@ export interface HomeLayout {
 }
 
 /** Computes the sizes of the map, the list and the details. */
-export function homeLayout({ size, spoken }: Pick<ScreenContext, 'size' | 'spoken'>): HomeLayout {
+export function homeLayout({
+  size,
+  screenReader,
+}: Pick<ScreenContext, 'size' | 'screenReader'>): HomeLayout {
   const { columns } = size;
   const rows = bodyRows(size);
-  if (isWide(size) && rows >= largeMapSize.rows + 6 && !spoken)
+  if (isWide(size) && rows >= largeMapSize.rows + 6 && !screenReader)
     return sideBySideLayout(columns, rows);
-  const tall = rows >= largeMapSize.rows + 22 && columns >= largeMapSize.columns + 4 && !spoken;
+  const tall =
+    rows >= largeMapSize.rows + 22 && columns >= largeMapSize.columns + 4 && !screenReader;
   const map = tall
     ? largeMapSize.rows + 2
-    : spoken
+    : screenReader
       ? smallMapSize.screenReaderRows
       : smallMapSize.rows;
   const about = tall ? 9 : 3;

@@ -37,8 +37,14 @@ import { componentNames } from './map-components.ts';
  * Computes the line of every list entry. Each section has a title line with a blank line above it.
  */
 export function homeList(state: HomeState, context: ScreenContext): HomeList<Entry> {
-  const { outline, size, spoken } = context;
-  return layOutList(outline, listedGoals(state, context), size, spoken, isAllShown(state, context));
+  const { outline, size, screenReader } = context;
+  return layOutList(
+    outline,
+    listedGoals(state, context),
+    size,
+    screenReader,
+    isAllShown(state, context),
+  );
 }
 
 const layOutList = memoizeLast(
@@ -46,7 +52,7 @@ const layOutList = memoizeLast(
     outline: ScreenContext['outline'],
     goals: ScreenContext['goals'],
     size: ScreenContext['size'],
-    spoken: boolean,
+    screenReader: boolean,
     showsAll: boolean,
   ): HomeList<Entry> => {
     const items: HomeList<Entry>['items'][number][] = [];
@@ -60,11 +66,11 @@ const layOutList = memoizeLast(
         line += 1;
       }
     }
-    return { items, length: line, height: listHeight({ size, spoken }) };
+    return { items, length: line, height: listHeight({ size, screenReader }) };
   },
 );
 
-function listHeight(context: Pick<ScreenContext, 'size' | 'spoken'>): number {
+function listHeight(context: Pick<ScreenContext, 'size' | 'screenReader'>): number {
   const { shape, list } = homeLayout(context);
   return shape === 'small' ? list.height : list.height - 2;
 }
@@ -144,7 +150,7 @@ const kindWidth = 'exercise'.length;
 function entryPrefix(entry: Entry, { context, showsAll }: RowOptions): Line {
   const status = entryStatus(entry, context);
   const isStarred = showsAll && entry.heart;
-  if (context.spoken)
+  if (context.screenReader)
     return [span(`${isStarred ? 'core path, ' : ''}${entry.kind}, ${statusLabel(status)}: `)];
   return [
     ...(showsAll

@@ -70,7 +70,7 @@ export function homeReducer(state: HomeState, action: HomeAction, list: HomeList
       return { ...state, search: acceptSearch(state.search) };
     case 'cancel-search':
       return selectItem({ ...state, search: null }, state.searchedFrom, list);
-    case 'forget-search':
+    case 'clear-search':
       return { ...state, search: null };
     case 'go-to-match':
       return goToMatch(state, action.by, list);

@@ -53,7 +53,7 @@ function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, L
     ],
     [
       span(`${name}  `),
-      ...(context.spoken || narrow
+      ...(context.screenReader || narrow
         ? []
         : [...progressBar(reached, total, wide ? 16 : 8), span('  ')]),
       span(text),
@@ -159,7 +159,7 @@ function arrangePanels(
       ),
     ];
   const cluster = panel({
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     title: [span('Your cluster', 'strong')],
     lines: drawMap(visibleContext, component).map((row) =>
       centerLine(row, map.width - panelBorder.columns),
@@ -167,7 +167,7 @@ function arrangePanels(
     ...map,
   });
   const contents = panel({
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     title: [span('Contents', 'strong')],
     note: moreIndicator(state, context),
     below: legendOf(state, context),
@@ -176,7 +176,7 @@ function arrangePanels(
     focused: true,
   });
   const detailsPanel = panel({
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     title: [span('Selected', 'strong')],
     note: nextLine(context),
     lines: details,
@@ -189,7 +189,7 @@ function arrangePanels(
 
 /** Renders the rule that closes the list when it has no border. */
 function listBottomRule(state: HomeState, context: ScreenContext, width: number): Line {
-  if (context.spoken) return [];
+  if (context.screenReader) return [];
   const label = [span('── ', 'border'), ...legendOf(state, context), span(' ')];
   const more = moreIndicator(state, context);
   const rule = '─'.repeat(

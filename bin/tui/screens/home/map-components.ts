@@ -40,5 +40,5 @@ export function componentStatus(
 ): ItemStatus {
   const statuses = exercises.map((item) => getItemStatus(item, context.progress));
   if (statuses.length > 0 && statuses.every((each) => each === 'done')) return 'done';
-  return statuses.some((each) => each !== 'open') ? 'begun' : 'open';
+  return statuses.some((each) => each !== 'open') ? 'started' : 'open';
 }

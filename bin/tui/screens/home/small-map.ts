@@ -19,7 +19,7 @@ export const smallMapSize = { rows: 4, screenReaderRows: 8 } as const;
  * instead.
  */
 export function drawSmallMap(context: ScreenContext, selected: string | null): Line[] {
-  if (context.spoken)
+  if (context.screenReader)
     return [
       ...Object.keys(componentNames).flatMap((id) => describeComponent(id, context)),
       scoreLine(context),

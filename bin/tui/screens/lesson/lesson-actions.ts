@@ -32,7 +32,7 @@ export function toggleMore(state: LessonState, context: ScreenContext): Outcome<
 export function leaveLesson(state: LessonState, navigation: Navigation): Outcome<LessonState> {
   return {
     state,
-    effects: [{ effect: 'keep-position', lesson: state.id, position: state.position }],
+    effects: [{ effect: 'save-lesson-position', lesson: state.id, position: state.position }],
     navigation,
   };
 }
@@ -48,5 +48,8 @@ export function finishLesson(
 ): Outcome<LessonState> {
   const leaving = leaveLesson(state, navigation);
   if (isRead(context.progress, state.id)) return leaving;
-  return { ...leaving, effects: [...leaving.effects!, { effect: 'keep-read', lesson: state.id }] };
+  return {
+    ...leaving,
+    effects: [...leaving.effects!, { effect: 'save-lesson-read', lesson: state.id }],
+  };
 }

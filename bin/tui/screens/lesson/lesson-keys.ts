@@ -43,7 +43,7 @@ export const lessonKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = 
     ...backKey,
     press: (state, context) =>
       state.search && !state.search.isPrefilled
-        ? applyLessonAction(state, context, { type: 'forget-search' })
+        ? applyLessonAction(state, context, { type: 'clear-search' })
         : leaveLesson(state, { to: 'back' }),
   },
   ...appKeys,

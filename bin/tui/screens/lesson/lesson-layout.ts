@@ -18,11 +18,11 @@ export interface LessonLayout {
 export const outlineGap = 4;
 
 /** Computes the widths and margins of the lesson screen. */
-export function lessonLayout(context: Pick<ScreenContext, 'size' | 'spoken'>): LessonLayout {
+export function lessonLayout(context: Pick<ScreenContext, 'size' | 'screenReader'>): LessonLayout {
   const { columns } = context.size;
   const height = bodyRows(context.size) - 1;
   const textWidth = Math.min(maxTextWidth, columns - 4);
-  if (!isWide(context.size) || context.spoken)
+  if (!isWide(context.size) || context.screenReader)
     return {
       textWidth,
       commandWidth: textWidth,

@@ -45,7 +45,7 @@ const unreachableEnd = Number.MAX_SAFE_INTEGER;
  * times.
  */
 export function lessonPage(state: LessonState, context: ScreenContext): LessonPage {
-  const { size, highlight, ticks, spoken, outline, cd, noShell } = context;
+  const { size, highlight, showBackticks, screenReader, outline, cd, noShellMessage } = context;
   const { lesson, quiz } = state;
   return layOutLesson(
     lesson,
@@ -53,11 +53,11 @@ export function lessonPage(state: LessonState, context: ScreenContext): LessonPa
     showsMore(state),
     size,
     highlight,
-    ticks,
-    spoken,
+    showBackticks,
+    screenReader,
     outline,
     cd,
-    noShell,
+    noShellMessage,
   );
 }
 
@@ -68,13 +68,13 @@ const layOutLesson = memoizeLast(
     isMoreExpanded: boolean,
     size: ScreenContext['size'],
     highlight: ScreenContext['highlight'],
-    ticks: boolean,
-    spoken: boolean,
+    showBackticks: boolean,
+    screenReader: boolean,
     outline: ScreenContext['outline'],
     cd: ScreenContext['cd'],
-    noShell: ScreenContext['noShell'],
+    noShellMessage: ScreenContext['noShellMessage'],
   ): LessonPage => {
-    const { textWidth, commandWidth, height } = lessonLayout({ size, spoken });
+    const { textWidth, commandWidth, height } = lessonLayout({ size, screenReader });
     if (!lesson)
       return {
         ...createPage([], height),
@@ -90,10 +90,10 @@ const layOutLesson = memoizeLast(
       width: textWidth,
       commandWidth,
       highlight,
-      ticks,
-      spoken,
+      showBackticks,
+      screenReader,
       cd,
-      noShell,
+      noShellMessage,
       wording: lesson.wording,
     };
     const blocks = parts.map((part) =>

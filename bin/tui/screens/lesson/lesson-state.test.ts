@@ -67,12 +67,14 @@ it('stays in place when a search has no match', () => {
 it('marks the lesson as read at the end of the text, but only once', () => {
   const end = stateAfter(move('bottom'), move('up'), move('up'));
   expect(getSaveEffects(end, page, false).map(({ effect }) => effect)).toEqual([
-    'keep-position',
-    'keep-read',
+    'save-lesson-position',
+    'save-lesson-read',
   ]);
-  expect(getSaveEffects(end, page, true).map(({ effect }) => effect)).toEqual(['keep-position']);
+  expect(getSaveEffects(end, page, true).map(({ effect }) => effect)).toEqual([
+    'save-lesson-position',
+  ]);
   expect(getSaveEffects(opened, page, false).map(({ effect }) => effect)).toEqual([
-    'keep-position',
+    'save-lesson-position',
   ]);
 });
 

@@ -109,9 +109,9 @@ export function getSaveEffects(
   wasRead: boolean,
 ): Effect[] {
   return [
-    { effect: 'keep-position', lesson: state.id, position: state.position },
+    { effect: 'save-lesson-position', lesson: state.id, position: state.position },
     ...(isAtEnd(state, page) && !wasRead
-      ? [{ effect: 'keep-read', lesson: state.id } as const]
+      ? [{ effect: 'save-lesson-read', lesson: state.id } as const]
       : []),
   ];
 }

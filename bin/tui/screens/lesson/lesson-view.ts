@@ -107,7 +107,7 @@ function withGlossaryPopup(
   const { textWidth, height } = lessonLayout(context);
   const lines = termLines(termsInView(page, state, context), textWidth - 4);
   const popup = panel({
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     title: [span(state.termsPopup === true ? 'Terms on screen' : 'Glossary', 'strong')],
     lines,
     width: textWidth,

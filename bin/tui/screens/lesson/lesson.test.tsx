@@ -84,14 +84,14 @@ it('] on the last question goes to the next item', async () => {
   app = renderApp(inLesson, small);
   app.press('G', 'tab', '2', 'tab', 'enter', ']');
   expect(await app.lastFrame()).toContain('MVCC store');
-  expect(app.ports.calls).toContain('keep place exercise etcd/mvcc-store brief');
+  expect(app.ports.calls).toContain('save place exercise etcd/mvcc-store brief');
 });
 
 it('saves each answer and allows another try', async () => {
   app = renderApp(inLesson, small);
   app.press('tab', 'enter', 'r', '2');
-  expect(app.ports.calls).toContain('keep answer same-value 0');
-  expect(app.ports.calls).toContain('keep answer same-value 1');
+  expect(app.ports.calls).toContain('save answer same-value 0');
+  expect(app.ports.calls).toContain('save answer same-value 1');
   expect(await app.lastFrame()).toContain('✓ Correct.');
 });
 
@@ -133,7 +133,7 @@ it('replaces a diagram with its description for screen readers', async () => {
 it('saves the reading position once scrolling stops, and keeps it across a resize', async () => {
   app = renderApp(inLesson, small);
   app.press('space', 'space');
-  expect(app.ports.calls.join()).not.toContain('keep position');
+  expect(app.ports.calls.join()).not.toContain('save position');
   app.ports.runTimers();
   expect(app.ports.calls.at(-1)).toMatch(/^keep position \d+:\d+$/);
   const [first] = (await app.lastFrame()).split('\n').slice(2);
@@ -146,7 +146,7 @@ it('marks a lesson as read at its end', async () => {
     progress: { ...partialProgress, place: { screen: 'lesson', id: 'etcd/leases' } },
   });
   app.press('G');
-  expect(app.ports.calls).toContain('keep read etcd/leases');
+  expect(app.ports.calls).toContain('save read etcd/leases');
 });
 
 it.each([small, large])(
@@ -158,9 +158,9 @@ it.each([small, large])(
       { ...size, rows: size.rows * 5 },
     );
     app.press('esc');
-    expect(app.ports.calls).not.toContain('keep read etcd/leases');
+    expect(app.ports.calls).not.toContain('save read etcd/leases');
     app.press('enter', ']');
-    expect(app.ports.calls).toContain('keep read etcd/leases');
+    expect(app.ports.calls).toContain('save read etcd/leases');
   },
 );
 

@@ -182,7 +182,7 @@ function answerQuestion(state: LessonState, context: ScreenContext): Outcome<Les
   const { id } = getQuestions(state)[state.quiz.focused!]!;
   const choice = next.state.quiz.answers[id];
   if (choice === undefined) return next;
-  const saveAnswer = { effect: 'keep-answer', lesson: state.id, question: id, choice } as const;
+  const saveAnswer = { effect: 'save-answer', lesson: state.id, question: id, choice } as const;
   return { ...next, effects: [...(next.effects ?? []), saveAnswer] };
 }
 

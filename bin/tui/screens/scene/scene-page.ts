@@ -31,7 +31,7 @@ export function scenePage(state: SceneState, context: ScreenContext): Line[] {
   const caption = captionEvents(shown).flatMap((event) => renderSceneEvent(event, columns));
   const picture = shownPicture(state);
   if (!picture) return [...head, ...caption];
-  if (context.isPictureVisible?.() && !context.spoken)
+  if (context.isPictureVisible?.() && !context.screenReader)
     return [...head, ...recentEventLines(shown, columns, bodyRows(context.size) - head.length)];
   const available =
     bodyRows(context.size) - head.length - Math.max(captionRows, caption.length) - 1;
@@ -42,9 +42,9 @@ export function scenePage(state: SceneState, context: ScreenContext): Line[] {
     columns,
     rows,
     travel,
-    spoken: context.spoken,
+    screenReader: context.screenReader,
   });
-  if (context.spoken) return [...head, ...caption, [], ...pictureLines];
+  if (context.screenReader) return [...head, ...caption, [], ...pictureLines];
   return [...head, ...pictureLines, [], ...caption];
 }
 

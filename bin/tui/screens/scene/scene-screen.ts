@@ -127,11 +127,11 @@ export const sceneScreen: Screen<SceneState, SceneKeyContext> = {
   }),
   initialEffects: playEffects,
   reducers: {
-    'scene-told': (state, { event }) => receiveEvent(state, event),
+    'scene-event': (state, { event }) => receiveEvent(state, event),
     'scene-beat': advanceBeat,
-    'scene-begun': (state) => ({ ...state, ...initialPlayback }),
+    'scene-restarted': (state) => ({ ...state, ...initialPlayback }),
   },
-  cluster: (state) => shownPicture(state) ?? (getEndEvent(state) ? undefined : 'coming'),
+  cluster: (state) => shownPicture(state) ?? (getEndEvent(state) ? undefined : 'pending'),
   foreground: ({ id }) => ({ playsScene: true, ...(id !== finaleId && { watchedExercise: id }) }),
   view: { header: drawHeader, status: drawStatus, body: drawBody },
 };

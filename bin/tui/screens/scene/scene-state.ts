@@ -23,13 +23,16 @@ export interface SceneState {
 /** The playback state at the start of a scene. */
 export const initialPlayback = { events: [], index: 0, beats: 0, paused: false } as const;
 
-export function createSceneState(id: string, { spoken, reducedMotion }: ScreenContext): SceneState {
+export function createSceneState(
+  id: string,
+  { screenReader, reducedMotion }: ScreenContext,
+): SceneState {
   return {
     kind: 'scene',
     id,
     ...initialPlayback,
     showsCommands: false,
-    reducedMotion: spoken || reducedMotion,
+    reducedMotion: screenReader || reducedMotion,
   };
 }
 

@@ -23,7 +23,7 @@ export interface WatchKeyContext {
   readonly passed: boolean;
   readonly done: boolean;
   /** The reason why no cluster can run here, if there is no shell. */
-  readonly noShell?: string;
+  readonly noShellMessage?: string;
 }
 
 /** Picks the exercise's scene if it has one, or else the live cluster if that runs the file. */
@@ -55,9 +55,9 @@ export function watchKey<State extends { readonly id: string }>(): KeyBinding<
       rank: done ? 1 : canWatchBeforePass(watchMode) ? 4 : 7,
       label: 'watch',
     }),
-    disabledReason: ({ watchMode, passed, noShell }) =>
+    disabledReason: ({ watchMode, passed, noShellMessage }) =>
       (watchMode === 'none' && messages.notUsed) ||
-      (watchMode === 'live' && noShell) ||
+      (watchMode === 'live' && noShellMessage) ||
       (!passed && !canWatchBeforePass(watchMode) && messages.notPassed),
     press: (state, context) =>
       getWatchMode(state.id, context) === 'live'
@@ -83,10 +83,10 @@ export function watchPromptLines(
   prompt: string,
   watchMode: WatchMode,
   width: number,
-  spoken: boolean,
-  noShell?: string,
+  screenReader: boolean,
+  noShellMessage?: string,
 ): Line[] {
-  const description = noShell
+  const description = noShellMessage
     ? canWatchBeforePass(watchMode) && messages.simulatedDescription
     : messages.byWatchMode[watchMode].description;
   if (!description) return [];
@@ -94,7 +94,7 @@ export function watchPromptLines(
   const title = [span(prompt, 'accent', 'strong')];
   const height = lines.length + panelBorder.rows;
   return indentLines(
-    panel({ title, lines, width: width - 2, height, focused: true, spoken }),
+    panel({ title, lines, width: width - 2, height, focused: true, screenReader }),
     '  ',
   );
 }

@@ -28,7 +28,7 @@ it.each(choicesInLessons)(
     await player.close();
     const choices = moments.at(-1)!.choices.map(({ label }) => label);
     const { rows } = simulationLayout(
-      { size: { columns: 80, rows: 24 }, spoken: false },
+      { size: { columns: 80, rows: 24 }, screenReader: false },
       { tallestPicture: 15, choices: choices.length, choosing: true, isNarrationOnly: false },
     ).choices;
     expect(choices.slice(0, rows - 2)).toEqual(expect.arrayContaining(labels));

@@ -57,11 +57,11 @@ function hasTooManyPending(state: SimulationState): boolean {
 const maxPendingInputs = 4;
 
 function sendInput(state: SimulationState, input: SimulationInput): SimulationOutcome {
-  const next = simulationReducer(state, { type: 'give', input });
+  const next = simulationReducer(state, { type: 'add-input', input });
   const { id, learnerParts, seed, runId, inputs } = next;
   const effect: Effect =
     runId === state.runId
-      ? { effect: 'play-on', runId, inputs: [input] }
+      ? { effect: 'send-inputs', runId, inputs: [input] }
       : { effect: 'play', simulation: id, learnerParts, seed, runId, inputs };
   return { state: next, effects: [effect] };
 }
@@ -123,7 +123,7 @@ export function startRun(
   learnerParts: readonly string[],
 ): SimulationOutcome {
   const next = simulationReducer(clearCallAnimation(state), {
-    type: 'play-anew',
+    type: 'restart',
     seed,
     learnerParts,
   });

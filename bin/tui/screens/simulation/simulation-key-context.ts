@@ -20,7 +20,7 @@ export interface SimulationKeyContext {
   readonly choicesVisible: boolean;
   /** Whether any of the learner's files can be used in this simulation. */
   readonly hasLearnerParts: boolean;
-  readonly spoken: boolean;
+  readonly screenReader: boolean;
   readonly reducedMotion: boolean;
 }
 
@@ -37,7 +37,7 @@ export function getSimulationKeyContext(
     choiceCount: moment?.choices.length ?? 0,
     choicesVisible: areChoicesVisible(state, context),
     hasLearnerParts: listLearnerPartSets(state).length > 1,
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     reducedMotion: context.reducedMotion,
   };
 }

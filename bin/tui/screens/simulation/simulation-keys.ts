@@ -30,8 +30,8 @@ export const simulationKeys: readonly SimulationKey[] = [
     description: 'Step forward',
     footer: { rank: 1, label: 'step' },
     disabledReason: ifOver,
-    press: (state, { reducedMotion, spoken }) =>
-      stepManually(hideChoices(state), reducedMotion || spoken),
+    press: (state, { reducedMotion, screenReader }) =>
+      stepManually(hideChoices(state), reducedMotion || screenReader),
   },
   {
     keys: ['left', 'h'],
@@ -116,7 +116,7 @@ function ifAtStart(keyContext: SimulationKeyContext): DisabledReason {
 function ifCannotRun(keyContext: SimulationKeyContext): DisabledReason {
   return (
     ifOver(keyContext) ||
-    (keyContext.spoken && 'Autoplay is off for screen readers. Press Space to step.') ||
+    (keyContext.screenReader && 'Autoplay is off for screen readers. Press Space to step.') ||
     (keyContext.reducedMotion &&
       'Autoplay is off because REDUCED_MOTION is set. Press Space to step.')
   );

@@ -28,12 +28,12 @@ export interface SimulationLayout {
 
 /** Computes the sizes of the picture, the log and the choices. */
 export function simulationLayout(
-  { size, spoken }: Pick<ScreenContext, 'size' | 'spoken'>,
+  { size, screenReader }: Pick<ScreenContext, 'size' | 'screenReader'>,
   { tallestPicture, choices, choosing, isNarrationOnly }: SimulationLayoutOptions,
 ): SimulationLayout {
   const rows = bodyRows(size);
-  if (isWide(size) && !spoken) return sideBySideLayout(size.columns, rows, isNarrationOnly);
-  const preferredPictureRows = spoken ? 0 : Math.min(tallestPicture, maxPictureRows);
+  if (isWide(size) && !screenReader) return sideBySideLayout(size.columns, rows, isNarrationOnly);
+  const preferredPictureRows = screenReader ? 0 : Math.min(tallestPicture, maxPictureRows);
   const minLog = choosing ? minLogRowsWhileChoosing : minLogRows;
   const panel = choosing ? panelRows(rows - preferredPictureRows - minLog - 1, choices) : 0;
   const picture = Math.max(0, Math.min(preferredPictureRows, rows - minLog - 1 - panel));

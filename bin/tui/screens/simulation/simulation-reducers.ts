@@ -5,8 +5,8 @@ import type { SimulationState } from './simulation-state.ts';
 /** Updates the simulation screen in response to actions from its player. */
 export const simulationReducers: Reducers<SimulationState> = {
   'simulation-ready': (state, { info }) => ({ ...state, info }),
-  'simulation-begun': (state, { moments }) => replaceMoments(state, moments),
-  'simulation-gone-on': (state, { moments }) => appendMoments(state, moments),
+  'simulation-started': (state, { moments }) => replaceMoments(state, moments),
+  'simulation-advanced': (state, { moments }) => appendMoments(state, moments),
   'simulation-failed': (state, { error }) => ({
     ...state,
     error,

@@ -40,19 +40,22 @@ function apply(state: SimulationState, ...changes: (SimulationAction | Change)[]
   );
 }
 const dispatch =
-  (type: 'simulation-begun' | 'simulation-gone-on', moments: readonly SimulationMoment[]): Change =>
+  (
+    type: 'simulation-started' | 'simulation-advanced',
+    moments: readonly SimulationMoment[],
+  ): Change =>
   (state) =>
     applyActionToScreen(state, { type, runId: state.runId, moments }, {} as ScreenContext);
 const receiveRun = (...moments: readonly SimulationMoment[]) =>
-  dispatch('simulation-begun', moments);
+  dispatch('simulation-started', moments);
 const receiveMoments = (...moments: readonly SimulationMoment[]) =>
-  dispatch('simulation-gone-on', moments);
+  dispatch('simulation-advanced', moments);
 
 const started = apply(createSimulationState('etcd/raft'), receiveRun(moment('It begins.')));
 /** The state after three steps. */
 const stepped = [1, 2, 3].reduce(
   (state, number) =>
-    apply(state, { type: 'give', input: step }, receiveMoments(moment(`Step ${number}.`))),
+    apply(state, { type: 'add-input', input: step }, receiveMoments(moment(`Step ${number}.`))),
   started,
 );
 
@@ -83,7 +86,11 @@ describe('simulation state', () => {
   });
 
   it('forks a new run when an input is sent after rewinding', () => {
-    const forked = apply(stepped, { type: 'go-to', position: 1 }, { type: 'give', input: kill });
+    const forked = apply(
+      stepped,
+      { type: 'go-to', position: 1 },
+      { type: 'add-input', input: kill },
+    );
     expect(forked).toMatchObject({ inputs: [step, kill], position: 2, isStarting: true });
     expect(getCurrentMoment(forked)?.sentences).toEqual(['Step 1.']);
     expect(forked.runId).toBe(stepped.runId + 1);
@@ -96,7 +103,11 @@ describe('simulation state', () => {
   });
 
   it('queues inputs that are sent before the previous response arrives', () => {
-    const queued = apply(started, { type: 'give', input: step }, { type: 'give', input: kill });
+    const queued = apply(
+      started,
+      { type: 'add-input', input: step },
+      { type: 'add-input', input: kill },
+    );
     expect(countPending(queued)).toBe(2);
     const first = apply(queued, receiveMoments(moment('Step 1.')));
     expect(first).toMatchObject({ inputs: [step, kill], position: 1 });
@@ -104,10 +115,10 @@ describe('simulation state', () => {
   });
 
   it('starts over with a new seed, but keeps the position when only the parts change', () => {
-    const reseeded = apply(stepped, { type: 'play-anew', seed: 2, learnerParts: [] });
+    const reseeded = apply(stepped, { type: 'restart', seed: 2, learnerParts: [] });
     expect(reseeded).toMatchObject({ seed: 2, inputs: [], position: 0, runId: stepped.runId + 1 });
     const withLearnerParts = apply(stepped, {
-      type: 'play-anew',
+      type: 'restart',
       seed: 1,
       learnerParts: ['etcd/raft'],
     });
@@ -119,7 +130,7 @@ describe('simulation state', () => {
   });
 
   it('stops when the run ends, and drops the inputs after its end', () => {
-    const running = apply(stepped, { type: 'run' }, { type: 'give', input: step });
+    const running = apply(stepped, { type: 'run' }, { type: 'add-input', input: step });
     const ended = apply(running, receiveMoments(moment('The end.', 'All dead.')));
     expect(ended.running).toBe(false);
     const cut = apply(
@@ -154,7 +165,7 @@ describe('simulation state', () => {
   it('keeps the selected choice across moments', () => {
     const selected = apply(started, { type: 'select', by: 1 });
     expect(selectedChoice(selected)?.id).toBe('cut');
-    const later = apply(selected, { type: 'give', input: step }, receiveMoments(moment('x.')));
+    const later = apply(selected, { type: 'add-input', input: step }, receiveMoments(moment('x.')));
     expect(selectedChoice(later)?.id).toBe('cut');
     expect(
       selectedChoice(apply(later, { type: 'select', by: 1 }, { type: 'select', by: 1 }))?.id,
@@ -196,7 +207,7 @@ it('animates the call once after a manual step, unless motion is reduced', () =>
   expect(stepManually(started, true).state.callProgress).toBeUndefined();
   const requested = stepManually(started, false).state;
   expect(tickSimulation(requested).state.callProgress, 'waits for the response').toBe(0);
-  let outcome = tickSimulation(apply(requested, dispatch('simulation-gone-on', [drawn])));
+  let outcome = tickSimulation(apply(requested, dispatch('simulation-advanced', [drawn])));
   const positions: number[] = [];
   for (; outcome.state.callProgress !== undefined; outcome = tickSimulation(outcome.state))
     positions.push(outcome.state.callProgress * 8);

@@ -56,8 +56,8 @@ export interface SimulationInfo {
 }
 
 export type SimulationAction =
-  | { readonly type: 'give'; readonly input: SimulationInput }
-  | { readonly type: 'play-anew'; readonly seed: number; readonly learnerParts: readonly string[] }
+  | { readonly type: 'add-input'; readonly input: SimulationInput }
+  | { readonly type: 'restart'; readonly seed: number; readonly learnerParts: readonly string[] }
   | { readonly type: 'go-to'; readonly position: number }
   | { readonly type: 'run' | 'pause' }
   | { readonly type: 'change-pace'; readonly by: 1 | -1 }
@@ -136,9 +136,9 @@ export function simulationReducer(
   action: SimulationAction,
 ): SimulationState {
   switch (action.type) {
-    case 'give':
+    case 'add-input':
       return appendInput(state, action.input);
-    case 'play-anew':
+    case 'restart':
       return restart(state, action.seed, action.learnerParts);
     case 'go-to':
       return {

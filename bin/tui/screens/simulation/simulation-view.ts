@@ -118,16 +118,16 @@ function drawSideBySide(
   context: ScreenContext,
 ): Line[] {
   const width = layout.log.columns + panelBorder.columns;
-  const { spoken } = context;
+  const { screenReader } = context;
   const picturePanel = panel({
-    spoken,
+    screenReader,
     title: [span(getCurrentMoment(state)?.chapter ?? state.info?.title ?? '', 'strong')],
     lines: picture,
     width,
     height: layout.picture + panelBorder.rows,
   });
   const log = panel({
-    spoken,
+    screenReader,
     title: [span(messages.whatHappened, 'strong')],
     lines: logLines(state, layout.log.columns, layout.log.rows, false),
     width,
@@ -153,7 +153,7 @@ function drawStacked(
   context: ScreenContext,
 ): Line[] {
   const { columns } = context.size;
-  if (context.spoken) return logLines(state, layout.log.columns, layout.log.rows, true);
+  if (context.screenReader) return logLines(state, layout.log.columns, layout.log.rows, true);
   const log = logLines(state, layout.log.columns, layout.log.rows, false);
   const available = columns - 2;
   const chapter = getCurrentMoment(state)?.chapter ?? '';
@@ -193,7 +193,7 @@ function choicesPanel(
 ): Line[] {
   const innerWidth = choices.columns - panelBorder.columns;
   return panel({
-    spoken: context.spoken,
+    screenReader: context.screenReader,
     title: [span(messages.choices, 'strong')],
     note: [span(choicesNote(state, choices.rows - panelBorder.rows), 'muted')],
     lines: choiceLines(state, innerWidth, choices.rows - panelBorder.rows, true),

@@ -53,7 +53,7 @@ export function summaryPage(state: SummaryState, context: ScreenContext): Page {
     return createPage(finalSummaryBlocks(state.stats, context), height);
   const width = summaryWidth(context);
   const items = itemsIn(component, context);
-  const map = height >= largeMapSize.rows + 16 && !context.spoken ? drawMap : drawSmallMap;
+  const map = height >= largeMapSize.rows + 16 && !context.screenReader ? drawMap : drawSmallMap;
   return createPage(
     [
       trimTrailingBlanks(map(context, component)).map((row) =>

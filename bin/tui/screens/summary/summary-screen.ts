@@ -46,7 +46,7 @@ export const summaryScreen: Screen<SummaryState, SummaryKeyContext> = {
           description: 'Save this page as Markdown for a README',
           footer: ({ isFinal }) => ({ rank: isFinal ? 2 : 8, label: 'save' }),
           disabledReason: ({ hasPassedAny }) => !hasPassedAny && builtWords.nothingBuilt,
-          press: (state) => ({ state, effects: [{ effect: 'save-built' }] }),
+          press: (state) => ({ state, effects: [{ effect: 'export-built' }] }),
         },
         {
           keys: ['w'],
@@ -91,7 +91,10 @@ function initialEffects(
 ): Effect[] {
   if (component !== null) return [];
   const end = findEnding(outline, progress);
-  return [{ effect: 'measure-built' }, ...(end ? [{ effect: 'keep-seen-end', end } as const] : [])];
+  return [
+    { effect: 'measure-built' },
+    ...(end ? [{ effect: 'save-ending-seen', end } as const] : []),
+  ];
 }
 
 /** Stops offering the final summary as the next step. */

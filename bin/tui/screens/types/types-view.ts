@@ -48,7 +48,7 @@ export function typePage({ name }: TypeView, { size, kitTypes }: ScreenContext):
 }
 
 function drawList(state: TypesState, view: ListView, context: ScreenContext): Line[] {
-  const { size, spoken } = context;
+  const { size, screenReader } = context;
   const [types, rows] = [listedTypes(state, view, context), listRows(context)];
   const width = size.columns - panelBorder.columns;
   const top = view.selected - (view.selected % rows);
@@ -65,7 +65,7 @@ function drawList(state: TypesState, view: ListView, context: ScreenContext): Li
   return [
     ...fitBlock([queryLine(view)], size.columns, 1),
     ...panel({
-      spoken,
+      screenReader,
       title: [span(titleOf(view), 'strong')],
       note: [span(types.length > 0 ? `${view.selected + 1} of ${types.length}` : '', 'muted')],
       lines:
@@ -95,13 +95,13 @@ function titleOf({ usedBy, query }: ListView): string {
 }
 
 function drawType(view: TypeView, context: ScreenContext): Line[] {
-  const { size, spoken } = context;
+  const { size, screenReader } = context;
   const page = typePage(view, context);
   const top = clampTop(view.top, page);
   return panel({
-    spoken,
+    screenReader,
     title: [span(view.name, 'strong')],
-    ...scrollIndicators(page, top, spoken),
+    ...scrollIndicators(page, top, screenReader),
     lines: visibleLines(page, top),
     width: size.columns,
     height: bodyRows(size),

@@ -11,8 +11,8 @@ async function press(...keys: string[]): Promise<string> {
 
 it.each([false, true])(
   'Enter follows a field to its type, and Esc goes back (screen reader: %s)',
-  async (spoken) => {
-    app = renderApp({}, small, spoken);
+  async (screenReader) => {
+    app = renderApp({}, small, screenReader);
     const exercise = await app.lastFrame();
     expect(await press('T')).toMatch(/PutResponse +The answer to a put\./);
     expect(await press('enter')).toContain('prevKv?: KeyValue;');

@@ -1,5 +1,5 @@
 import { fitLine, type Line, span } from '../../../../../text/index.ts';
-import type { ClusterHappening, ClusterView } from '../../../ports.ts';
+import type { ActivityEntry, ClusterView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
 import { parseErrorLocation, summarizeError } from '../error-location.ts';
@@ -29,13 +29,13 @@ export function logRows({ happenings }: ClusterView, filter: Filter): Row[] {
  * A `work` entry is timestamped with its first call, so the watched file may have been added to it
  * later.
  */
-function predatesPass(entry: ClusterHappening, watched: Filter['watched']): boolean {
+function predatesPass(entry: ActivityEntry, watched: Filter['watched']): boolean {
   if (!watched || (entry.kind === 'work' && watched.id in entry.calls)) return false;
   return entry.at < watched.since;
 }
 
 /** Gives each file's call count its own row, so that no name is truncated. */
-function splitByFile(entry: ClusterHappening): ClusterHappening[] {
+function splitByFile(entry: ActivityEntry): ActivityEntry[] {
   if (entry.kind !== 'work') return [entry];
   return Object.entries(entry.calls).map(([id, count]) => ({
     ...entry,
@@ -43,7 +43,7 @@ function splitByFile(entry: ClusterHappening): ClusterHappening[] {
   }));
 }
 
-function isShown(entry: ClusterHappening, { onlyMine, showsAll }: Filter): boolean {
+function isShown(entry: ActivityEntry, { onlyMine, showsAll }: Filter): boolean {
   if (entry.kind === 'fault') return true;
   if (entry.kind === 'work') return onlyMine;
   // Normal events only repeat what a request already showed, but warnings add information.
@@ -52,7 +52,7 @@ function isShown(entry: ClusterHappening, { onlyMine, showsAll }: Filter): boole
   return showsAll || !isRoutine(entry);
 }
 
-function toRow(entry: ClusterHappening, key: string): Row {
+function toRow(entry: ActivityEntry, key: string): Row {
   const draw = (columns: number) => drawEntry(entry, columns);
   if (entry.kind === 'request')
     return {
@@ -85,7 +85,7 @@ const timeColumns = 9;
 const senderColumns = 27;
 
 /** Renders a log entry, omitting the time in narrow terminals. */
-function drawEntry(entry: ClusterHappening, columns: number): Line {
+function drawEntry(entry: ActivityEntry, columns: number): Line {
   const time = span(formatClockTime(entry.at), 'muted');
   const [who, ...details] = entryColumns(entry);
   return [
@@ -96,7 +96,7 @@ function drawEntry(entry: ClusterHappening, columns: number): Line {
   ];
 }
 
-function entryColumns(entry: ClusterHappening): readonly [who: Line, ...what: Line] {
+function entryColumns(entry: ActivityEntry): readonly [who: Line, ...what: Line] {
   if (entry.kind === 'fault') {
     const { component, message } = entry;
     return [[span(component)], span('✗ ', 'fail'), span(summarizeError(message))];

@@ -1,7 +1,7 @@
 import { apiResources, websiteResource } from 'course/kit';
-import type { ClusterHappening } from '../../../ports.ts';
+import type { ActivityEntry } from '../../../ports.ts';
 
-export type LoggedRequest = Extract<ClusterHappening, { readonly kind: 'request' }>;
+export type LoggedRequest = Extract<ActivityEntry, { readonly kind: 'request' }>;
 
 /** A logged request, split into its parts. */
 export interface ParsedRequest {

@@ -7,7 +7,7 @@ import {
   withStyle,
   wrapLine,
 } from '../../../../../text/index.ts';
-import type { FilePlace, TestResult } from '../../../ports.ts';
+import type { SourceLocation, TestResult } from '../../../ports.ts';
 import { toFileUrl } from '../file-url.ts';
 import { messages } from '../wording.ts';
 import { callRows, countFailedRows } from './call-rows.ts';
@@ -80,7 +80,7 @@ export function failureLines(
   const visibleInputs = inputs.filter((_, i) => fits(summary, ...inputs.slice(0, i + 1))).length;
   const above = [...summary, ...inputs.slice(0, visibleInputs).flat()];
   const help = messages.helpSources(options.hasLesson, options.groupsWithHints.has(test.group));
-  const seed = test.seed === null ? '' : messages.seed(test.seed, !options.noShell);
+  const seed = test.seed === null ? '' : messages.seed(test.seed, !options.noShellMessage);
   const lines = [
     ...above,
     ...labelLines('calls', callRows(test, width, visibleRows - above.length)),
@@ -145,7 +145,7 @@ function locationRows(
 }
 
 /** Renders a location in the learner's file as a terminal hyperlink. */
-export function locationLink(at: FilePlace, options: Pick<VerdictOptions, 'pathOf'>): Span {
+export function locationLink(at: SourceLocation, options: Pick<VerdictOptions, 'pathOf'>): Span {
   return {
     text: `${at.file}:${at.line}:${at.column}`,
     as: ['link'],

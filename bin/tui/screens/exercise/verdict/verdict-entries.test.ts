@@ -54,7 +54,7 @@ function renderFirstScreen(
     width: 74,
     height,
     watchMode: 'scene',
-    spoken: false,
+    screenReader: false,
     points,
     rules,
     hasLesson: false,

@@ -96,9 +96,9 @@ function suggestsWatchingEarly(record: ResultRecord, options: VerdictOptions): b
 }
 
 function afterPassLines(options: VerdictOptions): Line[] {
-  const { width, watchMode, spoken, preview, noShell, isTyping } = options;
+  const { width, watchMode, screenReader, preview, noShellMessage, isTyping } = options;
   const title = messages.keyPrompt(sceneMessages.watchPrompt, isTyping);
-  const watchPrompt = watchPromptLines(title, watchMode, width, spoken, noShell);
+  const watchPrompt = watchPromptLines(title, watchMode, width, screenReader, noShellMessage);
   const keys = line(messages.keyPrompt(messages.afterPass, isTyping), 'muted');
   const solution = indentLines(wrapLine(keys, width - 2), '  ');
   const offer = clickable(line(messages.keyPrompt(messages.guidePrompt, isTyping)), { key: 'o' });

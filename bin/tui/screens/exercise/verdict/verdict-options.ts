@@ -10,11 +10,11 @@ export interface VerdictOptions {
   /** How the learner can watch their code run after a pass. */
   readonly watchMode: WatchMode;
   /** Set when there is no shell, and therefore no cluster. */
-  readonly noShell?: string;
+  readonly noShellMessage?: string;
   /** Whether the embedded editor has keyboard focus. */
   readonly isTyping?: boolean;
   /** Whether a screen reader is in use. */
-  readonly spoken: boolean;
+  readonly screenReader: boolean;
   /** The points for each group, in suite order. */
   readonly points: Readonly<Record<string, number>>;
   /** Hides the groups' points, because an assignment has its own. */
