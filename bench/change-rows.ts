@@ -24,7 +24,7 @@ export async function* benchIncrementalChanges(
   exercises: readonly Exercise[],
 ): AsyncGenerator<Row> {
   const [measureCpu] = findCpuMeters();
-  if (!measureCpu) return yield* skipRow('changes', 'a control group (Linux, as root) or perf');
+  if (!measureCpu) return yield* skipRow('changes', 'a cgroup (Linux, as root) or perf');
   for (const size of classSizes) {
     const [dir, out] = [join(folder, `in-${size}`), join(folder, `out-${size}`)];
     const command = (...args: string[]) => [course, 'class', ...args, '--out', out];

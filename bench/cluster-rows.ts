@@ -23,13 +23,13 @@ export async function* benchCluster(): AsyncGenerator<Row> {
   const workspace = new LiveWorkspace();
   try {
     const bareNodeTimes = await timeRuns(10, () => runSync(process.execPath, ['-e', '0']));
-    reportWaitingFor('a cluster that starts and stops');
+    reportWaitingFor('a cluster to start and stop');
     const starts = await timeRuns(1, () => workspace.up());
     for (let run = 0; run < 4; run++) {
       await workspace.down();
       starts.push(...(await timeRuns(1, () => workspace.up())));
     }
-    yield compareWithBareNode('cluster up until it answers', starts, bareNodeTimes, 25);
+    yield compareWithBareNode('cluster up until it responds', starts, bareNodeTimes, 25);
     yield await benchPodStartup(workspace);
     yield* benchPodLists(workspace);
   } finally {
@@ -52,7 +52,7 @@ async function benchPodStartup(workspace: LiveWorkspace): Promise<Row> {
     },
     bare: () => runSync(process.execPath, ['-e', '0']),
   });
-  return compareWithBareNode('from a Pod to Running', ours, bare, 10);
+  return compareWithBareNode('Pod creation to Running', ours, bare, 10);
 }
 
 async function* benchPodLists(workspace: LiveWorkspace): AsyncGenerator<Row> {
@@ -74,7 +74,7 @@ async function* benchPodLists(workspace: LiveWorkspace): AsyncGenerator<Row> {
       name: `lists of ${podCount} Pods, ${pluralize(clients, 'client')}`,
       ours,
       theirs,
-      peer: 'a server of the same bytes',
+      peer: 'static server, same bytes',
       unit: '/s',
       target: `>= ${target}`,
       met: ours / theirs >= target,

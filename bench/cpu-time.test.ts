@@ -12,10 +12,10 @@ const fakeSandbox = `require('node:child_process').spawn(process.execPath, ['-e'
  * usage.
  */
 const command = `
-  const box = require('node:child_process').spawn(process.execPath, ['-e', ${JSON.stringify(fakeSandbox)}]);
-  box.stdout.once('data', (id) => {
-    box.once('exit', () => process.kill(Number(id), 'SIGKILL'));
-    box.kill('SIGKILL');
+  const sandbox = require('node:child_process').spawn(process.execPath, ['-e', ${JSON.stringify(fakeSandbox)}]);
+  sandbox.stdout.once('data', (id) => {
+    sandbox.once('exit', () => process.kill(Number(id), 'SIGKILL'));
+    sandbox.kill('SIGKILL');
   });`;
 
 const meters = findCpuMeters();

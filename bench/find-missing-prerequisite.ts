@@ -19,12 +19,12 @@ const sandboxedGroups: readonly RowGroup[] = [
  */
 export async function findMissingPrerequisite(rows: readonly RowGroup[]): Promise<string | null> {
   if (!existsSync(join(courseRoot, 'dist', 'course.js')))
-    return 'the built course, and dist/ is missing. Run npm run build.';
+    return 'a build, but dist/ is missing. Run npm run build.';
   if (rows.includes('terminal') && !findOnPath('script'))
-    return 'the program script (of util-linux) for the row terminal. Install it, or leave the row out with --rows.';
+    return 'the script command (from util-linux) for the terminal row. Install it, or select other rows with --rows.';
   const sandboxed = rows.filter((row) => sandboxedGroups.includes(row));
   if (sandboxed.length === 0) return null;
   const { strength, meaning, advice } = await getSandboxReport();
   if (strength === 'bubblewrap') return null;
-  return `bubblewrap for the rows ${sandboxed.join(', ')}; ${advice ?? meaning}`;
+  return `bubblewrap for these rows: ${sandboxed.join(', ')}; ${advice ?? meaning}`;
 }

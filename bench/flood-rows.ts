@@ -23,7 +23,7 @@ const metrics = {
   longest: ["a quiet client's longest wait", 'ms'],
   lease: ["a node's oldest lease", 's'],
   ready: ['nodes that stayed Ready', 'nodes'],
-  lists: ['lists that the flood got', '/s'],
+  lists: ['lists served to the flood', '/s'],
 } as const;
 
 type Metrics = Record<keyof typeof metrics, number>;
@@ -58,7 +58,7 @@ async function measureFlood(learnerParts: readonly string[]): Promise<Metrics> {
       await createServiceAccount(api, 'quiet'),
     ];
     const quietGet = await prepareKubectl(workspace, quietToken);
-    reportWaitingFor('the end of a flood');
+    reportWaitingFor('the flood to end');
     flood = new Flood(workspace, { path: configMapsPath, token: floodToken, connections });
     // Give the connections time to open.
     await sleep(5000);

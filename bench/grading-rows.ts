@@ -10,7 +10,7 @@ import { writeSolutions } from './write-solutions.ts';
 
 const workspaceRounds = 3;
 const exerciseRounds = 7;
-const cpuMeterRequirement = 'a control group (Linux, as root) or perf';
+const cpuMeterRequirement = 'a cgroup (Linux, as root) or perf';
 
 /** Compares grading all exercises in a workspace with one vitest run of the same suites. */
 export async function benchWorkspaceGrading(

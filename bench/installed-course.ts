@@ -38,7 +38,7 @@ export function installCourse(folder: string): InstalledCourse {
 export function copyWithoutTypeScript(installed: InstalledCourse, folder: string): InstalledCourse {
   if (findOnPath('tsc'))
     console.error(
-      '*** tsc is on the PATH: the course also checks types, and plain vitest does not ***',
+      '*** tsc is on the PATH, so the course checks types but plain vitest does not ***',
     );
   const copy = locateCourse(join(folder, 'course', 'node_modules'));
   cpSync(installed.root, copy.root, { recursive: true });

@@ -28,7 +28,9 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
 const node = options.rows.every((row) => row === 'install')
   ? process.execPath
   : (findNode(join(folder, 'node')) ??
-    exitWithMissing(`Node ${nodeMajor}, and cannot fetch it. Run it with that one.`));
+    exitWithMissing(
+      `Node ${nodeMajor} and can't download it. Run the benchmark with that version.`,
+    ));
 // The baselines are started with npx, which uses the first `node` on the PATH.
 if (node !== process.execPath) process.env.PATH = `${dirname(node)}${delimiter}${process.env.PATH}`;
 
@@ -41,7 +43,7 @@ const machine = {
 };
 if (!options.json)
   console.log(
-    `${machine.cpu}, ${machine.cores} cores, ${machine.memoryGiB} GiB, node ${machine.node}, ${machine.exercise}; medians, peers in turn; cpu is processor time with all that a command starts\n`,
+    `${machine.cpu}, ${machine.cores} cores, ${machine.memoryGiB} GiB, node ${machine.node}, ${machine.exercise}; medians of alternating runs; cpu is CPU time, including child processes\n`,
   );
 const { rows, unmeasured } = await measureGroups(
   join(import.meta.dirname, 'measure-rows.js'),

@@ -34,9 +34,9 @@ describe.runIf(process.platform === 'linux')('a benchmark row that hangs', () =>
     vi.advanceTimersByTime(options.minutes * 60_000);
     const { rows, unmeasured } = await result;
     const why =
-      'It took more than 30 minutes and was ended. It waited for a word that no screen shows.';
+      'It timed out after 30 minutes while waiting for text that no screen shows.';
     expect(unmeasured).toEqual([{ name: 'terminal', why }]);
-    expect(consoleError).toHaveBeenCalledWith(`✗ terminal was not measured to its end. ${why}`);
+    expect(consoleError).toHaveBeenCalledWith(`✗ terminal didn't finish. ${why}`);
     expect(rows.map(({ name }) => name)).toEqual(['list', 'terminal', 'install']);
     expect(reported).toEqual(['list', 'terminal', 'install']);
     await expect.poll(() => pids.filter(isRunning)).toEqual([]);
@@ -50,9 +50,9 @@ it('reports a failing row, still prints valid JSON and exits with 1', () => {
     ['scripts/bench.mjs', '--rows=install', '--json'],
     { env, encoding: 'utf8' },
   );
-  const unmeasured = [{ name: 'install', why: 'Its process ended with 1.' }];
+  const unmeasured = [{ name: 'install', why: 'Its process exited with 1.' }];
   expect(JSON.parse(stdout)).toMatchObject({ rows: [], unmeasured });
-  expect(stderr).toContain('✗ install was not measured to its end.');
+  expect(stderr).toContain('✗ install didn't finish.');
   expect(status).toBe(1);
 });
 

@@ -28,7 +28,7 @@ export async function measureGroups(
     });
     if (why === null) continue;
     unmeasured.push({ name, why });
-    console.error(`✗ ${name} was not measured to its end. ${why}`);
+    console.error(`✗ ${name} didn't finish. ${why}`);
   }
   return { rows, unmeasured };
 }

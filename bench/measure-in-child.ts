@@ -31,10 +31,10 @@ export async function measureInChild(
   const child = fork(program, args, { env, execPath: node, detached: true });
   const kill = () => killProcessTree(child.pid!);
   process.once('exit', kill);
-  let waitsFor = 'its start';
+  let waitsFor = 'the process to start';
   let timeoutMessage: string | null = null;
   const timer = setTimeout(() => {
-    timeoutMessage = `It took more than ${minutes} minutes and was ended. It waited for ${waitsFor}.`;
+    timeoutMessage = `It timed out after ${minutes} minutes while waiting for ${waitsFor}.`;
     kill();
   }, minutes * 60_000);
   child.on('message', (message: ChildMessage) => {
@@ -48,5 +48,5 @@ export async function measureInChild(
   const [code, signal] = await once(child, 'close');
   clearTimeout(timer);
   process.off('exit', kill);
-  return timeoutMessage ?? (code === 0 ? null : `Its process ended with ${signal ?? code}.`);
+  return timeoutMessage ?? (code === 0 ? null : `Its process exited with ${signal ?? code}.`);
 }

@@ -47,7 +47,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   install: () => benchInstall(installed),
 };
 for await (const row of await benchmarks[group as RowGroup]()) process.send!({ row });
-reportWaitingFor('the end of its own process');
+reportWaitingFor('its own process to exit');
 
 async function benchMemory(exercise: Exercise): Promise<Row[]> {
   writeSolutions(folder, [exercise], 'bench');

@@ -55,14 +55,14 @@ export function runSync(
   expectedCode = 0,
   env = process.env,
 ): void {
-  reportWaitingFor(`the end of ${[program, ...args].map((word) => basename(word)).join(' ')}`);
+  reportWaitingFor(`${[program, ...args].map((word) => basename(word)).join(' ')} to exit`);
   const { status, stderr } = spawnSync(program, args, {
     stdio: ['ignore', 'ignore', 'pipe'],
     env,
     encoding: 'utf8',
   });
   if (status !== expectedCode)
-    throw new Error(`${program} ${args.join(' ')} ended with ${status}: ${stderr}`);
+    throw new Error(`${program} ${args.join(' ')} exited with ${status}: ${stderr}`);
 }
 
 /** Calls `task` `count` times with the given concurrency and returns the calls per second. */

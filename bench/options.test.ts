@@ -41,10 +41,10 @@ describe('benchmark options', () => {
     [
       'an unknown row',
       ['--rows=list,clas'],
-      /no row "clas". Rows: memory, workspace, class, workers/,
+      /Unknown row "clas". Rows: memory, workspace, class, workers/,
     ],
     ['an unknown exercise', ['--exercise=etcd/nothing'], /'etcd\/nothing' is invalid/],
-    ['a non-numeric count', ['--learners=many'], /'many' is invalid. Give a whole number/],
+    ['a non-numeric count', ['--learners=many'], /'many' is invalid. Expected a positive integer/],
     ['an extra argument', ['list'], /too many arguments/],
   ])('rejects %s and names it in the error', (_, args, message) => {
     const stderrWrite = vi.spyOn(process.stderr, 'write').mockReturnValue(true);

@@ -2,19 +2,19 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 
 /** The groups of benchmark rows, in the order they run, with their help text. */
 export const rowGroups = {
-  memory: 'memory of a grader after many gradings, beside after few',
-  workspace: 'all exercises of a workspace, beside npx vitest run of all suites',
-  class: 'a class with all exercises, beside npx vitest run of all suites for each learner',
-  workers: 'a class graded by two workers with a database, beside two lanes of one process',
-  changes: 'a comment and a new file in classes of 120 and 1,200, beside a report of all pages',
-  cold: 'one exercise, the course started anew, beside npx vitest run of its suite',
-  warm: "one exercise from save to verdict, beside vitest's warm re-run",
-  saves: 'the slowest save and its first failure, beside the save of the median exercise',
-  list: 'course list, beside node that does nothing',
-  terminal: 'the terminal UI: its first picture, a key, doing nothing',
-  cluster: 'the live cluster: its start, a Pod, lists of Pods',
-  flood: 'quiet clients and leases in a flood of lists, beside a first-come queue',
-  install: 'size and number of packages of a production install',
+  memory: 'a grader's memory after many gradings vs. after a few',
+  workspace: 'grading a whole workspace vs. npx vitest run on all suites',
+  class: 'grading a class on all exercises vs. npx vitest run for each learner',
+  workers: 'grading a class with two database workers vs. locally with --jobs 2',
+  changes: 'a comment and a new file in classes of 120 and 1,200 vs. a full report',
+  cold: 'grading one exercise from a cold start vs. npx vitest run on its suite',
+  warm: "one exercise from save to verdict vs. vitest's warm re-run",
+  saves: 'the slowest save and its first failure vs. the median exercise's save',
+  list: 'course list vs. an empty Node process',
+  terminal: 'the terminal UI: first frame, key latency and idle CPU usage',
+  cluster: 'the live cluster: startup, Pod startup and Pod list throughput',
+  flood: 'quiet clients and leases in a flood of lists vs. a first-come queue',
+  install: 'size and package count of a production install',
 } as const;
 
 export type RowGroup = keyof typeof rowGroups;
@@ -45,38 +45,38 @@ export function parseBenchOptions(
 
 function createBenchCommand(exercises: readonly string[]): Command {
   return new Command('npm run bench --')
-    .description('Measures the course beside its peers, in turn, on this machine.')
+    .description('Benchmarks the course against baselines on this machine, alternating between them.')
     .addOption(createRowsOption())
     .option(
       '--exercise <id>',
-      'the exercise of the rows memory, cold and warm',
+      'exercise for the memory, cold and warm rows',
       createExerciseParser(exercises),
       'etcd/mvcc-store',
     )
-    .option('--gradings <count>', 'gradings of the row memory', parsePositiveInteger, 5000)
+    .option('--gradings <count>', 'number of gradings for the memory row', parsePositiveInteger, 5000)
     .option(
       '--learners <count>',
-      'learners of the rows class and workers',
+      'number of learners for the class and workers rows',
       parsePositiveInteger,
       10,
     )
-    .option('--idle <seconds>', 'how long the terminal UI does nothing', parsePositiveInteger, 60)
+    .option('--idle <seconds>', 'how long to leave the terminal UI idle', parsePositiveInteger, 60)
     .option(
       '--minutes <count>',
-      'how long each row can take before it is ended',
+      'timeout for each row',
       parsePositiveInteger,
       30,
     )
-    .option('--json', 'print the figures as JSON')
-    .helpOption('-h, --help', 'print this and measure nothing')
-    .showHelpAfterError('npm run bench -- --help lists rows and options.')
+    .option('--json', 'print the results as JSON')
+    .helpOption('-h, --help', 'show this help')
+    .showHelpAfterError('Run npm run bench -- --help to list the rows and options.')
     .allowExcessArguments(false)
     .addHelpText('after', `\nRows:\n${formatRowGroups()}`)
     .exitOverride();
 }
 
 function createRowsOption(): Option {
-  return new Option('--rows <names>', 'only these rows, with commas between')
+  return new Option('--rows <names>', 'comma-separated rows to run')
     .argParser(parseRowGroups)
     .default(listRowGroups(), 'all');
 }
@@ -96,7 +96,7 @@ function parseRowGroups(text: string): RowGroup[] {
   const unknown = names.filter((name) => !Object.hasOwn(rowGroups, name));
   if (unknown.length > 0)
     throw new InvalidArgumentError(
-      `There is no row "${unknown.join('", "')}". Rows: ${listRowGroups().join(', ')}.`,
+      `Unknown row "${unknown.join('", "')}". Rows: ${listRowGroups().join(', ')}.`,
     );
   return names as RowGroup[];
 }
@@ -104,12 +104,12 @@ function parseRowGroups(text: string): RowGroup[] {
 function createExerciseParser(known: readonly string[]): (text: string) => string {
   return (text) => {
     if (known.includes(text)) return text;
-    throw new InvalidArgumentError('There is no such exercise; course list names all.');
+    throw new InvalidArgumentError('Unknown exercise. Run npx course list to see the ids.');
   };
 }
 
 function parsePositiveInteger(text: string): number {
   const number = Number(text);
   if (Number.isSafeInteger(number) && number > 0) return number;
-  throw new InvalidArgumentError('Give a whole number from 1 on.');
+  throw new InvalidArgumentError('Expected a positive integer.');
 }

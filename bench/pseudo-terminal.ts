@@ -43,7 +43,7 @@ export class PseudoTerminal {
 
   /** Sends a key that quits the program and waits for it to exit. */
   async quit(key: string): Promise<void> {
-    reportWaitingFor(`the end of ${this.command} after the key ${key}`);
+    reportWaitingFor(`${this.command} to exit after pressing ${key}`);
     const exited = once(this.child, 'exit');
     this.child.stdin!.write(key);
     await exited;

@@ -35,7 +35,7 @@ export function createCpuRow(
  */
 export function skipRow(row: string, missing: string): Row[] {
   console.error(
-    `*** SKIPPED: the row ${row}. Its processor time cannot be measured honestly without ${missing} ***`,
+    `*** SKIPPED: the ${row} row. Measuring its CPU time accurately requires ${missing} ***`,
   );
   return [];
 }

@@ -22,7 +22,7 @@ export async function benchSaves(
   catalog: readonly Exercise[],
 ): Promise<Row[]> {
   const probe = Cgroup.open();
-  if (!probe) return skipRow('saves', 'a control group (Linux, as root)');
+  if (!probe) return skipRow('saves', 'a cgroup (Linux, as root)');
   probe.close();
   const workspace = join(folder, 'my-cluster');
   runSync(process.execPath, [course, 'init', workspace]);

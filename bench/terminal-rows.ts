@@ -48,7 +48,7 @@ async function benchFirstFrame(program: string, folder: string): Promise<Row> {
   });
   const [ours, theirs] = [median(times.ours), median(times.hello)];
   return {
-    name: 'launch to first picture',
+    name: 'launch to first frame',
     ours,
     peer: 'Ink hello-world, bundled',
     theirs,
@@ -96,7 +96,7 @@ async function runUntilShown(folder: string, args: string, expectedOutput: strin
 async function benchKeyLatency(program: string, folder: string): Promise<Row[]> {
   const ours = await timeKeys(folder, `${quoteShellArg(program)} launch`);
   const theirs = await timeKeys(folder, `-e "${echoScript}"`);
-  const name = `key to picture, p99 of ${keySequence.length}`;
+  const name = `key to frame, p99 of ${keySequence.length}`;
   return [
     createLatencyRow(name, ours.waited, theirs.waited),
     ...(ours.ran.length > 0
@@ -109,7 +109,7 @@ function createLatencyRow(name: string, ours: readonly number[], theirs: readonl
   return {
     name,
     ours: p99(ours),
-    peer: 'node that echoes',
+    peer: 'Node echo script',
     theirs: p99(theirs),
     unit: 'ms',
     target: '<= 16 ms',

@@ -21,7 +21,7 @@ export async function benchWarmGrading(
   const groups = [Cgroup.open(), Cgroup.open()] as const;
   const [ourGroup, theirGroup] = groups;
   try {
-    if (!ourGroup || !theirGroup) return skipRow('warm', 'a control group (Linux, as root)');
+    if (!ourGroup || !theirGroup) return skipRow('warm', 'a cgroup (Linux, as root)');
     const [workspace, vitestDir] = [join(folder, 'my-cluster'), join(folder, 'plain')];
     runSync(process.execPath, [course, 'init', workspace]);
     for (const dir of [workspace, vitestDir]) writeSolutions(dir, [exercise], 'bench');

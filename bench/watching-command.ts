@@ -71,7 +71,7 @@ export class WatchingCommand {
   }
 
   private async awaitVerdict(): Promise<void> {
-    reportWaitingFor(`"${this.verdictMarker}" from a command that watches a file`);
+    reportWaitingFor(`"${this.verdictMarker}" from a command in watch mode`);
     while (!this.output.includes(this.verdictMarker)) await once(this.child.stdout!, 'data');
   }
 }

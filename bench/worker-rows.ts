@@ -29,7 +29,7 @@ export async function benchWorkers(
   learners: number,
 ): Promise<Row[]> {
   if (!findPostgres()) {
-    console.error('*** SKIPPED: the row workers, because PostgreSQL is not installed ***');
+    console.error('*** SKIPPED: the workers row, because PostgreSQL is not installed ***');
     return [];
   }
   const exercises = catalog.filter((_, index) => index % exerciseStride === 0);
@@ -39,7 +39,7 @@ export async function benchWorkers(
   const text = JSON.stringify({ title: 'Bench', exercises: exercises.map(({ id }) => id) });
   const path = join(folder, 'assignment.json');
   writeFileSync(path, text);
-  reportWaitingFor('a server of PostgreSQL');
+  reportWaitingFor('PostgreSQL to start');
   const server = await TestPostgres.start();
   const [ours, theirs]: number[][] = [[], []];
   try {
@@ -70,7 +70,7 @@ export async function benchWorkers(
     {
       name,
       ours: rate,
-      peer: 'two lanes of one process',
+      peer: 'class grade --jobs 2',
       theirs: peer,
       unit: '/s',
       target,
@@ -116,14 +116,14 @@ async function readRate(tables: Database): Promise<number> {
 }
 
 function runCourse(program: string, ...args: readonly string[]): Promise<void> {
-  reportWaitingFor(`the end of course ${args.slice(0, 2).join(' ')}`);
+  reportWaitingFor(`course ${args.slice(0, 2).join(' ')} to exit`);
   const { PATH, HOME } = process.env;
   return new Promise((resolve, reject) => {
     spawn(process.execPath, [program, ...args], {
       env: { PATH, HOME },
       stdio: ['ignore', 'ignore', 'inherit'],
     }).once('exit', (code) =>
-      code === 0 ? resolve() : reject(new Error(`course ${args.join(' ')} ended with ${code}`)),
+      code === 0 ? resolve() : reject(new Error(`course ${args.join(' ')} exited with ${code}`)),
     );
   });
 }

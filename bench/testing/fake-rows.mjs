@@ -8,6 +8,6 @@ const hangs = group === 'terminal';
 const detachedChild = hangs
   ? spawn(process.execPath, hangArgs, { detached: true, stdio: 'ignore' })
   : null;
-if (hangs) process.send({ waitsFor: 'a word that no screen shows' });
+if (hangs) process.send({ waitsFor: 'text that no screen shows' });
 process.send({ row: { name: group, pids: [process.pid, detachedChild?.pid] } });
 if (hangs) spawnSync(process.execPath, hangArgs);
