@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs a command as people would: not as root, on Node 24, with an empty home. It works in a copy of this clone, which it builds anew.
-# Needs root, and adds the user course-tests to this computer.
+# Runs a command as a typical user would: unprivileged, on Node 24, with an empty home directory, in a freshly built copy of this clone.
+# Requires root, and creates the user course-tests on this machine.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 user=course-tests
