@@ -21,8 +21,10 @@ import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
 
 /**
- * Formats the whole course by component, or only the core path in its own order. Shows what's done,
- * what's next and the estimated time left.
+ * Formats the output of `course list`: what's done, what's next and the estimated time left. With
+ * `showAll`, it lists the whole course by component. Otherwise it lists the teacher's assignment if
+ * one is active, or else the core path, which is the subset of the course (`item.heart`) that
+ * builds a cluster's main components.
  */
 export function formatOutline(
   outline: Outline,
@@ -31,23 +33,23 @@ export function formatOutline(
   paint: Paint,
   getVerdict: VerdictLookup = () => null,
 ): string {
-  const dueEnding = findDueEnding(outline, progress);
-  const next = dueEnding ? undefined : nextItem(outline, progress);
+  const pendingFinalSummary = findDueEnding(outline, progress);
+  const next = pendingFinalSummary ? undefined : nextItem(outline, progress);
   const mark = (item: OutlineItem) => formatMarker(item, progress, item === next, paint);
   const line = (item: OutlineItem) =>
     `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${formatDetails(item, progress)}${item === next ? paint('warning', '  <- next') : ''}`;
   const assigned = formatAssignment(outline, progress, mark, getVerdict);
-  const leads = outline.assignment?.isActive;
+  const isAssignmentActive = outline.assignment?.isActive;
   const sections = showAll
     ? outline.components.map(({ title, items }) => [paint('strong', title), ...items.map(line)])
-    : leads
+    : isAssignmentActive
       ? []
       : formatCorePath(outline, mark, paint);
   const footer = [
     `✓ done  > next${showAll ? `  ${star} the core path, which builds a cluster's main components` : ''}`,
-    ...(leads ? [] : [formatPathProgress(outline, progress)]),
-    ...(dueEnding
-      ? [`Next: ${builtWords.endingTitles[dueEnding]}. Run npx course launch to see it.`]
+    ...(isAssignmentActive ? [] : [formatPathProgress(outline, progress)]),
+    ...(pendingFinalSummary
+      ? [`Next: ${builtWords.endingTitles[pendingFinalSummary]}. Run npx course launch to see it.`]
       : []),
     showAll ? 'More practice: npx course cluster goal' : 'The full course: npx course list --all',
   ];

@@ -28,8 +28,10 @@ export interface ScheduledChoice {
 }
 
 /**
- * Runs a simulation and prints its events as numbered sentences. The exit code is 1 if the
- * learner's code made it fail.
+ * Runs a simulation and prints its events as numbered sentences. A simulation is a series of
+ * frames: each step produces new ones, and so does each choice, which is a user action that the
+ * current frame offers, such as deleting a Pod. The exit code is 1 if the learner's code made it
+ * fail.
  */
 export async function simulate(id: string, options: SimulateOptions): Promise<ExitCode> {
   const catalog = readCatalog(courseRoot);
@@ -49,8 +51,8 @@ export async function simulate(id: string, options: SimulateOptions): Promise<Ex
 }
 
 /**
- * Returns the exercise that owns the simulation in which the named exercise takes part. Throws
- * UsageError if there is none.
+ * Returns the exercise that defines the simulation for `id`, since several exercises can share one.
+ * Throws UsageError if there is none.
  */
 function findSimulatedExercise(catalog: readonly Exercise[], id: string): Exercise {
   const { simulation, id: exerciseId } = findExercise(catalog, id);
@@ -84,33 +86,42 @@ async function runSimulation(
   options: SimulateOptions,
 ): Promise<RecordedFrame[]> {
   const [first] = await simulator.begin(options.seed);
-  const played: RecordedFrame[] = [{ step: 0, did: null, frame: first! }];
+  const frames: RecordedFrame[] = [{ step: 0, did: null, frame: first! }];
   for (let step = 0; ; step++) {
     for (const { choice } of (options.do ?? []).filter((each) => each.step === step))
-      await advance(played, simulator, step, choice);
-    if (step >= options.steps || isOver(played)) return played;
-    await advance(played, simulator, step + 1, null);
+      await advance(frames, simulator, step, choice);
+    if (step >= options.steps || isOver(frames)) return frames;
+    await advance(frames, simulator, step + 1, null);
   }
 }
 
+/**
+ * Applies a choice, or one step if `choice` is null, and appends the resulting frames. Does nothing
+ * once the simulation has ended.
+ */
 async function advance(
-  played: RecordedFrame[],
+  frames: RecordedFrame[],
   simulator: Simulator,
   step: number,
   choice: string | null,
 ): Promise<void> {
-  if (isOver(played)) return;
-  const before = played.at(-1)!.frame;
+  if (isOver(frames)) return;
+  const before = frames.at(-1)!.frame;
   if (choice !== null) requireChoice(before, choice, step);
   const input: SimulationInput = choice === null ? { do: 'step' } : { do: 'choose', id: choice };
-  const did = before.choices.find(({ id }) => id === choice)?.label ?? null;
-  for (const frame of await simulator.applyInputs([input])) played.push({ step, did, frame });
+  const choiceLabel = before.choices.find(({ id }) => id === choice)?.label ?? null;
+  for (const frame of await simulator.applyInputs([input]))
+    frames.push({ step, did: choiceLabel, frame });
 }
 
-function isOver(played: readonly RecordedFrame[]): boolean {
-  return played.at(-1)!.frame.over !== null;
+function isOver(frames: readonly RecordedFrame[]): boolean {
+  return frames.at(-1)!.frame.over !== null;
 }
 
+/**
+ * Throws UsageError unless the frame offers this choice. A choice's `why` is the reason that it's
+ * disabled.
+ */
 function requireChoice({ choices }: SimulationFrame, id: string, step: number): void {
   const choice = choices.find((each) => each.id === id);
   if (choice && choice.why === undefined) return;

@@ -24,7 +24,11 @@ const repeatableKeys = new Set(['up', 'down', 'left', 'right', 'space']);
 /** Long enough for any search, and keeps a pasted file from flooding the line. */
 const maxPasteLength = 200;
 
-/** Applies a click, scroll, drag or paste to the state. */
+/**
+ * Applies a click, scroll, drag or paste to the state. To find what's under the pointer, it renders
+ * the frame again and reads the text span there. A span can name a `pane` to focus, an item to
+ * select (`pick`) and a `key` to press, and a click does these in that order.
+ */
 export function handleGesture(state: AppState, gesture: Gesture): Transition {
   switch (gesture.type) {
     case 'click':
@@ -59,7 +63,7 @@ function click(state: AppState, gesture: Extract<Gesture, { type: 'click' }>): T
   // Closing an empty search removes whatever only the search displayed, so the click's target may
   // be gone.
   if (findSpan(prepared.state, gesture.at)?.click?.pick?.id !== pick?.id) return prepared;
-  return chain(state, [() => prepared, focus(pane), choose(pick), key ? activate : unchanged]);
+  return chain(state, [() => prepared, focus(pane), selectItem(pick), key ? activate : unchanged]);
 }
 
 /** Returns false while the help or a confirmation covers the screen, which then ignores clicks. */
@@ -115,7 +119,7 @@ function focus(pane: string | undefined): Reducer {
   }));
 }
 
-function choose(pick: Click['pick']): Reducer {
+function selectItem(pick: Click['pick']): Reducer {
   return updateFrontScreen((front, { context }) => {
     const onClick = pick && getScreen(front).mouse?.onClick?.[pick.what];
     return onClick ? onClick(front, context, pick.id) : { state: front };

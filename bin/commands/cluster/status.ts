@@ -9,7 +9,11 @@ interface StatusOptions extends ClusterOptions {
   readonly json?: boolean;
 }
 
-/** Prints the cluster's health and which parts use the learner's code. */
+/**
+ * Prints the cluster's health, errors and recent activity, and which parts use the learner's code.
+ * A part is one exercise's module in the cluster: the learner's file if `own` is set, and otherwise
+ * the reference solution.
+ */
 export async function status({ json, ...options }: StatusOptions): Promise<void> {
   const cluster = await requireCluster(options);
   const [view, mappings] = await Promise.all([cluster.view(), cluster.listReachable()]);
@@ -23,8 +27,9 @@ export async function status({ json, ...options }: StatusOptions): Promise<void>
 }
 
 /**
- * Describes whatever isn't reachable at its usual address on this machine. Omits Pods that were
- * only remapped, because users connect to Services.
+ * Describes whatever isn't reachable at its usual address on this machine. A mapping's `at` is the
+ * address where it can be reached instead. Omits Pods that were only remapped, because users
+ * connect to Services.
  */
 export function describeAddressProblems(
   mappings: Awaited<ReturnType<RunningCluster['listReachable']>>,
@@ -43,7 +48,10 @@ export function describeAddressProblems(
 /** This many names fit on a line or two. */
 const maxListedParts = 5;
 
-/** Formats the status as text. `remarks` describe what's different on this machine. */
+/**
+ * Formats the status as text. `remarks` are notes about this machine, such as addresses that had to
+ * be remapped.
+ */
 export function formatClusterStatus(view: ClusterView, remarks: readonly string[] = []): string {
   const { parts, happenings: events, addons, halt } = view;
   return [
@@ -132,12 +140,12 @@ const blameHint = [
 ];
 
 function formatLearnerParts(parts: ClusterView['parts']): string {
-  const own = parts.filter((part) => part.own).map(({ exercise }) => exercise);
-  if (own.length === 0) return 'none yet, every component is a reference solution';
-  if (own.length === parts.length) return `all ${own.length} components`;
-  const rest = own.length - maxListedParts;
-  const listed = own.slice(0, maxListedParts).join(', ');
-  return `${own.length} of ${parts.length} components: ${listed}${rest > 0 ? ` and ${rest} more` : ''}`;
+  const learnerExercises = parts.filter((part) => part.own).map(({ exercise }) => exercise);
+  if (learnerExercises.length === 0) return 'none yet, every component is a reference solution';
+  if (learnerExercises.length === parts.length) return `all ${learnerExercises.length} components`;
+  const rest = learnerExercises.length - maxListedParts;
+  const listed = learnerExercises.slice(0, maxListedParts).join(', ');
+  return `${learnerExercises.length} of ${parts.length} components: ${listed}${rest > 0 ? ` and ${rest} more` : ''}`;
 }
 
 function formatSection(title: string, lines: readonly string[]): string[] {
@@ -146,7 +154,10 @@ function formatSection(title: string, lines: readonly string[]): string[] {
 
 type Activity = Exclude<ClusterView['happenings'][number], { readonly kind: 'work' }>;
 
-/** Excludes call counts, which only the live cluster screen shows. */
+/**
+ * Excludes `work` entries, which count calls to the learner's code and appear only on the live
+ * cluster screen.
+ */
 function isActivity(event: ClusterView['happenings'][number]): event is Activity {
   return event.kind !== 'work';
 }

@@ -20,7 +20,7 @@ import { memoizeLast } from '../../tui/text/memoize-last.ts';
 import type { LearnerContext } from './learner-context.ts';
 import { listSearchDocuments } from './search-documents.ts';
 
-/** A content port whose lesson parser can be preloaded. */
+/** The terminal UI's interface to the course content, plus a way to preload the lesson parser. */
 export interface PreparedContentPort extends ContentPort {
   /** Loads the lesson parser. Until it's loaded, `lesson()` returns a promise. */
   prepare(): Promise<void>;
@@ -50,6 +50,10 @@ export function createContentPort(
   };
 }
 
+/**
+ * Reads an exercise's brief, hints and guide. `wording` describes the selected translation, and is
+ * attached only to the texts that exist in that language.
+ */
 function readExerciseText(exercise: Exercise, wording: Wording | undefined): ExerciseText {
   const language = wording?.language;
   const brief = readTextFile(exercise, 'brief', language).text;
@@ -95,12 +99,12 @@ class LessonCache {
     if (!this.readLesson) return this.prepare().then(() => this.open(id));
     const cached = this.lessons.get(id);
     if (cached) return cached;
-    const heads = itemsOf(this.course.outline).flatMap((item) =>
+    const lessonHeaders = itemsOf(this.course.outline).flatMap((item) =>
       item.kind === 'lesson' ? [item.lesson] : [],
     );
-    const head = findLesson(heads, id);
+    const header = findLesson(lessonHeaders, id);
     const lesson = withSimulationTitles(
-      this.readLesson(head, this.glossary!, readGoals(courseRoot)),
+      this.readLesson(header, this.glossary!, readGoals(courseRoot)),
     );
     this.lessons.set(id, lesson);
     return lesson;

@@ -22,7 +22,11 @@ interface SceneOptions {
 /** The pause that gives the user time to read each event. */
 const readingPauseMs = 600;
 
-/** Plays a scene and prints its events as they arrive. */
+/**
+ * Plays a scene, which is a scripted demo of the learner's code running in a cluster, and prints
+ * its events as they arrive. Defaults to the scene of the most recently passed exercise. Events can
+ * carry a `picture` (a diagram of the cluster), and the latest one is drawn between steps.
+ */
 export async function scene(name: string | undefined, options: SceneOptions): Promise<ExitCode> {
   const session = await openSession(options.workspace);
   const id = name === undefined ? findLastPassed(session) : findScene(session, name);

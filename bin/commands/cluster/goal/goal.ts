@@ -52,7 +52,9 @@ interface GoalOptions extends ClusterOptions {
 
 /**
  * Depending on the flags, lists the goals, sets one up and tracks it, prints a hint, checks it or
- * removes it. A goal is a kubectl task to solve on the live cluster.
+ * removes it. A goal is a kubectl task to solve on the learner's live cluster. A `throwaway` goal
+ * gets a temporary cluster instead, which is removed afterwards. After a failed `--check`, that
+ * cluster stays so that the learner can keep trying.
  */
 export async function goal(name: string | undefined, options: GoalOptions): Promise<ExitCode> {
   const goals = readGoals(courseRoot);
@@ -76,10 +78,14 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
     printNextHint(selected, progress);
     return exitCode.success;
   }
-  const isReached = await (options.check ? checkGoal : playGoal)(selected, progress, options);
+  const isReached = await (options.check ? checkGoal : setUpAndTrackGoal)(
+    selected,
+    progress,
+    options,
+  );
   if (isReached === undefined) return exitCode.success;
-  const isOver = isReached || !options.check;
-  if (selected.throwaway && isOver)
+  const isSessionOver = isReached || !options.check;
+  if (selected.throwaway && isSessionOver)
     await (await getThrowawayCluster(findWorkspaceRoot(options))).remove();
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, selected.name, Date.now()));
@@ -128,7 +134,7 @@ function printNextHint(selected: Goal, progress: ProgressFile): void {
 /**
  * Sets up the goal and tracks it. Returns whether it was reached, or undefined with `--no-wait`.
  */
-async function playGoal(
+async function setUpAndTrackGoal(
   selected: Goal,
   progress: ProgressFile,
   { wait = true, ...options }: GoalOptions,
@@ -152,8 +158,8 @@ async function playGoal(
 }
 
 /**
- * Rethrows any failure as a UsageError, because a cluster that is too small or has broken parts
- * isn't a bug in the course.
+ * Rethrows any failure as a UsageError, because a cluster that is too small or runs broken learner
+ * code isn't a bug in the course.
  */
 export async function withGoalErrors<T>(operation: Promise<T>): Promise<T> {
   try {
