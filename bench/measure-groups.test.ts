@@ -33,8 +33,7 @@ describe.runIf(process.platform === 'linux')('a benchmark row that hangs', () =>
 
     vi.advanceTimersByTime(options.minutes * 60_000);
     const { rows, unmeasured } = await result;
-    const why =
-      'It timed out after 30 minutes while waiting for text that no screen shows.';
+    const why = 'It timed out after 30 minutes while waiting for text that no screen shows.';
     expect(unmeasured).toEqual([{ name: 'terminal', why }]);
     expect(consoleError).toHaveBeenCalledWith(`✗ terminal didn't finish. ${why}`);
     expect(rows.map(({ name }) => name)).toEqual(['list', 'terminal', 'install']);
@@ -52,7 +51,7 @@ it('reports a failing row, still prints valid JSON and exits with 1', () => {
   );
   const unmeasured = [{ name: 'install', why: 'Its process exited with 1.' }];
   expect(JSON.parse(stdout)).toMatchObject({ rows: [], unmeasured });
-  expect(stderr).toContain('✗ install didn't finish.');
+  expect(stderr).toContain("✗ install didn't finish.");
   expect(status).toBe(1);
 });
 

@@ -2,14 +2,14 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 
 /** The groups of benchmark rows, in the order they run, with their help text. */
 export const rowGroups = {
-  memory: 'a grader's memory after many gradings vs. after a few',
+  memory: "a grader's memory after many gradings vs. after a few",
   workspace: 'grading a whole workspace vs. npx vitest run on all suites',
   class: 'grading a class on all exercises vs. npx vitest run for each learner',
   workers: 'grading a class with two database workers vs. locally with --jobs 2',
   changes: 'a comment and a new file in classes of 120 and 1,200 vs. a full report',
   cold: 'grading one exercise from a cold start vs. npx vitest run on its suite',
   warm: "one exercise from save to verdict vs. vitest's warm re-run",
-  saves: 'the slowest save and its first failure vs. the median exercise's save',
+  saves: "the slowest save and its first failure vs. the median exercise's save",
   list: 'course list vs. an empty Node process',
   terminal: 'the terminal UI: first frame, key latency and idle CPU usage',
   cluster: 'the live cluster: startup, Pod startup and Pod list throughput',
@@ -45,7 +45,9 @@ export function parseBenchOptions(
 
 function createBenchCommand(exercises: readonly string[]): Command {
   return new Command('npm run bench --')
-    .description('Benchmarks the course against baselines on this machine, alternating between them.')
+    .description(
+      'Benchmarks the course against baselines on this machine, alternating between them.',
+    )
     .addOption(createRowsOption())
     .option(
       '--exercise <id>',
@@ -53,7 +55,12 @@ function createBenchCommand(exercises: readonly string[]): Command {
       createExerciseParser(exercises),
       'etcd/mvcc-store',
     )
-    .option('--gradings <count>', 'number of gradings for the memory row', parsePositiveInteger, 5000)
+    .option(
+      '--gradings <count>',
+      'number of gradings for the memory row',
+      parsePositiveInteger,
+      5000,
+    )
     .option(
       '--learners <count>',
       'number of learners for the class and workers rows',
@@ -61,12 +68,7 @@ function createBenchCommand(exercises: readonly string[]): Command {
       10,
     )
     .option('--idle <seconds>', 'how long to leave the terminal UI idle', parsePositiveInteger, 60)
-    .option(
-      '--minutes <count>',
-      'timeout for each row',
-      parsePositiveInteger,
-      30,
-    )
+    .option('--minutes <count>', 'timeout for each row', parsePositiveInteger, 30)
     .option('--json', 'print the results as JSON')
     .helpOption('-h, --help', 'show this help')
     .showHelpAfterError('Run npm run bench -- --help to list the rows and options.')
