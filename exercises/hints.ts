@@ -40,7 +40,7 @@ export function parseHints(text: string, path: string): HintLadder[] {
         `has ${levels.length} ${levels.length === 1 ? 'hint' : 'hints'}`,
         `write ${minHints} to ${maxHints} numbered items`,
       );
-    return { group, levels: levels };
+    return { group, levels };
   });
 }
 

@@ -8,7 +8,7 @@ import { checkLearnerFile, learnerFile, type Workspace } from './workspace.ts';
 
 /** One line of a diff. The kind `place` is a hunk header, such as `@@ -1,4 +1,6 @@`. */
 export interface DiffLine {
-  readonly kind: 'same' | 'added' | 'removed' | 'place';
+  readonly kind: 'same' | 'added' | 'removed' | 'hunk-header';
   /** The line without its leading `+`, `-` or space. */
   readonly text: string;
 }
@@ -48,7 +48,10 @@ export function diffTexts(before: string, after: string): DiffLine[] {
   const options = { context: 3, stripTrailingCr: true };
   const { hunks } = structuredPatch('', '', before, after, '', '', options);
   return hunks.flatMap(({ oldStart, oldLines, newStart, newLines, lines }) => [
-    { kind: 'place' as const, text: `@@ -${oldStart},${oldLines} +${newStart},${newLines} @@` },
+    {
+      kind: 'hunk-header' as const,
+      text: `@@ -${oldStart},${oldLines} +${newStart},${newLines} @@`,
+    },
     ...lines.flatMap(parseDiffLine),
   ]);
 }
@@ -72,7 +75,7 @@ const prefixesByKind: Record<DiffLine['kind'], string> = {
   same: ' ',
   added: '+',
   removed: '-',
-  place: '',
+  'hunk-header': '',
 };
 const kindsByPrefix: Readonly<Record<string, DiffLine['kind']>> = {
   ' ': 'same',

@@ -16,7 +16,7 @@ interface DiffOptions {
   readonly workspace?: string;
 }
 
-const tones = { added: 'good', removed: 'bad', place: 'link', same: null } as const;
+const tones = { added: 'good', removed: 'bad', 'hunk-header': 'link', same: null } as const;
 
 /**
  * Prints the learner's changes to the stub and, once the exercise has passed, the differences from

@@ -251,9 +251,9 @@ export interface GoalPort {
 /** An action on one of the cluster's machines, such as stopping a node. */
 export type MachineAction = Parameters<LiveCluster['interfere']>[0];
 
-/** One line of a diff. The kind `place` is a hunk header. */
+/** One line of a diff. */
 export interface DiffLine {
-  readonly kind: 'same' | 'added' | 'removed' | 'place';
+  readonly kind: 'same' | 'added' | 'removed' | 'hunk-header';
   readonly text: string;
 }
 

@@ -47,14 +47,14 @@ function playgroundMarkup(firstFrame: PlaygroundFrame, words: SiteMessages, link
       markup`<button type="button" data-line="${name}">${words.translate(`playground.${name}`)}</button>`,
   );
   return markup`<fieldset id="playground" disabled>
-<legend class="spoken">${words.translate('playground.legend')}</legend>
+<legend class="visually-hidden">${words.translate('playground.legend')}</legend>
 <section class="card" id="cluster" aria-label="${words.translate('playground.cluster')}">
 <div class="card-head"><span>Deployment <code>web</code></span>
 <span class="stepper"><button type="button" data-scale="-1" aria-label="${words.translate('playground.less')}">−</button><span id="replicas">${words.translate('controls.replicas', { count: firstFrame.replicas })}</span><button type="button" data-scale="1" aria-label="${words.translate('playground.more')}">+</button></span>
 </div>
 <div id="picture"${englishLang}>${pictureMarkup(firstFrame.picture, firstFrame)}</div>
 <p id="told">${words.translate('playground.notLoaded')}</p>
-<p id="heard" class="spoken" role="log"${englishLang}></p>
+<p id="heard" class="visually-hidden" role="log"${englishLang}></p>
 </section>
 <section class="card" id="function" aria-label="${words.translate('playground.function')}">
 <div class="card-head"><span>${words.html('playground.chooses')}</span></div>

@@ -33,5 +33,5 @@ ${commandsMarkup(markup`<span>npx --no-install course launch</span>`, 'install.s
 }
 
 function commandsMarkup(lines: Markup, key: string, words: SiteMessages): Markup {
-  return markup`<div class="install-commands"><pre><code>${lines}</code></pre><button type="button" hidden><span aria-live="polite">${words.translate('controls.copy')}</span><span class="spoken"> ${words.translate(key)}</span></button></div>`;
+  return markup`<div class="install-commands"><pre><code>${lines}</code></pre><button type="button" hidden><span aria-live="polite">${words.translate('controls.copy')}</span><span class="visually-hidden"> ${words.translate(key)}</span></button></div>`;
 }

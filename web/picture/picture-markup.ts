@@ -74,11 +74,11 @@ function podMarkup(pod: PodPicture, maxRequests: number, controls?: PictureContr
   const { name, state, requests, note, mine } = pod;
   const { symbol, label } = podSymbols[state];
   const [, prefix = '', suffix = ''] = /^(.*-)?(.*)$/.exec(shortName(name)) ?? [];
-  const content = markup`<i aria-hidden="true">${symbol}</i><span class="name"><span>${prefix}</span>${suffix}</span><span class="spoken"> ${label}</span>`;
+  const content = markup`<i aria-hidden="true">${symbol}</i><span class="name"><span>${prefix}</span>${suffix}</span><span class="visually-hidden"> ${label}</span>`;
   return markup`<li class="${classes('pod', state, mine && 'mine')}" id="pod-${name}" data-name="${name}">
-${controls ? markup`<button type="button" data-pod="${name}" title="Delete ${shortName(name)}"><span class="spoken">Delete: </span>${content}</button>` : markup`<span>${content}</span>`}
+${controls ? markup`<button type="button" data-pod="${name}" title="Delete ${shortName(name)}"><span class="visually-hidden">Delete: </span>${content}</button>` : markup`<span>${content}</span>`}
 ${note ? markup`<small>${note}</small>` : null}
-${requests !== undefined && markup`<small class="load">${barMarkup(requests / maxRequests)}${requests}<span class="spoken"> requests</span></small>`}
+${requests !== undefined && markup`<small class="load">${barMarkup(requests / maxRequests)}${requests}<span class="visually-hidden"> requests</span></small>`}
 </li>`;
 }
 

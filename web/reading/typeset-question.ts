@@ -17,7 +17,7 @@ export function typesetQuestion(
   return markup`<div class="question" role="group" aria-labelledby="${label}" data-question="${question.id}">
 <p id="${label}"><small>${context.words.translate('lesson.question', { number: all.indexOf(question) + 1, total: all.length })}</small> ${typesetLine(inlineMarkdown(question.question), context)}</p>
 ${question.choices.map((choice) => typesetChoice(choice, context))}
-<p class="spoken" role="status"></p>
+<p class="visually-hidden" role="status"></p>
 </div>`;
 }
 

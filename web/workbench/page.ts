@@ -24,14 +24,14 @@ export function workbenchPage(words: SiteMessages): Page {
     body: (link, assets) => markup`<p id="notice"${english} role="alert"></p>
 <p id="lost" role="alert" hidden><span id="lost-address"${english}></span> ${words.html('workbench.closest')}</p>
 <main id="main" data-pane="task">
-  <h1 class="spoken">${words.translate('frame.workbench')}</h1>
+  <h1 class="visually-hidden">${words.translate('frame.workbench')}</h1>
   <section class="pane" id="task" aria-label="${words.translate('workbench.task')}">
     <div id="terminal"><div id="loading">
       <p class="loads">${words.translate('workbench.loads')}</p>
       <noscript><p>${words.translate('workbench.needsScripts')}</p></noscript>
       <p>${words.html('workbench.meanwhile', { contents: link(contentsAddress) })}</p>
     </div></div>
-    <div class="spoken">
+    <div class="visually-hidden">
       <h2>${words.translate('workbench.asText')}</h2>
       <div id="screen-text"></div>
       <p id="news" aria-live="polite"></p>

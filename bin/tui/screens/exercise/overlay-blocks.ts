@@ -100,7 +100,7 @@ const diffPrefixes: Readonly<Record<DiffLine['kind'], readonly [string, ...TextS
   same: ['  '],
   added: ['+ ', 'added'],
   removed: ['- ', 'removed'],
-  place: ['', 'muted'],
+  'hunk-header': ['', 'muted'],
 };
 
 function diffLines({ lines, against }: Extract<Overlay, { kind: 'diff' }>): Line[] {

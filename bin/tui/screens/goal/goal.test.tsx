@@ -125,7 +125,7 @@ it("doesn't count a goal as reached while it's still being set up", async () => 
   const promise = new Promise<void>((done) => {
     resolve = done;
   });
-  Object.assign(app.ports.goals, { missing: undefined, meanwhile: () => promise });
+  Object.assign(app.ports.goals, { missing: undefined, onSetUp: () => promise });
   await press('enter', 'esc', 'enter');
   app.ports.goals.missing = 'No Pod is ready.';
   resolve();

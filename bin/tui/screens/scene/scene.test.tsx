@@ -133,7 +133,7 @@ it("doesn't call the warm-up a part of the cluster", async () => {
 });
 
 it("w starts the cluster and filters to the learner's code if the exercise has no scene", async () => {
-  const options = { cluster: createFixtureCluster(), clusterWaits: true };
+  const options = { cluster: createFixtureCluster(), isClusterStopped: true };
   app = renderApp(passedAt('scheduler/node-affinity', options));
   app.press('w');
   expect(await app.lastFrame()).toContain('only you and your code');
