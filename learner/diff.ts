@@ -6,7 +6,7 @@ import { removeSourceLinks } from '../text/index.ts';
 import { readSavedStub } from './saved-stub.ts';
 import { checkLearnerFile, learnerFile, type Workspace } from './workspace.ts';
 
-/** One line of a diff. The kind `place` is a hunk header, such as `@@ -1,4 +1,6 @@`. */
+/** One line of a diff. A hunk header looks like `@@ -1,4 +1,6 @@`. */
 export interface DiffLine {
   readonly kind: 'same' | 'added' | 'removed' | 'hunk-header';
   /** The line without its leading `+`, `-` or space. */

@@ -5,7 +5,7 @@ import { pluralKindOf } from './log/parse-request.ts';
 /** User-facing text for the cluster screen. */
 export const messages = {
   statuses: { connecting: '', absent: 'not running', starting: 'starting', live: 'running' },
-  looking: 'Looking for your cluster …',
+  connecting: 'Looking for your cluster …',
   absent: "Your cluster isn't running. Press Enter to start it, or run this in a shell:",
   startCommand: (cd: string) => `${cd} && npx course cluster up`,
   starting: 'Starting your cluster. This takes a few seconds …',
