@@ -2,7 +2,9 @@ import type { FlowLimits } from 'course/kit';
 import type { Mismatch, Scene, StandaloneStage } from '#scene';
 import { exercise, FakeApiserver, type Flow } from './scene/fake-apiserver.ts';
 
-/** Larger than the number of requests that rule 8 allows to start ahead of a quiet client. */
+/**
+ * More than the 20 requests that one flow may start ahead of a quiet client (rule 8 in brief.md).
+ */
 const loudQueueLength = 24;
 const limits: FlowLimits = {
   seats: 2,
@@ -11,17 +13,21 @@ const limits: FlowLimits = {
     { name: 'users', shares: 20, maxWaiting: 32, maxWaitingPerFlow: loudQueueLength },
   ],
 };
-/** The number of requests that rule 10 allows to start ahead of a lease: 10 * 160 / 40. */
+/**
+ * How many requests may start while a lease waits: 10 * all 160 shares / its level's 40 (rule 10).
+ */
 const maxStartsBeforeLease = 40;
 /**
- * Rule 9 is measured over `max` starts. An act ends early if the result is already fair after a
- * round.
+ * Each busy flow must get at least half of an equal share of `max` starts (rule 9). This is checked
+ * after every `round` starts, so a fair result ends the run early.
  */
 const sampleSize = { round: 60, max: 600 };
 
 /**
- * Floods a two-seat apiserver from one client, then adds a quiet client and a node's lease. Two
- * longer runs check for starvation.
+ * Demonstrates the learner's flow control. A seat is a slot for one running request, a flow is one
+ * client's requests, and flows belong to priority levels, which divide the seats by their shares.
+ * One client floods a two-seat apiserver, then a quiet client and a node's lease join. Two longer
+ * runs check that no flow or level starves.
  */
 export const scene: Scene = {
   listens: { [exercise]: [] },

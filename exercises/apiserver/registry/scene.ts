@@ -34,7 +34,11 @@ interface Request {
   readonly expectedStored: WebDeployment;
 }
 
-/** Shows two clients and a controller writing one Deployment while a watcher follows along. */
+/**
+ * Demonstrates the learner's registry, the apiserver layer that stores objects in etcd. Two clients
+ * and a controller write one Deployment, then a watcher follows along. Each segment returns a
+ * Mismatch if a result is wrong. Versions are etcd revisions, so the first write gets version 2.
+ */
 export const scene: Scene = {
   listens: { [exercise]: [clusterCreate] },
   standalone: playStandalone,
@@ -98,6 +102,10 @@ async function update(board: Board): Promise<Mismatch | undefined> {
   );
 }
 
+/**
+ * Checks that an update retries when it loses a race. `etcd.putFirst` schedules a competing write
+ * just before the registry's next transaction.
+ */
 async function race(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
     'Client 2 retries without a version. Between your read and your write, a controller writes "ready 1".',

@@ -27,7 +27,11 @@ const [requestMillicores, targetMillicores] = [1000, 500];
 const labels = { app: 'web' };
 const namespacedName = ['default', 'web'] as const;
 
-/** Simulates the Deployment `web`, its Pods, their load and the autoscaler. */
+/**
+ * Simulates the Deployment `web`, its Pods, their load and the autoscaler. Each step lasts 15
+ * seconds: the load may change at random, the Pods catch up with the replica count, and the
+ * autoscaler syncs once.
+ */
 export class LoadWorld implements SimulationRun {
   readonly #part: AutoscalerPart;
   readonly #random: Random;

@@ -24,7 +24,11 @@ const maxLinesPerFile = 6;
 /** The number of stored lines that fit in one row. */
 const maxShownLines = 18;
 
-/** Simulates a container that prints lines and a collector that runs after each step. */
+/**
+ * Simulates a container that prints numbered lines to a rotating log file. After each step, the
+ * collector delivers the new lines to a log store and saves a checkpoint of how far it has read.
+ * The user can inject failures to see which ones lose or duplicate lines.
+ */
 export class CollectorWorld implements SimulationRun {
   readonly #Collector: CollectorPart['LogCollector'];
   readonly #random: Random;

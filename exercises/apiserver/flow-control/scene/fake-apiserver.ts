@@ -4,6 +4,10 @@ import { Board, type Mismatch, pluralize, type RigResult, type StandaloneStage }
 export const exercise = 'apiserver/flow-control';
 const learnerPartName = 'your flow control';
 const maxDrawnRequests = 8;
+/**
+ * The priority level of each flow. A flow is one client's requests, and only `loud` may be
+ * rejected.
+ */
 const levels = {
   loud: 'users',
   quiet: 'users',
@@ -23,8 +27,9 @@ interface TrackedRequest {
 }
 
 /**
- * A fake apiserver that applies and checks the decisions of the learner's flow control, and draws
- * the seats and queues.
+ * A fake apiserver with a limited number of seats (slots for running requests). It reports each
+ * arrival and finish to the learner's flow control, which decides which waiting requests start or
+ * are rejected. It applies and draws those decisions, and returns a Mismatch if they break a rule.
  */
 export class FakeApiserver {
   readonly board: Board;

@@ -22,8 +22,9 @@ const stepMs = 100;
 const floodPerStep = 8;
 
 /**
- * Simulates three clients competing for the apiserver's seats. Each request holds its seat for one
- * step. The node and the shop send one request at a time.
+ * Simulates three clients competing for the apiserver's seats (slots for running requests). Each
+ * request holds its seat for one step. The node and the shop send one request at a time. The user
+ * can make the crawler flood, and compare flow control with a plain first-come queue.
  */
 export class FloodWorld implements SimulationRun {
   readonly #part: FlowControlPart;

@@ -15,7 +15,8 @@ import { Watcher } from './watcher.ts';
 
 /**
  * Simulates an apiserver that handles one request at a time. Each step advances the request by one
- * stage.
+ * stage: authentication, authorization, the registry's own stages, and finally watch events if
+ * anything was written. The user can edit the request or change its sender's role.
  */
 export class ApiWorld implements SimulationRun, ApiView {
   request: ApiRequest;

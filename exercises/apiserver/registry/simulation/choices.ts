@@ -41,6 +41,10 @@ interface Change {
   readonly disabledReason?: (view: ApiView) => string | undefined;
 }
 
+/**
+ * The edits by choice id. Most cycle one field to its next value. `tier` is a label on the object,
+ * and `rival` makes another client write the object first.
+ */
 const changes: Readonly<Record<string, Change>> = {
   token: {
     next: ({ request }) => ({ ...request, token: nextAfter(tokens, request.token) }),

@@ -29,7 +29,11 @@ const failureOdds = 12;
 /** The colleague releases a new version after this many idle steps. */
 const idleStepsBeforeRelease = 2;
 
-/** Simulates the Deployment `web`, its controller, its Pods and a colleague. */
+/**
+ * Simulates rolling updates of the Deployment `web`. The exercise's controller scales the
+ * ReplicaSets, and PodSimulator runs their Pods. Until the user takes over, a simulated colleague
+ * releases new versions, some of them broken, and rolls back those that get stuck.
+ */
 export class RolloutWorld implements SimulationRun {
   private readonly cluster = new SmallCluster();
   private readonly log = new WriteLog(this.cluster.server, () => this.cluster.server.revision);
