@@ -3,8 +3,11 @@ import type { InformerMove as Move, Scene, Stage } from '#scene';
 import { exercise, MismatchError, Pipeline, replicas } from './scene/pipeline.ts';
 
 /**
- * Shows changes flowing through the cache and the queue to a controller that maintains three Pods.
- * There is one act for each step of the exercise.
+ * Shows changes flowing through the learner's cache and queue to a controller that maintains three
+ * Pods, with one function below for each step of the exercise.
+ * Each `pipeline.run` takes the operations to perform, the expected state and a caption. In that
+ * state, `heard` lists the handler's notifications, `queue` the waiting keys and `taken` the keys
+ * that a worker got.
  */
 export const scene: Scene = {
   listens: { [exercise]: [] },

@@ -29,10 +29,15 @@ const termination = { seconds: 6, polls: 22 };
  */
 const lag = { ms: 2000, polls: 4 };
 
-/** Shows a Deployment being created, losing a Pod and scaling down. */
+/**
+ * Shows the learner's ReplicaSet controller as a Deployment is created, loses a Pod and scales
+ * down. The scene counts the controller's creates and deletes. If a count is wrong, it uses the
+ * timing of the mistake to name the functions and exercise steps that are probably at fault.
+ */
 export const scene: Scene = {
   listens: { [exercise]: ['ReplicaSetController.sync'] },
-  // The lag exposes a controller without expectations, which would create the same Pods twice.
+  // The lag exposes a controller that doesn't track its pending creates (its "expectations"), and
+  // so creates the same Pods twice.
   lags: { pods: lag.ms },
   async play(stage) {
     drawCount(stage, 3);
@@ -85,22 +90,22 @@ async function shrink(stage: Stage): Promise<Mismatch | undefined> {
  * get there correctly.
  */
 async function watchScaling(stage: Stage, from: number, to: number): Promise<Mismatch | undefined> {
-  const done = { create: 0, delete: 0 };
+  const writeCounts = { create: 0, delete: 0 };
   const needed = { create: Math.max(0, to - from), delete: Math.max(0, from - to) };
-  const findExcess = () => verbs.find((verb) => done[verb] > needed[verb]);
-  let [count, waited, polls] = [from, 0, 0];
+  const findExcess = () => verbs.find((verb) => writeCounts[verb] > needed[verb]);
+  let [count, pollsWithoutReplacement, polls] = [from, 0, 0];
   let overshoot: Overshoot | undefined;
-  const isLate = () => waited >= termination.polls;
+  const isLate = () => pollsWithoutReplacement >= termination.polls;
   const isDone = (picture: ClusterPicture) => {
     const pods = listPods(picture);
     count = countActive(picture);
     polls++;
     const isSettled = pods.every(({ state }) => state === 'running' || state === 'leaving');
-    if (count < to && pods.length > count) waited++;
+    if (count < to && pods.length > count) pollsWithoutReplacement++;
     return findExcess() !== undefined || isLate() || (count === to && isSettled);
   };
   await stage.watch(isDone, (call: Call<[string]>) => {
-    for (const verb of verbs) done[verb] += podsWritten(call, verb).length;
+    for (const verb of verbs) writeCounts[verb] += podsWritten(call, verb).length;
     const verb = verbs.find((each) => podsWritten(call, each).length > 0);
     if (!verb) return undefined;
     const pods = podsWritten(call, verb).map(shortName);
@@ -110,29 +115,31 @@ async function watchScaling(stage: Stage, from: number, to: number): Promise<Mis
     return {
       asked: "sync(web's ReplicaSet)",
       answered: `${verb}s ${pods.join(', ')}`,
-      meaning: findExcess() ? `That makes ${done[verb]}, but it only needed ${needed[verb]}.` : '',
+      meaning: findExcess()
+        ? `That makes ${writeCounts[verb]}, but it only needed ${needed[verb]}.`
+        : '',
       arrow: { from: learnerPartName, to: pods[0]!, label },
     };
   });
-  const blame = async (expected: string, actual: string, suspects: string) => ({
+  const mismatchWithAdvice = async (expected: string, actual: string, suspects: string) => ({
     expected,
     actual: `${actual}. Check ${(await isActiveWrong(stage)) ? 'isActive (step 1)' : suspects}`,
   });
   const excess = findExcess();
   if (excess)
-    return blame(
+    return mismatchWithAdvice(
       `${pluralize(needed[excess], 'Pod')} to be ${excess}d`,
-      `your controller ${excess}d ${done[excess]}`,
+      `your controller ${excess}d ${writeCounts[excess]}`,
       overshootSuspects[excess][overshoot!],
     );
   if (isLate())
-    return blame(
+    return mismatchWithAdvice(
       'a new Pod right away',
       'none appeared while the old one was terminating',
       'claimOf (step 2), #podCreated and #podDeleted (step 7)',
     );
   if (count === to) return undefined;
-  return blame(
+  return mismatchWithAdvice(
     pluralize(to, 'Pod'),
     `after ten seconds there ${count === 1 ? 'is' : 'are'} ${count || 'none'}`,
     `#adjust (step ${count < to ? 3 : 6})`,
@@ -145,6 +152,7 @@ async function watchScaling(stage: Stage, from: number, to: number): Promise<Mis
  */
 type Overshoot = 'at once' | 'early' | 'late';
 
+/** The code that the learner should check for each kind of overshoot. */
 const overshootSuspects = {
   create: {
     'at once': '#adjust (step 3)',

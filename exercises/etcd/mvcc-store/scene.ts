@@ -16,8 +16,10 @@ const learnerPartName = 'your store';
 const clusterPut = 'MvccStore.write.put';
 
 /**
- * Writes two keys, reads their history, deletes one and compacts the store. There is one act for
- * each step of the exercise.
+ * Demonstrates the learner's multi-version store: writes two keys, reads their history, deletes
+ * one, compacts and lists the changes. Each function in `playStandalone` covers one step of the
+ * exercise and returns a Mismatch if a result is wrong. An empty store is at revision 1, so the
+ * first write is revision 2.
  */
 export const scene: Scene = {
   listens: { [exercise]: [clusterPut] },
@@ -40,7 +42,7 @@ async function write(board: Board): Promise<Mismatch | undefined> {
     ['size', 'big', 3, 'version 1', 'created at 3'],
     ['color', 'green', 4, 'version 2', 'created at 2'],
   ] as const;
-  for (const [key, value, revision, ...counts] of puts) {
+  for (const [key, value, revision, ...expectedDetails] of puts) {
     const put = await board.call<PutResponse>('store.put', key, value);
     const read = await board.call<RangeResponse>('store.range', key);
     const kv = read.value?.kvs?.[0];
@@ -49,7 +51,7 @@ async function write(board: Board): Promise<Mismatch | undefined> {
     const mismatch =
       board.compare(key, {
         rule,
-        expected: [`${value} since ${revision}`, ...counts],
+        expected: [`${value} since ${revision}`, ...expectedDetails],
         actual: kv
           ? [
               `${kv.value} since ${kv.modRevision}`,

@@ -31,7 +31,11 @@ type DeleteMode = keyof typeof deleteModes;
 /** The colleague acts after this many idle steps. */
 const idleStepsBeforeDelete = 2;
 
-/** Simulates two Deployments, their dependents and the garbage collector. */
+/**
+ * Simulates two Deployments, their dependents and the garbage collector. Each step processes the
+ * collector's queue until something happens. When the queue is empty, a terminating Pod stops, or a
+ * simulated colleague deletes `shop` unless the user has taken over.
+ */
 export class GarbageWorld implements SimulationRun {
   readonly #cluster = new SmallCluster();
   readonly #log = new WriteLog(this.#cluster.server, () => this.#cluster.server.revision);

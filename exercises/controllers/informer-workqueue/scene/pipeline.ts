@@ -8,12 +8,13 @@ export const exercise = 'controllers/informer-workqueue';
 export const replicas = 3;
 
 /**
- * The expected state after a move, apart from the cache, which must always match the apiserver.
- * Keys omit the namespace.
+ * The expected handler notifications (`heard`), waiting keys (`queue`) and keys that a worker got
+ * (`taken`). Keys omit the namespace. The cache isn't listed, because it must always match the
+ * apiserver.
  */
 type Expected = Partial<Pick<Outcome, 'heard' | 'queue' | 'taken'>>;
 
-/** How a move is shown. It appears as a call only if `asked` is set. */
+/** How a move is shown. It appears as a call only if `asked`, the text of that call, is set. */
 interface MoveCaption {
   readonly asked?: string;
   readonly arrow: readonly [from: string, to: string, label: string];
@@ -30,11 +31,12 @@ export class MismatchError extends Error {
 }
 
 /**
- * Drives events from the apiserver through the learner's cache and queue. The scene itself acts as
- * the controller.
+ * Drives events from the apiserver through the learner's cache and queue, with the scene acting as
+ * the controller. A move is one operation on them, such as a watch event or a `get`. Each `run`
+ * replays all the moves so far and checks the state after the last one.
  */
 export class Pipeline {
-  /** The step of the exercise that is being shown. */
+  /** The exercise step being shown. Steps 1 to 3 cover the cache, 4 the queue and 5 the worker. */
   step = 1;
   /** The name of the deleted Pod that hasn't been replaced yet. */
   #deletedPod = '';

@@ -24,7 +24,11 @@ import { WriteLimiter } from './write-limiter.ts';
 const stepMs = 2000;
 const key = 'default/sum';
 
-/** Simulates the Job `sum`, its controller and the kubelet that runs its Pods. */
+/**
+ * Simulates the Job `sum`, its controller and the kubelet that runs its Pods. In each step, the
+ * kubelet advances the Pods and the controller syncs once. The controller is limited to one write
+ * per step, so the user can crash it between any two writes.
+ */
 export class JobWorld implements SimulationRun {
   readonly #part: JobPart;
   readonly #random: Random;

@@ -23,7 +23,11 @@ const zoneByNode = { n1: 'a', n2: 'a', n3: 'a', n4: 'a', n5: 'b', n6: 'b' } as c
  */
 const quietStepsBeforeOutage = 2;
 
-/** Simulates six nodes, their Pods and the two controllers that monitor them. */
+/**
+ * Simulates six nodes in two zones that get cut off from the apiserver, at random or by the user.
+ * One controller notices the missing heartbeats and taints the node, at a rate that depends on its
+ * zone's health. A second evicts the Pods from tainted nodes.
+ */
 export class NodeWorld implements SimulationRun {
   private readonly cluster = new SmallCluster();
   private readonly random: Random;

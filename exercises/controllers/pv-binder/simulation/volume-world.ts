@@ -9,7 +9,11 @@ import { drawVolumes } from './volume-picture.ts';
 const maxCounts = { volumes: 6, claims: 6 } as const;
 const crashMessage = 'the controller crashes';
 
-/** Simulates volumes and claims, with a new controller instance in every step. */
+/**
+ * Simulates binding claims to volumes. Each step starts a new controller and crashes it after one
+ * write, to show that a half-finished binding can be resumed. When there is nothing to bind, a
+ * simulated colleague adds or deletes objects until the user takes over.
+ */
 export class VolumeWorld implements SimulationRun {
   private readonly server = new SmallCluster().server;
   private readonly log = new WriteLog(this.server, () => this.server.revision);

@@ -19,7 +19,11 @@ const quietStepsBeforeFailure = 2;
 /** A safety limit, higher than the number of syncs that any change needs. */
 const maxSyncs = 50;
 
-/** Simulates the StatefulSet `db` with its controller, nodes and disks. */
+/**
+ * Simulates the StatefulSet `db` with its controller, nodes and disks. In each step, the nodes
+ * advance their Pods, a Pod may fail at random, and the controller reacts. Running Pods write rows
+ * to their disks, which shows that the data outlives the Pod.
+ */
 export class DatabaseWorld implements SimulationRun {
   readonly #cluster = new SmallCluster();
   readonly #log = new WriteLog(this.#cluster.server, () => this.#cluster.server.revision);

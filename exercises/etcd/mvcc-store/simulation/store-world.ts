@@ -16,7 +16,12 @@ const clients = ['A', 'B', 'C'] as const;
 /** The number of watchers that fit below the timeline. */
 const maxWatchers = 3;
 
-/** Simulates a store with its clients and watchers, and lets the user read it at any revision. */
+/**
+ * Simulates a multi-version store with its clients and watchers. Each step makes a random write or
+ * compaction, then delivers the changes to the connected watchers. The user can also write,
+ * compact, disconnect watchers and read at any revision. Choice ids have the form `verb-target`,
+ * such as `put-db`.
+ */
 export class StoreWorld implements SimulationRun {
   private readonly watchers = [new Watcher(1, 2), new Watcher(2, 2)];
   private lastRead: RevisionRead | null = null;
@@ -164,7 +169,7 @@ export class StoreWorld implements SimulationRun {
 
   private put(subject: string, targetKeys: readonly string[]): void {
     this.writeCount += 1;
-    const value = `${subject.at(-1) === 'u' ? 'y' : subject.at(-1)!.toLowerCase()}${this.writeCount}`;
+    const value = `${subject === 'You' ? 'y' : subject.at(-1)!.toLowerCase()}${this.writeCount}`;
     const write = this.store.write();
     for (const key of targetKeys) write.put(key, value);
     const revision = write.end();
