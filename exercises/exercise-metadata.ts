@@ -12,8 +12,9 @@ const id = v.pipe(
 const positiveInteger = v.pipe(v.number(), v.integer(), v.minValue(1));
 
 /**
- * The schema of exercise.json. Points are awarded per group, which is a top-level `describe` in the
- * suite.
+ * The schema of exercise.json. An exercise has a brief (the instructions), a stub (the starter
+ * file), a reference solution and a test suite. Points are awarded per group, which is a top-level
+ * `describe` in the suite.
  */
 const ExerciseMetadataSchema = v.strictObject({
   id,

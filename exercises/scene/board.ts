@@ -27,8 +27,9 @@ export interface Comparison {
 }
 
 /**
- * The picture for a scene that calls the learner's file directly, without a cluster. It has rows of
- * items and no nodes.
+ * The picture for a scene (a scripted demo) that calls the learner's file directly, without a
+ * cluster. It has named rows of items and no nodes. An act typically runs the learner's code with
+ * `call`, checks and draws the result with `compare`, and then displays it with `showCall`.
  */
 export class Board {
   readonly stage: StandaloneStage;

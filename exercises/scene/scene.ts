@@ -4,6 +4,9 @@ import type { CallPicture, ClusterPicture } from '#simulation';
 /**
  * A short scripted demo of a learner's file in action. It runs on a simulated cluster until the
  * file passes its tests, and on the live cluster after that.
+ * `play` drives the cluster through a Stage, which records the calls to the learner's file so that
+ * the scene can show and check them. It proceeds in segments, called acts, and ends at the first
+ * Mismatch.
  */
 export interface Scene {
   /**
@@ -24,7 +27,8 @@ export interface Scene {
   readonly standalone?: (stage: StandaloneStage) => Promise<Mismatch | undefined>;
   /**
    * Set if a cluster can't start without the file, but the scene needs Pods. A simulated cluster
-   * then runs the reference solution, while the scene calls the learner's file through its rig.
+   * then runs the reference solution, while the scene calls the learner's file separately, with
+   * `stage.call`.
    */
   readonly besideCluster?: true;
   /** Plays the scene. Returns the closing sentence for a passing file, or the mismatch. */

@@ -15,8 +15,10 @@ const clusterDrain = 'WatchHub.drain';
 const tooFarBehind = 'too far behind';
 
 /**
- * Shows three watchers following a key, each with the options from one step. Then one is canceled
- * and another falls behind a compaction.
+ * Demonstrates the learner's watch hub, which delivers a store's changes to watchers. Three
+ * watchers follow the key `a`, each with the options from one exercise step. Then one is canceled
+ * and another falls behind a compaction. An expected event such as `3: a=w` means that `a` was set
+ * to `w` at revision 3.
  */
 export const scene: Scene = {
   listens: { [exercise]: [clusterDrain] },

@@ -8,9 +8,17 @@ const exitingContainer = (name: string, code: number): Container => ({
   command: ['sh', '-c', `sleep 2; exit ${code}`],
 });
 const app = { name: 'app', image: 'web' };
+/**
+ * Maps a Pod's observed state to the actions expected in it, both as text. `new` means that it has
+ * no sandbox or containers yet.
+ */
 const startupActions = { new: 'create a sandbox, start app', 'app runs': 'do nothing' };
 const initActions = { new: 'create a sandbox, start setup', 'setup runs': 'do nothing' };
 
+/**
+ * Builds the scenario of a Pod whose container exits with `code`, after which `actions` are
+ * expected.
+ */
 function exitScenario(
   name: string,
   restartPolicy: PodSpec['restartPolicy'],
@@ -92,7 +100,8 @@ const sidecarScenario: PodScenario = {
 
 /**
  * Runs the learner's computePodActions while containers exit, an image changes, init containers run
- * and a sidecar crashes.
+ * and a sidecar crashes. Each scenario is one Pod, and is complete once the Pod has reached its
+ * `keyState` and had `runs` container runs.
  */
 export const scene: Scene = {
   listens: { 'kubelet/compute-pod-actions': [functionName] },

@@ -33,7 +33,8 @@ type Shares = Map<string, number>;
 
 /**
  * Scales a Service from zero Pods to one and then four, and sends it requests through the learner's
- * rules.
+ * iptables rules. The requests are only for show. The scene passes if tracing the rules shows that
+ * they reject connections with no Pods and split them evenly among four.
  */
 export const scene: Scene = {
   listens: { 'proxy/service-proxy': ['iptablesRules'] },

@@ -27,8 +27,9 @@ interface ScenePod {
 }
 
 /**
- * Fills the nodes until a Pod has to wait, then creates Pods that request more than their first
- * container does.
+ * Demonstrates the learner's resource filter and scoring. It spreads Pods over the nodes, fills the
+ * nodes until a Pod has to wait, then creates Pods that request more than their first container
+ * does. NodeTracker checks each placement, and the first wrong one ends the scene.
  */
 export const scene: Scene = {
   listens: { 'scheduler/node-resources-fit': ['filterResources', 'scoreLeastAllocated'] },

@@ -14,7 +14,8 @@ const odds = { proposal: 8, crash: 45, restart: 9 } as const;
 
 /**
  * Simulates a Raft cluster with random proposals and crashes, all determined by the seed. One step
- * is one tick.
+ * is one tick. The cluster logs its events in a trace, and the narration is built from the new
+ * events and from changes to `views`, the snapshots of each node's state.
  */
 export class RaftWorld implements SimulationRun {
   private readonly random: Random;
@@ -116,7 +117,10 @@ export class RaftWorld implements SimulationRun {
     }
   }
 
-  /** Applies one of the choices that the trace narrates by itself. */
+  /**
+   * Applies a choice whose narration comes from the trace. `cut` and `join` isolate and reconnect
+   * one node, `part` partitions the network, and `mend` heals it.
+   */
   private applyTracedChoice(verb: string | undefined, node: number): void {
     const { cluster } = this;
     if (verb === 'propose') cluster.propose(node);

@@ -32,7 +32,11 @@ export interface PodScenario {
   readonly runs: number;
 }
 
-/** Tracks one Pod through the calls to the learner's function, and checks each result. */
+/**
+ * Tracks one Pod through the calls to the learner's function. It formats each call's input as a
+ * state (`app exited with 1`) and its result as actions (`start app`), and compares that text with
+ * the scenario's. In the picture, `mine` highlights what the learner's code did.
+ */
 export class PodTracker {
   readonly scenario: PodScenario;
   /** The first incorrect result. */

@@ -18,7 +18,10 @@ const maxStepSeconds = 10;
 /** A random fault is injected after this many uneventful steps. */
 const idleStepsBeforeFault = 3;
 
-/** A simulated node with a kubelet and one Pod, which the user or random faults can disrupt. */
+/**
+ * A simulated node with a kubelet and one Pod, which the user or random faults can disrupt. Each
+ * step runs the kubelet once per simulated second until there is something to narrate.
+ */
 export class NodeWorld implements SimulationRun {
   private readonly cluster = new SmallCluster();
   private readonly random: Random;

@@ -27,8 +27,9 @@ import { describeDelivery, describeIpvsDelivery } from './trace/describe-deliver
 import type { TraceEntry } from './trace/trace-entry.ts';
 
 /**
- * A simulated node whose rules route connections to the web Service. Each step reveals more of a
- * packet's trace.
+ * A simulated node whose iptables rules route connections to the web Service. Opening a connection
+ * traces its first packet and queues up the steps that reveal the trace: the rules, the delivery,
+ * and a comparison with IPVS, kube-proxy's hash table mode.
  */
 export class PacketWorld implements SimulationRun {
   private connection: Connection = { number: 0, sender: 'shop', destination: 'cluster-ip' };
