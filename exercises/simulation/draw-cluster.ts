@@ -28,9 +28,10 @@ const minNameColumns = 7;
 const maxNameColumns = 20;
 
 /**
- * Draws a row for each component, each node and the unscheduled Pods, then an empty row and the
- * legend. The call is an arrow in the left margin. Rows keep their positions as long as the
- * components and nodes stay the same.
+ * Draws a cluster as terminal lines: a row for each component (`parts`), each node and the
+ * unscheduled Pods, then an empty row and the legend. `call`, a message from one row to another, is
+ * an arrow in the left margin. Anything marked `mine` comes from the learner's code and is
+ * highlighted. Rows keep their positions as long as the components and nodes stay the same.
  */
 export function drawCluster(picture: ClusterPicture, options: DrawOptions): Line[] {
   const { columns, rows: height, callProgress } = options;

@@ -37,7 +37,10 @@ export interface ClientRequest {
  */
 export type Relay = <T>(request: ClientRequest, execute: () => T) => T;
 
-/** A Client that sends every request through a Relay. */
+/**
+ * A Client that validates each call's arguments, then passes the request through a Relay, which can
+ * observe it or inject a failure.
+ */
 export class RelayClient implements Client {
   readonly #server: Client;
   readonly #relay: Relay;

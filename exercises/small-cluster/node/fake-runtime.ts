@@ -34,6 +34,7 @@ export type ContainerPlans = (
   restartCount: number,
 ) => ContainerPlan;
 
+/** One execution of a container. Each restart is a new run. */
 interface Run {
   readonly container: Omit<RuntimeContainer, 'state' | 'reason'> & { readonly startedAt: number };
   readonly stopsAfterMs: number;

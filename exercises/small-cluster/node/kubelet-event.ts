@@ -32,7 +32,9 @@ export interface KubeletEvent {
   readonly apiEvents: readonly PodEvent[];
 }
 
-const killReasonTexts: Readonly<Record<KillReason, readonly [tale: string, shown: string]>> = {
+const killReasonTexts: Readonly<
+  Record<KillReason, readonly [narration: string, apiEventText: string]>
+> = {
   LivenessProbe: ['its liveness probe failed', 'failed liveness probe'],
   StartupProbe: ['its startup probe failed', 'failed startup probe'],
   SpecChanged: ['its spec changed', 'definition changed'],

@@ -36,7 +36,11 @@ export interface ObjectStore {
   readonly nextNumber: () => number;
 }
 
-/** An in-memory registry. It needs neither etcd nor any of the components that learners build. */
+/**
+ * The in-memory storage for one resource type. It implements the apiserver's verbs on a shared
+ * ObjectLog, and its strategy supplies the type's defaulting and validation. It needs neither etcd
+ * nor any of the components that learners build.
+ */
 export class ObjectRegistry implements ResourceRegistry {
   readonly #strategy: ResourceStrategy;
   readonly #store: ObjectStore;

@@ -52,7 +52,11 @@ export interface WriteInterceptor {
 const allowedResources: readonly string[] = [websites, ...childResources];
 const timeoutError = () => new ApiError({ code: 504, reason: 'Timeout', message: 'no response' });
 
-/** A simulated operator process, from its start until it crashes, with its own caches and queue. */
+/**
+ * Runs a Website operator as a simulated process with its own caches and queue, from its start
+ * until it crashes. The caller drives it with `deliverEvents` and `work`. Every write passes
+ * through the interceptor, and the operator sees any injected fault as a 504 timeout.
+ */
 export class OperatorProcess<Operator extends Controller = Controller> {
   readonly operator: Operator;
   readonly queue: SmallQueue;

@@ -23,8 +23,9 @@ const totalColumn = 69;
 const barWidth = 8;
 
 /**
- * Draws the queue, each plugin's result on each node for the last Pod, and the nodes' resource
- * usage.
+ * Draws the queue, each plugin's result (verdict) on each node for the last Pod, and the nodes'
+ * resource usage. The `room` plugin checks free CPU and memory, and the `aside` row lists
+ * unschedulable Pods. `canvas.put` takes a column, then a row.
  */
 export function drawScheduler(view: ClusterView): Line[] {
   const canvas = new Canvas();

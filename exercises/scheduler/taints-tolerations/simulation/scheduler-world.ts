@@ -20,8 +20,10 @@ const targetQueueLength = 3;
 const maxUnschedulable = 4;
 
 /**
- * A simulated scheduler that handles one Pod per step. The user's changes requeue the unschedulable
- * Pods that they might help.
+ * A simulated scheduler that handles one Pod (Workload) per step. Plugins filter and score each
+ * node (Machine), producing one Verdict per node, and the highest total wins. A Pod that fits
+ * nowhere is set aside until something changes for a plugin that rejected it. The `room` plugin
+ * checks free CPU and memory.
  */
 export class SchedulerWorld implements SimulationRun, ClusterView {
   readonly machines: readonly Machine[];

@@ -22,8 +22,9 @@ export interface PreparedContainer {
 }
 
 /**
- * Resolves a container's environment variables and volume mounts from its Pod's spec. The Pod's
- * status must already have its IP addresses.
+ * Resolves a container's environment variables and volume mounts from its Pod's spec. A volume
+ * becomes either read-only files, as for a ConfigMap, or a shared directory that containers write
+ * to. The Pod's status must already have its IP addresses.
  */
 export class ContainerPreparer {
   readonly #sources: ContainerSources;
@@ -127,8 +128,8 @@ export class ContainerPreparer {
   }
 
   /**
-   * Returns the service account files for an older Pod. The apiserver adds a volume with them to
-   * each new Pod.
+   * Returns the service account files for an older Pod that doesn't mount them itself. New Pods do,
+   * because the apiserver adds a volume for them.
    */
   #serviceAccountFiles(pod: Pod): MountedFile[] {
     const { automountServiceAccountToken: automount } = pod.spec ?? {};

@@ -31,7 +31,11 @@ export type VolumeFile = Omit<MountedFile, 'path'>;
  */
 export type ResolvedVolume = { readonly files: VolumeFiles } | { readonly folder: string };
 
-/** Resolves a volume to its files or its directory. Throws MissingSource. */
+/**
+ * Resolves a volume to its files or its directory. ConfigMap, Secret and downward API volumes are
+ * handled as projected volumes with a single source. Throws MissingSource if the volume is invalid
+ * or refers to something that doesn't exist.
+ */
 export function resolveVolume(pod: Pod, volume: Volume, sources: ContainerSources): ResolvedVolume {
   const folder = findVolumeDir(pod, volume, sources);
   return folder === undefined ? { files: listFiles(pod, volume, sources) } : { folder };

@@ -13,7 +13,12 @@ import type { WaitReason } from './wait-reason.ts';
 /** How soon to retry when a ConfigMap or an image is missing. */
 const retryDelayMs = 1000;
 
-/** Starts one Pod's containers, and tracks why any of them are waiting. */
+/**
+ * Starts one Pod's containers, and tracks why any of them are waiting. A start is checked against
+ * the image, the volumes, the configuration and the crash loop backoff, in that order. The runtime
+ * may start a container asynchronously: it then stays `Created` until `takeStartEvents` picks up
+ * the outcome.
+ */
 export class ContainerStarter {
   /** Why each container is waiting, by name. */
   readonly waitReasons = new Map<string, WaitReason>();

@@ -5,8 +5,9 @@ import type { PodActionsPart } from '../kubelet-parts.ts';
 import type { ContainerStarter } from './container-starter.ts';
 
 /**
- * Applies a Pod's next actions to the runtime, like SyncPod and SyncTerminatingPod in a real
- * kubelet.
+ * Asks `computePodActions` what to stop and start in a Pod, and applies that to the runtime, like
+ * SyncPod and SyncTerminatingPod in a real kubelet. It never blocks: if containers are still
+ * stopping, it saves the actions and resumes them in a later `sync`.
  */
 export class PodSync {
   readonly #runtime: ContainerRuntime;
@@ -50,15 +51,15 @@ export class PodSync {
    */
   sync(pod: Stored<Pod>, results: ProbeResults, now: number): KubeletEvent[] {
     const { uid } = pod.metadata;
-    const isNew = this.#pendingActions === undefined;
-    if (isNew && this.#starter.isStarting(pod)) return [];
+    const isNewPlan = this.#pendingActions === undefined;
+    if (isNewPlan && this.#starter.isStarting(pod)) return [];
     const actions =
       this.#pendingActions ??
       this.#part.computePodActions(pod, this.#runtime.podStatus(uid), results);
     const events: KubeletEvent[] = [];
-    if (isNew && actions.start.length > 0 && this.#starter.isBlockedByVolume(pod, now, events))
+    if (isNewPlan && actions.start.length > 0 && this.#starter.isBlockedByVolume(pod, now, events))
       return events;
-    if (isNew) events.push(...this.#stopEvents(pod, actions));
+    if (isNewPlan) events.push(...this.#stopEvents(pod, actions));
     const isStopping = actions.killPod ? this.#stopAll(pod) : this.#stop(pod, actions.kill);
     events.push(...this.takeExitEvents(pod));
     this.#pendingActions = isStopping ? actions : undefined;

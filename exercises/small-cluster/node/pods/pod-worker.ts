@@ -29,8 +29,10 @@ export interface RoundResult {
 }
 
 /**
- * Manages one Pod. Each round, it observes the containers, runs the probes that are due, and
- * applies the next actions.
+ * Manages one Pod for the kubelet. In each round, it collects container starts and exits, runs the
+ * probes that are due, has PodSync start or stop containers, and computes the Pod's status. The
+ * decisions come from `parts`, the kubelet exercises' modules (the learner's code or the reference
+ * solutions).
  */
 export class PodWorker {
   readonly #runtime: ContainerRuntime;
