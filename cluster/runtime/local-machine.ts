@@ -49,7 +49,11 @@ export interface MachineOptions {
   readonly logBytes?: number;
 }
 
-/** Creates a machine that runs Pods as processes on this host. */
+/**
+ * Creates a machine, which runs one node's Pods as processes on this host. The kubelet's runtime
+ * sends it commands through `execute`, and collects the results as events through `takeEvents`.
+ * Logs, exec and port forwarding are direct calls.
+ */
 export function openMachine(options: MachineOptions): Machine {
   return new LocalMachine(options);
 }

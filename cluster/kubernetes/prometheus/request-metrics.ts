@@ -37,7 +37,9 @@ const connectSubresources = ['log', 'exec', 'portforward', 'attach', 'proxy'];
 const countedPaths = ['/healthz', '/livez', '/readyz'];
 
 /**
- * Counts and times the apiserver's requests.
+ * Counts and times the apiserver's requests. They come from HTTP clients (`startClientRequest`) and
+ * from components such as controllers, which call the apiserver in the same process
+ * (`instrumentRelay`).
  * Upstream: apiserver v0.32, pkg/endpoints/metrics/metrics.go.
  */
 export class RequestMetrics {
@@ -68,8 +70,8 @@ export class RequestMetrics {
   }
 
   /**
-   * Starts timing a client's request. A watch is counted when it ends. Requests for unknown paths
-   * aren't counted.
+   * Starts timing an HTTP request, and returns the function to call with its response. A watch is
+   * counted when it ends. Requests for unknown paths aren't counted.
    */
   startClientRequest(request: WebRequest, backend: Backend): FinishRequest {
     const startedAt = request.receivedAt ?? this.#meter.now();
@@ -77,7 +79,8 @@ export class RequestMetrics {
       const isKnown = info.isResourceRequest
         ? response.status < 400 || isServed(info, backend)
         : countedPaths.includes(info.path);
-      // A request that's waiting for a webhook will be retried and counted then.
+      // A request that needs a webhook's response is run again from the start once that arrives.
+      // Only the final run is counted.
       if (!isKnown || backend.calls.hasPendingCalls) return response;
       const labels = getClientLabels(info, request);
       const count = () => this.#record(labels, response.status, startedAt);
@@ -89,8 +92,8 @@ export class RequestMetrics {
   }
 
   /**
-   * Wraps a component's relay to record its requests. Watches are skipped, because components poll
-   * them and they never finish.
+   * Wraps a relay, the middleware that a component's requests pass through, to record them. Watches
+   * are skipped, because a component polls its watch for events and it never finishes.
    */
   instrumentRelay(relay: Relay, dryRun: boolean): Relay {
     return (request, send) => {
@@ -142,7 +145,10 @@ export class RequestMetrics {
   }
 }
 
-/** Checks the common case first, because rejections have to be cheap during a flood. */
+/**
+ * Returns whether the apiserver serves the requested resource. Checks built-in types before the
+ * slower discovery lookup, because rejecting requests has to stay cheap under overload.
+ */
 function isServed(info: RequestInfo, backend: Backend): boolean {
   const type = apiResources[info.resource as ResourceName];
   if (type?.group === info.apiGroup && type.version === info.apiVersion && !info.subresource)

@@ -1,3 +1,9 @@
+// Database images are shell scripts around the server that's installed on the host.
+//
+// A Pod without isolation shares the host's files and network. There, `$POD_FILES` is the
+// container's root directory (it's empty otherwise), and each program is replaced by a wrapper
+// script from the image's `shims`. In those scripts, `$real` is the host's program, and
+// `lease_port N` maps the Pod's port N to a free port on 127.0.0.1 and prints it.
 import type { Image } from './image.ts';
 import { versionsUpTo } from './tags.ts';
 

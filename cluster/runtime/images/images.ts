@@ -7,7 +7,11 @@ import type { Image, ImageProgram } from './image.ts';
 import { versionsUpTo } from './tags.ts';
 import { webServers } from './web-servers.ts';
 
-/** All built-in images. */
+/**
+ * All built-in images. The cluster never pulls real images, so each entry `runs` a substitute under
+ * well-known names: a built-in web server (`site`), a built-in tool (a string), or a command on the
+ * host (`entrypoint` and `args`).
+ */
 export const images: readonly Image[] = [
   {
     names: ['web', 'hello'],

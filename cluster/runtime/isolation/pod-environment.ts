@@ -17,7 +17,10 @@ import {
   searchPath,
 } from './pod-command.ts';
 
-/** The options of a built-in program that don't depend on where it runs. */
+/**
+ * The options of a built-in program that don't depend on where it runs. Built-in programs are our
+ * substitutes for the software in real images, such as nginx or curl.
+ */
 export type BuiltInOptions = Pick<WebOptions, 'image'> &
   Partial<Omit<WebOptions, 'hosts' | 'sockets' | 'root'>>;
 
@@ -33,7 +36,10 @@ export interface ContainerContext {
  * processes.
  */
 export interface PodEnvironment {
-  /** The command line that starts the Pod's shim. */
+  /**
+   * The command line that starts the Pod's shim, the process that holds its sandbox and runs its
+   * containers.
+   */
   readonly shimCommand: readonly string[];
   /**
    * Where our built-in curl and similar clients are installed. They come after the host's in PATH,

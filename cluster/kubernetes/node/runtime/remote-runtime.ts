@@ -50,6 +50,9 @@ export interface RemoteRuntimeOptions {
  * The container runtime for a node whose containers run in another process, the machine. It tracks
  * their state, queues commands for the machine and applies the events that come back. A container
  * stays `Created` until the machine reports that it started.
+ *
+ * Each start of a container is a `Run` in its Pod's record. Lifecycle hooks are sent to the machine
+ * as probes, so their results come back as probe results.
  */
 export class RemoteRuntime implements ContainerRuntime {
   readonly #options: RemoteRuntimeOptions;

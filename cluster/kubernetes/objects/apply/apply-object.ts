@@ -38,8 +38,10 @@ export interface ApplyRequest {
 
 /**
  * Performs a server-side apply and returns the merged object with updated `metadata.managedFields`.
- * Throws ApiError 409 if it would change a field that another manager owns. If nothing changes, the
- * managers keep their timestamps.
+ * It merges the applied fields into the live object, then removes those that this manager applied
+ * last time and no one owns now. Other managers lose the fields that changed. Without `force`,
+ * changing a field that another manager owns throws ApiError 409. If nothing changes, the managers
+ * keep their timestamps.
  * Upstream: structured-merge-diff merge/update.go, Apply.
  */
 export function applyObject(request: ApplyRequest): Unstructured {

@@ -16,7 +16,11 @@ const holdFinalizer = 'example.com/hold';
 const settings = (namespace: string) => ({ metadata: { namespace, name: 'settings' } });
 const named = (name: string) => ({ metadata: { name } });
 
-/** Applies random changes and faults to a cluster, and can revert every fault that it injected. */
+/**
+ * Applies random changes and faults to a simulated cluster, to test that it converges. Call
+ * `setUp`, then `act` any number of times, then `revertFaults`, after which the cluster should
+ * recover by itself. A machine is the fake host that runs one node's containers.
+ */
 export class Chaos {
   readonly #session: Session;
   readonly #chance: Chance;
@@ -113,6 +117,7 @@ export class Chaos {
     });
   }
 
+  /** Creates a Service, disruption budget, quota or autoscaler for a random workload. */
   #createCompanion(): Promise<void> {
     return this.#withAny(scalable, (_, { apiVersion, kind, metadata: { namespace, labels } }) => {
       const selector = { app: labels.app };

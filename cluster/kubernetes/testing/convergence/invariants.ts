@@ -9,6 +9,11 @@ type Snapshot = Record<string, Json[]>;
 /** The checks for one object: an actual and an expected value for each label. */
 type Checks = Record<string, readonly [actual: unknown, expected: unknown]>;
 
+/**
+ * What must hold for each object once the cluster has converged, by resource. A resource with no
+ * checks is listed so that it's in the snapshot and gets the general checks: none of its objects
+ * may be terminating or have a missing owner.
+ */
 const invariants = {
   nodes: ({ spec, status }) => ({
     taints: [spec.taints ?? [], []],

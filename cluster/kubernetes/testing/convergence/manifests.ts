@@ -4,7 +4,10 @@ import type { Chance } from './chance.ts';
 /** The images that a healthy machine can pull. */
 export const images = ['web:1', 'web:2', 'web:3', 'tool:1'];
 
-/** Generates a random spec for each kind of workload. Its Pods have the label `app`. */
+/**
+ * Generates a random spec for each kind of workload, for the convergence tests. Its Pods have the
+ * label `app`. `chance.oneIn(n, fields)` includes the fields once in n times.
+ */
 export const workloadSpecs = {
   pods(chance) {
     const restartPolicy = chance.pick(['Always', 'OnFailure', 'Never']);
@@ -14,17 +17,23 @@ export const workloadSpecs = {
       ...chance.oneIn(4, { nodeName: 'node-1' }),
     };
   },
-  replicationcontrollers: (chance, app) => ({ ...replicated(chance, app), selector: { app } }),
-  replicasets: replicated,
-  deployments: (chance, app) => ({ ...replicated(chance, app), ...policies.deployments(chance) }),
+  replicationcontrollers: (chance, app) => ({ ...replicatedSpec(chance, app), selector: { app } }),
+  replicasets: replicatedSpec,
+  deployments: (chance, app) => ({
+    ...replicatedSpec(chance, app),
+    ...policies.deployments(chance),
+  }),
   statefulsets: (chance, app) => ({
-    ...replicated(chance, app),
+    ...replicatedSpec(chance, app),
     ...policies.statefulsets(chance),
     serviceName: app,
     podManagementPolicy: chance.pick(['OrderedReady', 'Parallel']),
     ...chance.oneIn(2, { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claimSpec }] }),
   }),
-  daemonsets: (chance, app) => ({ ...selected(chance, app), ...policies.daemonsets(chance) }),
+  daemonsets: (chance, app) => ({
+    ...selectorAndTemplate(chance, app),
+    ...policies.daemonsets(chance),
+  }),
   jobs: jobSpec,
   cronjobs: (chance, app) => ({
     schedule: '* * * * *',
@@ -72,11 +81,11 @@ export const policies = {
   }),
 };
 
-function replicated(chance: Chance, app: string): object {
-  return { ...selected(chance, app), replicas: chance.pick([1, 2, 3]) };
+function replicatedSpec(chance: Chance, app: string): object {
+  return { ...selectorAndTemplate(chance, app), replicas: chance.pick([1, 2, 3]) };
 }
 
-function selected(chance: Chance, app: string): object {
+function selectorAndTemplate(chance: Chance, app: string): object {
   return {
     selector: { matchLabels: { app } },
     template: { metadata: { labels: { app } }, spec: podSpec(chance, 'Always') },
