@@ -37,7 +37,12 @@ export interface NetworkOptions {
   readonly firewall?: Firewall;
 }
 
-/** The cluster's Pod network, shared by all machines. */
+/**
+ * The cluster's Pod network, shared by all nodes. It works by proxying: each Pod is sent its peers,
+ * the addresses and ports that it can reach, and listens on them inside its own sandbox. When a
+ * process connects to one, `handleConnection` pipes it to the destination Pod, unless a
+ * NetworkPolicy blocks it.
+ */
 export class PodNetwork {
   /** Called after a Pod or Service is added, removed or changed. */
   onChange = (): void => {};

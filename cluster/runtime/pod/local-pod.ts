@@ -39,7 +39,10 @@ export interface PodOptions {
   readonly emit: (event: MachineEvent) => void;
 }
 
-/** A Pod on this machine: its sandbox, plus the current and previous run of each container. */
+/**
+ * A Pod that runs as processes on this host: its sandbox, plus the current and previous run of each
+ * container. Each restart is a new run.
+ */
 export class LocalPod {
   readonly #runs = new Map<string, ContainerRun[]>();
   readonly #options: PodOptions;
@@ -148,7 +151,10 @@ export class LocalPod {
     this.process.refreshFiles(container, files);
   }
 
-  /** Returns the command line of the image's built-in program, or an empty array if it has none. */
+  /**
+   * Returns the command line of the built-in program that substitutes for the image's real
+   * software, or an empty array if it has none.
+   */
   #findBuiltInCommand(container: Container, { runs }: Image): string[] {
     const { name, image = '' } = container;
     const context = { container: name, ip: this.ip };

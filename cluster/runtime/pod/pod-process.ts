@@ -37,7 +37,10 @@ export interface PodProcessOptions {
   readonly command: readonly string[];
   /** The path of the bundled program, which is passed on file descriptor 4. */
   readonly program: string;
-  /** Called when a process in the Pod connects to a peer's address. */
+  /**
+   * Called when a process in the Pod connects to a peer, an address outside the Pod on which the
+   * shim listens as a proxy.
+   */
   readonly onConnection: (peer: PeerPort, stream: Socket) => void;
   /**
    * Called with a socket that receives the Pod's datagrams for a peer. It's closed when the Pod is
@@ -60,8 +63,12 @@ interface PendingRequest {
 const podStoppedError = new Error('the Pod has stopped');
 
 /**
- * The daemon's handle to a Pod's shim, the process that holds the sandbox and runs commands in it.
- * Everything in the Pod exits with the shim, and the shim exits with the daemon.
+ * The cluster daemon's handle to a Pod's shim, the process that holds the sandbox and runs commands
+ * in it. Everything in the Pod exits with the shim, and the shim exits with the daemon.
+ *
+ * They talk over Node's IPC channel, which can also carry sockets. Each request has an id, and the
+ * shim responds with events that repeat it. For `run`, those are a `stream` for each of the
+ * command's streams, then `running`, and finally `ended`.
  */
 export class PodProcess {
   readonly #child: ChildProcess;
@@ -241,8 +248,9 @@ export class PodProcess {
   }
 
   /**
-   * If the peer was allowed in the meantime, this socket kept the shim from listening there, so
-   * resend the configuration.
+   * Keeps the listening socket of a peer that a NetworkPolicy blocks, so that connections to it
+   * hang. If the peer was allowed in the meantime, this socket kept the shim from listening there,
+   * so the configuration is sent again.
    */
   #holdDroppedPort(peer: PeerPort, socket: SilentSocket): void {
     if (!this.#droppedPorts.hold(peer, socket)) this.updateNetwork(this.#networkConfig!);

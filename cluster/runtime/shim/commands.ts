@@ -14,7 +14,11 @@ import { resizeTerminal, withTerminal } from './terminal.ts';
 /** How long to keep trying to resize a terminal that's still starting, and how often. */
 const [terminalStartTimeoutMs, retryMs] = [5000, 100];
 
-/** Manages the processes in a Pod: its containers, and commands run in them with exec. */
+/**
+ * Manages the processes in a Pod: its containers, and commands run in them with exec. It runs in
+ * the Pod's shim process, and reports to the cluster daemon with `sendEvent`. `layout.system` is
+ * set only if the Pod is isolated with bubblewrap.
+ */
 export class Commands {
   readonly #running = new Map<number, ChildProcess>();
   readonly #resizeTimers = new Map<number, NodeJS.Timeout>();

@@ -12,7 +12,8 @@ import {
   reverseName,
 } from './resolver.ts';
 
-const table = { type: 't=', name: 'q=', reverse: 'x=', port: 'p=', ipv4: '4' };
+/** The supported options: each one's short letter, followed by `=` if it takes a value. */
+const optionTable = { type: 't=', name: 'q=', reverse: 'x=', port: 'p=', ipv4: '4' };
 
 /** The sections of the output. `+noall` turns all of them off. */
 const outputSections = [
@@ -32,7 +33,7 @@ export const dig: Client = {
   usage: `dig [@SERVER] [-p PORT] [-t TYPE] [-x ADDRESS] NAME [TYPE] +timeout=SECONDS ${switches.map((each) => `+[no]${each}`).join(' ')}`,
   usageCode: 1,
   async run(args) {
-    const options = new Options(table, args);
+    const options = new Options(optionTable, args);
     const { enabled, timeoutMs } = readSwitches(options.operands.filter((arg) => arg[0] === '+'));
     const questions = readQuestions(options);
     const serverArg = options.operands.findLast((arg) => arg[0] === '@')?.slice(1);
@@ -66,7 +67,7 @@ function readSwitches(args: readonly string[]): { enabled: Set<string>; timeoutM
   return result;
 }
 
-function readQuestions(options: Options<keyof typeof table>): Pick<Query, 'name' | 'type'>[] {
+function readQuestions(options: Options<keyof typeof optionTable>): Pick<Query, 'name' | 'type'>[] {
   const positionals = options.operands.filter((arg) => !/^([+@]|in$)/i.test(arg));
   const types = [...options.all('type'), ...positionals.filter(isRecordType)].map(parseRecordType);
   const names = [...options.all('name'), ...positionals.filter((arg) => !isRecordType(arg))];

@@ -100,7 +100,7 @@ async function exchange(query: Query): Promise<Reply> {
   const { name, type, server, port = 53, tcp, timeoutMs = 5000 } = query;
   const id = Math.floor(Math.random() * 0x10000);
   const packet: Packet = { id, flags: RECURSION_DESIRED, questions: [{ name, type }] };
-  // The shim's gateway doesn't carry UDP.
+  // A Pod without isolation reaches cluster addresses through a gateway that only carries TCP.
   const useTcp = tcp || (findPodHome() !== undefined && isInCluster(server));
   const sent = (useTcp ? queryOverTcp : queryOverUdp)(packet, server, port);
   const bytes = await withDeadline(sent, timeoutMs).catch((error: Error) => {

@@ -19,8 +19,11 @@ import {
 import { formatOptions, Options, UsageError } from './options.ts';
 import { type Output, openOutput } from './output.ts';
 
-/** Like busybox, this wget tries only once and ignores `--tries`. */
-const table = {
+/**
+ * The supported options: each one's short letter, if any, followed by `=` if it takes a value. Like
+ * busybox, this wget tries only once and ignores `--tries`.
+ */
+const optionTable = {
   'output-document': 'O=',
   'directory-prefix': 'P=',
   quiet: 'q',
@@ -38,17 +41,17 @@ const table = {
   'no-proxy': '',
   'inet4-only': '4',
 };
-type WgetOptions = Options<keyof typeof table>;
+type WgetOptions = Options<keyof typeof optionTable>;
 
 const maxRedirects = 16;
 
 /** A simplified wget with the messages and exit codes of busybox 1.35. */
 export const wget: Client = {
-  usage: `wget [OPTIONS] URL...\nOptions: ${formatOptions(table)}`,
+  usage: `wget [OPTIONS] URL...\nOptions: ${formatOptions(optionTable)}`,
   usageCode: 1,
   async run(args) {
     const normalized = args.map((arg) => (arg === '-nv' ? '--no-verbose' : arg));
-    const options = new Options(table, normalized);
+    const options = new Options(optionTable, normalized);
     const urls = options.operands.map(parseUrl);
     if (urls.length === 0) throw new UsageError('missing URL');
     const download = new Download(options);

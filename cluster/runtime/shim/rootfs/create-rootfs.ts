@@ -38,6 +38,9 @@ const systemFiles = {
 /**
  * Creates a container's rootfs with its files and volume mount points. As in a real cluster,
  * anything written by an earlier run is discarded. Throws if a file or volume can't be set up.
+ *
+ * `layout.system` is set only if the Pod is isolated with bubblewrap, which mounts the volumes
+ * later. Without isolation, the rootfs is an ordinary directory and volumes are symlinks in it.
  */
 export function createRootfs(layout: PodLayout, rootfs: Rootfs): void {
   const [root, filesRoot] = [

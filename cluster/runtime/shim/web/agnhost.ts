@@ -23,7 +23,7 @@ export type AgnhostOptions = Pick<WebOptions, 'image' | 'hosts' | 'sockets' | 'r
 /** How long the `liveness` server stays healthy. */
 const healthyMs = 10_000;
 
-/** The HTTP servers, by subcommand. */
+/** The subcommands that run an HTTP server. A `Site` is a request handler. */
 const sites: Readonly<Record<string, (options: AgnhostOptions, flags: Flags) => Site>> = {
   'crd-conversion-webhook': () => conversionSite,
   guestbook: (_, flags) => agnhostGuestbook(flags),

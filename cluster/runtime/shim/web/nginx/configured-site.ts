@@ -6,8 +6,9 @@ import type { Directive } from './parse-config.ts';
 import { proxyPass } from './proxy-pass.ts';
 
 /**
- * Creates the site for a port's `server` blocks, which respond with `return`, `proxy_pass` or
- * static files.
+ * Creates the request handler that emulates nginx for a port's `server` blocks. It picks the server
+ * by Host header and the location by path, then responds with `return`, `proxy_pass` or static
+ * files, in that order of precedence. `root` is the container's root directory.
  */
 export function configuredSite({ byPort, upstreams }: Servers, port: number, root: string): Site {
   const servers = byPort.get(port)!;
