@@ -42,7 +42,11 @@ const components = [
   { name: 'proxy', call: 'iptablesRules', gets: 'a ready Pod', did: 'routes traffic to it' },
 ] as const;
 
-/** The final scene, in which one Pod passes through all eight parts of the core path. */
+/**
+ * The course's final scene, a narrated demo in which one Pod passes through the eight components
+ * that the learner wrote. `listens` names the calls to record for each exercise, and each
+ * `journey.next` waits for one of them and explains it.
+ */
 export const scene: Scene = {
   listens: {
     'controllers/replicaset': ['ReplicaSetController.sync'],
@@ -95,7 +99,7 @@ export const scene: Scene = {
 
 /**
  * Tracks which component is being narrated. The cluster runs ahead of the narration, so the picture
- * shows the Pod as it was at that component.
+ * shows the Pod as it was at that component. In a picture, `mine` marks the learner's code.
  */
 class Journey {
   readonly #stage: Stage;

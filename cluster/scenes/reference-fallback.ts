@@ -1,3 +1,10 @@
+// Lets a half-finished exercise file run in a scene (a narrated demo of the learner's code). Each
+// unwritten function is wrapped in a try/catch that, on NotImplemented, runs an inlined copy of the
+// reference solution's version. Each loop body gets a counter that throws if the loop never ends.
+// The inserted text has no line breaks, so stack traces keep their line numbers.
+//
+// A "task" is a function with a TODO or NotImplemented in the stub. An "exchange" is one round trip
+// to the sandbox.
 import { parser } from '@lezer/javascript';
 import { findLoopBodies, type Node } from './loop-bodies.ts';
 
@@ -8,8 +15,8 @@ import { findLoopBodies, type Node } from './loop-bodies.ts';
 export const fallbackModule = 'course/prompter';
 
 /**
- * The versions of one exercise's file. Except for `source`, all are CommonJS from the same
- * compiler, which may or may not keep comments and line breaks.
+ * The versions of one exercise's file, where `own` is the learner's. Except for `source`, all are
+ * CommonJS from the same compiler, which may or may not keep comments and line breaks.
  */
 export interface FileVersions {
   readonly own: string;
@@ -78,16 +85,16 @@ export function instrumentWithFallback({
     stripWhitespace(learnerCode.getBody(path)) === stripWhitespace(stubCode.getBody(path));
   // A class with an empty, untouched method does nothing. Its other untouched tasks depend on that
   // method, so they're replaced too.
-  const idle = tasks.filter(
+  const emptyTasks = tasks.filter(
     (path) => isUntouched(path) && emptyBody.test(learnerCode.getBody(path)),
   );
-  const isIdle = (path: string) =>
+  const needsReplacing = (path: string) =>
     tasks.includes(path) &&
     isUntouched(path) &&
-    idle.some((each) => each.split('.')[0] === path.split('.')[0]);
+    emptyTasks.some((each) => each.split('.')[0] === path.split('.')[0]);
   // The reference code calls the learner's functions, so an early step takes effect as soon as it's
   // written.
-  const borrowed = referenceCode.names.filter(
+  const referenceNames = referenceCode.names.filter(
     (each) => !(tasks.includes(each) && learnerCode.getBody(each)),
   );
   const inserts = learnerCode
@@ -97,7 +104,7 @@ export function instrumentWithFallback({
   for (const [path, node] of learnerCode.functions) {
     const body = node.getChild('Block');
     const throws = learnerCode.getBody(path).includes('NotImplemented');
-    if (!referenceCode.getBody(path) || !body || !(throws || isIdle(path))) continue;
+    if (!referenceCode.getBody(path) || !body || !(throws || needsReplacing(path))) continue;
     // A method runs on the learner's object, so it can use only the members that the stub declares.
     const classSource = learnerCode.getText(node.parent!);
     const isDeclared = (member: string) =>
@@ -106,7 +113,7 @@ export function instrumentWithFallback({
     const members = arrow.match(/(?<=\.)#[\w$]+|(?<=\bthis\.)[\w$]+/g) ?? [];
     if (!members.every(isDeclared)) continue;
     const displayName = path.split('.').at(-1)!;
-    const fallbackCall = `(({${borrowed}})=>${arrow})(${name}().scope)`;
+    const fallbackCall = `(({${referenceNames}})=>${arrow})(${name}().scope)`;
     const catchClause = `}catch($e){${name}().standIn($e,${JSON.stringify(displayName)});return ${fallbackCall}(...arguments)}`;
     const opening = throws ? 'try{' : 'try{throw{name:"NotImplemented"};';
     inserts.push({ at: body.from + 1, text: opening }, { at: body.to - 1, text: catchClause });

@@ -1,3 +1,6 @@
+// Plays a scene (a narrated demo of the learner's code) on a simulated cluster in a sandbox. The
+// three entry points differ in whose files run. `ownIds` are the exercises that use the learner's
+// file, and `fallback` is how much of that file the reference solution replaces.
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -81,8 +84,8 @@ interface PlayOptions {
 
 async function playInSandboxes(scene: Scene, options: PlayOptions): Promise<SceneEvent[]> {
   const { root, ownIds, fallback, hasPassed, signal, onEvent } = options;
-  // The story uses every part. Importing `partNames` would pull the cluster's code into the site's
-  // bundle.
+  // The story simulation uses every exercise in the cluster, so take the list from there. Importing
+  // `partNames` would pull the cluster's code into the site's bundle.
   const ids = [...listSimulationParts(storyId), ...ownIds];
   const learnerBundle = await buildSceneBundle(root, ids, ownIds, fallback);
   const cleanups: (() => void)[] = [];

@@ -25,8 +25,9 @@ export interface SceneStageOptions {
 }
 
 /**
- * The API that a scene's script runs against: the cluster, plus the recorded calls to the learner's
- * code.
+ * The API that a scene's script runs against. A scene is a narrated demo of the learner's code in a
+ * cluster. The script changes the cluster, and the stage polls for the calls that this causes in
+ * the learner's code. It emits them as events, each with a picture of the nodes and Pods.
  */
 export class SceneStage implements Stage {
   readonly namespace: string;
@@ -159,7 +160,7 @@ export class SceneStage implements Stage {
 
   /**
    * Fetches newly recorded calls. Each request repeats which calls to record, so recording survives
-   * a restart of the core.
+   * a restart of the cluster's process.
    */
   async #fetchCalls(): Promise<void> {
     const { connection, listens: calls, namespace: about } = this.#options;

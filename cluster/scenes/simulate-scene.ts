@@ -49,12 +49,13 @@ const randomCycleLength = 24;
 export type OnEvent = (event: SceneEvent) => void;
 
 /**
- * Plays a scene on a simulated cluster and returns its end event. It doesn't depend on the host, so
- * it also runs in a browser.
+ * Plays a scene (a narrated demo of the learner's code) on a simulated cluster and returns its end
+ * event. It doesn't depend on the host, so it also runs in a browser.
  *
- * A scene never fails because a step isn't written yet. The reference solution fills in for
- * individual functions where it can. Where that isn't enough, it replaces the whole file from the
- * current act on. Each `step` event starts a new act.
+ * A scene is a series of acts, each starting with a `step` event. It never fails because an
+ * exercise step isn't written yet. The reference solution fills in for individual functions
+ * (`standIns`) where it can. Where that isn't enough, the scene is replayed with the whole
+ * reference solution and shown from the current act on.
  */
 export async function simulateScene(
   scene: Scene,
@@ -63,26 +64,26 @@ export async function simulateScene(
 ): Promise<SceneEnd> {
   if (setup.hasPassed) return simulatePassed(scene, setup, onEvent);
   const { standIns, isUnwritten, firstTask } = setup;
-  const takeOver = async (reason: string, actsShown: number, next: string) => {
+  const replayWithReference = async (reason: string, actsShown: number, next: string) => {
     const text = `${reason}, so ${actsShown > 0 ? 'the rest of ' : ''}this scene uses the reference solution.`;
     onEvent({ kind: 'preparing', text, cast: { standIns: 'all' } });
     let act = 0;
-    const { end } = await attempt(scene, setup, true, (event) => {
+    const { end } = await playOnce(scene, setup, true, (event) => {
       if (event.kind === 'step' ? ++act > actsShown : act >= actsShown) onEvent(asReference(event));
     });
     return end.outcome === 'right' ? createUnfinishedEnd(next) : end;
   };
-  if (isUnwritten) return takeOver(`You haven't written ${firstTask} yet`, 0, firstTask);
+  if (isUnwritten) return replayWithReference(`You haven't written ${firstTask} yet`, 0, firstTask);
 
   const { end, stack, acts, lastAct } = await playLearnerFile(scene, setup, onEvent);
   const steps = [...standIns.values()].flat();
   const unimplemented = /not implemented yet: (step \d+|.*)/.exec(stack ?? '')?.[1];
   const blamed = end.outcome === 'wrong' ? findSteps(end.text) : [];
-  const isGap = blamed.length > 0 && blamed.every((step) => steps.includes(step));
-  const missing = unimplemented ?? (isGap ? `step ${blamed[0]}` : undefined);
+  const blamesOnlyUnwritten = blamed.length > 0 && blamed.every((step) => steps.includes(step));
+  const missing = unimplemented ?? (blamesOnlyUnwritten ? `step ${blamed[0]}` : undefined);
   const missingSteps = [...steps, ...findSteps(missing ?? '')];
   const next = missingSteps.length > 0 ? `step ${Math.min(...missingSteps)}` : missing;
-  if (missing) return takeOver(`You haven't written ${missing} yet`, acts, next!);
+  if (missing) return replayWithReference(`You haven't written ${missing} yet`, acts, next!);
   for (const event of lastAct) onEvent(event);
   return next && end.outcome === 'right' ? createUnfinishedEnd(next) : end;
 }
@@ -98,7 +99,7 @@ async function playLearnerFile(scene: Scene, setup: SceneSetup, onEvent: OnEvent
   onEvent({ kind: 'preparing', text, cast: { standIns } });
   const lastAct: SceneEvent[] = [];
   let acts = 0;
-  const played = await attempt(scene, setup, false, (event) => {
+  const played = await playOnce(scene, setup, false, (event) => {
     lastAct.push(event);
     if (event.kind !== 'step') return;
     acts++;
@@ -114,7 +115,7 @@ async function simulatePassed(
 ): Promise<SceneEnd> {
   const text = 'Your code runs on a simulated cluster with fake machines.';
   onEvent({ kind: 'preparing', text, cast: { standIns: [] } });
-  const { end, sentence } = await attempt(scene, setup, false, onEvent);
+  const { end, sentence } = await playOnce(scene, setup, false, onEvent);
   return { kind: 'end', ok: sentence !== undefined, text: sentence ?? end.text };
 }
 
@@ -160,7 +161,7 @@ function createStoppedEnd(stack: string, setup: SceneSetup): SceneEnd {
   return { kind: 'end', ok: false, outcome: 'stopped', text };
 }
 
-async function attempt(scene: Scene, setup: SceneSetup, isReference: boolean, onEvent: OnEvent) {
+async function playOnce(scene: Scene, setup: SceneSetup, isReference: boolean, onEvent: OnEvent) {
   let backend: SimulatedBackend<SceneMachine> | undefined;
   const emit = (event: SceneEvent) => {
     if (event.kind === 'call' && Array.isArray(event.stoodIn))

@@ -26,7 +26,12 @@ interface StoryStep {
   readonly chapter: string;
 }
 
-/** Plays the chapters in order. Each step advances to the next event that's worth narrating. */
+/**
+ * One run of `course story`, a narrated tour of a simulated cluster. Each chapter makes a change,
+ * then runs the cluster in rounds until it reaches the expected state or times out. The writes that
+ * are worth narrating are queued as steps, and `step` shows them one at a time. Prelude chapters
+ * run without being shown.
+ */
 export class StoryRun implements SimulationRun {
   readonly #cluster: StoryCluster;
   readonly #picture = new StoryPicture();

@@ -57,8 +57,9 @@ type Reply = { readonly value: unknown } | { readonly threw: unknown };
 type HostCallHandler = (call: unknown) => Promise<string>;
 
 /**
- * The process that runs a cluster's core, meaning its Kubernetes components. It's sandboxed like
- * all learner code.
+ * The process that runs a cluster's core, meaning its Kubernetes components. It's sandboxed,
+ * because any part (one exercise's module) may be the learner's file. The core only runs during an
+ * exchange: one JSON input in, one JSON output back. A watchdog kills it if that takes too long.
  */
 export class CoreProcess {
   readonly pid: number | undefined;
@@ -176,6 +177,11 @@ export class CoreProcess {
     readReply(await loading);
   }
 
+  /**
+   * Calls an export of the sandbox's entry module with JSON input. All but the last chunk of a long
+   * input go to `take` first. Each reply is a chunk and a number, which is positive while `goOn`
+   * has more to fetch.
+   */
   async #run(command: string, input: object, factor: number): Promise<unknown> {
     const text = JSON.stringify(input);
     this.lastExchangeCpuMs = 0;

@@ -6,8 +6,9 @@ import { courseRoot } from '../../../grader/index.ts';
 type FileFactory = (id: string) => Promise<string>;
 
 /**
- * A file that a learner might write, and how its scene should end. If the ending mentions a line
- * number, `ends` is matched with that line's text appended.
+ * A file that a learner might write, and the last message that its scene (a narrated demo of that
+ * code) should show. If the message mentions a line number, `ends` is matched with that line's text
+ * appended.
  */
 interface UnfinishedFile {
   readonly id: string;
@@ -34,7 +35,10 @@ function stub(...changes: [string, string][]): FileFactory {
   return async (id) => edit(join(courseRoot, 'exercises', id, 'stub.ts'), changes);
 }
 
-/** Produces the reference solution with the named mutant from `mutants.ts` applied. */
+/**
+ * Produces the reference solution with the named mutant, a deliberate bug from `mutants.ts`,
+ * applied.
+ */
 function mutant(name: string): FileFactory {
   return async (id) => {
     const found = (await readMutants(getAnswerKeyPath(id, 'mutants.ts'))).find(
@@ -72,6 +76,7 @@ function accepted(id: string): UnfinishedFile[] {
   }));
 }
 
+/** From here on: snippets of the stubs to find, and learner code to replace them with. */
 const firstNode = 'return nodes[0]?.name ?? null;';
 const creating = '// TODO step 3, Creating (rules 5 to 7): create the missing Pods.';
 const create = 'this.#control.create(replicaSet, (replicaSet.spec?.replicas ?? 1) - pods.length);';

@@ -1,3 +1,8 @@
+// Builds X.509 certificates in DER. `der(tag, ...)` encodes one ASN.1 value.
+//
+// OIDs under 2.5.29 are extensions: 14 subjectKeyIdentifier, 15 keyUsage, 17 subjectAltName, 19
+// basicConstraints, 35 authorityKeyIdentifier, 37 extKeyUsage. 2.5.4.3 is the common name and
+// 2.5.4.10 the organization. 1.3.6.1.5.5.7.3.1 is serverAuth, and .2 is clientAuth.
 import { createHash, createPublicKey, type KeyObject, randomBytes, sign } from 'node:crypto';
 import { bitString, der, objectIdentifier, octetString, sequence, time } from './der.ts';
 

@@ -16,8 +16,10 @@ const noId = -1;
 const notifyIntervalMs = 1000;
 
 /**
- * One client's watch stream, with any number of watchers. Upstream: etcd 3.4,
- * etcdserver/api/v3rpc/watch.go.
+ * One client's gRPC watch stream, with any number of watchers. It forwards each watcher's events
+ * from the store, and sends progress notifications: empty responses that tell the client it has
+ * seen everything up to a revision.
+ * Upstream: etcd 3.4, etcdserver/api/v3rpc/watch.go.
  */
 export class WatchStream {
   readonly #stream: Stream;

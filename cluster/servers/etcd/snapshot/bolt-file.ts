@@ -1,3 +1,11 @@
+// Reads and writes bbolt files. A file is a series of pages, and each bucket is a B+ tree of them.
+// After its header, a page has one 16-byte element per entry, followed by the keys and values. The
+// byte offsets below follow these little-endian layouts:
+//
+// Leaf element: 0 flags, 4 offset to the key, 8 key length, 12 value length.
+// Branch element: 0 offset to the key, 4 key length, 8 child page ID.
+// Meta: 0 magic, 4 version, 8 page size, 12 flags, 16 root bucket, 32 freelist page ID, 40 page
+// count, 48 transaction ID, 56 checksum.
 /** A bucket in a bbolt file. Its entries are sorted by key, bytewise. */
 export interface Bucket {
   readonly name: string;
