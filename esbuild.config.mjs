@@ -49,8 +49,8 @@ const inlineRelayProgram = {
 };
 
 /**
- * Inlines the realm's program as source text, because the sandbox evaluates it again for each
- * learner file.
+ * Inlines the code that sets up a realm (the fresh JavaScript context that a learner file runs in)
+ * as source text, because the sandbox evaluates it again for each file.
  */
 const inlineRealmProgram = {
   name: 'realm program',

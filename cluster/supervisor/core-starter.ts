@@ -24,7 +24,12 @@ export interface CoreStarterOptions {
 /** Reports a part that fails to start. */
 type ReportFailure = (component: string, error: Error) => void;
 
-/** Starts each new core from the state on disk, and tracks which parts it runs with. */
+/**
+ * Starts the core, the sandboxed process that runs a cluster's Kubernetes components, from the
+ * state on disk. The core is bundled from parts, one per exercise: the learner's file or the
+ * reference solution. If a learner's file keeps it from starting, the reference solution takes its
+ * place.
+ */
 export class CoreStarter {
   /** Exercises whose files stopped the whole cluster. Their reference solutions run instead. */
   readonly excluded = new Set<string>();

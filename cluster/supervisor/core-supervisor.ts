@@ -1,3 +1,7 @@
+// The core is the sandboxed process that runs a live cluster's Kubernetes components. It only runs
+// during an exchange, in which it receives a batch of work and returns the output. A batch holds
+// client requests, events from the machines that run containers, and turns. A turn lets one
+// component run once.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MachineEvent } from '#small-cluster';
 import type { ExternalCall } from '../kubernetes/apiserver/admission/external-calls.ts';
@@ -37,7 +41,10 @@ const diskRetryMs = 5000;
 /** The delay before retrying a failed start. */
 const retryMs = 1000;
 
-/** The real component that a failure is reported under, for each pseudo-component. */
+/**
+ * Some turns don't belong to a component. This maps each to the component that its failures are
+ * reported under.
+ */
 const failureOwners: Readonly<Record<string, string>> = {
   [watchesTurn]: 'etcd',
   [newRequestsTurn]: 'apiserver',
@@ -63,8 +70,8 @@ export class CoreSupervisor {
   readonly #runtimeStates: Record<string, string>;
   readonly #starter: CoreStarter;
   /**
-   * The latest interference with each component, etcd member and node. They're replayed to every new
-   * core.
+   * The latest injected fault or repair for each component, etcd member and node. They're replayed
+   * to every new core.
    */
   readonly #interferences = new Map<string, Interference>();
   #machineEvents: Record<string, readonly MachineEvent[]> = {};
@@ -296,7 +303,9 @@ export class CoreSupervisor {
   }
 
   /**
-   * Restarts the core after a crash. Unanswered requests are retried, because none of their effects
+   * Restarts the core after a crash. If the crash can be pinned on one request, that request fails.
+   * If it's pinned on a component's turn or a query, the learner's files behind it are replaced
+   * with reference solutions. Other unanswered requests are retried, because none of their effects
    * reached the disk.
    */
   async #recover(batch: Batch, error: Error): Promise<void> {

@@ -33,7 +33,12 @@ interface Reader extends OpenStream {
 }
 
 /**
- * Holds the requests that are waiting for the core, and the open streams that clients are reading.
+ * Holds the requests that are waiting for the core (the process that runs the cluster's
+ * components), and the open streams that clients are reading.
+ *
+ * An HTTP request may first need a seat, a concurrency slot from API Priority and Fairness.
+ * `announce` shows it to flow control and holds it. Once `deliver` reports it as seated, it's
+ * queued again, `take` hands it to the core, and a later `deliver` settles it.
  */
 export class RequestQueue {
   readonly #onRequest: () => void;

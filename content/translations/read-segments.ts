@@ -38,7 +38,11 @@ const keywords: Partial<Record<Translation['kind'], RegExp>> = {
   guide: /^## .*/gm,
 };
 
-/** Splits an original or a translation into segments, collecting errors instead of throwing. */
+/**
+ * Splits a Markdown or YAML file into a tree of segments, so that a translation can be checked
+ * against its original. It keeps a line cursor that `locate` moves forward, and collects errors
+ * instead of throwing.
+ */
 export class SegmentReader {
   readonly errors: AuthorError[] = [];
   private readonly lines: readonly string[];

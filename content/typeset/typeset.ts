@@ -21,7 +21,11 @@ import { typesetTable } from './typeset-table.ts';
 import { typesetText } from './typeset-text.ts';
 import { appendInstallNote, typesetTry } from './typeset-try.ts';
 
-/** Lays out one Markdown block as terminal lines, without surrounding blank lines. */
+/**
+ * Lays out one Markdown block as terminal lines, without surrounding blank lines. The default is
+ * the interactive screen. `options.printed` is for static output, and `options.spoken` is for
+ * screen readers, which get no drawings.
+ */
 export function typeset(block: Block, options: TypesetOptions): Line[] {
   switch (block.kind) {
     case 'heading':

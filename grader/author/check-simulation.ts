@@ -18,7 +18,8 @@ const maxSteps = 200;
 const choiceInterval = 7;
 
 /**
- * Checks an exercise's own simulation or, if it has none, the one that its exercise.json refers to.
+ * Checks an exercise's simulation, an interactive text animation that advances in steps. If the
+ * exercise has none of its own, checks the one that its exercise.json refers to.
  */
 export async function checkSimulation(
   exercise: Exercise,
@@ -34,14 +35,14 @@ export async function checkSimulation(
  * narrate every step, and must replay identically from the same seed.
  */
 export async function checkSimulationPlayback(
-  home: SimulationOwner,
+  owner: SimulationOwner,
   catalog: readonly Exercise[],
 ): Promise<AuthorError[]> {
-  const path = join(home.dir, publicFiles.simulation);
+  const path = join(owner.dir, publicFiles.simulation);
   const createFinding = (problem: string, fix: string) => new AuthorError(path, '', problem, fix);
   try {
-    const { code, uses } = await loadSimulationCode(home);
-    const ids = [...catalog.filter(({ id }) => id === home.id).map(({ id }) => id), ...uses];
+    const { code, uses } = await loadSimulationCode(owner);
+    const ids = [...catalog.filter(({ id }) => id === owner.id).map(({ id }) => id), ...uses];
     const references = await Promise.all(
       ids.map(async (id) => [id, await loadReference(id, catalog)] as const),
     );

@@ -43,10 +43,11 @@ export interface CheckOptions {
  * Verifies that an exercise is ready for learners:
  * - No file is missing, empty or stray.
  * - The stub compiles and earns no points.
- * - The reference solution and every accepted solution pass.
- * - Every mutant fails the tests that it lists, with the recorded feedback.
- * - The mutation score is up to date and high enough. An open exercise needs several designs
- *   instead.
+ * - The reference solution and every accepted (alternative) solution pass.
+ * - Every mutant (the reference with a deliberate bug) fails the tests that it lists,
+ *   with the recorded feedback.
+ * - The mutation score is up to date and high enough. An open exercise, which leaves the
+ *   design to the learner, needs several accepted solutions instead.
  * - The exercise fits in one sitting, and its stated minutes match the estimate.
  * - The simulation, if any, runs, fits the screen and is deterministic.
  */

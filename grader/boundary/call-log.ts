@@ -20,7 +20,9 @@ type CallFormatter = (call: LoggedCall, maxChars: number, options: CallFormatOpt
 
 /**
  * Records a test's calls into the learner's code, to show them if the test fails. Keeps the first
- * and last few calls, or several hundred for a trace.
+ * and last few calls, or several hundred for a trace. An entry's `by` is `test` for such a call,
+ * `learner` for a callback into the suite, and `answer` for a callback's result. A batch of calls
+ * is stored as one entry and only expanded when the log is read.
  */
 export class CallLog {
   private calls: LoggedCall[] = [];

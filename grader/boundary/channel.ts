@@ -31,15 +31,17 @@ const { stringify, parse } = JSON;
 /** The limit on all frames received during one test. */
 const maxBytesPerTest = 256 * 1024 * 1024;
 
-/** Called with true before the trusted side waits for the sandbox, and with false afterward. */
+/** Called with true before the grader waits for the sandbox, and with false afterward. */
 export type WaitListener = (isWaiting: boolean) => void;
 
 /** The part of Channel that a session uses. */
 export type SessionChannel = Pick<Channel, 'awaitReady' | 'reset' | 'startTest' | 'request'>;
 
 /**
- * The trusted side's connection to one sandbox. It sends requests, receives replies, and handles
- * the sandbox's queries in between.
+ * The grader's blocking connection to one sandbox, over which JSON messages (frames) are exchanged.
+ * After a request, the sandbox may send any number of queries before it replies: to call back into
+ * the suite, read a property or load a module. Each query is answered before the next frame is
+ * read. Nothing from the sandbox is trusted.
  */
 export class Channel {
   private readonly frames: FrameStream;

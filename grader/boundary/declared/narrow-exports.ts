@@ -1,3 +1,8 @@
+// Tests compare results field by field, but a learner may return a class instance or add extra
+// fields and still satisfy the type. Narrowing removes those differences, using the types that the
+// exercise's stub declares. Data is copied. Functions and "live" objects (those with methods) are
+// proxied, so that what passes through them is narrowed too. The direction is `out` for a value
+// that leaves the learner's file, and `in` for one that enters it.
 import { getProxyShape, isRemoteProxy, registerProxy } from '../shape.ts';
 import {
   type DataType,
