@@ -1,3 +1,6 @@
+// Decodes values that arrive from the other side of the sandbox boundary. The wire form is JSON in
+// which anything but plain data is a tagged array, `[tagMarker, tag, ...payload]`. The input may be
+// hostile, so its shape and size are checked throughout.
 import { decodeBytes } from './bytes.ts';
 import { isPlainData } from './plain-data.ts';
 import {

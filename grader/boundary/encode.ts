@@ -1,3 +1,7 @@
+// Encodes values to send across the sandbox boundary, between the test suite and the learner's
+// code. Plain data stays JSON, and anything else becomes a tagged array. Functions and some class
+// instances stay on this side and are sent as an id. Other objects with methods send a copy of
+// their data plus an id, through which the receiver calls the methods.
 import { encodeBytes } from './bytes.ts';
 import { mayBeCallable } from './may-be-callable.ts';
 import { isPlainData } from './plain-data.ts';

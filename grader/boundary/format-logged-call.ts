@@ -1,3 +1,10 @@
+// Formats one entry of the call log that a failed test shows. The test suite and the learner's code
+// run in separate processes, so an entry holds its arguments and result in the encoded form
+// (`Wire`) in which they crossed between the two. This file decodes them for display and prints
+// them.
+//
+// An encoded value refers to functions and objects with methods by id, and each side has its own
+// ids. So the direction that a value traveled in decides how its ids are turned into names.
 import type { CallFormatOptions } from './call-log.ts';
 import { type DecodeHooks, decodeAll, Opaque } from './decode.ts';
 import type { LoggedCall } from './logged-call.ts';
@@ -19,14 +26,17 @@ export type ValueFormatter = (
 
 /** A logged call with its values decoded, ready for formatting. */
 export interface DecodedCall {
-  /** Identifies the caller, unless it's the test. */
+  /**
+   * The indentation and words that say who made the call. Empty for the suite's own top-level
+   * calls.
+   */
   readonly prefix: string;
   readonly label: string;
   /** Undefined for a property read. */
   readonly args: readonly unknown[] | undefined;
   /** The return value. Undefined if the call threw or its result isn't shown. */
   readonly result: { readonly value: unknown } | undefined;
-  /** If there is no result: ` -> threw ...` or an empty string. */
+  /** Printed if there is no `result`: ` -> threw ...` or an empty string. */
   readonly ending: string;
   readonly note: string;
 }
@@ -43,8 +53,9 @@ export type CallLayout = (call: DecodedCall, options: LayoutOptions) => string;
 const minCharsPerValue = 120;
 
 /**
- * Formats a logged call in about `maxChars` characters. Without `layOut`, it's a single line:
- * `store.put("a", "1") -> { rev: 2 }`.
+ * Formats a logged call in about `maxChars` characters. It's a single line, such as
+ * `store.put("a", "1") -> { rev: 2 }`, unless both `layOut` and `seenObjects` are given. A thrown
+ * error is always shown. A result is shown unless it's undefined or an object with only methods.
  */
 export function formatLoggedCall(
   { by, label, args: readArgs, outcome: readOutcome, note, copiesBack }: LoggedCall,
@@ -63,14 +74,14 @@ export function formatLoggedCall(
   const largeValueCount = (args ?? []).filter((item) => Array.isArray(item)).length + 1;
   const charsPerValue = Math.max(minCharsPerValue, Math.floor(maxChars / largeValueCount));
   const print = (value: unknown) => formatValue(value, charsPerValue, highlights);
-  const getNameOrDefault = (id: number) => names.getSuiteName(id) ?? 'an object from the test';
-  const toSandbox = createDisplayHooks(names.getLearnerName, names.getSuiteName);
-  const fromSandbox = createDisplayHooks(getNameOrDefault, () => undefined);
-  const argumentHooks = by === 'learner' ? fromSandbox : toSandbox;
-  const resultHooks = by === 'test' ? fromSandbox : toSandbox;
+  const getSuiteNameOrDefault = (id: number) => names.getSuiteName(id) ?? 'an object from the test';
+  const suiteToLearnerHooks = createDisplayHooks(names.getLearnerName, names.getSuiteName);
+  const learnerToSuiteHooks = createDisplayHooks(getSuiteNameOrDefault, () => undefined);
+  const argumentHooks = by === 'learner' ? learnerToSuiteHooks : suiteToLearnerHooks;
+  const resultHooks = by === 'test' ? learnerToSuiteHooks : suiteToLearnerHooks;
   const threw = outcome && 'threw' in outcome;
-  const sent = outcome && !threw ? decodeResult(outcome.value, resultHooks) : undefined;
-  const value = copiesBack ? (sent as { value?: unknown } | undefined)?.value : sent;
+  const decoded = outcome && !threw ? decodeResult(outcome.value, resultHooks) : undefined;
+  const value = copiesBack ? (decoded as { value?: unknown } | undefined)?.value : decoded;
   const showsResult =
     value !== undefined || (isLast && outcome && !threw && highlights.has('undefined'));
   const call: DecodedCall = {
@@ -93,7 +104,15 @@ function formatOnOneLine(call: DecodedCall, print: (value: unknown) => string): 
 
 const noHighlights: ReadonlySet<string> = new Set();
 
-/** The prefix for each kind of log entry. Entries that happen during a call are indented. */
+/**
+ * The prefix for each value of `LoggedCall.by`. Entries that happen during a call are indented:
+ * - `test`: the test called the learner's code.
+ * - `suite`: the suite called one of its own objects.
+ * - `gap`: a placeholder for omitted calls.
+ * - `learner`: the learner's code called back into the suite.
+ * - `meanwhile`: the suite called one of its own objects during that callback.
+ * - `answer`: that callback's result, on its own line after the `meanwhile` calls.
+ */
 const prefixes = {
   test: '',
   suite: '',
@@ -125,8 +144,10 @@ function hasOnlyMethods(wire: Wire): boolean {
 }
 
 /**
- * Creates decode hooks for display only. They never call anything, and show remote or named objects
- * by name.
+ * Creates decode hooks that show remote objects by name instead of creating callable proxies.
+ * `getReceiverName` names an object that belongs to the side that received the value, and
+ * `getSenderName` one that belongs to the side that sent it. A sender's object without a name is
+ * shown by its data. `Opaque` prints its text as is.
  */
 function createDisplayHooks(
   getReceiverName: (id: number) => string,
@@ -149,7 +170,7 @@ function formatThrown(value: unknown, print: (value: unknown) => string): string
   return value instanceof Error ? `${value.name}: ${value.message}` : print(value);
 }
 
-/** Returns the items of an encoded array. */
+/** Returns the items of an encoded array. A tagged one is `[marker, tag, ...items]`. */
 function listItems(args: Wire): Wire[] {
   if (!Array.isArray(args)) return [];
   return getTag(args) === Tag.array ? args.slice(2) : args;

@@ -1,3 +1,7 @@
+// Filters that shorten the call log of a failed test. An entry's `by` says what it is: `test` (the
+// test called the learner's code), `learner` (that code called back into the suite), `meanwhile`
+// (the suite acted during that callback), `answer` (the callback's result) or `gap` (a count of
+// omitted calls).
 import { isDeepStrictEqual } from 'node:util';
 import { type DecodeHooks, decodeAll } from './decode.ts';
 import type { FailureFocus, LoggedCall } from './logged-call.ts';
@@ -67,7 +71,9 @@ export function omitCorrectCalls(
 }
 
 /**
- * Finds the calls that caused the failure. Throws if a call involves anything but data and
+ * Finds the calls that caused the failure, or returns undefined if that's unclear. It's the last
+ * call if that threw or returned the compared value. If the test compared an array of the latest
+ * results, it's the calls whose results were wrong. Throws if a call involves anything but data and
  * callbacks.
  */
 function findWrongCalls(

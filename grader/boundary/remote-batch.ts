@@ -1,3 +1,6 @@
+// Sends many calls to the learner's code in one round trip to its sandbox. "Remote" means inside
+// the sandbox. Since all calls run before the suite checks any result, this also tracks which
+// result the suite read last, so that a failure can point to the right call.
 import { SandboxLostError } from './loss-errors.ts';
 import type { Outcome, Step, Target } from './protocol.ts';
 import { getRemoteHandle, type RemoteHandle, type Sender } from './remote.ts';

@@ -1,3 +1,7 @@
+// Runs inside the sandbox and serves requests from the trusted side, the grader process that runs
+// the test suite. A request loads the learner's file or runs steps on it: a call, a constructor
+// call, or a property read or write. When the learner's code calls back into the suite, a query
+// travels the other way.
 import { missingExportError, missingFunctionError } from './missing-member.ts';
 import type { ModuleFile, Outcome, Request, SandboxQuery, Step, Target } from './protocol.ts';
 import type { RealmHost } from './realm/realm-host.ts';
@@ -45,7 +49,10 @@ class LearnerFile {
   private exported: Record<string, unknown> = {};
   private classes: Constructor[] = [];
   private watcher: CallWatcher | undefined;
-  /** Set if the file must be reloaded before each use of an export. */
+  /**
+   * Set if the file must be reloaded before each use of an export. A failed test is rerun this way
+   * (`forgetting`) to see whether leftover module state caused it.
+   */
   private fileToReload: ModuleFile | undefined;
 
   constructor(

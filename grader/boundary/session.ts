@@ -60,8 +60,10 @@ export interface EntryFile extends ModuleFile {
 const maxCallDepth = 64;
 
 /**
- * The trusted side's connection to the learner's code for one grading. It sends calls, logs them,
- * and replaces the sandbox if it's lost.
+ * The test suite's connection to the learner's code for one grading. The suite holds proxies, and
+ * each use of one becomes a blocking request to the sandbox, during which the learner's code may
+ * call back into the suite. The session logs both directions for failure reports. If the sandbox is
+ * lost (it exits, is killed or violates the protocol), the next test gets a new one.
  */
 export class Session implements Sender, CallbackSession {
   readonly log: CallLog;

@@ -25,8 +25,10 @@ export interface SideOptions {
 }
 
 /**
- * One side of the sandbox boundary. It encodes and decodes values, and tracks the local objects
- * that the other side may call and the proxies for remote ones.
+ * One side of the sandbox boundary. The grader (the trusted side) and the learner's sandbox each
+ * have one. It encodes and decodes values. A local function or object with methods is sent with an
+ * id, and the other side calls it through a proxy. This class tracks both: the local objects by id,
+ * and the proxies for remote ones.
  */
 export class Side implements EncodeHooks, DecodeHooks {
   private readonly localById = new Map<number, object>();

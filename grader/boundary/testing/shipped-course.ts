@@ -41,8 +41,9 @@ export interface GradedThreat {
 const timeLimitMs = 300;
 
 /**
- * A temporary installation of the course, without sources and with the fixture as its only
- * exercise. Any user can read it.
+ * A temporary installation of the course for testing the sandbox against threats, which are hostile
+ * submissions. It has no sources, and the `notebook` fixture is its only exercise. Any user can
+ * read it.
  */
 export class ShippedCourse {
   readonly root = mkdtempSync(join(tmpdir(), 'shipped-course-'));

@@ -1,3 +1,5 @@
+// A polyfill for the iterator helpers (`map`, `filter`, `take` and so on), so that learner code can
+// use them on Node versions that lack them.
 import { type Callback, requireCallable } from './callback.ts';
 
 type Source = globalThis.Iterator<unknown>;
