@@ -36,13 +36,13 @@ export interface GradeRequest {
   readonly pointsOnly?: boolean | undefined;
   /**
    * Identifies whose files these are. Later files of the same owner may reuse this sandbox, where
-   * Node and the kit are already warm. Each file still gets its own realm. Never give two learners
-   * the same owner, because one could find what the other left in the process.
+   * Node and the kit are already warm. Each file still gets a fresh JavaScript context. Never give
+   * two learners the same owner, because one could find what the other left in the process.
    */
   readonly owner?: string | undefined;
   /**
-   * Lets a test take this multiple of its time limit in wall-clock time. Raise it when no one is
-   * waiting for the verdict. See TimeLimits.
+   * Lets a test take this multiple of its time limit in wall-clock time, for example on a busy
+   * machine. Raise it when no one is waiting for the verdict.
    */
   readonly wallClockFactor?: number;
   /**
@@ -76,9 +76,13 @@ const batchGapMs = 50;
 const anonymousOwner = '\0';
 
 /**
- * Grades learner files one request at a time, in order. It keeps a suite thread warm and starts one
- * sandbox in advance. During a batch of gradings, the next sandbox starts as soon as one is taken.
- * Otherwise it starts after the verdict, so that it doesn't delay it.
+ * Grades learner files one request at a time, in order. The exercise's test suite runs in a worker
+ * thread and calls the learner's code in a sandbox process. After a failure, a test may be rerun to
+ * diagnose the cause.
+ *
+ * The thread is kept warm, and one sandbox is started in advance. During a batch of gradings, the
+ * next sandbox starts as soon as one is taken. Otherwise it starts after the verdict, so that it
+ * doesn't delay it.
  */
 export class Grader {
   private lastVerdictAt = Number.NEGATIVE_INFINITY;

@@ -28,15 +28,15 @@ type FinishedRun = { readonly run: RawRun } | { readonly internalError: string }
 
 export interface RunOptions {
   readonly timeLimitMs: number;
-  /** See TimeLimits. */
+  /** Lets a test take this multiple of its time limit in wall-clock time. */
   readonly wallClockFactor?: number | undefined;
-  /** Files with the same owner may reuse a sandbox. See GradeRequest. */
+  /** Identifies whose files these are. Files with the same owner may reuse a sandbox. */
   readonly owner: string | undefined;
-  /** See GradeRequest. */
+  /** The CPU to pin the suite thread and the sandbox to. */
   readonly processor?: number | undefined;
   /** Starts the next sandbox as soon as one is taken. */
   readonly prestartNextSandbox: boolean;
-  /** Receives a partial result. See GradeRequest. */
+  /** Receives the results so far when the first test times out, or fails in a slow exercise. */
   readonly onEarly?: (run: RawRun) => void;
 }
 
@@ -44,8 +44,9 @@ export interface RunOptions {
 const cancelGraceMs = 2000;
 
 /**
- * Supervises one grading from the main thread: provides sandboxes, enforces the time limits, and
- * kills code that exceeds them.
+ * Supervises one grading from the main thread. The suite runs in a worker thread that blocks while
+ * it calls the learner's code in a sandbox, so it can't time itself. This class provides the
+ * sandboxes, enforces the time limits, and kills code that exceeds them.
  */
 export class GradingRun implements ThreadHost {
   private readonly sandbox: CurrentSandbox;

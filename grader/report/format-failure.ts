@@ -12,10 +12,13 @@ import { wrapValueLines } from './wrap-value.ts';
 export interface FailureOptions {
   readonly paint?: Paint;
   /**
-   * Show only the differences and the last calls. Use it when the reader has a way to see the rest.
+   * Show the short, "folded" form: only the differences and the last calls. Use it when the reader
+   * has a way to see the rest.
    */
   readonly fold?: boolean;
-  /** The brief's rules, so that the relevant ones can be quoted. */
+  /**
+   * The numbered rules from the exercise's instructions, so that the relevant ones can be quoted.
+   */
   readonly rules?: readonly Rule[];
 }
 

@@ -20,11 +20,16 @@ export interface StepReportOptions extends TextOptions {
   readonly passedBefore?: readonly string[];
 }
 
+/**
+ * The marker for each state of a step: it passes (`works`), it used to pass (`broken`), it's the
+ * current one (`now`), or it's still ahead (`later`).
+ */
 const symbols = { works: '✓', broken: '✗', now: '▸', later: '·' } as const;
 
 /**
- * Formats a record for a learner who is working step by step: which steps pass, what prevented the
- * tests from running or else the current step's first failure, and what to do next.
+ * Formats a grading result for an exercise that is split into steps, each with its own test groups.
+ * It shows which steps pass, what prevented the tests from running or else the current step's first
+ * failure, and what to do next.
  */
 export function formatStepReport(
   record: ResultRecord,

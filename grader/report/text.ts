@@ -15,7 +15,9 @@ export interface TextOptions {
   readonly paint?: Paint;
   /** Show every failure in full, not just the first. */
   readonly unfold?: boolean;
-  /** The brief's rules, so that the relevant ones can be quoted. */
+  /**
+   * The numbered rules from the exercise's instructions, so that the relevant ones can be quoted.
+   */
   readonly rules?: readonly Rule[];
 }
 
@@ -23,8 +25,9 @@ export interface TextOptions {
 const maxNamedFailures = 8;
 
 /**
- * Formats a record for the terminal: the verdict, the groups, the first failure in detail, and the
- * rest by name.
+ * Formats a grading result for the terminal: the verdict, the points per test group, the first
+ * failure in detail, and the rest by name. A "waiting" test needs a step that the learner hasn't
+ * implemented yet.
  */
 export function formatTextReport(
   record: ResultRecord,

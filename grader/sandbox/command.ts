@@ -1,10 +1,16 @@
+// Builds the command line of the sandbox that runs a learner's code. It nests up to four programs:
+// `setpriv` (drops privileges), `prlimit` (limits resources), `bwrap` (isolates files and network)
+// and Node. The grader talks to the sandbox over a pair of file descriptors, the channel.
 import type { StdioOptions } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { findOnPath, getThreadLimit, hasSetpriv, isRoot, nextSandboxUid } from './host.ts';
 import { getLibraryMounts } from './libraries.ts';
 import { getCodeRangeMb, getNodeFlags, getPermissionFlags } from './node-flags.ts';
 
-/** How well the learner's code is isolated, strongest first. */
+/**
+ * How well the learner's code is isolated, strongest first: in bubblewrap, as a separate
+ * unprivileged user, or in a plain child process.
+ */
 export type SandboxStrength = 'bubblewrap' | 'user' | 'process';
 
 /**

@@ -25,8 +25,12 @@ const collections = new Map<string | undefined, CollectionType['kind']>([
 ]);
 
 /**
- * Converts the TypeScript compiler's types to DeclaredTypes. A type with nothing to narrow becomes
- * null, so it costs nothing at run time.
+ * Converts the compiler's types for an exercise's stub to DeclaredTypes, a runtime description that
+ * is used to narrow the learner's results: to strip the fields that the stub doesn't declare. A
+ * type with nothing to narrow becomes null, so it costs nothing at run time.
+ *
+ * The direction is `out` for values that leave the learner's file and `in` for those that enter it.
+ * It flips for a function's parameters. A `live` object has methods, so it's proxied, not copied.
  */
 export class TypeReader {
   /** The ids of the data types seen so far, by direction. */

@@ -8,8 +8,9 @@ export const styles = ['an extra field', 'a class'] as const;
 export type Style = (typeof styles)[number];
 
 /**
- * Returns the reference solution, rewritten so that its exported functions and methods return the
- * course's types in another style. This also applies to calls within the file.
+ * Returns the reference solution, rewritten so that its exported functions and methods return their
+ * results in another style, such as class instances instead of object literals. This also applies
+ * to calls within the file. The result is still a correct solution, so the suite must accept it.
  */
 export function restyle(exercise: Exercise, style: Style): string {
   const [text, types] = [readReferenceSource(exercise), declaredTypes(exercise)];
@@ -53,8 +54,8 @@ function createRestyler(style: Style) {
   }
 
   /**
-   * Code inside the file may spread or mutate a result, so getters and freezing are only used at
-   * depth 0.
+   * Code inside the file may spread or mutate a result, so getters and freezing are only used for
+   * the outermost call (depth 0).
    */
   function createResult(fields: Fields): object {
     if (style === 'an extra field') {

@@ -13,7 +13,12 @@ import type { SuiteRunOptions } from './suite-run-options.ts';
 /** The remaining tests are skipped once this many sandboxes have been lost. */
 const maxLostSandboxes = 3;
 
-/** Runs a compiled suite against the session's code. Throws if the suite itself is broken. */
+/**
+ * Runs a compiled test suite against the learner's code, which `options.session` reaches in a
+ * sandbox. It loads the file, collects the tests and runs them in order. It stops early if the file
+ * doesn't load, too many sandboxes are lost, or all the tests in `untilFailed` have failed. Throws
+ * if the suite itself is broken.
+ */
 export async function runSuite(options: SuiteRunOptions): Promise<RawRun> {
   const run = new SuiteRun(options);
   run.loadLearnerFile();

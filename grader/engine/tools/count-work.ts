@@ -1,3 +1,6 @@
+// Lets a suite check the time and memory complexity of the learner's code without timing it.
+// `runBeside` runs a function inside the learner's sandbox, where it patches the built-in
+// collections and counts how they're used.
 import { runBeside } from './run-beside.ts';
 
 /** A method name on the learner's object, followed by its arguments. */
