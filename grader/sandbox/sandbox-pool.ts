@@ -24,7 +24,11 @@ const cpuSeconds = 60;
  */
 const maxFilesPerSandbox = 100;
 
-/** Hands out sandboxes and keeps one prestarted. */
+/**
+ * Hands out the sandbox processes that run learner code, and keeps one prestarted to hide the
+ * startup time. A used sandbox is only handed out again for a file from the same owner (learner),
+ * because one file could find what another left in the process.
+ */
 export class SandboxPool {
   private prestarted: SandboxProcess | undefined;
   /** A used sandbox that is waiting for the same owner's next file. */

@@ -1,3 +1,6 @@
+// Finds out how well this machine can isolate learner code. From strongest to weakest:
+// `bubblewrap`, `user` (a separate unprivileged user, which requires root) and `process` (a plain
+// child process).
 import { existsSync, readFileSync } from 'node:fs';
 import { isWindows } from '../../platform/index.ts';
 import { type SandboxStrength, useOldBubblewrapFlags } from './command.ts';

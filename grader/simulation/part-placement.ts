@@ -53,13 +53,18 @@ export function listPartExercises(
   return [...ownExercise, ...others];
 }
 
-/** Loads every part and decides where it runs. Throws MissingPartError. */
+/**
+ * Loads every part and decides where it runs. Reference solutions are trusted, so they run in the
+ * simulation's thread, and each learner file gets its own sandbox. If the simulation sets
+ * `needsSingleSandbox` and any part is the learner's, everything runs in one sandbox instead.
+ * Throws MissingPartError.
+ */
 export async function placeParts(
   code: SimulationCode,
   exercises: readonly Exercise[],
-  own: LearnerFiles | undefined,
+  learnerFilesOption: LearnerFiles | undefined,
 ): Promise<PartPlacement> {
-  const isLearnerPart = ({ id }: Exercise) => own?.exercises.includes(id) === true;
+  const isLearnerPart = ({ id }: Exercise) => learnerFilesOption?.exercises.includes(id) === true;
   const learnerExercises = exercises.filter(isLearnerPart);
   const references = await Promise.all(
     exercises
@@ -67,10 +72,17 @@ export async function placeParts(
       .map(async (each) => ({ id: each.id, reference: await loadReferenceCode(each) })),
   );
   if (learnerExercises.length > 0 && code.needsSingleSandbox) {
-    const part = await placeInSharedSandbox(code, references, learnerExercises, own!.root);
+    const part = await placeInSharedSandbox(
+      code,
+      references,
+      learnerExercises,
+      learnerFilesOption!.root,
+    );
     return { simulation: null, references: [], learnerParts: [part] };
   }
-  const parts = await Promise.all(learnerExercises.map((each) => loadLearnerPart(each, own!.root)));
+  const parts = await Promise.all(
+    learnerExercises.map((each) => loadLearnerPart(each, learnerFilesOption!.root)),
+  );
   return { simulation: code.code, references, learnerParts: parts };
 }
 

@@ -13,15 +13,15 @@ export type SimulationInput =
   | { readonly do: 'choose'; readonly id: string };
 
 /**
- * One frame of a simulation run, ready for display: its text has no control characters, and its
- * picture fits the screen.
+ * One frame of a simulation, an interactive text animation that is driven by exercise code. It's
+ * ready for display: its text has no control characters, and its picture fits the screen.
  */
 export interface SimulationFrame {
   /** The narration of what just happened. */
   readonly sentences: readonly string[];
   /** The chapter heading, if the simulation has chapters. */
   readonly chapter?: string;
-  /** The id of the exercise whose part acted, if known. */
+  /** The id of the exercise whose code acted, if known. */
   readonly part?: string;
   readonly picture: readonly Line[];
   /** The data behind the picture, if it shows the cluster. */
@@ -104,7 +104,8 @@ function sanitizeChoice({ id, label, why }: Choice): Choice {
 }
 
 /**
- * Removes control characters and extra whitespace, because text from a part can contain anything.
+ * Removes control characters and extra whitespace, because text from the learner's code can contain
+ * anything.
  */
 function sanitizeSentence(text: string): string {
   return escapeControlChars(String(text), limits.sentenceChars).replace(/\s+/g, ' ').trim();

@@ -36,8 +36,10 @@ export interface SimulationRequest {
 const responseTimeoutMs = 60_000;
 
 /**
- * Plays one simulation, one run at a time. It runs in its own thread, with the learner's code in
- * sandboxes.
+ * Plays a simulation, an interactive text animation that is driven by exercise code, one run at a
+ * time. Each exercise's module is a "part": the learner's file or the reference solution. The
+ * simulation runs in a worker thread and the learner's parts in sandboxes. This class sends inputs
+ * to the thread, serves its requests for sandboxes, and returns the frames.
  */
 export class Simulator {
   private worker: PlayWorker | undefined;

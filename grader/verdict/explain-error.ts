@@ -85,6 +85,11 @@ function explainSafely(error: unknown, context: FailureContext): Explanation {
   }
 }
 
+/**
+ * Picks the first case that applies: a failed property, a lost sandbox, a thrown non-error, an
+ * error from the learner's code, or a failed assertion. Any other error means that the test
+ * couldn't use what the learner's code returned.
+ */
 function explainByType(error: unknown, context: FailureContext): Explanation {
   if (error instanceof PropertyFailure) return explainPropertyFailure(error, context);
   if (error instanceof SandboxLostError)
@@ -141,6 +146,10 @@ function explainPropertyFailure(failure: PropertyFailure, context: FailureContex
   };
 }
 
+/**
+ * Explains a failed `expect`. The kind of matcher is recognized from `operator`, which is chai's
+ * own part of the message, such as `expected 3 to be 2`.
+ */
 function explainAssertion(error: Assertion): Explanation {
   const { message, operator } = splitMessage(stripColors(error.message));
   if (/\bto (not )?throw\b|^expected error /.test(operator))
@@ -156,13 +165,16 @@ function explainAssertion(error: Assertion): Explanation {
   return { ...compared, expected, received: printValue(error.actual, printOptions) };
 }
 
-/** Prints both values, and their differences if they should be equal. */
+/**
+ * Prints both values, and their differences if they should be equal. `assertionText` is chai's own
+ * message, such as `expected 3 to be 2`.
+ */
 function describeBothValues(
   { expected, actual }: Assertion,
-  operator: string,
+  assertionText: string,
 ): Partial<Explanation> {
-  const isPartial = /\bto match object /.test(operator);
-  const differences = nonEqualityPattern.test(operator)
+  const isPartial = /\bto match object /.test(assertionText);
+  const differences = nonEqualityPattern.test(assertionText)
     ? []
     : describeDifferences(expected, actual, isPartial);
   // Aligned printing omits a field that is undefined in one value and missing in the other. Skip it

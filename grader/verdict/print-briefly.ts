@@ -1,3 +1,6 @@
+// Shortens a value for a failure report. It prints the value with smaller and smaller depth limits
+// until it fits, but keeps the highlights, which are what the failure is about. Kubernetes API
+// objects are flattened under a title such as `Pod shop/web`.
 import { isDeepStrictEqual } from 'node:util';
 import { findDistinctItems } from './find-distinct-items.ts';
 import { formatKey, printScalar, printSpecialObject } from './print-value.ts';

@@ -60,7 +60,10 @@ export function defaultSeed(suiteHash: string): number {
   return Number.parseInt(suiteHash.slice(0, 8), 16) & 0x7fffffff;
 }
 
-/** Builds the result record of a grading. */
+/**
+ * Builds the record that is stored for a grading. It maps stack traces to the learner's source,
+ * computes the points, and escapes and truncates all text that learner code could have influenced.
+ */
 export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): ResultRecord {
   if ('problem' in outcome)
     return { ...createBaseRecord(info, ''), problem: sanitizeProblem(outcome.problem) };

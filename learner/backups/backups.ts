@@ -16,6 +16,9 @@ import {
   type Replacement,
 } from './journal-state.ts';
 
+// Backs up a learner's file whenever a reset or update replaces it. A journal lists the
+// replacements for undo and redo.
+//
 // A process can be killed between writing the journal and writing the file. So a replacement writes
 // the journal first, and an undo writes it last. Every journal entry that isn't undone has then
 // either been applied, or its file still matches the backup. Undoing the latter would change
