@@ -1,3 +1,5 @@
+// Converts spreadsheets to CSV text, so that one table reader handles both. What CSV can't hold
+// (comments, strikethrough and formulas without a result) is returned separately as annotations.
 import { readComments } from './cell-comments.ts';
 import { formatAddress, parseRange } from './cell-references.ts';
 import { type CellValue, createCellReader } from './cell-values.ts';

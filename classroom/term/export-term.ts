@@ -34,7 +34,9 @@ const writers: Readonly<Record<TermFormat, Writer>> = {
 };
 
 /**
- * Exports the term's grades. Throws ClassInputError if the format needs an option that's missing.
+ * Exports the grades of a term (a series of weekly assignments). With `options.into`, the table
+ * formats fill in the school's existing gradebook file instead of creating a new one. Throws
+ * ClassInputError if the format needs an option that's missing.
  */
 export async function exportTerm(
   term: Term,

@@ -32,7 +32,7 @@ td small { display: block; color: var(--quiet); } td.number a { text-decoration:
 
 /**
  * Renders the term's HTML report: unresolved issues, students who are falling behind and why, and
- * tables of weeks and students.
+ * tables of weeks and students. A `#` before a column header marks the column as numeric.
  */
 export function renderTermPage(data: TermPageData): string {
   const { term, atRisk } = data;

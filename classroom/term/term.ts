@@ -69,15 +69,16 @@ export interface Term {
 }
 
 /**
- * Computes the term from its weeks, earliest first. Throws ClassInputError if one id refers to two
- * people.
+ * Computes the term from its weeks, earliest first. Each week gives a student a percentage, their
+ * `rules.drop` worst weeks are dropped, and the grade is the weighted mean of the rest. Throws
+ * ClassInputError if one id refers to two people.
  */
 export function computeTerm(rules: TermRules, weeks: readonly Week[]): Term {
   const people = linkLearners(weeks);
-  const isLearner = (person: LearnerWeeks) =>
+  const isEnrolled = (person: LearnerWeeks) =>
     [...person].some(([week, { learner }]) => learner.inRoster || !hasRoster(week));
-  const rows = people.filter(isLearner).map((person) => computeRow(rules, weeks, person));
-  return { rules, weeks, rows, unenrolled: people.filter((person) => !isLearner(person)) };
+  const rows = people.filter(isEnrolled).map((person) => computeRow(rules, weeks, person));
+  return { rules, weeks, rows, unenrolled: people.filter((person) => !isEnrolled(person)) };
 }
 
 /** Checks whether this week keeps the student's grade from being final. */

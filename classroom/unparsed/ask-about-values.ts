@@ -1,3 +1,7 @@
+// An unparsed value is text about a student that no parser consumed, such as a cell in an unknown
+// roster column. Each one is tried with every plausible meaning (an extension, a submission time,
+// an excuse), and the teacher is only asked if one of them would change the grade. Values with the
+// same `subject` (column or field) share one question.
 import { groupBy } from '../../platform/index.ts';
 import { abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
@@ -18,6 +22,7 @@ import {
 } from './rules.ts';
 import type { UnparsedValue } from './unparsed-value.ts';
 
+/** What to suggest when a value needs attention but none of the available answers can apply it. */
 const adviceByConcern: Record<Concern, string> = {
   formula: calculateAdvice,
   struck: 'Or clear the cell if it no longer applies.',
@@ -33,7 +38,7 @@ const adviceByConcern: Record<Concern, string> = {
 interface ValueFinding {
   readonly value: UnparsedValue;
   readonly learner: LearnerSubmissions;
-  /** The answers that would resolve it. */
+  /** The meanings that the teacher can choose from to resolve it. */
   readonly offers: readonly Meaning[];
   readonly concern?: Concern | undefined;
 }
@@ -148,8 +153,8 @@ function evaluateCandidate(candidate: Candidate, submissions: ClassSubmissions):
 }
 
 /**
- * Drops vague findings if a more specific question or answer already covers that student in the
- * same file.
+ * Drops vague findings (a file next to the submissions just lists or remarks on a student) if a
+ * more specific question or answer already covers that student in the same file.
  */
 function dropRedundant(
   findings: readonly ValueFinding[],

@@ -1,3 +1,8 @@
+// Finds text about students that no parser consumed, so that the teacher can be asked about it.
+// Each value records its origin: the `roster`, a `list` (a loose file next to the submissions), a
+// `receipt` (a file that the platform added to most submissions) or a student's own `note`. An
+// entry is a submitted file or folder, which a team may share, and an attempt is one upload of a
+// student's work.
 import { basename } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
@@ -22,7 +27,10 @@ import { type Field, readFields, readSubmittedFields, rowOf } from './read-field
 import { thresholds } from './thresholds.ts';
 import { parseContent, type UnparsedValue } from './unparsed-value.ts';
 
-/** The question subject for times in the names of entries, folders and files. */
+/**
+ * The subject (the key that a teacher's answer is stored under) for values found in file and folder
+ * names.
+ */
 const fileNamesSubject = 'names of files';
 
 const noteSubjects: Record<RosterNote['kind'], string> = {

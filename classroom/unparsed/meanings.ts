@@ -10,7 +10,10 @@ import { resolveTimeZone } from '../intake/downloads/parse-platform-time.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnparsedValue } from './unparsed-value.ts';
 
-/** The answers that a teacher can give about a column or a field. */
+/**
+ * The answers that a teacher can give when asked what an unrecognized roster column or file field
+ * means. `interpret` applies one to a student.
+ */
 export const meanings = {
   submitted: 'this is the submission time',
   late: 'this says whether work was late, or how late (numbers are days)',
@@ -25,6 +28,7 @@ export const meanings = {
 } as const;
 export type Meaning = keyof typeof meanings;
 
+/** 23:59:59, as an offset from midnight. */
 const endOfDayMs = 86_400_000 - 1000;
 
 /**
@@ -67,7 +71,8 @@ export function interpret(
     case 'days':
     case 'hours':
       return isBlankValue(text) ? [] : extend(durationIn(meaning));
-    // Teams are formed while the roster is read, before any work is matched.
+    // Teams were already formed when the roster was read, so these two only report whether the
+    // answer explains the value.
     case 'partner':
       return mentionedIds.length > 0 || learner.person.team === 'by-answer' ? [learner] : [];
     case 'team':

@@ -1,3 +1,6 @@
+// Handles students who submitted nothing because a partner submitted for both. `findPartners` finds
+// the candidates, `askAboutPartners` asks the teacher about them, and `sharePartnersWork` applies
+// the answer.
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { addToGroup } from '../../platform/index.ts';
@@ -36,26 +39,26 @@ export function findPartners(
   assignment: Assignment,
   trees: string,
 ): Partner[] {
-  const absent = learners.filter(
+  const withoutWork = learners.filter(
     ({ attempts, possibleMatches }) => attempts.length + possibleMatches.length === 0,
   );
-  if (absent.length === 0) return [];
+  if (withoutWork.length === 0) return [];
   const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
   // Prefilter by word, because searching every line of a large class for every student would take
   // minutes.
-  const words = new Set(absent.flatMap(listWords));
-  const mayNameAbsent = (texts: readonly string[]) =>
+  const words = new Set(withoutWork.flatMap(listWords));
+  const mayNameNonSubmitter = (texts: readonly string[]) =>
     splitWords(texts.join(' ')).some(({ text }) => words.has(text));
   // A teacher's list may only have first names.
   const findInList = (row: readonly string[]) =>
     search.inRow(row).length > 0 ? search.inRow(row) : search.inProse(row);
-  const pair = (subject: string, text: string, ids: readonly string[]): Partner[] => {
+  const toPartners = (subject: string, text: string, ids: readonly string[]): Partner[] => {
     const team = [...new Set(ids)].map((id) => byId.get(id)!);
     const submitters = team.filter(({ attempts }) => attempts.length > 0);
     const distinctTrees = new Set(submitters.map(({ attempts }) => attempts.at(-1)!.contents.tree));
     if (distinctTrees.size !== 1 || team.length > thresholds.maxTeamSize) return [];
     const submitter = submitters[0]!.person.id;
-    const others = team.filter((one) => absent.includes(one));
+    const others = team.filter((one) => withoutWork.includes(one));
     return others.map(({ person }) => ({
       subject,
       learner: person.id,
@@ -78,18 +81,18 @@ export function findPartners(
     ];
     return [...new Set(lines)].flatMap((line) => {
       const parts = [line, ...line.split(/\s(?:and|und|et|y|with|mit)\s|[&+"']/)];
-      return pair('names in hand-ins', line, [
+      return toPartners('names in hand-ins', line, [
         person.id,
-        ...(mayNameAbsent(parts) ? search.inRow(parts) : []),
+        ...(mayNameNonSubmitter(parts) ? search.inRow(parts) : []),
       ]);
     });
   });
   const inLists = looseFiles.flatMap((file) =>
     listTeams(file).flatMap((rows) =>
-      pair(
+      toPartners(
         `${toNamePattern(file.name)}: names`,
         rows.flat().join(', '),
-        rows.some(mayNameAbsent) ? rows.flatMap(findInList) : [],
+        rows.some(mayNameNonSubmitter) ? rows.flatMap(findInList) : [],
       ),
     ),
   );

@@ -16,7 +16,10 @@ export interface Field {
   readonly contexts: readonly (readonly string[])[];
 }
 
-/** Extracts the values from any text file. It understands file formats, not specific platforms. */
+/**
+ * Extracts the values from any text file, using the first format that fits: a table, JSON or YAML,
+ * an HTML table, or `label: value` lines. It knows nothing about specific platforms.
+ */
 export function readFields(name: string, text: string): Field[] {
   const fields =
     (/\.(?:[ct]sv|xls[xm])$/i.test(name) && readRows(name, text)) ||
@@ -26,7 +29,11 @@ export function readFields(name: string, text: string): Field[] {
   return fields.filter(({ value }) => value !== '');
 }
 
-/** Returns the cells of a field's row, its line, or the values of its JSON object. */
+/**
+ * Returns the cells of a field's row, its line, or the values of its JSON object. Only JSON and
+ * YAML fields have more than two contexts: the key, the object's own values, its nested values, and
+ * then the same for each parent.
+ */
 export function rowOf({ contexts }: Field): readonly string[] {
   return contexts[contexts.length > 2 ? 1 : 0] ?? [];
 }

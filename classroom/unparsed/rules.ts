@@ -1,5 +1,9 @@
-// Decides which unparsed values raise a question for the teacher. docs/questions.md describes these
-// rules in the same order.
+// Heuristics for unparsed values: text about a student that no parser consumed. A value comes from
+// the `roster`, a `list` next to the submissions, a platform's `receipt` inside them, or a
+// student's own `note`. `listPlausibleMeanings` guesses what it means, from keywords first and
+// otherwise from its format, and `findConcern` flags values that need attention anyway. `mentions`
+// matches keyword topics, not literal words.
+// docs/questions.md describes these rules in the same order.
 
 import type { Assignment } from '../assignment/assignment.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
@@ -12,7 +16,7 @@ import { listTimes, type Meaning } from './meanings.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnparsedValue } from './unparsed-value.ts';
 
-/** A value and the context that the rules need. */
+/** A value, the student it's about, and statistics on the other values in its column. */
 export interface Candidate {
   readonly value: UnparsedValue;
   readonly learner: LearnerSubmissions;
@@ -230,6 +234,7 @@ function hasWords(text: string): boolean {
   return /\p{L}|[✓✔]/u.test(text);
 }
 
+/** Returns the meanings whose condition is true. */
 function select(conditions: Partial<Record<Meaning, boolean>>): Meaning[] {
   return (Object.keys(conditions) as Meaning[]).filter((meaning) => conditions[meaning]);
 }

@@ -45,7 +45,8 @@ export interface WorkerSummary {
 
 /**
  * Runs a worker that grades the classes in a shared database until there's nothing left that it can
- * grade.
+ * grade. Several machines can run one at once: each takes jobs from a class's queue and downloads
+ * the submitted files (trees) into a temporary folder.
  */
 export async function workOnClasses(options: WorkerOptions): Promise<WorkerSummary> {
   const database = await ClassDatabase.open(options.database, options);
@@ -134,7 +135,7 @@ class Worker {
     const requirements = JSON.parse(
       (await data.getMetadata('demand')) ?? 'null',
     ) as ClassRequirements | null;
-    // The class is still being set up.
+    // The class is still being set up, so its requirements (stored as `demand`) are missing.
     if (!requirements) return;
     checkRequirements(requirements, getSandboxReport().strength);
     if (!this.#announced.has(entry.id)) log(`Grading "${entry.title}" (${entry.id}).`);

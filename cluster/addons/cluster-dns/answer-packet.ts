@@ -59,6 +59,8 @@ const authority: Answer = {
 /**
  * Returns the response to a DNS packet. Returns undefined if it isn't a query, so that two servers
  * can't keep responding to each other. Never rejects.
+ * The header is 12 bytes long. From the highest bit, byte 2 holds the response flag (128), a 4-bit
+ * opcode, and the AA, TC and RD flags. Byte 3 ends with the response code.
  */
 export async function answerPacket(
   packet: Buffer,
@@ -155,7 +157,9 @@ function shuffle(records: readonly NamedRecord[]): NamedRecord[] {
     .map(({ record }) => record);
 }
 
-/** Returns a header-only response with the query's id and opcode and an error code. */
+/**
+ * Returns a header-only response with an error code. It keeps the query's id, opcode and RD flag.
+ */
 function errorResponse(packet: Buffer, status: Status): Buffer {
   const header = Buffer.alloc(12);
   packet.copy(header, 0, 0, 4);
