@@ -12,7 +12,9 @@ import type { NewRequest } from '../supervisor/request-queue.ts';
 import { type Backend, type HttpResponse, type SendOptions, toWebRequest } from './backend.ts';
 
 /**
- * The process or object that runs the Kubernetes components. The backend must be its only client.
+ * The process or object that runs the Kubernetes components. It only does work during an
+ * `exchange`, which passes in the time, requests and machine events, and returns responses and
+ * machine commands. The backend must be its only client.
  */
 export interface Core {
   exchange(input: CoreInput): CoreOutput | Promise<CoreOutput>;
@@ -85,8 +87,8 @@ export class SimulatedBackend<M extends Machine> implements Backend {
   }
 
   /**
-   * Sends several requests at once. Any that get queued by flow control are sent again once they have a
-   * seat, so their responses come last.
+   * Sends several requests at once. Any that get queued by flow control are sent again once they
+   * have a seat (a concurrency slot), so their responses come last.
    */
   async callCoreConcurrently<K extends string>(
     requests: readonly NewRequest[],

@@ -13,7 +13,7 @@ const format = 'course/cluster/v1';
 export interface ClusterSettings {
   readonly format: typeof format;
   readonly nodes: number;
-  /** The cluster's network number. Older clusters don't store one and use the first network. */
+  /** Selects the cluster's IP ranges. Older clusters don't store one and use network 0. */
   readonly network?: number;
   /**
    * The cluster's name in the kubeconfig, which is its workspace's original name. Missing in older
@@ -125,8 +125,8 @@ export class ClusterFolder {
   }
 
   /**
-   * The file that lists the exercises whose learner files the cluster accepted while it was
-   * running.
+   * The file that lists the exercises for which the cluster runs the learner's file instead of the
+   * reference solution. It's updated whenever the running cluster accepts a saved file.
    */
   get ownParts(): string {
     return join(this.path, 'own-parts.json');

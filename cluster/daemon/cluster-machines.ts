@@ -42,7 +42,10 @@ export interface ClusterMachinesOptions {
 }
 
 /**
- * A cluster's machines, their shared network, and the listeners through which the host reaches it.
+ * The host side of a cluster's nodes: one machine per node, which runs its containers, their shared
+ * network, and the listeners through which the host reaches Services and Pods. Routing and
+ * NetworkPolicy decisions come from the core, the sandboxed process that runs the Kubernetes
+ * components.
  */
 export class ClusterMachines {
   readonly addresses: ClusterAddresses;

@@ -16,7 +16,10 @@ import { type SerializedStartError, serializeStartError } from './start-error.ts
 import { isAbandoned } from './throwaway-info.ts';
 import { updateKubeconfig } from './update-kubeconfig.ts';
 
-/** The message that the parent sends to the daemon. */
+/**
+ * The message that the parent sends to the daemon. `root` is the workspace, and `own` lists the
+ * exercises that use the learner's file instead of the reference solution.
+ */
 export interface DaemonOptions {
   readonly root: string;
   readonly own: readonly string[];
@@ -81,7 +84,8 @@ async function openDebugPort(port: number): Promise<DebugPort> {
 
 /**
  * Serves the control socket, and shuts the cluster down cleanly on request, on a signal (such as at
- * system shutdown), or when its directory or its goal is gone.
+ * system shutdown), or when its directory is gone. A throwaway cluster, which is created for one
+ * practice task, also shuts down when the process that owns it exits.
  */
 async function serveUntilShutdown(
   cluster: OpenCluster,

@@ -83,13 +83,18 @@ export interface OpenCluster {
   close(): Promise<void>;
 }
 
-/** Starts the core, the machines and the servers. Resolves once the cluster is serving requests. */
+/**
+ * Starts a cluster and resolves once it's serving requests. It connects the core (the sandboxed
+ * process that runs the Kubernetes components) to the machines (which run each node's containers)
+ * and to the HTTPS and etcd servers. It also watches the workspace and swaps in a part (one
+ * exercise's module) when the learner saves its file.
+ */
 export async function openCluster(options: OpenClusterOptions): Promise<OpenCluster> {
   const { folder, settings, root, own: learnerIds, runFolder, debugServer } = options;
   const { certificates, nodes, network = 0, ports, user } = settings;
   const addresses = planAddresses(network);
   const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as never));
-  const mistake = readThrowawayInfo(root)?.mistake;
+  const injectedBug = readThrowawayInfo(root)?.mistake;
   const code = await readCoreCode();
   const files = new LearnerFileCache(root, debugServer !== undefined);
   const activity = new ActivityLog((part) => core?.learnerIds.includes(part) ?? false);
@@ -114,7 +119,8 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     {
       files: state,
       runtimeStateFile: new RuntimeStateFile(folder.runtimeState),
-      buildBundle: (ids) => buildCoreBundle(code, { exercises, learnerIds: ids, files, mistake }),
+      buildBundle: (ids) =>
+        buildCoreBundle(code, { exercises, learnerIds: ids, files, mistake: injectedBug }),
       learnerIds,
       debugPort: debugServer,
       callExternal: (call) => callWebhook(call, (...target) => machines.dialService(...target)),

@@ -42,7 +42,11 @@ export interface InstallResult {
   readonly outcomes: readonly ObjectOutcome[];
 }
 
-/** Installs a chart, or upgrades its release. Rejects with HelmError. */
+/**
+ * Installs a chart, or upgrades its release. It renders the chart, asks the Helm exercise's code
+ * for a plan that turns the installed objects into the rendered ones, executes the plan and records
+ * a new revision. Rejects with HelmError.
+ */
 export async function installChart(
   connection: ClusterConnection,
   request: InstallRequest,
@@ -72,12 +76,12 @@ export async function installChart(
   const objects = getInstallableObjects(rendered, kinds);
   const result = { name, revision, manifest: formatManifest(objects), notes: rendered.notes };
   if (dryRun) return { ...result, outcomes: [] };
-  const worker = new PlanExecutor(api, kinds, { name, namespace });
+  const executor = new PlanExecutor(api, kinds, { name, namespace });
   const releaseInfo = { ...result, namespace, chart, config: given, first: history[0]?.info };
-  await applyRelease(api, kinds, worker, { before: history, objects, namespace }, (problem) =>
+  await applyRelease(api, kinds, executor, { before: history, objects, namespace }, (problem) =>
     store.add(createRelease(releaseInfo, problem), history),
   );
-  return { ...result, outcomes: worker.outcomes };
+  return { ...result, outcomes: executor.outcomes };
 }
 
 interface Change extends Pick<ReleaseName, 'namespace'> {
@@ -92,7 +96,7 @@ interface Change extends Pick<ReleaseName, 'namespace'> {
 async function applyRelease(
   api: ClusterApi,
   kinds: KnownKinds,
-  worker: PlanExecutor,
+  executor: PlanExecutor,
   { before, objects, namespace }: Change,
   record: (problem?: string) => Promise<void>,
 ): Promise<void> {
@@ -102,12 +106,12 @@ async function applyRelease(
     installed: listInstalledObjects(before, kinds),
     wanted: objects.map(({ object }) => withDefaultNamespace(object, kinds, namespace)),
   });
-  await worker.checkOwnership(plan);
+  await executor.checkOwnership(plan);
   try {
-    await worker.execute(plan);
+    await executor.execute(plan);
   } catch (error) {
     await record((error as Error).message);
-    throw addOutcomes(error, worker.outcomes);
+    throw addOutcomes(error, executor.outcomes);
   }
   await record();
 }

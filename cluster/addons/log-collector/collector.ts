@@ -31,8 +31,10 @@ type Lines = Extract<CollectorAction, { do: 'send' }>['lines'];
 const maxChunksPerRequest = 8;
 
 /**
- * The I/O side of the log collector. It reads and writes files, while the log collector component
- * in the cluster's core decides what to read and parses it.
+ * The I/O side of the log collector. The decisions are made in the core, the sandboxed process that
+ * runs the Kubernetes components. Each request to it lists the log files and any chunks read so
+ * far. Its response has actions (`deeds`), which store lines or save a checkpoint (how far a log
+ * has been read), and the chunks that it `wants` next.
  */
 export class Collector {
   readonly #options: CollectorOptions;
@@ -129,7 +131,10 @@ export class Collector {
     });
   }
 
-  /** Flushes partial lines that have timed out, and releases files that have been fully read. */
+  /**
+   * Flushes partial lines (`checkpoint.waiting`) that have timed out, and releases files that have
+   * been fully read.
+   */
   #flushAndRelease({ path, node, files, folder }: NodeLog): void {
     const { checkpoint, owner } = this.#checkpoints.get(path) ?? {};
     const currentIndex = files.findIndex(({ id }) => id === checkpoint?.file);

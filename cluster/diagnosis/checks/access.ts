@@ -6,7 +6,10 @@ const serviceAccountsUrl = '/api/v1/namespaces/default/serviceaccounts';
 const rbacUrl = '/apis/rbac.authorization.k8s.io/v1/namespaces';
 const wildcardRule = { apiGroups: ['*'], resources: ['*'], verbs: ['*'] };
 
-/** Checks request parsing, authentication and authorization. */
+/**
+ * Checks request parsing, authentication and authorization in a simulated cluster that runs the
+ * learner's code. `suspect` is the exercise most likely at fault if a check fails.
+ */
 export const accessChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The apiserver parses every request correctly.',

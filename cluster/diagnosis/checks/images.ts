@@ -5,9 +5,12 @@ import { removePods } from '../placement.ts';
 
 const [pullingNode, fullNode] = ['node-2', 'node-3'];
 const suspect = 'kubelet/image-store';
-const [pulled, present] = [['Pulling', 'Successfully pulled'], ['already present']];
+const [pulledEvents, presentEvents] = [['Pulling', 'Successfully pulled'], ['already present']];
 
-/** Checks how the kubelet pulls and garbage-collects images. */
+/**
+ * Checks how the kubelet pulls and garbage-collects images in a simulated cluster that runs the
+ * learner's code. `suspect` is the exercise most likely at fault if a check fails.
+ */
 export const imageChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A node pulls an image according to the pull policy, and lists it under its full name.',
@@ -15,15 +18,15 @@ export const imageChecks: readonly DiagnosisCheck[] = [
     async run(cluster) {
       await expectPull(cluster, 'never', 'shop:1', 'Never', ['is not present']);
       await cluster.request('DELETE', `${podsUrl}/never`);
-      await expectPull(cluster, 'first', 'shop:1', 'IfNotPresent', pulled);
-      await expectPull(cluster, 'second', 'docker.io/shop:1', 'IfNotPresent', present);
-      await expectPull(cluster, 'local', 'shop:1', 'Never', present);
+      await expectPull(cluster, 'first', 'shop:1', 'IfNotPresent', pulledEvents);
+      await expectPull(cluster, 'second', 'docker.io/shop:1', 'IfNotPresent', presentEvents);
+      await expectPull(cluster, 'local', 'shop:1', 'Never', presentEvents);
       const { status } = await cluster.get<Pod>(`${podsUrl}/first`);
       const digest = status?.containerStatuses?.[0]?.imageID.split('@')[1];
-      await expectPull(cluster, 'pinned', `shop:2@${digest}`, 'Never', present);
-      await expectPull(cluster, 'always', `shop@${digest}`, 'Always', pulled);
-      await expectPull(cluster, 'host', 'localhost/shop', 'IfNotPresent', pulled);
-      await expectPull(cluster, 'port', 'store:5000/shop', 'IfNotPresent', pulled);
+      await expectPull(cluster, 'pinned', `shop:2@${digest}`, 'Never', presentEvents);
+      await expectPull(cluster, 'always', `shop@${digest}`, 'Always', pulledEvents);
+      await expectPull(cluster, 'host', 'localhost/shop', 'IfNotPresent', pulledEvents);
+      await expectPull(cluster, 'port', 'store:5000/shop', 'IfNotPresent', pulledEvents);
       const tags = ['docker.io/library/shop:1', 'localhost/shop:latest', 'store:5000/shop:latest'];
       await cluster.eventually(() => listTags(cluster, pullingNode, '/shop'), tags);
     },
@@ -58,6 +61,7 @@ export const imageChecks: readonly DiagnosisCheck[] = [
   },
 ];
 
+/** Returns the names of images that only serve to fill the disk. */
 function listFillers(first: number, last: number): string[] {
   return Array.from({ length: last - first + 1 }, (_, index) => `filler:${first + index}`);
 }

@@ -3,7 +3,11 @@ import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const wholePrefix = { rangeEnd: prefixEnd('/tour/') };
 
-/** Checks etcd's key-value API: revisions, transactions, watches and leases. */
+/**
+ * Checks etcd's key-value API: revisions, transactions, watches and leases. The checks run in order
+ * on one simulated cluster, so later ones see the keys of earlier ones. `suspect` is the exercise
+ * most likely at fault if a check fails.
+ */
 export const keyChecks: readonly DiagnosisCheck[] = [
   {
     name: 'etcd keeps every version of a key until you compact it.',

@@ -75,7 +75,10 @@ export class Evaluator {
     }
   }
 
-  /** Evaluates `and` or `or`, stopping as soon as the result is known. */
+  /**
+   * Evaluates `and`, which returns its first empty argument, or `or`, which returns its first
+   * non-empty one. If there is none, both return the last.
+   */
   #evalShortCircuit(
     name: string,
     operands: Command,

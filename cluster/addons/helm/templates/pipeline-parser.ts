@@ -9,7 +9,11 @@ const constants = new Map<string, unknown>([
   ['nil', null],
 ]);
 
-/** Parses the tokens of a template action into a pipeline. */
+/**
+ * Parses the tokens of a Go template action (`{{ ... }}`) into a pipeline: optional variables, then
+ * commands separated by `|`. A command is a list of operands, as in
+ * `$x := default "web" .Values.name | quote`.
+ */
 export class PipelineParser {
   readonly #tokens: readonly Token[];
   readonly #at: SourcePosition;
