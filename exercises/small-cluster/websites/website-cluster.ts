@@ -36,7 +36,9 @@ export interface SiteName {
 }
 
 /**
- * An in-memory cluster for the Website operator. Its other controllers run only when you call their
+ * An in-memory cluster for testing an operator. For each Website, a custom resource, the operator
+ * maintains a ConfigMap, a Deployment, a Service and an entry in a shared ConfigMap called the
+ * directory. The garbage collector and the Deployment controller run only when you call their
  * methods.
  */
 export class WebsiteCluster {

@@ -23,8 +23,9 @@ const maxPods = 12;
 type ScriptedEvent = () => string[] | undefined;
 
 /**
- * A simulated cluster with three nodes, Pods that come and go, and a scheduler that calls
- * `chooseNode`. Six Pods are scheduled before the first step.
+ * A simulated cluster with three nodes, Pods that come and go, and a scheduler that calls the
+ * exercise's `chooseNode`. Six Pods are scheduled up front. Each step then applies the next
+ * possible event from a repeating script.
  */
 export class SchedulerWorld implements SimulationRun {
   readonly #cluster = new WarmUpCluster();

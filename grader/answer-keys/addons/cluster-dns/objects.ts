@@ -52,8 +52,9 @@ export function externalName(key: string, name: string): Service {
 }
 
 /**
- * Parses an endpoint: `10.244.1.4`, `10.244.1.4 db-0` with a hostname, or `10.244.1.4 - sick` if it
- * isn't ready. Multiple addresses are joined by `+`, as in `10.244.1.4+10.244.1.5`.
+ * Parses an endpoint written as `address [hostname or -] [state]`, such as `10.244.1.4 db-0` or
+ * `10.244.1.4 - sick`. The state selects the conditions below and defaults to ready. Multiple
+ * addresses are joined by `+`.
  */
 function endpoint(text: string): Endpoint {
   const [address = '', hostname = '-', state] = text.split(' ');

@@ -2,7 +2,12 @@ import { expect, it } from 'vitest';
 import { createDnsServer } from '../harness.ts';
 import { service, slice } from '../objects.ts';
 
-/** Tests lookups of headless Services and their endpoints (rules 6 to 9). */
+/**
+ * Tests lookups of headless Services and their endpoints (rules 6 to 9 in the exercise's brief.md).
+ * `slice` takes endpoints written as `address [hostname or -] [state]`, with `+` joining several
+ * addresses. They're ready by default. `sick` is unready, `leaving` is terminating, `published` is
+ * terminating but marked ready, and `unknown` has no conditions.
+ */
 export function testHeadlessServices(): void {
   const db = service('shop/db', 'None');
   const name = 'db.shop.svc.cluster.local';

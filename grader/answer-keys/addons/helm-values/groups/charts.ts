@@ -3,7 +3,11 @@ import { expect, it } from 'vitest';
 import { chartValues } from '#exercise/addons/helm-values';
 import { advise, copyBack } from '#suite';
 
-/** Tests how values are computed for a chart and its subcharts (rules 8 to 11). */
+/**
+ * Tests `chartValues(chart, userValues)`, which computes the values of a Helm chart and its
+ * subcharts (rules 8 to 11 in the exercise's brief.md). A user's values override a parent chart's,
+ * which override a subchart's. "Table" is Helm's word for an object.
+ */
 export function testChartValues(): void {
   const chart = (name: string, values: JsonObject, ...subcharts: Chart[]): Chart => ({
     name,
@@ -61,8 +65,8 @@ export function testChartValues(): void {
     const shop = chart('shop', { db: { size: 5 } }, chart('db', { size: 1 }));
     for (const db of [null, false])
       expect(chartValues(shop, { db }), 'rule 9').toEqual({ db: { size: 1, global: {} } });
-    // A released solution spreads strings and arrays into fields and has to keep passing, so this
-    // is only advice.
+    // A solution that passed in an earlier release spreads strings and arrays into fields. It has
+    // to keep passing, so this only shows advice.
     const fields = ['off', [1]].flatMap((db) => Object.keys(chartValues(shop, { db }).db ?? {}));
     if (fields.includes('0'))
       advise(

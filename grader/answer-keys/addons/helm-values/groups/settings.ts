@@ -3,7 +3,11 @@ import { expect, it } from 'vitest';
 import { applySettings, putValue, readValue } from '#exercise/addons/helm-values';
 import { attachCalls, callAll, copyBack } from '#suite';
 
-/** Tests parsing and applying `--set` arguments (rules 1 to 5). */
+/**
+ * Tests Helm's `--set` arguments (rules 1 to 5 in the exercise's brief.md). `readValue` parses one
+ * value, `putValue` stores it at a path, and `applySettings` does both for a whole argument.
+ * "Table" is Helm's word for an object.
+ */
 export function testSettings(): void {
   it('changes one value and keeps the others', () => {
     const values = { image: { name: 'web', tag: 1 }, color: 'red' };

@@ -3,7 +3,13 @@ import { replicasForMetric } from '#exercise/addons/horizontal-pod-autoscaler';
 import { copyBack } from '#suite';
 import { podUsing, startingPod, unmeasuredPod, utilization } from '../objects.ts';
 
-/** Tests the assumptions made about Pods that are starting or have no metrics (rules 4 to 7). */
+/**
+ * Tests how `replicasForMetric(current, pods, target)` treats Pods that are starting or have no
+ * metrics (rules 4 to 7 in the exercise's brief.md). All other Pods are "known".
+ * The first ratio is the known Pods' average load over the target, and the second includes cautious
+ * guesses for the rest. Messages show both, as in `60 / 30 becomes 40 / 30`. Each Pod requests
+ * 1000m, so `podUsing(600)` is at 60%.
+ */
 export function testMissingMetrics(): void {
   it('uses just the ratio when all Pods are known', () => {
     expect(

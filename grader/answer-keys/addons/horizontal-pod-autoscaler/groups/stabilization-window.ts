@@ -20,8 +20,10 @@ function stabilize(
 }
 
 /**
- * Tests that Pods are removed only if they weren't needed at any time in the window (rules 10 and
- * 11).
+ * Tests ScaleDownWindow, which delays scaling down by returning the highest replica count
+ * recommended within a time window (rules 10 and 11 in the exercise's brief.md).
+ * `callAll` runs a batch of steps on the learner's code: `new` constructs an object, and `on: 0`
+ * calls a method on the result of step 0.
  */
 export function testStabilizationWindow(): void {
   it('scales up immediately, and holds that count for the window', () => {

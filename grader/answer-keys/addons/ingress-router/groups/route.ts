@@ -8,7 +8,11 @@ import { classes, ingress, request, service, serviceIn } from '../objects.ts';
 const web = service('web', 'http:80', 'admin:8080');
 const old = service('old', 'http:80');
 
-/** Tests which Service and port a request is routed to. */
+/**
+ * Tests which Service and port a request is routed to. An Ingress is written as lines of
+ * `pathType [host]/path service:port`, or `default service:port` for its default backend. `minute`
+ * is its creation time, so lower is older. Rule numbers refer to the exercise's brief.md.
+ */
 export function testRouting(): void {
   const routeTo = (objects: Partial<RouterObjects>, url: string): Target | undefined =>
     callRoute({ ingresses: [], classes, services: [web, old], ...objects }, request(url));

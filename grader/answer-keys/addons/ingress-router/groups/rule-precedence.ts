@@ -3,7 +3,12 @@ import { findRule, type Rule } from '#exercise/addons/ingress-router';
 import { attachCalls, copyBack } from '#suite';
 import { owner, request, rule } from '../objects.ts';
 
-/** Tests which rule wins when several match. */
+/**
+ * Tests which Ingress rule wins when several match: the most specific host, then an Exact path,
+ * then the longest path, then the oldest Ingress. A rule is written as `pathType [host]/path`, and
+ * `owner(name, minute)` is an Ingress created at that minute. Numbers such as "rule 8" refer to the
+ * exercise's brief.md.
+ */
 export function testRulePrecedence(): void {
   /** Expects the same winner with the rules in the given order and reversed. */
   const expectWinner = (url: string, rules: readonly Rule[], winner: string | undefined) => {
@@ -111,11 +116,11 @@ export function testRulePrecedence(): void {
 
   it('ranks Prefix equal to other path types, so age decides (rules 8 and 9)', () => {
     const types = ['Prefix /cart', 'ImplementationSpecific /cart'];
-    for (const [old = '', young = ''] of [types, types.toReversed()])
+    for (const [older = '', newer = ''] of [types, types.toReversed()])
       expectWinner(
         'shop.example/cart',
-        [rule(old, owner('z-old', 1)), rule(young, owner('a-young', 2))],
-        old,
+        [rule(older, owner('z-old', 1)), rule(newer, owner('a-young', 2))],
+        older,
       );
   });
 
@@ -153,9 +158,9 @@ export function testRulePrecedence(): void {
   });
 
   it('breaks a tie in favor of the older Ingress (rule 9)', () => {
-    const old = owner('z-old', 1);
-    const young = owner('a-young', 2);
-    const rules = [rule('Prefix shop.example/', young), rule('Prefix shop.example/', old)];
+    const older = owner('z-old', 1);
+    const newer = owner('a-young', 2);
+    const rules = [rule('Prefix shop.example/', newer), rule('Prefix shop.example/', older)];
     for (const order of [rules, rules.toReversed()])
       expect(
         findRule(order, request('shop.example/'))?.ingress.metadata?.name,
@@ -176,9 +181,9 @@ export function testRulePrecedence(): void {
   });
 
   it('uses age only to break ties (rules 8 and 9)', () => {
-    const old = owner('old', 1);
-    const young = owner('young', 2);
-    const rules = [rule('Prefix shop.example/', old), rule('Prefix shop.example/cart', young)];
+    const older = owner('old', 1);
+    const newer = owner('young', 2);
+    const rules = [rule('Prefix shop.example/', older), rule('Prefix shop.example/cart', newer)];
     expectWinner('shop.example/cart', rules, 'Prefix shop.example/cart');
   });
 
