@@ -1,3 +1,6 @@
+// Statically estimates the cost of a CRD's CEL validation rule. It walks the syntax tree, taking
+// the maximum size of each value from the schema. Operators are calls with names like `_==_`, and
+// the constants are upstream's cost units.
 import { estimateMaxEntries, estimateMaxStringBytes } from '../crd/rules/sizes.ts';
 import type { Schema } from '../crd/schema.ts';
 import type { Expr } from './parser.ts';
@@ -16,22 +19,22 @@ interface Estimate {
 
 type SchemasByName = ReadonlyMap<string, Schema | undefined>;
 
-const traverse = (size: number) => Math.ceil(size * 0.1);
+const traversalCost = (size: number) => Math.ceil(size * 0.1);
 const withCost = (names: string, cost: (a: number, b: number) => number) =>
   names.split(' ').map((name) => [name, cost] as const);
 
 /** The cost of a call, given the sizes of its first two arguments. Other calls cost 1. */
 const callCosts = new Map([
   ...withCost('_&&_ _||_', () => 0),
-  ...withCost('_==_ _!=_', (a, b) => traverse(Math.min(a, b))),
-  ...withCost('contains', (a, b) => traverse(a) * traverse(b)),
-  ...withCost('startsWith endsWith', (_, b) => traverse(b)),
-  ...withCost('matches find findAll', (a, b) => traverse(a + 1) * Math.ceil(b / 4)),
+  ...withCost('_==_ _!=_', (a, b) => traversalCost(Math.min(a, b))),
+  ...withCost('contains', (a, b) => traversalCost(a) * traversalCost(b)),
+  ...withCost('startsWith endsWith', (_, b) => traversalCost(b)),
+  ...withCost('matches find findAll', (a, b) => traversalCost(a + 1) * Math.ceil(b / 4)),
   ...withCost(
     'lowerAscii upperAscii substring trim url quantity isQuantity ip isIP cidr isCIDR',
-    traverse,
+    traversalCost,
   ),
-  ...withCost('replace split', (a) => traverse(2 * a)),
+  ...withCost('replace split', (a) => traversalCost(2 * a)),
   ...withCost('isSorted sum min max', (a) => a),
   ...withCost('sets.contains sets.intersects sets.equivalent', (a, b) => 1 + a * b),
 ]);

@@ -1,3 +1,6 @@
+// A tree-walking interpreter for CEL. Operators are calls with names like `_&&_`, and macros are
+// loops such as `all` and `map`. `spend` charges the current evaluation's cost budget and throws
+// when it runs out.
 import { spend, traversalCost } from './budget.ts';
 import { findOverloads } from './functions/all.ts';
 import { type Iteration, macros } from './macros.ts';

@@ -44,7 +44,8 @@ const literalValidators = new Map<string, (text: string) => unknown>([
 ]);
 
 /**
- * Type-checks an expression.
+ * Type-checks a CEL expression bottom-up. A node with an error gets the type `dyn`, which matches
+ * anything, so checking continues and reports the other errors too (at most 100).
  * Upstream: cel-go checker/checker.go and cel/validator.go.
  */
 export function inferType(root: Expr, scope: Scope): TypeCheckResult {

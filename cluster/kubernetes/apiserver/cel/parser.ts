@@ -1,5 +1,6 @@
-// The CEL parser. We have our own because @bufbuild/cel doesn't support optional syntax (`a.?b`),
-// which Gateway API uses.
+// A recursive descent parser for CEL. We have our own because @bufbuild/cel doesn't support
+// optional syntax (`a.?b`), which Gateway API uses. The token with empty text marks the end of the
+// input.
 import { findOverloads } from './functions/all.ts';
 import { macros } from './macros.ts';
 import { CompileError, type Token, tokenize } from './tokens.ts';

@@ -1,3 +1,5 @@
+// Maps a CRD's OpenAPI schema to CEL: to types for compiling its validation rules, and to values
+// for evaluating them. `spend` charges the evaluation's cost budget.
 import { isObject } from 'course/kit';
 import type { Schema } from '../crd/schema.ts';
 import { spend, traversalCost } from './budget.ts';

@@ -1,3 +1,5 @@
+// How CEL values are represented, compared and converted from JSON. `spend` charges the current
+// evaluation's cost budget and throws when it runs out.
 import { isObject } from 'course/kit';
 import { spend, traversalCost } from './budget.ts';
 
@@ -141,6 +143,7 @@ export function createMap(entries: readonly (readonly [Value, Value])[]): Map<Va
  */
 export const listKeyFunctions = new WeakMap<readonly Value[], (entry: Value) => string>();
 
+/** Compares two values deeply. Numbers of different types are equal if their values are. */
 export function equals(a: Value, b: Value): boolean {
   spend(0.1 + Math.min(traversalCost(a), traversalCost(b)));
   const [x, y] = [toNumeric(a), toNumeric(b)];

@@ -25,7 +25,8 @@ const nonGlobalRanges = [
 const isNonGlobal = isInAny(nonGlobalRanges);
 
 /**
- * CEL's IP address and CIDR functions.
+ * CEL's IP address and CIDR functions, keyed by signature: `name(parameters) result`. A leading dot
+ * marks a method, whose receiver is the first parameter.
  * Upstream: apiserver pkg/cel/library/ip.go and cidr.go.
  */
 export const networkFunctions: Library = {
@@ -98,6 +99,10 @@ function parseIpv4(text: string): string | undefined {
   return parts.map((each) => Number(each).toString(2).padStart(8, '0')).join('');
 }
 
+/**
+ * Returns 128 binary digits, or undefined if the address is invalid. Internally, `?` marks an
+ * invalid group.
+ */
 function parseIpv6(text: string): string | undefined {
   const parseGroup = (group: string) => {
     if (/^[\da-f]{1,4}$/i.test(group))

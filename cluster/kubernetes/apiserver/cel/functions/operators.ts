@@ -62,7 +62,8 @@ const arithmetic: Readonly<Record<string, (a: bigint, b: bigint) => bigint>> = {
 export const evaluatedLazily = (): Value => fail('no such overload');
 
 /**
- * CEL's standard operators.
+ * CEL's standard operators, keyed by signature: `name(parameters) result`. In a name, `_` stands
+ * for an operand and a leading dot marks a method. `A` and `B` are type parameters.
  * Upstream: cel-spec doc/langdef.md, Standard Definitions.
  */
 export const operators: Library = {

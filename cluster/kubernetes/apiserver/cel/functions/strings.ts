@@ -5,7 +5,9 @@ import { formatString } from './format-string.ts';
 import type { Library } from './overload.ts';
 
 /**
- * CEL's string and regex functions. Indexes count code points.
+ * CEL's string and regex functions, keyed by signature: `name(parameters) result`. A leading dot
+ * marks a method, whose receiver is the first parameter. Indexes count code points, a negative
+ * `max` means no limit, and `spend` charges the evaluation's cost budget.
  * Upstream: cel-go ext/strings.go (version 2) and apiserver pkg/cel/library/regex.go.
  */
 export const stringFunctions: Library = {

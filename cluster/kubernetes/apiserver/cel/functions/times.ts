@@ -39,7 +39,9 @@ const dateParts: Readonly<Record<string, (date: Date) => number>> = {
 };
 
 /**
- * CEL's timestamp and duration functions.
+ * CEL's timestamp and duration functions, keyed by signature: `name(parameters) result`. In a name,
+ * `_` stands for an operand, and a leading dot marks a method, whose receiver is the first
+ * parameter.
  * Upstream: cel-spec doc/langdef.md, Date/Time Functions.
  */
 export const timeFunctions: Library = {
@@ -97,6 +99,10 @@ export function formatTimeValue(time: Time): string {
   return `${toDate(time).toISOString().slice(0, 19)}${fraction}Z`;
 }
 
+/**
+ * Returns the nanoseconds within the second. Counting from `earliest` keeps it non-negative before
+ * 1970.
+ */
 function fractionOf(nanos: bigint): bigint {
   return (nanos - earliest) % second;
 }

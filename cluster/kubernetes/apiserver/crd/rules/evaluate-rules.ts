@@ -21,7 +21,10 @@ interface ValueNode {
   readonly old: unknown;
   readonly schema: Schema;
   readonly field: string;
-  /** The outermost enclosing list without keys, if any. */
+  /**
+   * The outermost enclosing list without keys, if any. Its items can't be matched to old values, so
+   * a value in it only counts as unchanged if the whole list is.
+   */
   readonly list?: ValueNode | undefined;
 }
 
@@ -36,8 +39,9 @@ const maxMessageLength = 5 * 1024;
 class CostLimitError extends Error {}
 
 /**
- * Evaluates `x-kubernetes-validations` and returns an error for each violated rule. A violation in
- * an unchanged value only produces a warning.
+ * Walks a custom resource, evaluates the CEL rules in each value's `x-kubernetes-validations`, and
+ * returns an error for each violated rule. A violation in an unchanged value only produces a
+ * warning, unless the rule is a transition rule (one that uses `oldSelf`).
  * Upstream: apiextensions-apiserver pkg/apiserver/schema/cel/validation.go.
  */
 export function evaluateRules(root: ValueNode, context: RuleContext): FieldError[] {

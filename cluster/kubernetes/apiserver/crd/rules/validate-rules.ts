@@ -23,7 +23,9 @@ interface SchemaNode {
 }
 
 /**
- * Validates the `x-kubernetes-validations` of a schema and its nested schemas.
+ * Validates the CEL rules (`x-kubernetes-validations`) of a CRD's schema and its nested schemas. It
+ * checks each rule's plain fields, then compiles its expressions, and finally evaluates the rules
+ * against the schema's default value. A step only runs if the previous one passed.
  * Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go.
  */
 export function validateRules(node: SchemaNode, context: RuleContext): FieldError[] {
