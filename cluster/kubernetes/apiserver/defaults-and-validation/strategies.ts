@@ -77,8 +77,9 @@ export interface StrategyContext {
 }
 
 /**
- * Returns a built-in resource's strategy: its own defaulting, admission and validation, combined
- * with the rules for all resources.
+ * Returns a built-in resource's strategy: the hooks that the registry runs on each write, in the
+ * order `default`, `admit`, `validate`. They combine the resource's own rules with those for all
+ * resources. An update is only rejected for errors that the stored object doesn't already have.
  */
 export function getStrategy(resource: ResourceName, context: StrategyContext): ResourceStrategy {
   const { default: setDefaults, admit, validate, ...rest } = getResourceRules(resource, context);

@@ -1,5 +1,7 @@
-// The FlowSchemas and priority levels that every cluster starts with. Upstream: apiserver
-// pkg/apis/flowcontrol/bootstrap/default.go.
+// The FlowSchemas and priority levels that every cluster starts with. A request goes to the level
+// of the matching schema with the lowest precedence number, and each level has a share of the
+// apiserver's concurrency. Users can override the suggested objects, but not the mandatory ones.
+// Upstream: apiserver pkg/apis/flowcontrol/bootstrap/default.go.
 import type {
   FlowSchema,
   PolicyRulesWithSubjects,
@@ -35,6 +37,10 @@ export const mandatoryLevels: readonly PriorityLevelConfiguration[] = [
   },
 ];
 
+/**
+ * The two numbers are the level's concurrency shares and the percentage that it may lend to other
+ * levels.
+ */
 export const suggestedLevels: readonly PriorityLevelConfiguration[] = [
   limited('system', 30, 33, { queues: 64, handSize: 6 }),
   limited('node-high', 40, 25, { queues: 64, handSize: 6 }),

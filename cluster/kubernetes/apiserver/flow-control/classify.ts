@@ -1,5 +1,6 @@
-// Earlier releases stored schemas without defaulting or validation, so any field may be missing. A
-// missing list matches nothing.
+// Assigns each request to a FlowSchema and priority level, for API Priority and Fairness. Earlier
+// releases stored schemas without defaulting or validation, so any field may be missing. A missing
+// list matches nothing.
 import type { RequestAttributes, User } from 'course/kit';
 import type {
   FlowSchema,

@@ -33,8 +33,10 @@ export interface DispatcherOptions {
 }
 
 /**
- * Implements API Priority and Fairness: classifies requests by the stored FlowSchemas and priority
- * levels, and lets the exercise's FlowControl decide which ones run.
+ * Implements API Priority and Fairness. `enter` classifies a request by the stored FlowSchemas and
+ * priority levels (its `placement`). The FlowControl class from the exercise, which may be the
+ * learner's code, then decides whether it starts, waits or is rejected. `leave` frees its slot,
+ * which may start waiting requests.
  */
 export class Dispatcher {
   readonly #options: DispatcherOptions;

@@ -31,8 +31,9 @@ type Resource = (typeof kinds)[number][0];
 const restoreIntervalMs = 60_000;
 
 /**
- * Restores the built-in FlowSchemas and priority levels, and sets each schema's `Dangling`
- * condition according to whether its level exists.
+ * Restores the built-in FlowSchemas and priority levels every minute: missing ones are recreated,
+ * mandatory ones are always reset, and suggested ones only while their auto-update annotation is
+ * true. Also sets each schema's `Dangling` condition according to whether its level exists.
  * Upstream: kubernetes pkg/registry/flowcontrol/ensurer/strategy.go and apiserver
  * pkg/util/flowcontrol/apf_controller.go.
  */

@@ -71,8 +71,10 @@ export interface RegistriesOptions {
 export const defaultServiceNetwork = '10.96.0.0/16';
 
 /**
- * Creates and caches one registry per resource, on demand. They do no authentication or
- * authorization.
+ * Creates and caches one registry per resource, on demand. A registry reads and writes a resource's
+ * objects in etcd. Its core is the `apiserver/registry` exercise, to which this adds the resource's
+ * strategy (defaulting, admission and validation), version conversion and deletion propagation.
+ * Registries do no authentication or authorization.
  */
 export class Registries {
   /**
@@ -231,8 +233,8 @@ export class Registries {
 }
 
 /**
- * Returns true for the resources that the kit defines. The group matters, because a CRD may reuse
- * the name in its own group.
+ * Returns true for the standard Kubernetes resources in `apiResources`. The group matters, because
+ * a CRD may reuse the name in its own group.
  */
 export function isBuiltIn(type: ApiResource): type is ApiResource<ResourceName> {
   const { resource, group } = type;

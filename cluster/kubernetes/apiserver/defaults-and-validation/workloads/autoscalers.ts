@@ -28,7 +28,10 @@ const behaviorDefaults = {
   scaleDown: { selectPolicy: 'Max', policies: [fullPercentPolicy] },
 };
 
-/** Upstream: kubernetes pkg/apis/autoscaling/v2/defaults.go and validation/validation.go. */
+/**
+ * Defaults and validates HorizontalPodAutoscalers.
+ * Upstream: kubernetes pkg/apis/autoscaling/v2/defaults.go and validation/validation.go.
+ */
 export const autoscalerStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as HorizontalPodAutoscaler;

@@ -22,6 +22,8 @@ import { isValidSelector, validateSelectorMatchesTemplate } from './validate-tem
 const uidLabel = 'batch.kubernetes.io/controller-uid';
 
 /**
+ * Defaults and validates Jobs. Unless `manualSelector` is set, a new Job gets a selector and Pod
+ * labels generated from its uid and name.
  * Upstream: SetDefaults_Job, ValidateJob and generateSelector in
  * pkg/registry/batch/job/strategy.go.
  */

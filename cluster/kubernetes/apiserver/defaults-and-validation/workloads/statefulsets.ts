@@ -32,7 +32,10 @@ import {
 type Spec = NonNullable<StatefulSet['spec']>;
 type UpdateStrategy = NonNullable<Spec['updateStrategy']>;
 
-/** Upstream: SetDefaults_StatefulSet and ValidateStatefulSet. */
+/**
+ * Defaults and validates StatefulSets.
+ * Upstream: SetDefaults_StatefulSet and ValidateStatefulSet.
+ */
 export const statefulSetStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as StatefulSet;
@@ -152,6 +155,10 @@ const mutableFields = [
   ...(['persistentVolumeClaimRetentionPolicy', 'minReadySeconds'] as const),
 ];
 
+/**
+ * Rejects changes to immutable fields, by resetting the mutable ones and comparing with the old
+ * spec.
+ */
 function validateSpecUpdate(spec: Spec, old: Spec | undefined): FieldError[] {
   if (!old) return [];
   const restored = Object.fromEntries(mutableFields.map((name) => [name, old[name]]));
