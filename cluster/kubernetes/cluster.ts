@@ -132,10 +132,10 @@ export class Cluster {
 
   /** The names of all components that get a turn. */
   get components(): string[] {
-    const programs = [...this.#nodes, ...this.#controlPlane].flatMap(
+    const processes = [...this.#nodes, ...this.#controlPlane].flatMap(
       ({ components: members }) => members,
     );
-    return ['etcd', 'apiserver', ...programs.map(({ name }) => name)];
+    return ['etcd', 'apiserver', ...processes.map(({ name }) => name)];
   }
 
   /** Adds a node's components, which get a turn in every round from now on. */
@@ -169,14 +169,14 @@ export class Cluster {
    * component that throws doesn't stop the others. Returns the failures.
    */
   round(
-    arrange = (programs: readonly ComponentGroup[]): readonly ComponentGroup[] => programs,
+    arrange = (processes: readonly ComponentGroup[]): readonly ComponentGroup[] => processes,
   ): Failure[] {
     const failures: Failure[] = [];
     const etcd = { name: 'etcd', turn: () => this.#tickEtcd() };
-    const programs = arrange(
+    const processes = arrange(
       [...this.#nodes, ...this.#controlPlane].map((each) => each.components),
     );
-    for (const component of [etcd, this.apiserver, ...programs.flat()])
+    for (const component of [etcd, this.apiserver, ...processes.flat()])
       try {
         component.turn();
       } catch (error) {
@@ -244,7 +244,12 @@ export class Cluster {
     return this.apiserver.takeWrites();
   }
 
-  /** Describes writes in sentences. Omits users' writes, because they already know about those. */
+  /**
+   * A control plane built from exercise modules (parts): etcd, the apiserver, the controllers and
+   * the scheduler. Nodes join it separately. Nothing runs until the caller invokes `round`, which
+   * gives each component one turn to do its pending work. Components are grouped into simulated
+   * processes, which share informer caches and restart together.
+   */
   narrate(writes: readonly Write[]): WriteNarration[] {
     return narrateWrites(writes, (by) => findComponent(components, by));
   }

@@ -1,3 +1,6 @@
+// The interfaces for defining cluster components. A component is built from parts, each of which is
+// one exercise's module: the learner's file or the reference solution. In a round, every component
+// gets one turn.
 import type {
   ApiResource,
   Client,
@@ -52,7 +55,7 @@ export interface ComponentDefinition<Part extends PartName = PartName> {
   readonly name: string;
   /**
    * The exercises that implement it, starting with the one that holds its main logic. Empty for a
-   * built-in component, whose writes aren't narrated.
+   * built-in component, whose writes aren't described to the learner.
    */
   readonly parts: readonly Part[];
   /** Returns the part that made a write. Defaults to the first part. */
@@ -102,8 +105,8 @@ export interface RunningController {
 export interface ControllerDefinition<Part extends PartName = PartName>
   extends ComponentDefinition<Part> {
   /**
-   * Its position in a round. Controllers with a higher rank run later, and act on its writes in the
-   * same round.
+   * Its position in a round. Controllers with a higher rank run later, so they can act on this
+   * one's writes in the same round.
    */
   readonly rank: number;
   /**

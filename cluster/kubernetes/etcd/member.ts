@@ -29,7 +29,12 @@ export interface MemberConfig {
   readonly log?: CommitLog | undefined;
 }
 
-/** One etcd member: a Raft node plus the state machine that applies committed entries. */
+/**
+ * One etcd member: a Raft node, built from the leader election and log replication exercises, plus
+ * the state machine that applies committed entries. To bound the log's size, all members
+ * periodically replace it with an empty one. Log indexes then start over, while `state.applied`
+ * keeps counting.
+ */
 export class Member implements ClusterNode {
   readonly id: number;
   readonly state: StateMachine;

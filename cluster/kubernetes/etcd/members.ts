@@ -23,8 +23,9 @@ const maxElectionAttempts = 5;
 const ticksToCatchUp = 5;
 
 /**
- * The three etcd members, which agree on every write through Raft. Raft ticks while a request
- * waits.
+ * The three etcd members, which agree on every write through Raft. They run in this process on a
+ * simulated network, and only make progress in `tick`. A request is synchronous: it ticks until
+ * there is a leader, proposes its write, and ticks until that's applied.
  */
 export class Members {
   readonly #cluster: Cluster<Member>;

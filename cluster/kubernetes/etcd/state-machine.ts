@@ -26,8 +26,10 @@ export type ApplyResult = { readonly id: number } & Outcome;
 type Outcome = { readonly value: unknown } | { readonly error: EtcdError };
 
 /**
- * One member's store and leases. Only log entries change them, so they're identical on all members.
- * They count as persisted, so a member keeps them across a restart.
+ * One etcd member's store and leases, assembled from the etcd exercises' modules (`parts`). Only
+ * Raft log entries change them, so they're identical on all members. They count as persisted, so a
+ * member keeps them across a restart. If the cluster is saved to disk, the store is a RegionStore,
+ * which shards the keys and has a size limit.
  */
 export class StateMachine {
   readonly store: MultiVersionStore;

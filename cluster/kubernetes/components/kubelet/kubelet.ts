@@ -47,13 +47,17 @@ export interface KubeletOptions {
   /** Additional machine details to report in the Node. */
   readonly description?: () => MachineDescription;
   /**
-   * Whether flow control has a seat for the lease renewal and the status update that goes with it.
-   * Defaults to always.
+   * Returns whether the apiserver's flow control admits the lease renewal and the status update
+   * that goes with it. Defaults to always.
    */
   readonly mayRenew?: () => boolean;
 }
 
-/** One node's kubelet. Runs the node's Pods and sends its heartbeats. */
+/**
+ * One node's kubelet, assembled from the kubelet exercises' modules (`parts`). On each `turn`, it
+ * syncs the node's Pods with the container runtime, reports their status and Events, and sends a
+ * heartbeat if one is due.
+ */
 export class Kubelet implements Component {
   readonly name: string;
   readonly #options: KubeletOptions;

@@ -36,8 +36,10 @@ export interface KubeSchedulerOptions {
 }
 
 /**
- * kube-scheduler: watches Pods and nodes, picks a node for each Pod and binds it, using the
- * exercises' modules.
+ * kube-scheduler: watches Pods and nodes, picks a node for each Pod and binds it. The scheduling
+ * cycle comes from the exercises' modules (`parts`). This class feeds it informer events, holds
+ * back Pods until their volumes are available, and reports the outcomes. After a preemption, a
+ * nomination reserves the freed space for the preempting Pod.
  */
 export class KubeScheduler implements Component {
   readonly name = 'scheduler';

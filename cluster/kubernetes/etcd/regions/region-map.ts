@@ -8,7 +8,10 @@ export interface RegionMapOptions {
 }
 
 /**
- * Maps keys to regions. Regions are split when they're full and merged when they're nearly empty.
+ * Maps keys to regions. A region is a contiguous key range with its own small store, which keeps a
+ * learner's slow store implementation fast. Regions are split when they're full and merged when
+ * they're nearly empty. Both create new regions from the current keys, and the old ones (their
+ * predecessors) serve earlier revisions until those are compacted.
  */
 export class RegionMap {
   readonly #options: RegionMapOptions;

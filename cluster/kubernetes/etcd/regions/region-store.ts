@@ -25,15 +25,16 @@ import { type FindWrite, RegionTxn } from './region-txn.ts';
 const defaultMaxVersions = 256;
 
 /**
- * The largest store that can still restart within the core process's memory: 100,000 small objects,
- * or 128 MB of large ones.
+ * The largest store that can still restart within the sandboxed cluster process's memory: 100,000
+ * small objects, or 128 MB of large ones.
  */
 const maxStoreCharacters = 128 * 2 ** 20;
 
 /**
- * A store of any size, sharded by key range into regions. A learner's store may scan all of its
- * data on every request, so each region gets its own small one. It starts from a snapshot and
- * behaves as if it had been compacted at that revision.
+ * An etcd store of any size, sharded into regions (contiguous key ranges). A learner's store
+ * implementation may scan all of its data on every request, so each region gets its own small
+ * instance. This class assigns the global revisions and merges the regions' results. It starts from
+ * a snapshot and behaves as if it had been compacted at that revision.
  */
 export class RegionStore implements MultiVersionStore {
   readonly #map: RegionMap;
@@ -111,7 +112,10 @@ export class RegionStore implements MultiVersionStore {
     return this.#map.find(this.#revision, key, rangeEnd);
   }
 
-  /** Reads a range, treating `now` as the current revision. */
+  /**
+   * Reads a range, treating `now` as the current revision. `findWrite` returns a region's write in
+   * progress, if any, so that a transaction sees its own changes.
+   */
   rangeAt(now: number, key: string, options: RangeOptions, findWrite: FindWrite): RangeResponse {
     if (key === '') throw new EtcdError('EmptyKey');
     const { rangeEnd } = options;

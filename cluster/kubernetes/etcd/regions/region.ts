@@ -30,8 +30,10 @@ export interface RegionWrite {
 }
 
 /**
- * A contiguous range of keys in a store of its own. Everything it returns uses the global revisions
- * that clients see.
+ * One shard of etcd's data: a contiguous range of keys in a small store of its own, so that even a
+ * learner's slow implementation stays fast. That store counts its own local revisions (`at`).
+ * Arguments and results use the global revisions that clients see, and `RevisionMapper` translates
+ * between the two.
  */
 export class Region {
   readonly bounds: RegionBounds;
