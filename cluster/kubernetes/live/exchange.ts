@@ -1,5 +1,7 @@
-// The messages between the daemon and the core, the sandboxed process that runs the Kubernetes
-// components. In each exchange, the daemon sends a `CoreInput` and gets a `CoreOutput` back.
+// The messages between the daemon and the core. The core is the sandboxed process that runs the
+// Kubernetes components, and the daemon does all of its I/O, including running each node's
+// containers (its machine). In each exchange, the daemon sends a `CoreInput` and gets a
+// `CoreOutput` back. The core does nothing in between.
 import type { MachineCommand, MachineEvent, Write } from '#small-cluster';
 import type { ExternalCall, ExternalResponse } from '../apiserver/admission/external-calls.ts';
 import type { WebRequest, WebResponse } from '../http/web-request.ts';
@@ -41,7 +43,10 @@ export type CoreRequest = { readonly id: number } & (
   | { readonly tap: TapFilter | null }
 );
 
-/** Selects which calls to the learner's files are recorded for a scene. */
+/**
+ * Selects which calls to the learner's files are recorded for a scene (a visualization of what
+ * their code does).
+ */
 export interface TapFilter {
   /** Function names, by exercise. */
   readonly calls: Readonly<Record<string, readonly string[]>>;
@@ -82,11 +87,14 @@ export interface CoreInput {
   /** In epoch milliseconds. */
   readonly now: number;
   /**
-   * An apiserver request gets no response while it waits for a flow control seat. It's later either
-   * rejected or listed in `seated`.
+   * An apiserver request gets no response while it waits for a flow control seat (a concurrency
+   * slot). It's later either rejected or listed in `seated`.
    */
   readonly requests: readonly CoreRequest[];
-  /** Further requests, without their bodies. They're only enqueued. */
+  /**
+   * Further requests, without their bodies. They join the flow control queue but don't run in this
+   * exchange.
+   */
   readonly announced?: readonly WebCall[];
   /**
    * If false, flow control doesn't run, so announced requests, lease renewals and queued requests
@@ -97,7 +105,7 @@ export interface CoreInput {
   readonly machineEvents: Readonly<Record<string, readonly MachineEvent[]>>;
   /** Container resource usage per node. Sent periodically. */
   readonly usage?: readonly UsageReport[];
-  /** The components that get a turn after the requests are handled. */
+  /** The components that get a turn to do their pending work, after the requests are handled. */
   readonly turns: 'all' | readonly string[];
   /** If false, open streams aren't read until the next exchange. */
   readonly streams?: boolean;

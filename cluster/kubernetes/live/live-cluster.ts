@@ -82,8 +82,10 @@ export interface ComponentParts {
 }
 
 /**
- * The state machine of a live cluster. Its clients, machines and disk are outside the process, and
- * it only advances when `exchange` is called.
+ * A whole cluster as a state machine without I/O. It runs in a sandboxed process, assembled from
+ * parts (one module per exercise: the learner's file or the reference solution). Clients, the disk
+ * and the machines that run containers are all outside. It only advances when `exchange` is called,
+ * which takes their input and returns what to send, save and execute.
  */
 export class LiveCluster {
   readonly #clock: SettableClock;

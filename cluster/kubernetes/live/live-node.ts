@@ -25,20 +25,21 @@ export interface LiveNodeOptions {
   /** 1 for `node-1`. */
   readonly number: number;
   readonly addresses: ClusterAddresses;
-  /** The runtime state that the previous core saved. */
+  /** The runtime state that was saved before this process last restarted. */
   readonly saved: string | undefined;
   /** True if the machine was shut down after that state was saved. */
   readonly rebooted: boolean;
   readonly description: MachineDescription;
   /** The credentials with which Pods authenticate to the apiserver. */
   readonly access: Access;
-  /** Returns whether flow control has a seat for the node's lease renewal. */
+  /** Returns whether the apiserver's flow control admits the node's lease renewal. */
   readonly mayRenew: (node: string) => boolean;
 }
 
 /**
- * A node with real containers. Its kubelet and kube-proxy run here, and a machine outside the core
- * executes their commands.
+ * A node with real containers. Its kubelet and kube-proxy run here, in the sandboxed cluster
+ * process. The containers run on a machine outside the sandbox, which executes the commands from
+ * `takeCommands` and reports back through `handleEvents`.
  */
 export class LiveNode {
   readonly name: string;
@@ -117,7 +118,7 @@ export class LiveNode {
     return this.#runtime.state.hasUnsavedImages;
   }
 
-  /** Serializes the runtime state for the next core. */
+  /** Serializes the runtime state, so that it survives a restart of this process. */
   save(): string {
     return this.#runtime.save();
   }

@@ -21,17 +21,20 @@ interface Seat {
 }
 
 /**
- * Queues requests until API Priority and Fairness gives them a seat (a concurrency slot). Only a
- * request's attributes are stored here: the daemon holds the request and resends it once it's
- * seated.
- * Seats are released at the end of an exchange, and queued requests are called up one at a time.
+ * Queues requests until API Priority and Fairness gives them a seat (a concurrency slot). Requests
+ * arrive from the daemon in batches called exchanges. Only a request's attributes are stored here:
+ * the daemon holds the request and resends it once it's reported as seated.
+ * Seats are released at the end of an exchange, and only one queued request is reported at a time.
  * During a flood, each exchange therefore runs just one of the flood's requests, which lets other
  * clients in.
  */
 export class SeatQueue {
   readonly #dispatcher: Dispatcher;
   readonly #front: ApiFrontend;
-  /** These three are keyed by request id. */
+  /**
+   * By request id: the requests without a seat, those with one, and the seated ones that the daemon
+   * hasn't been told about.
+   */
   readonly #waiting = new Set<number>();
   readonly #seats = new Map<number, Seat>();
   readonly #unreported = new Set<number>();
@@ -52,8 +55,9 @@ export class SeatQueue {
   }
 
   /**
-   * Starts an exchange by enqueuing its new requests. The parameters are the `CoreInput` fields of
-   * the same names.
+   * Starts an exchange by enqueuing its new requests. `announced` requests have no body yet and
+   * only join the queue. If `dispatches` is false, they and lease renewals are postponed until an
+   * exchange in which it's true.
    */
   beginExchange(
     requests: readonly CoreRequest[],

@@ -31,7 +31,10 @@ export interface EventDelivery {
 
 const immediateDelivery: EventDelivery = { late: () => false };
 
-/** The shared informers of one component. */
+/**
+ * The shared informers of one component, one per resource, created on demand from the informer
+ * exercise's module (`part`). They have no threads, so a cache only changes when it's polled.
+ */
 export class Caches {
   readonly #informers = new Map<ResourceName, SharedInformer>();
   readonly #part: ClusterParts['controllers/informer-workqueue'];

@@ -58,8 +58,9 @@ export interface ManagerContext {
 }
 
 /**
- * Starts kube-controller-manager. Returns components that take turns in order: the shared caches
- * first, then each controller.
+ * Starts kube-controller-manager. Returns components whose `turn` methods the cluster calls
+ * repeatedly, in order: the first polls the shared caches, and each of the others runs one
+ * controller.
  */
 export function startControllers(context: ManagerContext): Component[] {
   const { caches, controllers, discover } = context;

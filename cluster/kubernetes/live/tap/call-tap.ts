@@ -18,8 +18,9 @@ export interface CallTapOptions {
 }
 
 /**
- * Counts calls to the learner's files. While a scene is listening, also records their arguments and
- * results.
+ * Wraps the learner's exercise modules (parts) in a running cluster to count the calls to them.
+ * While a scene (a visualization of what their code does) is listening, also records the arguments
+ * and results, which the scene collects by polling `listen`.
  */
 export class CallTap {
   readonly #options: CallTapOptions;

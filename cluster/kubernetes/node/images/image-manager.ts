@@ -22,10 +22,10 @@ type ImageStorePart = ClusterParts['kubelet/image-store'];
 const [gcIntervalMs, maxImages, maxNamesPerImage] = [300_000, 50, 5];
 
 /**
- * Manages a node's images using the `kubelet/image-store` exercise. Only the machine knows which
- * images exist, and it reveals that by starting a container or failing to. So the exercise is
- * called twice: before the start to check the pull policy, and after it to update the stored
- * images.
+ * Manages a node's images using the `kubelet/image-store` exercise. Only the machine (the host side
+ * that runs the containers) knows which images exist, and it reveals that by starting a container
+ * or failing to. So the exercise is called twice per run of a container: `findError` checks the
+ * pull policy before the start, and `recordPulls` updates the stored images after it.
  */
 export class ImageManager implements ImageGate {
   readonly #part: ImageStorePart;

@@ -1,4 +1,5 @@
-// The runtime's record of a Pod. These types are saved to disk, so their field names must not
+// The container runtime's record of a Pod, and pure functions that update it from the events of the
+// machine that runs the containers. These types are saved to disk, so their field names must not
 // change.
 import type {
   Container,
