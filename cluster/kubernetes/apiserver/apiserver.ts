@@ -66,8 +66,8 @@ import { TokensController } from './tokens-controller.ts';
 import { findComponent, getComponentIdentity, tokenOf, type UsersByToken } from './users.ts';
 
 /**
- * The exercises that make up the apiserver. It uses informers for its own authorization and
- * admission caches.
+ * The exercises whose modules (parts) make up the apiserver. It uses informers for its own
+ * authorization and admission caches.
  */
 export const apiserverParts = [
   ...registryParts,
@@ -106,7 +106,8 @@ export interface ApiServerOptions
 
 /**
  * The front end to etcd: authentication and authorization, admission, a registry for each resource,
- * and a log of writes.
+ * and a log of writes. Components in this process reach it through `clientOf`, and the HTTP layer
+ * through `admit`. Dry runs use a second set of registries that doesn't write to etcd.
  */
 export class ApiServer implements Component, ApiBackend {
   readonly name = 'apiserver';
@@ -264,6 +265,10 @@ export class ApiServer implements Component, ApiBackend {
     return new RelayClient(client, this.#requestMetrics?.instrumentRelay(relay, dryRun) ?? relay);
   }
 
+  /**
+   * Returns a resource's registry for an authorized user. Writes through it are subject to the RBAC
+   * escalation check, admission and the storage quota.
+   */
   admit(user: User, resource: ApiResource, writeOptions: WriteOptions = {}): ResourceRegistry {
     const { dryRun = false, subresource, options = {} } = writeOptions;
     const registries = dryRun ? this.#dryRegistries : this.#registries;

@@ -32,7 +32,11 @@ export interface AuthOptions {
   readonly client: Client;
 }
 
-/** Authenticates and authorizes requests before they reach the registries. */
+/**
+ * Authenticates and authorizes requests before they reach the registries, using the modules of the
+ * authentication and RBAC exercises. Components in this process present an internal token, and
+ * external clients a certificate or bearer token.
+ */
 export class Auth {
   readonly #options: AuthOptions;
   readonly #certificateAuthenticator: Authenticator;
@@ -62,13 +66,13 @@ export class Auth {
    * credentials is `system:anonymous`. Throws ApiError 401, or 403 if the impersonation is denied.
    */
   authenticate(credentials: Credentials): User {
-    const { authentication: part, access, client, clock } = this.#options;
-    const tokenAuthenticators = listTokenAuthenticators(part, access, client);
+    const { authentication, access, client, clock } = this.#options;
+    const tokenAuthenticators = listTokenAuthenticators(authentication, access, client);
     const authenticators: Authenticator[] = [
       this.#certificateAuthenticator,
-      (presented, now) => part.authenticateBearer(tokenAuthenticators, presented, now),
+      (presented, now) => authentication.authenticateBearer(tokenAuthenticators, presented, now),
     ];
-    const user = part.authenticate(authenticators, credentials, true, clock.now());
+    const user = authentication.authenticate(authenticators, credentials, true, clock.now());
     return impersonate(user, credentials, (attributes) => this.authorize(attributes));
   }
 
@@ -77,12 +81,12 @@ export class Auth {
    * otherwise.
    */
   authenticateToken(token: string, audiences: readonly string[]): User {
-    const { authentication: part, access, client, clock } = this.#options;
-    const tokenAuthenticators = listTokenAuthenticators(part, access, client, audiences);
+    const { authentication, access, client, clock } = this.#options;
+    const tokenAuthenticators = listTokenAuthenticators(authentication, access, client, audiences);
     const headers = { authorization: [`Bearer ${token}`] };
     const bearerAuthenticator: Authenticator = (presented, now) =>
-      part.authenticateBearer(tokenAuthenticators, presented, now);
-    return part.authenticate([bearerAuthenticator], { headers }, false, clock.now());
+      authentication.authenticateBearer(tokenAuthenticators, presented, now);
+    return authentication.authenticate([bearerAuthenticator], { headers }, false, clock.now());
   }
 
   authorize(attributes: RequestAttributes): Decision {

@@ -28,7 +28,9 @@ export function getPolicyVariableTypes(
 }
 
 /**
- * Evaluates a policy against a request and returns all violations.
+ * Evaluates a ValidatingAdmissionPolicy against a request and returns all violations. The policy is
+ * skipped unless its match conditions hold. An expression that fails to evaluate counts as a
+ * violation, unless `failurePolicy` is `Ignore`.
  * Upstream: apiserver pkg/admission/plugin/policy/validating/validator.go.
  */
 export function evaluatePolicy(

@@ -5,7 +5,8 @@ const labelPrefix = 'pod-security.kubernetes.io';
 
 /**
  * Returns the requests that exercise the built-in admission plugins, in namespaces whose names
- * start with `prefix`.
+ * start with `prefix`. The steps have no assertions: `runScenario` collects the responses by title,
+ * for comparison with a real apiserver's.
  */
 export function pluginScenario(prefix: string): Step[] {
   return [
@@ -15,6 +16,10 @@ export function pluginScenario(prefix: string): Step[] {
   ];
 }
 
+/**
+ * Builds a step that creates a Pod in dry-run mode. `runScenario` masks generated names that start
+ * with `drawn-`.
+ */
 function dryRunPod(
   namespace: string,
   title: string,

@@ -1,3 +1,5 @@
+// Runs a scenario (a list of API requests) and summarizes the responses, so that our apiserver can
+// be compared with a real one. Also provides the fake webhooks that both of them call.
 /**
  * One request in a scenario. A step without a title is only setup, and its response isn't compared.
  */

@@ -2,8 +2,9 @@ import { named, namespaceSteps, podSpec } from './objects.ts';
 import type { Step } from './run-scenario.ts';
 
 /**
- * Returns the requests that exercise tokens and access reviews. The namespace and the Node share
- * one name.
+ * Returns the requests that exercise tokens and access reviews. The steps have no assertions:
+ * `runScenario` collects the responses by title, for comparison with a real apiserver's, and
+ * replaces `$token` with the most recently issued token. The namespace and the Node share one name.
  */
 export function tokenScenario(namespace: string): Step[] {
   const baseUrl = `/api/v1/namespaces/${namespace}`;

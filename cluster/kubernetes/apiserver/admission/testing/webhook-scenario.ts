@@ -4,8 +4,13 @@ import type { Step } from './run-scenario.ts';
 const registration = '/apis/admissionregistration.k8s.io/v1';
 
 /**
- * Returns the requests that exercise webhooks and policies in a namespace. `clientConfig` returns
- * the config that reaches the webhook at a path.
+ * Returns the requests that exercise webhooks and policies in a namespace. The steps have no
+ * assertions: `runScenario` collects the responses by title, for comparison with a real
+ * apiserver's.
+ * `clientConfig` returns the config that reaches the fake webhook at a path. The path's first
+ * segment selects its behavior: `allow`, `deny` or `warn`; `mute` denies without a reason; `label`,
+ * `three` (replicas) and `half` (CPU target) return patches; and the rest return malformed
+ * responses.
  */
 export function webhookScenario(namespace: string, clientConfig: (path: string) => object): Step[] {
   const namespacedUrl = (api: string) => `${api}/namespaces/${namespace}`;

@@ -76,9 +76,11 @@ export function withoutGeneratedMetadata(request: DetailedRequest): DetailedRequ
 }
 
 /**
- * Returns a key that's identical for identical reviews sent to the same webhook. Timestamps are
- * ignored, because they change when a request is replayed. Callers also apply `omitGeneratedIds`,
- * because a component's new object gets a different uid and generated name on each retry.
+ * Returns a key that's identical for identical reviews sent to the same webhook. A request that
+ * needs a webhook is aborted and replayed once the response has arrived, and the key finds that
+ * response. Timestamps are ignored, because they change on a replay. Callers also apply
+ * `omitGeneratedIds`, because a component's new object gets a different uid and generated name on
+ * each retry.
  */
 export function getReviewKey(url: string, review: object): string {
   return hex(sha256(`${url}\n${JSON.stringify(review).replace(timestampPattern, '')}`));

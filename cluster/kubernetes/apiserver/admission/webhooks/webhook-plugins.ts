@@ -1,3 +1,6 @@
+// Adapts admission webhooks to plugins, which mutate in `change` and validate in `check`. Plugins
+// are synchronous, so a call that has no response yet throws a 504, and the request is replayed
+// once the response has arrived.
 import {
   type AdmissionPlugin,
   ApiError,
