@@ -28,8 +28,9 @@ export interface DispatcherOptions {
 }
 
 /**
- * Mediates between the real cluster and the sandboxed scheduler: filters the changes that it
- * receives, handles its calls and reports its decisions.
+ * Mediates between the real cluster and the learner's sandboxed scheduler. In each turn,
+ * `collectChanges` takes updates from the mirror (the local copy of nodes and Pods), `serve`
+ * handles the scheduler's call to bind a Pod, and `report` publishes its decision.
  */
 export class Dispatcher {
   readonly #options: DispatcherOptions;

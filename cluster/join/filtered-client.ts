@@ -21,8 +21,9 @@ const idleTimeoutMs = 150_000;
 const pageSize = 500;
 
 /**
- * The only client through which `cluster join` reaches the apiserver. Every request goes through
- * the RequestFilter.
+ * The only client through which `cluster join`, which runs the learner's scheduler against a real
+ * cluster, reaches the apiserver. Every call goes through the RequestFilter, which only allows what
+ * a scheduler needs, and writes only in a namespace that has opted in with a label.
  */
 export class FilteredClient {
   readonly #connection: Connection;

@@ -37,7 +37,7 @@ export interface JoinProblem {
   readonly fix: string;
 }
 
-/** The scheduler's parts, except for preemption, because it deletes Pods. */
+/** The scheduler's exercises, except for preemption, because it deletes Pods. */
 const joinedParts: readonly string[] = component.parts.filter(
   (id) => id !== 'scheduler/preemption',
 );
@@ -46,8 +46,10 @@ const idleMs = 100;
 const consentIntervalMs = 5000;
 
 /**
- * Runs the scheduler against a real cluster until the signal aborts. Returns the problem if it had
- * to stop earlier.
+ * Runs the learner's scheduler against a real cluster until the signal aborts. A Reflector keeps a
+ * Mirror (a local copy of nodes and Pods) up to date, and a Dispatcher passes its changes to the
+ * sandboxed scheduler and carries out the bindings. The namespace must opt in with a label. Returns
+ * the problem if it had to stop earlier.
  */
 export async function join(options: JoinOptions): Promise<JoinProblem | undefined> {
   let connection: Connection | undefined;

@@ -1,3 +1,6 @@
+// A real cluster's Pods may use features that the learner's scheduler doesn't implement. Hard
+// requirements keep it from scheduling the Pod, preferences are ignored, and a few features are
+// rewritten in terms that it understands.
 import type { Container, Pod, PodAffinityTerm, StringMap } from 'course/kit';
 
 /** Adds Pod-level resources, which are newer than the kit's types. */

@@ -62,9 +62,11 @@ interface PodRef {
 const maxRememberedBindings = 4096;
 
 /**
- * Turns calls from the sandboxed scheduler into requests to a real apiserver, or rejects them.
- * Before each write, it reads the namespace and the Pod itself, and pins the write to the UID that
- * it read.
+ * Turns untrusted calls from the learner's sandboxed scheduler into requests to a real apiserver,
+ * or rejects them. The scheduler may list and watch, bind a Pod, mark it unschedulable and create
+ * Events. Writes are limited to Pods that ask for this scheduler, in one namespace that has opted
+ * in. Before each write, the filter reads the namespace and the Pod itself, and pins the write to
+ * the UID that it read.
  */
 export class RequestFilter {
   readonly #options: RequestFilterOptions;
@@ -94,10 +96,9 @@ export class RequestFilter {
   }
 
   /**
-   * Validates a call from the sandbox and builds its request. A call is a ClientRequest, with list
-   * and watch options in `query`.
-   * Rejects with an ApiError to return to the sandbox, with NoConsentError, or with an error from
-   * `read`.
+   * Validates a call from the sandbox (a verb, a resource, and a body or query) and builds its
+   * request. Rejects with an ApiError to return to the sandbox, with NoConsentError, or with an
+   * error from `read`.
    */
   async admit(untrusted: unknown): Promise<ApiRequest> {
     if (this.#consent instanceof NoConsentError) throw this.#consent;

@@ -37,7 +37,9 @@ const changesPerTimeout = 1000;
 
 /**
  * Runs the learner's scheduler in a sandboxed process, and restarts it when it fails or a file is
- * saved.
+ * saved. The scheduler consists of parts, one per exercise, each of which is the learner's file or
+ * the reference solution. In each turn, it receives the cluster's changes and may call back to bind
+ * a Pod.
  */
 export class SandboxedScheduler {
   /** The exercises that currently use the learner's file. */

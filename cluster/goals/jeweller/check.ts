@@ -1,3 +1,6 @@
+// Sets up and checks the practice task in goal.md: moving a TLS certificate from a ConfigMap to a
+// Secret and serving HTTPS through an Ingress. Each requirement returns a description of the
+// problem, or undefined if it's met.
 import type { ConfigMap } from 'course/kit';
 import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { createSelfSigned } from '../../servers/certificates/self-signed.ts';

@@ -1,3 +1,6 @@
+// Checks the practice task in goal.md: issuing a client certificate and minimal permissions to the
+// user Nora, and denying another request. Each requirement returns a description of the problem, or
+// undefined if it's met.
 import type { CertificateSigningRequest } from 'course/kit';
 import { readSigningRequest } from '../../kubernetes/objects/certificates/signing-request.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -20,8 +23,8 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) =>
   `you already have a CertificateSigningRequest "${name}", and the goal needs that name.`;
 
 /**
- * The request is cluster-scoped, so it isn't deleted with the namespace. The task dictates its
- * name.
+ * The CertificateSigningRequest is cluster-scoped, so it isn't deleted with the namespace. The
+ * learner creates it, under the name that the task requires.
  */
 export const cleanUp: GoalRules['cleanUp'] = (cluster) => cluster.delete(csrResource, name);
 

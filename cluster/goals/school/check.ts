@@ -1,3 +1,6 @@
+// Checks the practice task in goal.md: setting default resources and a quota for a namespace. The
+// learner may name the objects freely, so the rules are tested by creating Pods in dry-run mode.
+// Each requirement returns a description of the problem, or undefined if it's met.
 import type { Container, Pod } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -9,9 +12,11 @@ type Resources = NonNullable<Container['resources']>;
 type Size = Partial<Record<'millis' | 'bytes', number>>;
 
 const mebibyte = 2 ** 20;
-const numberOf = (quantity: string | number = 0) => Number(toNanoValue(quantity));
-const millisOf = ({ resources }: Container) => numberOf(resources?.requests?.cpu) / 1e6;
-const bytesOf = ({ resources }: Container) => Math.round(numberOf(resources?.limits?.memory) / 1e9);
+const toNanoUnits = (quantity: string | number = 0) => Number(toNanoValue(quantity));
+const getRequestedMillicores = ({ resources }: Container) =>
+  toNanoUnits(resources?.requests?.cpu) / 1e6;
+const getMemoryLimitBytes = ({ resources }: Container) =>
+  Math.round(toNanoUnits(resources?.limits?.memory) / 1e9);
 
 /**
  * Builds a container's resources with every value set, so that no default applies. Unspecified
@@ -20,7 +25,7 @@ const bytesOf = ({ resources }: Container) => Math.round(numberOf(resources?.lim
 async function sizeContainer(cluster: GoalCluster, { millis, bytes }: Size): Promise<Resources> {
   const limits = (await cluster.list('limitranges')).flatMap(({ spec }) => spec?.limits ?? []);
   const minOf = (resource: string) =>
-    Math.max(0, ...limits.map(({ min }) => numberOf(min?.[resource])));
+    Math.max(0, ...limits.map(({ min }) => toNanoUnits(min?.[resource])));
   const cpu = `${millis ?? Math.max(1, minOf('cpu') / 1e6)}m`;
   const minBytes = Math.max(mebibyte, Math.round(minOf('memory') / 1e9));
   return {
@@ -58,7 +63,7 @@ function dryRunPod(
 
 function checkDefaultValues(prefix: string, { spec }: Pod): string | undefined {
   const mismatched = spec?.containers.find(
-    (each) => millisOf(each) !== 100 || bytesOf(each) !== 128 * mebibyte,
+    (each) => getRequestedMillicores(each) !== 100 || getMemoryLimitBytes(each) !== 128 * mebibyte,
   );
   if (!mismatched) return undefined;
   const { requests, limits } = mismatched.resources ?? {};
@@ -129,13 +134,13 @@ export const check = checkRequirements({
   'Cap total CPU requests at 1 CPU': createQuotaCheck(
     '1 CPU of requests',
     [1000, 1],
-    millisOf,
+    getRequestedMillicores,
     'millis',
   ),
   'Cap total memory limits at 1Gi': createQuotaCheck(
     '1Gi of memory limits',
     [1024 * mebibyte, mebibyte],
-    bytesOf,
+    getMemoryLimitBytes,
     'bytes',
   ),
   'Run `classroom` with the defaults': createPodCheck('classroom', 1, async (pod) =>

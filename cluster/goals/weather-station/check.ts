@@ -1,3 +1,6 @@
+// Sets up and checks the practice task in goal.md: running a `sensor` DaemonSet that reads a host
+// file on every node, including one with a "storm" taint. Each requirement returns a description of
+// the problem, or undefined if it's met.
 import { isPodReady, type Node, type Pod, type Stored } from 'course/kit';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';

@@ -1,3 +1,6 @@
+// A trial Pod is a temporary Pod that a practice task's check starts to test real behavior, such as
+// whether a probe notices a dead app. If the test itself can't run, these functions throw
+// CannotTestError with the reason.
 import {
   type Container,
   isPodReady,
@@ -147,7 +150,8 @@ export function probeFailsInIsolation(
 
 /**
  * Copies the data files that a probe command mentions, with an old timestamp, because files outlive
- * the app that wrote them.
+ * the app that wrote them. `$POD_FILES` is the prefix that locates a container's files on hosts
+ * without bubblewrap.
  */
 async function copyStaleFiles(
   cluster: GoalCluster,

@@ -38,8 +38,10 @@ export interface AdmissionOptions {
 }
 
 /**
- * Runs the admission plugins on writes from users and components. The apiserver's own writes skip
- * admission.
+ * Runs the admission plugins on writes from users and components. Creates and updates are admitted
+ * inside the registry: `wrapStrategy` hooks the plugins into a resource's defaulting and
+ * validation, and `runAs` tells those hooks who is writing. Deletions and bindings are checked
+ * directly. The apiserver's own writes have no requester, so they skip admission.
  */
 export class Admission {
   readonly #options: AdmissionOptions;

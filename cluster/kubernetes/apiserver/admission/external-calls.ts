@@ -49,8 +49,10 @@ export function isWebhookPending(message: string): boolean {
 }
 
 /**
- * Lets an API request wait for webhooks without blocking other requests. The request is aborted
- * before it writes anything, and replayed once the responses have arrived.
+ * Lets an API request wait for webhooks without blocking other requests. An external client's
+ * request is aborted before it writes anything, and replayed once the responses have arrived
+ * (`runRequest`). A cluster component's request fails with a 504 instead: the call is queued, and
+ * its response is cached for the component's retry.
  */
 export class ExternalCalls {
   readonly #clock: Clock;
