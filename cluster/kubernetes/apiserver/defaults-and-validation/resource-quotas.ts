@@ -25,7 +25,8 @@ const resourcesByScope: ReadonlyMap<string, RegExp> = new Map([
 ]);
 
 /**
- * The strategy for ResourceQuotas.
+ * Validates ResourceQuotas. `hard` holds the limits, and `scopes` or `scopeSelector` restricts
+ * which objects count toward them.
  * Upstream: ValidateResourceQuota and ValidateResourceQuotaUpdate.
  */
 export const quotaStrategy: Partial<ResourceStrategy> = {
@@ -132,6 +133,10 @@ function canLimit(scope: string, hard: ResourceList = {}): boolean {
     .every((name) => resourcesByScope.get(scope)?.test(name) ?? true);
 }
 
+/**
+ * Returns true if a scope appears together with its opposite, such as `BestEffort` and
+ * `NotBestEffort`.
+ */
 function areConflicting(names: readonly string[]): boolean {
   return names.some((name) => resourcesByScope.has(`Not${name}`) && names.includes(`Not${name}`));
 }

@@ -98,6 +98,7 @@ export function validateServiceUpdate(
   ];
 }
 
+/** Requires the current and deprecated annotations to agree if both are set. */
 function validateTopologyMode({
   [topologyHintsAnnotation]: hints,
   [topologyModeAnnotation]: mode,
@@ -162,6 +163,10 @@ function validateNodePorts({ type, ports = [] }: ServiceSpec): FieldError[] {
   });
 }
 
+/**
+ * Rejects a repeated port and protocol. The error quotes the Go struct that the real apiserver
+ * prints.
+ */
 function validateUniquePorts(ports: readonly ServicePort[]): FieldError[] {
   return validateEach('spec.ports', ports, (path, { port = 0, protocol }, i) =>
     errorIf(

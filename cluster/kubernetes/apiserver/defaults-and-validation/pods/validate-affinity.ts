@@ -1,4 +1,5 @@
-// Validation of affinity and topology spread constraints.
+// Validation of affinity and topology spread constraints. A rule is a function from a field path
+// and a value to errors. `fields` builds one for an object, and `each` for a list.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateAffinity and
 // validateTopologySpreadConstraints.
 import type {

@@ -1,4 +1,6 @@
-// Validation of a Pod's containers.
+// Validation of a Pod's containers. A rule is a function from a field path and a value to errors.
+// `fields` builds one for an object, and `each` for a list, passing each entry along with the
+// `earlier` ones.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateContainers and its
 // counterparts for init and ephemeral containers.
 import type {

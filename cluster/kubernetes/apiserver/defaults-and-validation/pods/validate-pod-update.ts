@@ -29,7 +29,11 @@ export const immutableSpecError = forbiddenValue(
   `pod updates may not change fields other than ${mutableFields}`,
 );
 
-/** Rejects the changes that an existing Pod's spec doesn't allow. */
+/**
+ * Rejects the changes that an existing Pod's spec doesn't allow. Each mutable field has its own
+ * rule. To catch everything else, those fields are reset to their old values and the two specs are
+ * compared.
+ */
 export function validatePodUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
   const lists = ['containers', 'initContainers'] as const;
   const resized = lists.find((list) => (spec[list] ?? []).length !== (old[list] ?? []).length);
@@ -165,6 +169,7 @@ function termsOf({ affinity }: PodSpec): readonly NodeSelectorTerm[] | undefined
   return affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
 }
 
+/** Converts a term to the Go struct that the real apiserver prints in errors. */
 function toGoTerm({ matchExpressions, matchFields }: NodeSelectorTerm): object {
   const toGoRequirements = (list?: readonly NodeSelectorRequirement[]) =>
     list?.map(({ key = '', operator = '', values = null }) => ({

@@ -1,4 +1,5 @@
-// Validation of Pod and container security contexts.
+// Validation of Pod and container security contexts. A rule is a function from a field path and a
+// value to errors. `fields` builds one for an object, and `each` for a list.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateSecurityContext and
 // validatePodSpecSecurityContext.
 import type {
@@ -64,6 +65,10 @@ const appArmorProfile = fields<AppArmorProfile>({
   },
 });
 
+/**
+ * The fields of the Go struct that the real apiserver prints in errors, in order. Capitalizing
+ * `sELinuxOptions` produces its Go name.
+ */
 const contextFields = [
   'capabilities',
   'privileged',

@@ -1,3 +1,6 @@
+// Validation of a Pod's volumes. A rule is a function from a field path and a value to errors.
+// `fields` builds one for an object, and `oneOf` requires exactly one of its variants. Some rules
+// rewrite the path to match upstream's errors.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateVolumes.
 
 import { compareQuantities, type FieldError, type Volume } from 'course/kit';

@@ -28,7 +28,11 @@ export function defaultMatchResources(matchResources: MatchResources): MatchReso
   };
 }
 
-/** Upstream: kubernetes pkg/apis/admissionregistration/validation/validation.go, validateMatchResources. */
+/**
+ * Validates the criteria that select requests for an admission policy or binding.
+ * Upstream: kubernetes pkg/apis/admissionregistration/validation/validation.go,
+ * validateMatchResources.
+ */
 export function validateMatchResources(
   field: string,
   { matchPolicy, namespaceSelector, objectSelector, ...rules }: MatchResources = {},
