@@ -18,7 +18,12 @@ import type { FakeMachine } from '../kubernetes/node/runtime/fake-machine.ts';
  */
 export type DiagnosisCheck = Required<Check<DiagnosisCluster>>;
 
-/** A client for a simulated cluster that can also reach etcd, the network and the machines. */
+/**
+ * The client for diagnosis checks, which run the learner's code in a simulated cluster to find the
+ * exercise at fault. Besides the apiserver, it can reach etcd, the network and the fake machines
+ * that run the nodes' containers. Methods record `lastRequest`, so that a failure message can show
+ * what was sent.
+ */
 export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine>> {
   get machines(): Readonly<Record<string, FakeMachine>> {
     return this.backend.machines;
@@ -77,6 +82,7 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
     return told as T;
   }
 
+  /** Injects or reverts a failure, such as disconnecting a node. */
   async interfere(action: Interference): Promise<void> {
     this.lastRequest = formatInterference(action);
     await this.awaitResponse(this.backend.exchange([{ deed: action }], []));

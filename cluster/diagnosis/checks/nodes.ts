@@ -1,3 +1,5 @@
+// Checks that run against a simulated cluster with the learner's code. `suspect` is the exercise
+// most likely at fault if a check fails.
 import type { Lease, Node } from 'course/kit';
 import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import {
@@ -10,7 +12,7 @@ import {
 } from '../objects.ts';
 import { nodes } from '../placement.ts';
 
-/** Checks that nodes register and stay healthy. Later stages need working nodes. */
+/** Checks that nodes register and stay healthy. The checks of Pods and workloads depend on this. */
 export const nodeStartupChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Nodes register and become ready.',

@@ -5,7 +5,11 @@ import { type List, nameOf } from '../objects.ts';
 const url = '/api/v1/namespaces/default/configmaps';
 const labeledUrl = `${url}?labelSelector=${encodeURIComponent('tour')}`;
 
-/** Checks how the apiserver stores, lists, watches and deletes objects. */
+/**
+ * Checks how the apiserver stores, lists, watches and deletes objects. The checks run in order on
+ * one simulated cluster, and their ConfigMaps have the label `tour` to set them apart from others.
+ * `suspect` is the exercise most likely at fault if a check fails.
+ */
 export const objectChecks: readonly DiagnosisCheck[] = [
   {
     name: "The apiserver rejects a write if the client hasn't seen the latest version.",

@@ -4,7 +4,11 @@ import { buildPod, isReady, podsUrl } from '../objects.ts';
 
 const node = 'node-1';
 
-/** Checks how the kubelet runs Pods, reports their status and probes them. */
+/**
+ * Checks how the kubelet runs Pods, reports their status and probes them. The checks run in order
+ * on one simulated cluster, whose fake machines only record the kubelet's commands. `suspect` is
+ * the exercise most likely at fault if a check fails.
+ */
 export const podChecks: readonly DiagnosisCheck[] = [
   {
     name: "A container that exits is restarted if its Pod's policy says so. Init containers run first.",

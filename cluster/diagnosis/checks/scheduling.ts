@@ -12,7 +12,11 @@ import {
   waitForSpread,
 } from '../placement.ts';
 
-/** Checks how the scheduler chooses a node for a Pod. */
+/**
+ * Checks how the scheduler chooses a node for a Pod in a simulated cluster. A placement maps Pod
+ * names to node names, or to `none` for a Pod without a node. `suspect` is the exercise most likely
+ * at fault if a check fails.
+ */
 export const schedulingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Pod is only scheduled on a node that its node affinity allows.',

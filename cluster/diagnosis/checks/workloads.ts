@@ -15,7 +15,11 @@ import {
 const replicaSetsUrl = '/apis/apps/v1/namespaces/default/replicasets';
 const statefulSetsUrl = '/apis/apps/v1/namespaces/default/statefulsets';
 
-/** Checks Deployments, ReplicaSets, StatefulSets and garbage collection. */
+/**
+ * Checks Deployments, ReplicaSets, StatefulSets and garbage collection. The checks run in order on
+ * one simulated cluster, and some reuse earlier objects. `suspect` is the exercise most likely at
+ * fault if a check fails.
+ */
 export const workloadChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Deployment gets its desired number of Pods, and each deleted Pod is replaced.',
@@ -26,7 +30,8 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
       await cluster.eventually(() => describeReadiness(cluster, 'store'), '4 Pods, 4 ready');
       await cluster.request('DELETE', `${podsUrl}/store`);
       await cluster.eventually(() => describeReadiness(cluster, 'store'), '3 Pods, 3 ready');
-      // The replacement is created while the old Pod is still terminating.
+      // Stall the machines, so that the old Pod is still terminating when its replacement is
+      // created.
       const machines = Object.values(cluster.machines);
       for (const machine of machines) machine.isStalled = true;
       const [first] = await listPods(cluster, 'store');

@@ -1,3 +1,7 @@
+// Checks the practice task in goal.md: restricting the egress of the `consul` Pods with a
+// NetworkPolicy. Each requirement returns a description of the problem, or undefined if it's met.
+// Policies are also tested against hypothetical Pods (just a namespace and labels), so that they
+// must cover future Pods too.
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkAppsRunning, listAppPods } from '../engine/network/app-pods.ts';
 import { listBlockAddresses } from '../engine/network/block-addresses.ts';
@@ -25,7 +29,7 @@ const protocols = ['TCP', 'UDP'] as const;
  * RFC 5737 reserves this network for documentation. No traffic is sent to it: the check only
  * queries the network plugin.
  */
-const [network, spy] = ['203.0.113.', '203.0.113.13'];
+const [network, blockedAddress] = ['203.0.113.', '203.0.113.13'];
 const partners = [1, 12, 14, 127, 128, 254].map((host) => network + host);
 
 export const check = checkRequirements({
@@ -43,9 +47,15 @@ export const check = checkRequirements({
     );
     const nameServer = await findDnsAddress(cluster);
     for (const protocol of protocols) {
-      const opening = await findAllowedConnection(cluster, [consul], others, 53, protocol);
-      if (opening)
-        return `The consul can reach ${describeEndpoint(opening.server)} on ${protocol} port 53.`;
+      const allowedConnection = await findAllowedConnection(
+        cluster,
+        [consul],
+        others,
+        53,
+        protocol,
+      );
+      if (allowedConnection)
+        return `The consul can reach ${describeEndpoint(allowedConnection.server)} on ${protocol} port 53.`;
       if (!(await allowsAny(cluster, [consul], [nameServer], 53, protocol)))
         return `The consul can't reach the DNS server over ${protocol}.`;
     }
@@ -53,8 +63,9 @@ export const check = checkRequirements({
   },
   'Outside the cluster, allow only partners on port 443': async (cluster) => {
     const nameServer = await findDnsAddress(cluster);
-    const addresses = [spy, ...(await listBlockAddresses(cluster))];
-    const isPartner = (address: string) => address.startsWith(network) && address !== spy;
+    const addresses = [blockedAddress, ...(await listBlockAddresses(cluster))];
+    const isPartner = (address: string) =>
+      address.startsWith(network) && address !== blockedAddress;
     const others = addresses.filter((each) => !isPartner(each) && each !== nameServer);
     const allPartners = [...partners, ...addresses.filter(isPartner)];
     const problem =
@@ -113,9 +124,15 @@ async function checkBlocked(
   const allPorts = [...(await listSamplePorts(cluster)), 53, 9090];
   for (const protocol of protocols) {
     const ports = allPorts.filter((port) => !allowedPorts.includes(`${port}/${protocol}`));
-    const opening = await findAllowedConnection(cluster, callers, servers, ports, protocol);
-    if (opening)
-      return `A Pod with \`app=consul\` can reach ${describeEndpoint(opening.server)} on ${protocol} port ${opening.port}.`;
+    const allowedConnection = await findAllowedConnection(
+      cluster,
+      callers,
+      servers,
+      ports,
+      protocol,
+    );
+    if (allowedConnection)
+      return `A Pod with \`app=consul\` can reach ${describeEndpoint(allowedConnection.server)} on ${protocol} port ${allowedConnection.port}.`;
   }
   return undefined;
 }

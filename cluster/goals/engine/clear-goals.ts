@@ -12,8 +12,10 @@ import { withInProgressMarker } from './setup-marker.ts';
 const [pollsPerRound, maxRounds] = [12, 10];
 
 /**
- * Deletes everything that goals have created. Safe to interrupt at any request: the next call
- * finishes the job.
+ * Deletes everything that goals (practice tasks set up in the learner's cluster) have created: the
+ * namespaces and cluster-scoped objects with the goal label. Admission objects go first, then the
+ * namespaces and their contents, and the other cluster-scoped objects last. Safe to interrupt at
+ * any request: the next call finishes the job.
  */
 export async function clearGoals(connection: GoalConnection): Promise<void> {
   const cluster = new GoalCluster('', connection);
@@ -27,7 +29,7 @@ export async function clearGoals(connection: GoalConnection): Promise<void> {
     );
     await removeLabeled(cluster, admissionResources);
     for (const { metadata } of namespaces)
-      await runLeaveHook(new GoalCluster(metadata.name, connection));
+      await runCleanUpHook(new GoalCluster(metadata.name, connection));
     await removeNamespaces(connection, resources);
     // A volume may have been provisioned while its claim was being deleted.
     for (const namespace of namespaces) await labelVolumes(cluster, namespace);
@@ -88,7 +90,7 @@ async function areFoldersDeleted(cluster: GoalCluster): Promise<boolean> {
  * Runs the goal's `cleanUp` hook, if it has one. There are no rules for a goal's extra namespaces,
  * or for a goal from another version of the course.
  */
-async function runLeaveHook(cluster: GoalCluster): Promise<void> {
+async function runCleanUpHook(cluster: GoalCluster): Promise<void> {
   const rules = await loadRules(cluster.namespace).catch(() => undefined);
   await rules?.cleanUp?.(cluster);
 }

@@ -1,3 +1,6 @@
+// A goal is a practice task that is set up and checked in the learner's cluster. A goal that breaks
+// the control plane gets a temporary "throwaway" cluster instead. Goals use `GoalCluster`, which
+// sends its requests over a `GoalConnection` to a live or simulated cluster.
 import {
   type ApiResource,
   apiResources,
@@ -44,18 +47,24 @@ export interface ContainerResponse {
   readonly isConfined: boolean;
 }
 
-/** A request from a goal to the cluster. The connection sends it with admin credentials. */
+/**
+ * A request from a goal: an HTTP request, an etcd call, a Service routing lookup (`dial`) or a
+ * component query (`question`). The connection sends it with admin credentials.
+ */
 export type GoalRequest =
   | { readonly web: WebRequest }
   | { readonly etcd: EtcdCall }
   | { readonly dial: Dial }
   | { readonly question: ComponentQuery }
-  /** Injects or reverts a failure. The field names are those of `CoreRequest`. */
+  /** Injects or reverts a failure. */
   | { readonly deed: Interference };
 
 /** Manages the temporary cluster of a goal that breaks the control plane. */
 export interface ThrowawayManager {
-  /** Starts a fresh cluster and switches the connection to it. */
+  /**
+   * Starts a fresh cluster and switches the connection to it. `mistake` is a bug to inject into one
+   * component.
+   */
   start(goal: string, mistake?: Mistake): Promise<void>;
   /**
    * Deletes the cluster and switches the connection back to the learner's. Resolves to false if

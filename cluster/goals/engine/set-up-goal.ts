@@ -16,8 +16,10 @@ interface PlannedObject {
 }
 
 /**
- * Sets up a goal from scratch in its own namespace, after removing any earlier goal. On failure or
- * abort, it removes what it created and rejects.
+ * Sets up a goal (a practice task) from scratch, after removing any earlier one: creates its
+ * namespace and the objects in its objects.yaml, then runs its `prepare` hook. A goal marked
+ * `throwaway` breaks the control plane, so it gets a temporary cluster. On failure or abort, it
+ * removes what it created and rejects.
  */
 export async function setUpGoal(
   { name, objects, throwaway }: Pick<Goal, 'name' | 'objects' | 'throwaway'>,

@@ -1,5 +1,6 @@
 // Queries the network plugin for what the NetworkPolicies allow, without creating objects or
-// opening sockets.
+// opening sockets. A query lists sources and destinations, and the result has, for each source, the
+// indexes of the destinations that it can't reach.
 import type { Pod, Stored } from 'course/kit';
 import type {
   Destination,
@@ -110,8 +111,8 @@ async function queryNetworkPlugin(cluster: GoalCluster, query: PolicyQuery) {
 }
 
 /**
- * Returns the subnet of a real Pod. Hypothetical Pods get addresses in it, so that an `ipBlock` for
- * the Pod network covers them too.
+ * Returns the first three octets of a real Pod's IP. Hypothetical Pods get the addresses .253 and
+ * .254 in that subnet, so that an `ipBlock` for the Pod network covers them too.
  */
 function findPodSubnet(endpoints: readonly NetworkEndpoint[]): string {
   const realPod = endpoints.find((each) => typeof each !== 'string' && 'metadata' in each);

@@ -1,5 +1,6 @@
-// Traces a request through DNS, kube-proxy and the network plugin. A real request is only sent if
-// all three allow it.
+// Checks whether a Pod can reach a server by tracing the request: DNS resolves the name, kube-proxy
+// picks an endpoint, and the network plugin applies the NetworkPolicies. A real request is only
+// sent if all three succeed.
 import { isIPv4 } from 'node:net';
 import type { Pod, Stored } from 'course/kit';
 import type { ClusterDnsResponse } from '../../../kubernetes/components/cluster-dns/query.ts';
@@ -73,7 +74,10 @@ export async function canReachTarget(
   return !(await traceTarget(cluster, caller, target, servers)).includes(undefined);
 }
 
-/** Like `traceUrl`, but for an address and port. */
+/**
+ * Returns one entry per endpoint that a connection to this address and port can reach: the server
+ * there, or undefined if none of `servers` would respond.
+ */
 async function traceTarget(
   cluster: GoalCluster,
   caller: Stored<Pod> | string,

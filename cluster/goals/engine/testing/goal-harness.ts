@@ -14,11 +14,11 @@ import { GoalTestMachine } from './goal-test-machine.ts';
 
 const stepSeconds = 0.25;
 /** A `customer` container retries for one second before it gives up. */
-const maxMisses = 4;
+const maxFailedCalls = 4;
 
 /**
- * A simulated cluster for testing goals, which also simulates the `customer` containers that some
- * goals run. Time only advances in `pause`.
+ * A simulated cluster for testing goals (practice tasks). It also simulates the `customer`
+ * containers that some goals run to detect downtime. Time only advances in `pause`.
  */
 export class GoalHarness implements GoalConnection {
   /**
@@ -38,7 +38,10 @@ export class GoalHarness implements GoalConnection {
     this.#startCluster();
   }
 
-  /** Starting a throwaway cluster replaces the simulated cluster. */
+  /**
+   * Goals that break the control plane ask for a temporary cluster. Here, it just replaces the
+   * simulated one.
+   */
   readonly throwaway: ThrowawayManager = {
     start: async (_, mistake) => this.#startCluster([], mistake),
     remove: async () => false,
@@ -96,12 +99,12 @@ export class GoalHarness implements GoalConnection {
     for (const machine of Object.values(this.#backend.machines))
       for (const { id, pod } of machine.find('customer')) {
         // A customer that has never been served waits indefinitely: its count stays NaN.
-        const previousMisses = this.#misses.get(id);
-        const misses = (await this.#isServed(pod.namespace))
+        const previousFailedCalls = this.#misses.get(id);
+        const failedCalls = (await this.#isServed(pod.namespace))
           ? 0
-          : (previousMisses ?? Number.NaN) + 1;
-        this.#misses.set(id, misses);
-        if (misses > maxMisses) machine.fail(id);
+          : (previousFailedCalls ?? Number.NaN) + 1;
+        this.#misses.set(id, failedCalls);
+        if (failedCalls > maxFailedCalls) machine.fail(id);
       }
   }
 

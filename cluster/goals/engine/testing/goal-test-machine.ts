@@ -14,7 +14,7 @@ import {
 
 type ProbeCommand = Extract<MachineCommand, { type: 'probe' }>;
 
-/** The available images, and the port that each one listens on. */
+/** The available images, and the port that each one listens on (0 for none). */
 const images: Readonly<Record<string, number>> = {
   web: 8080,
   nginx: 80,
@@ -26,8 +26,9 @@ const images: Readonly<Record<string, number>> = {
 const shortRunMs = 1000;
 
 /**
- * A fake node machine for goal tests. It runs nothing, but reports the events that a real machine
- * would.
+ * A fake node machine for testing goals (practice tasks). It takes the kubelet's commands and runs
+ * nothing, but reports the events that a real machine would, predicting exits, logs and probe
+ * results from each container's spec.
  */
 export class GoalTestMachine {
   readonly #running = new Map<string, StartCommand>();
@@ -70,7 +71,8 @@ export class GoalTestMachine {
 
   /**
    * Simulates reading a container's log, and a `curl` to its own server, which responds with the
-   * contents of all files mounted in the container.
+   * contents of all files mounted in the container. The last line of curl's output is the HTTP
+   * status.
    */
   accessContainer({ at, command }: ContainerRequest): ContainerResponse {
     const start = this.find(at.container).find(({ pod }) => pod.uid === at.uid);
@@ -82,7 +84,7 @@ export class GoalTestMachine {
     });
     if (!start || !command) return respond(start ? predictLog(start) : '');
     // There's no disk or network. Every file in a volume exists, and a remote request succeeds
-    // because it has already been traced.
+    // because the check has already verified its route.
     if (command[2]?.startsWith('cat "$POD_FILES')) return respond('made up');
     if (command[0] !== 'curl') throw new Error(`made-up machines cannot run ${command.join(' ')}`);
     const { hostname, port, pathname: path } = new URL(command.at(-1)!);

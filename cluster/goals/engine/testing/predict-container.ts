@@ -1,5 +1,7 @@
-// The command that starts a container. This file predicts what the container would do from its
-// image and command line, without running it.
+// Predicts what a container would do by pattern-matching its image and command line, so that tests
+// don't have to run it. Scripts may prefix a path with `$POD_FILES`, which locates the container's
+// files on hosts without bubblewrap.
+// The command that starts a container. Its `shared` field maps mount paths to volumes.
 import { posix } from 'node:path';
 import { type Container, parseQuantity } from 'course/kit';
 import type { MachineCommand } from '../../../../exercises/small-cluster/node/machine.ts';
@@ -16,8 +18,9 @@ export interface ContainerExit {
 }
 
 /**
- * Ways in which a shell script can fail. Each pattern captures a variable or path, and its
- * predicate returns whether using that fails.
+ * Ways in which a shell script can fail: `${VAR:?}` with an unset variable, reading a missing file,
+ * or writing to a read-only path. Each pattern captures the variable or path, and its predicate
+ * returns whether using that fails.
  */
 const failurePatterns: readonly [RegExp, (subject: string, start: StartCommand) => boolean][] = [
   [/\$\{(\w+):\?/g, (name, start) => !hasVariable(start.container, name)],
