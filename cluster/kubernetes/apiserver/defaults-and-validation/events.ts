@@ -1,3 +1,6 @@
+// Events are served by two APIs. Every Event gets the lenient validation of core `v1`, and those
+// written through `events.k8s.io/v1` get stricter rules too. That API calls `reportingComponent`
+// `reportingController`, so errors use the client's name for it.
 import { deepEqual, type FieldError, type ResourceStrategy, type Unstructured } from 'course/kit';
 import { invalidValue, requiredValue, validateString } from '#apimachinery';
 import { findNewErrors } from './fields/new-errors.ts';

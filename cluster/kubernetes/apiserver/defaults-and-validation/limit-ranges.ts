@@ -116,7 +116,8 @@ function validateOrdering(path: string, item: LimitRangeItem, name: string): Fie
     const [low, high] = [item[lower]?.[name], item[upper]?.[name]];
     if (!low || !high || compareQuantities(low, high) <= 0) return [];
     const message = `${lowerLabel} value ${low} is greater than ${upperLabel} value ${high}`;
-    // For `default`, upstream's message quotes the bound instead of the value.
+    // The error quotes the value of `errorField`, except for `default`, where upstream quotes the
+    // bound instead.
     const quotesLow = (errorField === lower) !== (errorField === 'default');
     return [invalidValue(`${path}.${errorField}[${name}]`, quotesLow ? low : high, message)];
   });

@@ -47,7 +47,8 @@ const supportedVerbs = [
 ];
 
 /**
- * The strategy for FlowSchemas.
+ * Defaults and validates FlowSchemas, which assign requests to a priority level by their sender and
+ * target.
  * Upstream: kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go,
  * ValidateFlowSchema.
  */

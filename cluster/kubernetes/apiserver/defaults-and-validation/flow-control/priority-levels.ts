@@ -26,7 +26,8 @@ const preserveZeroAnnotation = 'flowcontrol.k8s.io/v1beta3-preserve-zero-concurr
 const defaultQueuing = { queueLengthLimit: 50, queues: 64, handSize: 8 };
 
 /**
- * The strategy for PriorityLevelConfigurations.
+ * Defaults and validates PriorityLevelConfigurations. A `Limited` level gets a share of the
+ * apiserver's concurrency and queues or rejects the excess, while an `Exempt` one has no limit.
  * Upstream: kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go,
  * ValidatePriorityLevelConfiguration.
  */
@@ -135,6 +136,10 @@ function validateLimited(path: string, limited: Limited): FieldError[] {
   ]);
 }
 
+/**
+ * Validates the shuffle sharding settings: each flow is dealt `handSize` of the `queues`, using at
+ * most 60 bits of its hash.
+ */
 function validateQueuing(path: string, queuing: Queuing): FieldError[] {
   const { queueLengthLimit, queues, handSize } = queuing;
   const invalidField = (name: keyof Queuing, message: string) =>

@@ -7,7 +7,9 @@ import { dropTypeDependentFields } from './drop-type-dependent-fields.ts';
 export const nodePortRange = { first: 30_000, last: 32_767 } as const;
 
 /**
- * Allocates a Service's ClusterIP and node ports, keeping any that it already has.
+ * Allocates a Service's ClusterIP and node ports. A value in the request wins, then the one in the
+ * stored Service (`old`), and otherwise a free one is picked. `others` are the cluster's other
+ * Services. Conflicts are left to `validateAllocation`.
  * Upstream: kubernetes pkg/registry/core/service/storage/alloc.go.
  */
 export function allocate(
