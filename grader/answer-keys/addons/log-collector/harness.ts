@@ -71,7 +71,11 @@ class FakeCheckpoints {
   }
 }
 
-/** Runs a collector between a fake node's log files and a fake log store. */
+/**
+ * Runs the learner's log collector against fakes. It reads log files from `disk`, sends their lines
+ * to `store`, and saves how far it has read in `checkpoints`. A log is identified by its path and
+ * consists of rotated files, oldest first.
+ */
 export class CollectorHarness {
   readonly disk = new FakeDisk();
   readonly store = new FakeStore();

@@ -20,9 +20,11 @@ interface PhaseLog {
 }
 
 /**
- * Runs a load and fails with a description of what happened if a rule is broken. The load runs
- * twice: first in the sandbox, where thousands of calls are cheap, and then here against the
- * recorded results, so that the learner's code can't reach the checker.
+ * Runs simulated traffic (a load) through the learner's FlowControl, and fails with a description
+ * of what happened if it breaks one of the exercise's rules.
+ * The load runs twice. The first run is in the sandbox, where thousands of calls are cheap, and
+ * records the results. The second replays them here through RuleChecker, which the learner's code
+ * can't reach.
  */
 export function checkLoad(load: Load): void {
   const { seats, levels, phases } = load;

@@ -1,6 +1,9 @@
 import type { FlowDecision, FlowLimits, FlowRequest } from 'course/kit';
 
-/** A simulated client that sends requests to the apiserver. */
+/**
+ * A simulated client that sends requests to the apiserver. `flow` identifies the client for fair
+ * queuing, and `level` is its priority level.
+ */
 export interface Sender {
   readonly flow: string;
   readonly level: string;
@@ -43,9 +46,11 @@ export interface FlowController {
 }
 
 /**
- * Sends a load to `control` without checking any rules. Returns the results as JSON (unless
- * `onPhase` is set), and a function that rethrows any error that ended the run early. This function
- * is sent to the sandbox as source text, so it can use only its arguments.
+ * Sends a load to `control` without checking any rules. It repeatedly jumps to the time when the
+ * next running request ends, reports that finish, and lets every sender top up its open requests.
+ * Returns the results as JSON (unless `onPhase` is set), and a function that rethrows any error
+ * that ended the run early. This function is sent to the sandbox as source text, so it can use only
+ * its arguments.
  */
 export function runLoad(
   control: FlowController,

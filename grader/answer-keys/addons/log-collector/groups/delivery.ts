@@ -3,7 +3,13 @@ import { LogCollector } from '#exercise/addons/log-collector';
 import { attachCalls } from '#suite';
 import { CollectorHarness, time } from '../harness.ts';
 
-/** Tests what the collector reads and delivers to the store (rules 10 to 14). */
+/**
+ * Tests what the collector reads and delivers to the store (rules 10 to 14 in the exercise's
+ * brief.md).
+ * Log files contain records of the form `time stream tag text`. The tag `P` marks a partial line (a
+ * piece), which waits until an `F` record finishes it. A gap is counted when a file is deleted
+ * before the collector has moved past it, so lines may be lost.
+ */
 export function testDelivery(): void {
   const createHarness = () => new CollectorHarness(LogCollector);
 

@@ -5,7 +5,11 @@ import { attachCalls, copyBack } from '#suite';
 /** Must match the limit in the stub. */
 const maxLineLength = 100_000;
 
-/** Tests joining partial lines (rules 4 to 6). */
+/**
+ * Tests `joinPieces(pieces, waiting)` (rules 4 to 6 in the exercise's brief.md). A container
+ * runtime splits a long line into pieces, tagged `P` (partial) except for the last, `F` (full).
+ * `waiting` carries each stream's unfinished line to the next call.
+ */
 export function testLongLines(): void {
   /**
    * Builds pieces from shorthand such as `out P Hel`, a partial line on stdout. Their times are t1,

@@ -1,3 +1,6 @@
+// Property tests that compare the learner's log collector with the reference solution. `casesOf`
+// packs many cases into one input, so a single run is enough. Rule numbers refer to the exercise's
+// brief.md.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
@@ -72,6 +75,10 @@ export function testRandomFiles(): void {
   });
 }
 
+/**
+ * A step in a scenario. `refuse` makes the store accept only one more batch, and a
+ * `[log path, tag and text]` pair writes to a log.
+ */
 type Event = 'collect' | 'rotate' | 'restart' | 'crash' | 'refuse' | readonly [string, string];
 
 /**

@@ -3,7 +3,12 @@ import { expect, it } from 'vitest';
 import { changeObject, checkObject } from '#exercise/apiserver/admission';
 import { createRequest, FakePlugins, labelsOf } from '../objects.ts';
 
-/** Tests plugins that don't respond, and plugins that must not be called in a dry run. */
+/**
+ * Tests admission plugins that don't respond, and those that must not be called in a dry run.
+ * `changeObject` runs the mutating plugins, with a second round for any that need reinvoking, and
+ * `checkObject` runs the validating ones. `adding('a')` is a plugin that adds the label `a`, and
+ * `rejecting('a')` rejects objects with it. Rule numbers refer to the exercise's brief.md.
+ */
 export function testFailurePolicy(): void {
   it("rejects the request if a required plugin doesn't respond (rule 9)", () => {
     const plugins = new FakePlugins();

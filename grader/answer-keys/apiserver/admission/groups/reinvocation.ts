@@ -7,7 +7,12 @@ import { createRequest, FakePlugins, labelsOf } from '../objects.ts';
 
 const ifNeeded = { reinvocationPolicy: 'IfNeeded' } as const;
 
-/** Tests which mutating plugins are called a second time. */
+/**
+ * Tests the second round of `changeObject`, which runs the mutating admission plugins. A plugin
+ * with the policy `IfNeeded` is called once more if the object has changed since its first call.
+ * `adding('a')` is a plugin named `a` that adds the label `a`. Rule numbers refer to the exercise's
+ * brief.md.
+ */
 export function testReinvocation(): void {
   it('reinvokes a plugin if another has changed the object (rule 4)', () => {
     const plugins = new FakePlugins();
@@ -220,7 +225,10 @@ export function testReinvocation(): void {
   });
 }
 
-/** Describes one plugin of a random chain: what it does to a label, and when. */
+/**
+ * Describes one plugin of a random chain: what it does to a label, and whether it asks to be
+ * reinvoked (`isAgain`).
+ */
 interface PluginSpec {
   readonly does: 'adds' | 'removes' | 'nothing';
   readonly label: string;

@@ -13,7 +13,11 @@ import { publicKeys, signedWithPublicKey, signToken, unsignedToken } from '../to
 import { expectAllTokens, expectToken } from './expect-token.ts';
 import { rejected, unavailable } from './fake-authenticators.ts';
 
-/** Tests the issuer, signature and bound objects of service account tokens (rules 11 to 13). */
+/**
+ * Tests the issuer, signature and bound objects of service account tokens (rules 11 to 13 in the
+ * exercise's brief.md). `expectToken` authenticates a token and asserts on the outcome: a user,
+ * `rejected`, or undefined if the token isn't ours. `new` and `old` name the two signing keys.
+ */
 export function testServiceAccountTokens(): void {
   const pod = { pod: { name: 'p', uid: 'u2' } };
   const { old } = publicKeys;

@@ -11,13 +11,17 @@ import {
   user,
 } from '../fixtures.ts';
 
-/** Tests the provided authenticator for bootstrap tokens. */
+/**
+ * Tests the authenticator for bootstrap tokens, which learners get ready-made. A new node joins
+ * with a token of the form `id.secret`, which is valid if kube-system has a matching Secret. An
+ * invalid token yields undefined.
+ */
 export function testBootstrapTokens(): void {
   /**
    * Authenticates a token against a Secret with this data and returns an `expect` for the outcome.
    * A failure shows the data.
    */
-  function expectJoin(
+  function expectOutcome(
     data: SecretData = {},
     { why = 'a Secret', overrides = {}, text = bootstrapToken, at = now } = {},
   ) {
@@ -32,7 +36,7 @@ export function testBootstrapTokens(): void {
   const bootstrapUser = user('system:bootstrap:abcdef', 'system:bootstrappers');
 
   it('names the user after the token ID and adds system:bootstrappers', () => {
-    expectJoin({}).toEqual(bootstrapUser);
+    expectOutcome({}).toEqual(bootstrapUser);
   });
 
   it('looks up the Secret by token ID in kube-system', () => {
@@ -73,56 +77,58 @@ export function testBootstrapTokens(): void {
   });
 
   it('requires the token secret to match', () => {
-    expectJoin({ 'token-secret': 'fedcba9876543210' }).toBeUndefined();
-    expectJoin({ 'token-secret': undefined }, { why: 'missing' }).toBeUndefined();
+    expectOutcome({ 'token-secret': 'fedcba9876543210' }).toBeUndefined();
+    expectOutcome({ 'token-secret': undefined }, { why: 'missing' }).toBeUndefined();
   });
 
   it("requires token-id to match the Secret's name", () => {
     const metadata = { name: 'bootstrap-token-abcdef' };
-    expectJoin({ 'token-id': 'fedcba' }, { overrides: { metadata } }).toBeUndefined();
-    expectJoin(
+    expectOutcome({ 'token-id': 'fedcba' }, { overrides: { metadata } }).toBeUndefined();
+    expectOutcome(
       { 'token-id': undefined },
       { why: 'missing', overrides: { metadata } },
     ).toBeUndefined();
   });
 
   it('requires the bootstrap token Secret type', () => {
-    expectJoin({}, { overrides: { type: 'Opaque' } }).toBeUndefined();
-    expectJoin({}, { why: 'no type', overrides: { type: undefined } }).toBeUndefined();
-    expectJoin({}, { why: 'no data', overrides: { data: undefined } }).toBeUndefined();
+    expectOutcome({}, { overrides: { type: 'Opaque' } }).toBeUndefined();
+    expectOutcome({}, { why: 'no type', overrides: { type: undefined } }).toBeUndefined();
+    expectOutcome({}, { why: 'no data', overrides: { data: undefined } }).toBeUndefined();
   });
 
   it('ignores a Secret that is being deleted', () => {
     const metadata = { deletionTimestamp: formatTime(now + 30_000) };
-    expectJoin({}, { overrides: { metadata } }).toBeUndefined();
+    expectOutcome({}, { overrides: { metadata } }).toBeUndefined();
   });
 
   it('requires usage-bootstrap-authentication to be exactly true', () => {
     for (const usage of [undefined, '', 'false', 'True', '1'])
-      expectJoin(
+      expectOutcome(
         { 'usage-bootstrap-authentication': usage },
         { why: `usage ${usage}` },
       ).toBeUndefined();
-    expectJoin({ 'usage-bootstrap-signing': undefined }, { why: 'not for signing' }).toEqual(
+    expectOutcome({ 'usage-bootstrap-signing': undefined }, { why: 'not for signing' }).toEqual(
       bootstrapUser,
     );
   });
 
   it('expires the token exactly at its expiration time', () => {
     const expiration = '2025-06-15T14:00:00+02:00';
-    expectJoin({ expiration }, { why: 'a millisecond before', at: now - 1 }).toEqual(bootstrapUser);
-    expectJoin({ expiration }, { why: 'at that time' }).toBeUndefined();
+    expectOutcome({ expiration }, { why: 'a millisecond before', at: now - 1 }).toEqual(
+      bootstrapUser,
+    );
+    expectOutcome({ expiration }, { why: 'at that time' }).toBeUndefined();
   });
 
   it('treats an empty expiration as never, and an invalid one as expired', () => {
-    expectJoin({ expiration: '' }, { why: 'an empty time' }).toEqual(bootstrapUser);
+    expectOutcome({ expiration: '' }, { why: 'an empty time' }).toEqual(bootstrapUser);
     for (const expiration of ['never', '2099-13-01T00:00:00Z', '4102444800'])
-      expectJoin({ expiration }, { why: expiration }).toBeUndefined();
+      expectOutcome({ expiration }, { why: expiration }).toBeUndefined();
   });
 
   it("adds the Secret's extra groups, sorted and deduplicated", () => {
     const groups = 'system:bootstrappers:web,system:bootstrappers:db:1,system:bootstrappers:web';
-    expectJoin({ 'auth-extra-groups': groups }).toEqual(
+    expectOutcome({ 'auth-extra-groups': groups }).toEqual(
       user(
         bootstrapUser.name,
         'system:bootstrappers',
@@ -130,13 +136,13 @@ export function testBootstrapTokens(): void {
         'system:bootstrappers:web',
       ),
     );
-    expectJoin({ 'auth-extra-groups': '' }, { why: 'an empty string' }).toEqual(bootstrapUser);
+    expectOutcome({ 'auth-extra-groups': '' }, { why: 'an empty string' }).toEqual(bootstrapUser);
   });
 
   it('ignores the token if any extra group is invalid', () => {
     const prefix = 'system:bootstrappers:';
     const good = `${prefix}a,${prefix}${'a'.repeat(256)}`;
-    expectJoin({ 'auth-extra-groups': good }).toMatchObject({ name: bootstrapUser.name });
+    expectOutcome({ 'auth-extra-groups': good }).toMatchObject({ name: bootstrapUser.name });
     const bad = [
       'system:masters',
       prefix,
@@ -153,7 +159,7 @@ export function testBootstrapTokens(): void {
       'system:bootstrappers',
     );
     for (const group of bad)
-      expectJoin(
+      expectOutcome(
         { 'auth-extra-groups': `${prefix}z,${group}` },
         { why: JSON.stringify(group) },
       ).toBeUndefined();

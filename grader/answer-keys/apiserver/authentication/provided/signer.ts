@@ -19,7 +19,11 @@ import {
   rejectWrites,
 } from './cluster.ts';
 
-/** Tests the provided controller that signs `cluster-info` with bootstrap tokens. */
+/**
+ * Tests the bootstrap signer, which learners get ready-made. It adds a signature to the
+ * `cluster-info` ConfigMap for each bootstrap token, so that a joining node can verify the
+ * kubeconfig in it.
+ */
 export function testBootstrapSigner(): void {
   const kubeconfig = 'server: https://api';
   const signed = detachedSignature(kubeconfig, tokenId, tokenSecret);
