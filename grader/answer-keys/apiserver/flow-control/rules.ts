@@ -1,4 +1,7 @@
-// Checks the brief's rules after each call to the learner's flow control.
+// Checks the learner's flow control against the numbered rules in the exercise's brief.md. A seat
+// is a slot for one running request, a flow is one client's requests, and flows belong to priority
+// levels, which divide the seats by their shares. A quiet client sends only occasionally, and a
+// busy one always has requests waiting.
 import type { FlowDecision, FlowLimits, FlowRequest, PriorityLevel } from 'course/kit';
 import { pluralize } from '../../../../text/words.ts';
 import { formatResult, type Phase, type Sender } from './load.ts';
@@ -38,8 +41,9 @@ interface Overtakers {
 const maxOvertakesPerFlow = 20;
 
 /**
- * Tracks the calls of one load and their results. Throws RuleViolation at the first result that
- * breaks a rule.
+ * Mirrors the waiting and running requests from the results of `arrive` and `finish`. Limits are
+ * checked after each call, and fairness after each phase of the traffic. Throws RuleViolation at
+ * the first broken rule.
  */
 export class RuleChecker {
   readonly #seats: number;

@@ -24,7 +24,10 @@ function expectMatches(cases: readonly Case[]): void {
   for (const [i, [why, , , expected]] of cases.entries()) expect(results[i], why).toBe(expected);
 }
 
-/** Tests matching requirements against labels (rules 1 to 5). */
+/**
+ * Tests `matches(requirements, labels)`. A requirement is one term of a label selector, such as
+ * `app=web` (rules 1 to 5 in the exercise's brief.md).
+ */
 export function testMatching(): void {
   it('matches = and == only on the exact value', () => {
     for (const operator of ['=', '=='] as const) {

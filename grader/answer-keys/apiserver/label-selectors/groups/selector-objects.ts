@@ -12,7 +12,11 @@ const expressions = (...list: [key: string, operator: string, ...values: string[
   matchExpressions: list.map(([key, operator, ...values]) => ({ key, operator, values })),
 });
 
-/** Tests LabelSelector objects, with `matchLabels` and `matchExpressions` (rules 14 to 16). */
+/**
+ * Tests LabelSelector objects, with `matchLabels` and `matchExpressions` (rules 14 to 16 in the
+ * exercise's brief.md). `fromLabelSelector` converts one to a sorted list of requirements (key,
+ * operator and values), and `matchesSelector` evaluates one against labels.
+ */
 export function testSelectorObjects(): void {
   it('converts each matchLabels entry to an = requirement', () => {
     const selector = { matchLabels: { tier: '', app: 'web' } };

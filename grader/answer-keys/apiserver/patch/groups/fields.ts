@@ -4,7 +4,11 @@ import { strategicMergePatch } from '#exercise/apiserver/patch';
 import { copyBack } from '#suite';
 import { createSchema, objectOf, primitiveList, replacedList } from '../schemas.ts';
 
-/** Tests how a strategic merge patch merges each kind of field (rules 5 to 8). */
+/**
+ * Tests how a strategic merge patch merges each kind of field (rules 5 to 8 in the exercise's
+ * brief.md). The schema sets each list's strategy: a `primitiveList` is merged like a set, and a
+ * `replacedList` is replaced.
+ */
 export function testFields(): void {
   it('replaces old values with new ones, and removes null fields', () => {
     const object = { replicas: 1, paused: true, note: 'x' };

@@ -3,15 +3,19 @@ import { strategicMergePatch } from '#exercise/apiserver/patch';
 import { copyBack } from '#suite';
 import { createSchema, keyedList, objectOf, replacedList } from '../schemas.ts';
 
-const containers = createSchema({ containers: keyedList('name') });
+const containersSchema = createSchema({ containers: keyedList('name') });
 const web = { name: 'web', image: 'web:1' };
 const log = { name: 'log', image: 'log:1' };
 
-/** Tests merging lists by their merge key (rules 9 and 10). */
+/**
+ * Tests how a strategic merge patch merges lists of objects (rules 9 and 10 in the exercise's
+ * brief.md). In the schema, `keyedList('name')` declares a list whose entries are matched by their
+ * `name`, the merge key.
+ */
 export function testListsByKey(): void {
   it('changes one container and keeps the other', () => {
     const patch = { containers: [{ name: 'log', image: 'log:2' }] };
-    const after = strategicMergePatch({ containers: [web, log] }, patch, containers);
+    const after = strategicMergePatch({ containers: [web, log] }, patch, containersSchema);
     expect(after, "rule 9: log's image").toEqual({
       containers: [web, { name: 'log', image: 'log:2' }],
     });
@@ -20,7 +24,7 @@ export function testListsByKey(): void {
   it('treats an entry with a similar key as a different entry', () => {
     const old = [{ name: 'web2' }, { name: 'my-web' }, web];
     const patch = { containers: [{ name: 'web', image: 'web:2' }] };
-    const after = strategicMergePatch({ containers: old }, patch, containers);
+    const after = strategicMergePatch({ containers: old }, patch, containersSchema);
     expect(after, "rule 9: web's image").toEqual({
       containers: [...old.slice(0, 2), { name: 'web', image: 'web:2' }],
     });
@@ -29,7 +33,7 @@ export function testListsByKey(): void {
   it('keeps the fields that a patch entry omits, and removes null ones', () => {
     const old = { ...web, tty: true, stdin: true };
     const patch = { containers: [{ name: 'web', tty: null, workingDir: '/' }] };
-    const after = strategicMergePatch({ containers: [log, old] }, patch, containers);
+    const after = strategicMergePatch({ containers: [log, old] }, patch, containersSchema);
     expect(after, "rule 9: web's fields").toEqual({
       containers: [log, { ...web, stdin: true, workingDir: '/' }],
     });
@@ -42,7 +46,7 @@ export function testListsByKey(): void {
         { name: 'web', tty: true },
       ],
     };
-    const after = strategicMergePatch({ containers: [web, log] }, patch, containers);
+    const after = strategicMergePatch({ containers: [web, log] }, patch, containersSchema);
     expect(after, 'rule 9: both, in patch order').toEqual({
       containers: [
         { ...log, tty: true },
@@ -53,7 +57,11 @@ export function testListsByKey(): void {
 
   it('adds an entry with a new key, without its null fields', () => {
     const patch = { containers: [{ name: 'new', image: 'new:1', tty: null }] };
-    const { containers: after } = strategicMergePatch({ containers: [web] }, patch, containers);
+    const { containers: after } = strategicMergePatch(
+      { containers: [web] },
+      patch,
+      containersSchema,
+    );
     expect(after, 'rule 10: the container named new').toEqual([
       { name: 'new', image: 'new:1' },
       web,
@@ -62,7 +70,7 @@ export function testListsByKey(): void {
 
   it('merges later entries correctly after adding one', () => {
     const patch = { containers: [{ name: 'a' }, { name: 'b' }, { name: 'log', tty: true }] };
-    const after = strategicMergePatch({ containers: [log] }, patch, containers);
+    const after = strategicMergePatch({ containers: [log] }, patch, containersSchema);
     expect(after, 'rules 9 and 10: add a and b, change log').toEqual({
       containers: [{ name: 'a' }, { name: 'b' }, { ...log, tty: true }],
     });
@@ -71,9 +79,10 @@ export function testListsByKey(): void {
   it('changes nothing for an empty list or an entry with only a key', () => {
     const object = { containers: [web, log] };
     for (const entries of [[], [{ name: 'web' }]])
-      expect(strategicMergePatch(object, { containers: entries }, containers), 'rule 9').toEqual(
-        object,
-      );
+      expect(
+        strategicMergePatch(object, { containers: entries }, containersSchema),
+        'rule 9',
+      ).toEqual(object);
   });
 
   it("uses each list's own merge key, even if it's a number", () => {
@@ -91,7 +100,11 @@ export function testListsByKey(): void {
       { name: 'constructor', tty: true },
       { name: '__proto__', tty: true },
     ];
-    const after = strategicMergePatch({ containers: [web] }, { containers: added }, containers);
+    const after = strategicMergePatch(
+      { containers: [web] },
+      { containers: added },
+      containersSchema,
+    );
     expect(after, 'rule 10: two new entries').toEqual({ containers: [...added, web] });
   });
 
@@ -123,7 +136,7 @@ export function testListsByKey(): void {
   it('strips nested null fields from a new entry', () => {
     const resources = { limits: null, requests: {} };
     const patch = { containers: [{ name: 'new', resources }] };
-    const after = strategicMergePatch({ containers: [] }, patch, containers);
+    const after = strategicMergePatch({ containers: [] }, patch, containersSchema);
     expect(after, "rule 10: the new entry's resources").toEqual({
       containers: [{ name: 'new', resources: { requests: {} } }],
     });
@@ -143,7 +156,7 @@ export function testListsByKey(): void {
       { containers: [web, log] },
       { containers: [{ name: 'new' }, { name: 'web', image: 'web:2' }] },
     ];
-    const { args } = copyBack(strategicMergePatch, ...input, containers);
+    const { args } = copyBack(strategicMergePatch, ...input, containersSchema);
     expect(args.slice(0, 2), 'rule 10: the arguments').toEqual(input);
   });
 }

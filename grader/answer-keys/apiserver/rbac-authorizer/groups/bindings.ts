@@ -22,7 +22,11 @@ function numberedNames(name: string, length: number): string[] {
   return Array.from({ length }, (_, i) => `${name}-${i}`);
 }
 
-/** Tests ClusterRoleBindings and the reasons for decisions (rules 8 to 12). */
+/**
+ * Tests ClusterRoleBindings and the reasons for decisions. `clusterRoleBinding` takes a name, a
+ * role and subjects. `authorizeAll` returns whether each request is allowed, and the user `ann` is
+ * in the group `devs`. Numbers such as "rule 8" refer to the exercise's brief.md.
+ */
 export function testBindings(): void {
   const reader = allow('get list', 'pods');
   const get = request('get', 'pods', { namespace: 'dev' });

@@ -21,7 +21,12 @@ import {
 import * as random from '../random-clusters.ts';
 import { authorizeAll } from './authorize-all.ts';
 
-/** Tests Roles and RoleBindings, which apply only in their namespace (rules 13 and 14). */
+/**
+ * Tests Roles and RoleBindings, which apply only in their namespace. `roleBinding` takes a
+ * namespace, a name, a role and subjects. `authorizeAll` returns whether each request is allowed,
+ * and the user `ann` is in the group `devs`. Numbers such as "rule 13" refer to the exercise's
+ * brief.md.
+ */
 export function testNamespaces(): void {
   const reader = allow('get list', 'pods');
   const inDev = request('get', 'pods', { namespace: 'dev' });

@@ -27,8 +27,8 @@ function expectDenied(why: string, rule: PolicyRule, ...requests: RequestInfo[])
 }
 
 /**
- * A released solution treats a missing subresource as an empty one and has to keep passing, so this
- * is only advice.
+ * A solution that passed in an earlier release treats a missing subresource as an empty one. It has
+ * to keep passing, so this only shows advice.
  */
 function adviseOnEmptySubresource(): void {
   const [outcome] = batch(ruleAllows, [[allow('get', '*/'), request('get', 'pods')]]);
@@ -38,7 +38,10 @@ function adviseOnEmptySubresource(): void {
   );
 }
 
-/** Tests matching a single rule against a resource request (rules 1 to 5). */
+/**
+ * Tests matching a single RBAC rule against a resource request. `allow` builds the rule from
+ * space-separated verbs and resources. Numbers such as "rule 1" refer to the exercise's brief.md.
+ */
 export function testResources(): void {
   it('requires the verb, group and resource to all match', () => {
     const rule = allow('get', 'pods');
