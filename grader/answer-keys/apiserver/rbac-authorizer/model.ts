@@ -1,8 +1,9 @@
 import type { PolicyRule, RequestAttributes, RoleRef, Subject, User } from 'course/kit';
 import type { RbacObjects } from './objects.ts';
 
-// An independent model of RBAC. It lists every grant in the cluster and matches requests against
-// rules with regular expressions.
+// An independent model of RBAC that supplies the tests' expected results. It flattens all bindings
+// into grants, turns each of a user's rules into a regular expression, and matches that against the
+// request written as one line of text.
 
 /** A rule, the subject it's granted to, and its scope: a namespace, or `*` for cluster-wide. */
 interface Grant {

@@ -25,7 +25,11 @@ function expectMismatches(bindingNamespace: string, mismatches: readonly Mismatc
   }
 }
 
-/** Tests matching a binding's subjects against a user (rules 6 and 7). */
+/**
+ * Tests `subjectMatches(subject, user, bindingNamespace)`, where the namespace is '' for a
+ * ClusterRoleBinding (rules 6 and 7 in the exercise's brief.md). `user` takes a name and groups,
+ * and `ann` is in the group `devs`.
+ */
 export function testSubjects(): void {
   it('matches a User by name', () => {
     const matches = (text: string) => subjectMatches(subject(text), ann, '');

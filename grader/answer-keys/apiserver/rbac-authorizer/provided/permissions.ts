@@ -1,3 +1,5 @@
+// Tests RBAC code that learners get ready-made. `allow` and `allowPath` build rules from
+// space-separated lists, and the user `ann` is in the group `devs`.
 import type { PolicyRule, SubjectRulesReviewStatus } from 'course/kit';
 import { expect, it } from 'vitest';
 import * as model from '../model.ts';

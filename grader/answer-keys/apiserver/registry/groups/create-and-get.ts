@@ -22,7 +22,11 @@ import {
   storedAt,
 } from './harness.ts';
 
-/** Tests creating and reading objects (rules 1 to 3). */
+/**
+ * Tests creating and reading objects in the learner's registry, the apiserver's storage layer
+ * (rules 1 to 3 in the exercise's brief.md). etcd starts at revision 1, so the first write gets
+ * resourceVersion 2. `rawEtcd` injects failures and other clients' writes.
+ */
 export function testCreateAndGet(): void {
   it('stores a new object and returns its resourceVersion (rules 2 and 3)', () => {
     const created = createRegistry().create(web());

@@ -1,3 +1,5 @@
+// Shared setup for testing the learner's Registry, the apiserver layer that stores objects in etcd.
+// The registry runs in a sandbox, so each call to it or from it is a slow round trip.
 import {
   type ApiError,
   manualClock,

@@ -14,7 +14,9 @@ import {
 } from './harness.ts';
 
 /**
- * Tests races in which another client writes between the registry's read and its write (rule 6).
+ * Tests races in which another client writes between the registry's read and its write (rule 6 in
+ * the exercise's brief.md). `rawEtcd.beforeNextTxn` injects that write. `web(n)` is a Deployment
+ * with n replicas. It starts at resourceVersion 2, and every write adds 1.
  */
 export function testRaces(): void {
   const addFinalizer = (object: Unstructured) => ({

@@ -13,7 +13,11 @@ import {
   seed,
 } from './harness.ts';
 
-/** Tests the status subresource (rule 7). */
+/**
+ * Tests `updateStatus`, which writes only an object's status (rule 7 in the exercise's brief.md).
+ * `web(n)` is a Deployment with n replicas. It's stored at resourceVersion 2 before each test, and
+ * every write adds 1.
+ */
 export function testStatus(): void {
   let registry: Registry;
   beforeEach(() => {

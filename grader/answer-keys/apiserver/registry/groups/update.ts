@@ -21,7 +21,11 @@ import {
   seed,
 } from './harness.ts';
 
-/** Tests which updates and deletes are rejected, and which ones skip the write (rules 4 and 5). */
+/**
+ * Tests which updates and deletes are rejected, and which ones skip the write (rules 4 and 5 in the
+ * exercise's brief.md). `web(n)` is a Deployment with n replicas, and `seed` stores objects
+ * directly in etcd. The first write gets resourceVersion 2, and uids count up from `u1`.
+ */
 export function testUpdate(): void {
   it('writes an update once, and returns it from get (rules 5 and 6)', () => {
     const { registry } = createRegistryWithWeb();

@@ -3,7 +3,11 @@ import { named, web, webKey } from '../fixtures.ts';
 import { formatEvents } from './format-events.ts';
 import { createRegistry, etcd, seed } from './harness.ts';
 
-/** Tests which event a watch delivers for each change (rules 11 and 12). */
+/**
+ * Tests which event a watch delivers for each change (rules 11 and 12 in the exercise's brief.md).
+ * `seed` stores objects directly in etcd, whose first write gets resourceVersion 2. `watch('')`
+ * covers all namespaces, and `drain` returns the pending events.
+ */
 export function testWatchEvents(): void {
   it('reports an update as ADDED or DELETED if it changes whether the selector matches (rule 11)', () => {
     const registry = createRegistry();

@@ -3,7 +3,11 @@ import { expectApiError, named, pods } from '../fixtures.ts';
 import { formatEvents } from './format-events.ts';
 import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from './harness.ts';
 
-/** Tests bookmarks, how a watch ends, and two end-to-end scenarios (rules 8 and 9). */
+/**
+ * Tests bookmarks (events that carry only a resourceVersion), how a watch ends, and two end-to-end
+ * scenarios (rules 8 and 9 in the exercise's brief.md). `seed` stores objects directly in etcd,
+ * whose first write gets resourceVersion 2. `drain` returns a watch's pending events.
+ */
 export function testWatchLifecycle(): void {
   it('ends with ERROR 410 when watching from a compacted revision (rule 9)', () => {
     const registry = createRegistry();
