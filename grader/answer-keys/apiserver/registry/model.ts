@@ -1,3 +1,5 @@
+// Supports model-based tests of the registry. Random requests run against both the learner's code
+// and RegistryModel, and the outcomes are compared as strings.
 import type { Unstructured } from 'course/kit';
 import fc from 'fast-check';
 import type { Registry } from '#exercise/apiserver/registry';
@@ -6,8 +8,8 @@ import type { BatchOutcome, BatchStep } from '#suite';
 type ObjectKey = `${string}/${string}`;
 
 /**
- * A random request. `held` means that the object has a finalizer, and `version` is the
- * resourceVersion that the client sends, if any.
+ * A random request. `size` is an arbitrary value for the spec or status, `held` means that the
+ * object has a finalizer, and `version` is the resourceVersion that the client sends, if any.
  */
 export type Action =
   | {
@@ -138,6 +140,10 @@ export function formatOutcome(outcome: BatchOutcome | undefined): string {
   });
 }
 
+/**
+ * A stored object. `grace` is its grace period in seconds, and is set only while it's being
+ * deleted.
+ */
 interface Entry {
   readonly name: string;
   readonly generation: number;

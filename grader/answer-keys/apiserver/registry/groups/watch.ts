@@ -12,7 +12,11 @@ import {
   seed,
 } from './harness.ts';
 
-/** Tests where a watch starts (rules 8 to 10). */
+/**
+ * Tests where a watch starts (rules 8 to 10 in the exercise's brief.md). `seed` stores objects
+ * directly in etcd, whose first write gets resourceVersion 2. `watch('')` covers all namespaces,
+ * and `drain` returns the pending events.
+ */
 export function testWatchStart(): void {
   it('reports a create, an update and a delete (rules 9, 11 and 12)', () => {
     const registry = createRegistry();

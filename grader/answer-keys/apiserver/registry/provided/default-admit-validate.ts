@@ -3,7 +3,11 @@ import { expect, it } from 'vitest';
 import { catchApiError, deployments, named, pods, web } from '../fixtures.ts';
 import { createRegistry, etcd, invalidField, summarizeError } from '../groups/harness.ts';
 
-/** Tests a strategy's `default`, `admit` and `validate` hooks. */
+/**
+ * Tests the per-resource `default`, `admit` and `validate` hooks that a registry runs before it
+ * stores an object. Hooks append a letter to `spec.trail`, so `da` means that `default` ran before
+ * `admit`.
+ */
 export function testHooks(): void {
   it('runs default, admit and validate in order, and stores the admitted object', () => {
     const seen: string[] = [];

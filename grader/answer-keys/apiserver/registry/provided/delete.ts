@@ -11,7 +11,11 @@ import {
   relabel,
 } from '../groups/harness.ts';
 
-/** Tests deletion with grace periods and finalizers. */
+/**
+ * Tests deletion with grace periods and finalizers. An object with either is only marked as
+ * terminating, and is removed once its grace period is 0 and it has no finalizers. The `pods`
+ * strategy defaults to 30 seconds. The first write gets version 2.
+ */
 export function testDelete(): void {
   const timeAt = (seconds: number) => `2025-01-01T00:00:${String(seconds).padStart(2, '0')}Z`;
   const withFinalizers = (name: string, ...finalizers: string[]) => ({

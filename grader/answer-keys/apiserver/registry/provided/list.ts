@@ -4,7 +4,10 @@ import type { Registry } from '#exercise/apiserver/registry';
 import { catchApiError, expectApiError, ignoreApiError, named, nodes, web } from '../fixtures.ts';
 import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from '../groups/harness.ts';
 
-/** Tests listing with selectors, pagination and past revisions. */
+/**
+ * Tests listing with selectors, pagination and past revisions. `named` takes a name, labels and a
+ * namespace. `seed` stores objects directly in etcd, whose first write gets revision 2.
+ */
 export function testList(): void {
   it('sets the resourceVersion of an empty list', () => {
     const registry = createRegistry();

@@ -11,7 +11,11 @@ function expectPath(rule: string, command: string, expected: string | undefined)
   expect(callFindPath(lists, word, namespace, name), `${rule}: ${command}`).toBe(expected);
 }
 
-/** Tests resolving a resource name or alias to a URL path (rules 11 to 14). */
+/**
+ * Tests `findPath(lists, word, namespace, name)`, which resolves a resource name or alias to a URL
+ * path, as kubectl does (rules 11 to 14 in the exercise's brief.md). `lists` is the apiserver's
+ * discovery table, with one row per resource.
+ */
 export function testPathLookup(): void {
   it('finds a resource by its name', () => {
     expectPath('rule 11', 'pods web -n shop', '/api/v1/namespaces/shop/pods/web');

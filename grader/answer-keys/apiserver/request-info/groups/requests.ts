@@ -20,7 +20,11 @@ function expectNonResourceRequest(request: string): void {
   });
 }
 
-/** Tests `parseRequestInfo` (rules 7 to 9). */
+/**
+ * Tests `parseRequestInfo`, which derives a request's verb, resource, namespace and name from its
+ * method and URL (rules 7 to 9 in the exercise's brief.md). In the titles, a path's "names" are its
+ * segments after the API version.
+ */
 export function testParseRequestInfo(): void {
   it('parses a request for a resource in the core group', () => {
     const path = '/api/v1/namespaces/shop/pods/web/log';

@@ -6,24 +6,31 @@ import { nameOf } from '../describe.ts';
 import { callFindSurplus } from '../logged-calls.ts';
 import { pod, podsOn, sortedNames } from '../objects.ts';
 
-/** Tests `findSurplus`, which picks the Pods to delete from a node. */
+/**
+ * Tests `findSurplus`, which picks the DaemonSet Pods to delete from one node. `canStay` says
+ * whether the node may keep a Pod. In `pod()`, `on` is the Pod's node, `waitsFor` is an unscheduled
+ * Pod's target node, and `hour` is its creation time. Rule numbers refer to the exercise's
+ * brief.md.
+ */
 export function testSurplusPods(): void {
-  /** Returns the names of the surplus Pods in each array. */
-  const find = (canStay: boolean, ...lists: Stored<Pod>[][]) =>
+  /** Calls `findSurplus` once per array, and returns the surplus Pods' names for each call. */
+  const surplusNames = (canStay: boolean, ...lists: Stored<Pod>[][]) =>
     callFindSurplus(lists, canStay).map(sortedNames);
   const [old, young] = [pod('old', { on: 'n1', hour: 1 }), pod('young', { on: 'n1', hour: 2 })];
 
   it('returns all Pods if none may stay, and keeps a lone Pod otherwise (rules 4 and 6)', () => {
     const pods = podsOn('n1', 'a');
-    expect(find(false, pods), 'canStay is false').toEqual([['a']]);
-    expect(find(true, pods), 'canStay is true').toEqual([[]]);
-    expect(find(false, podsOn('n1', 'a', 'b', 'c')), 'canStay is false').toEqual([['a', 'b', 'c']]);
+    expect(surplusNames(false, pods), 'canStay is false').toEqual([['a']]);
+    expect(surplusNames(true, pods), 'canStay is true').toEqual([[]]);
+    expect(surplusNames(false, podsOn('n1', 'a', 'b', 'c')), 'canStay is false').toEqual([
+      ['a', 'b', 'c'],
+    ]);
   });
 
   it('returns a finished Pod as surplus (rule 5)', () => {
     const finished = ['Failed', 'Succeeded'].map((phase) => [pod(phase, { on: 'n1', phase })]);
-    expect(find(true, ...finished)).toEqual([['Failed'], ['Succeeded']]);
-    expect(find(true, finished.flat()), 'Both are on the same node').toEqual([
+    expect(surplusNames(true, ...finished)).toEqual([['Failed'], ['Succeeded']]);
+    expect(surplusNames(true, finished.flat()), 'Both are on the same node').toEqual([
       ['Failed', 'Succeeded'],
     ]);
   });
@@ -34,7 +41,7 @@ export function testSurplusPods(): void {
       pod('waiting', { waitsFor: 'n1' }),
       old,
     ];
-    expect(find(false, pods, [])).toEqual([['failed', 'old', 'waiting'], []]);
+    expect(surplusNames(false, pods, [])).toEqual([['failed', 'old', 'waiting'], []]);
   });
 
   it('keeps an unscheduled Pod if all the others have finished (rules 5 and 6)', () => {
@@ -43,14 +50,14 @@ export function testSurplusPods(): void {
       pod('a', { on: 'n1', hour: 1, phase: 'Succeeded' }),
       pod('b', { waitsFor: 'n1', phase: 'Failed' }),
     ];
-    expect(find(true, [waiting, ...finished], [])).toEqual([['a', 'b'], []]);
+    expect(surplusNames(true, [waiting, ...finished], [])).toEqual([['a', 'b'], []]);
   });
 
   it('keeps a Pod in any unfinished phase (rule 5)', () => {
     const phases = ['Pending', 'Running', 'Unknown', ''];
     const { status: _, ...withoutStatus } = pod('new', { on: 'n1' });
     const pods = phases.map((phase) => [pod('a', { on: 'n1', phase })]);
-    expect(find(true, ...pods, [withoutStatus]), 'The last one has no status').toEqual([
+    expect(surplusNames(true, ...pods, [withoutStatus]), 'The last one has no status').toEqual([
       [],
       [],
       [],
@@ -60,16 +67,16 @@ export function testSurplusPods(): void {
   });
 
   it('keeps the oldest of several Pods (rule 6)', () => {
-    expect(find(true, [old, young], [young, old]), 'With the array in either order').toEqual([
-      ['young'],
-      ['young'],
-    ]);
+    expect(
+      surplusNames(true, [old, young], [young, old]),
+      'With the array in either order',
+    ).toEqual([['young'], ['young']]);
     const three = [pod('b', { on: 'n1', hour: 3 }), young, old];
-    expect(find(true, three)).toEqual([['b', 'young']]);
+    expect(surplusNames(true, three)).toEqual([['b', 'young']]);
     const pending = pod('pending', { on: 'n1', hour: 0, phase: 'Pending' });
-    expect(find(true, [pending, old]), 'Both have a node').toEqual([['old']]);
+    expect(surplusNames(true, [pending, old]), 'Both have a node').toEqual([['old']]);
     const waiting = [2, 1].map((hour) => pod(`w${hour}`, { waitsFor: 'n1', hour }));
-    expect(find(true, waiting), 'None has a node').toEqual([['w2']]);
+    expect(surplusNames(true, waiting), 'None has a node').toEqual([['w2']]);
   });
 
   it('keeps the oldest Pod, even if a newer one started first and is ready (rule 6)', () => {
@@ -81,21 +88,24 @@ export function testSurplusPods(): void {
       };
     };
     expect(
-      find(true, [started(old, 4, 'False'), started(young, 3, 'True')]),
+      surplusNames(true, [started(old, 4, 'False'), started(young, 3, 'True')]),
       'old started at 04:00 and is not ready. young started at 03:00 and is ready',
     ).toEqual([['young']]);
   });
 
   it('prefers a scheduled Pod to an older unscheduled one (rule 6)', () => {
     const waiting = pod('waiting', { waitsFor: 'n1', hour: 1, phase: 'Pending' });
-    expect(find(true, [waiting, young], [young, waiting])).toEqual([['waiting'], ['waiting']]);
+    expect(surplusNames(true, [waiting, young], [young, waiting])).toEqual([
+      ['waiting'],
+      ['waiting'],
+    ]);
     const empty = pod('empty', { on: '', hour: 1 });
-    expect(find(true, [empty, young]), 'Its nodeName is empty').toEqual([['empty']]);
+    expect(surplusNames(true, [empty, young]), 'Its nodeName is empty').toEqual([['empty']]);
   });
 
   it("doesn't keep a finished Pod, even if it's the oldest (rules 5 and 6)", () => {
     const failed = pod('failed', { on: 'n1', hour: 0, phase: 'Failed' });
-    expect(find(true, [failed, young], [failed, old, young])).toEqual([
+    expect(surplusNames(true, [failed, young], [failed, old, young])).toEqual([
       ['failed'],
       ['failed', 'young'],
     ]);
@@ -106,13 +116,16 @@ export function testSurplusPods(): void {
       pod('leaving', { on: 'n1', isLeaving: true }),
       pod('failed', { on: 'n1', phase: 'Failed', isLeaving: true }),
     ];
-    expect(find(false, terminating), 'canStay is false').toEqual([[]]);
-    expect(find(true, terminating), 'canStay is true').toEqual([[]]);
+    expect(surplusNames(false, terminating), 'canStay is false').toEqual([[]]);
+    expect(surplusNames(true, terminating), 'canStay is true').toEqual([[]]);
   });
 
   it("doesn't pick a Pod that is being deleted as the one to keep (rule 7)", () => {
     const terminating = pod('leaving', { on: 'n1', hour: 0, isLeaving: true });
-    expect(find(true, [terminating, young], [terminating, old, young])).toEqual([[], ['young']]);
+    expect(surplusNames(true, [terminating, young], [terminating, old, young])).toEqual([
+      [],
+      ['young'],
+    ]);
   });
 
   it("doesn't modify the input array (rule 7)", () => {

@@ -6,7 +6,10 @@ import { callPlanPods } from '../logged-calls.ts';
 import { node, pod, podsOn, sortedNames, unselectedNode } from '../objects.ts';
 
 /**
- * Tests `planPods`, which finds the nodes that need a Pod and the surplus Pods across all nodes.
+ * Tests `planPods`, which finds the nodes that need a DaemonSet Pod and the surplus Pods to delete.
+ * `node()` takes a name and the effects of untolerated taints. In `pod()`, `on` is the Pod's node,
+ * and `waitsFor` is an unscheduled Pod's target node. Rule numbers refer to the exercise's
+ * brief.md.
  */
 export function testPlanPods(): void {
   /** Returns the plan with sorted names in place of Pods. */

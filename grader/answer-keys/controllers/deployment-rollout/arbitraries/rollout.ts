@@ -32,7 +32,11 @@ export const anyRolloutPlan: fc.Arbitrary<RolloutPlan> = fc.record({
   chance: fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 8, maxLength: 8 }),
 });
 
-/** Simulates a rollout round by round and checks that it stays within its limits. */
+/**
+ * One simulated rolling update, advanced by `runRound`. The learner's functions choose the
+ * ReplicaSets' sizes. This class applies them, and records the first violation of the surge or
+ * availability limit. A set's `at` is its creation time.
+ */
 export class Rollout {
   readonly #plan: RolloutPlan;
   readonly #history: string[] = [];
@@ -89,11 +93,11 @@ export class Rollout {
     return [heading, ...this.#history].join('\n');
   }
 
-  #applySizes(young: ModelReplicaSet, olds: ModelReplicaSet[]): void {
+  #applySizes(newSet: ModelReplicaSet, olds: ModelReplicaSet[]): void {
     const { maxPods, minAvailable } = getLimits(this.#plan.rolling);
-    const [before, after] = [getTotals(this.#newSet, this.#oldSets), getTotals(young, olds)];
+    const [before, after] = [getTotals(this.#newSet, this.#oldSets), getTotals(newSet, olds)];
     this.#history.push(
-      [young, ...olds]
+      [newSet, ...olds]
         .map((set) => `${set.name}: size ${set.size}, ${set.available} available`)
         .join('; '),
     );
@@ -101,7 +105,7 @@ export class Rollout {
       this.#violation ||= `more than ${maxPods} Pods`;
     if (after.available < Math.min(minAvailable, before.available))
       this.#violation ||= `fewer than ${minAvailable} available`;
-    this.#newSet = young;
+    this.#newSet = newSet;
     this.#oldSets = olds;
   }
 }
@@ -112,10 +116,10 @@ function resize(set: ModelReplicaSet, size: number): ModelReplicaSet {
 }
 
 function getTotals(
-  young: ModelReplicaSet,
+  newSet: ModelReplicaSet,
   olds: readonly ModelReplicaSet[],
 ): { sizes: number; available: number } {
-  const all = [young, ...olds];
+  const all = [newSet, ...olds];
   return { sizes: totalSize(all), available: all.reduce((sum, set) => sum + set.available, 0) };
 }
 

@@ -12,11 +12,17 @@ import { createReplicaSet, type DeploymentOptions, progressing, timestampAt } fr
 import { describeOutcome, imageOf, ownerReferenceTo, podOwnedBy, World } from '../world.ts';
 
 const threeReplicas: DeploymentOptions = { replicas: 3, recreate: true };
-const annotated = { desired: 3, max: 3 };
-const old = (size: number, overrides = {}) =>
-  createReplicaSet('old', size, { ...annotated, revision: 1, ...overrides });
-const young = (size: number, overrides = {}) =>
-  createReplicaSet('young', size, { ...annotated, image: 'v2', revision: 2, at: 9, ...overrides });
+const scaleAnnotations = { desired: 3, max: 3 };
+const oldSet = (size: number, overrides = {}) =>
+  createReplicaSet('old', size, { ...scaleAnnotations, revision: 1, ...overrides });
+const newSet = (size: number, overrides = {}) =>
+  createReplicaSet('young', size, {
+    ...scaleAnnotations,
+    image: 'v2',
+    revision: 2,
+    at: 9,
+    ...overrides,
+  });
 const apiErrors = [
   [409, 'Conflict'],
   [404, 'NotFound'],
@@ -24,24 +30,32 @@ const apiErrors = [
 ] as const;
 const created = ['the new one is created with size 3'];
 
-/** Tests the Recreate strategy, which waits for all old Pods to stop before starting new ones. */
+/**
+ * Tests the Recreate strategy, which waits for all old Pods to stop before starting new ones.
+ * `world.step()` runs one sync and describes its writes. The ReplicaSet named `young` is the new
+ * one, and `running` sets a ReplicaSet's `status.replicas`. Rule numbers refer to the exercise's
+ * brief.md.
+ */
 export function testRecreate(): void {
   describe('Recreate', () => {
     it('scales all old ReplicaSets to 0 before creating the new one', () => {
-      const world = new World(threeReplicas, [old(2), createReplicaSet('older', 1, annotated)]);
+      const world = new World(threeReplicas, [
+        oldSet(2),
+        createReplicaSet('older', 1, scaleAnnotations),
+      ]);
       expect(world.step().sort(), 'Rule 13').toEqual(['old gets size 0', 'older gets size 0']);
     });
 
     it('stops after scaling, even if there are no Pods to wait for', () => {
-      const world = new World(threeReplicas, [old(2, { running: 0, available: 0 })]);
+      const world = new World(threeReplicas, [oldSet(2, { running: 0, available: 0 })]);
       expect(world.step(), 'Rule 13: nothing else in this sync').toEqual(['old gets size 0']);
       expect(world.step(), 'Rule 13: the next sync continues').toEqual(created);
     });
 
     it("waits while an old ReplicaSet's status still counts Pods", () => {
       const world = new World(threeReplicas, [
-        old(0, { running: 1 }),
-        createReplicaSet('older', 0, annotated),
+        oldSet(0, { running: 1 }),
+        createReplicaSet('older', 0, scaleAnnotations),
       ]);
       expect(world.step(), 'Rule 14').toEqual([]);
       world.updateReplicaSetStatuses();
@@ -50,30 +64,38 @@ export function testRecreate(): void {
 
     it('checks the status of every old ReplicaSet', () => {
       const world = new World(threeReplicas, [
-        old(0),
-        createReplicaSet('older', 0, { ...annotated, running: 1 }),
+        oldSet(0),
+        createReplicaSet('older', 0, { ...scaleAnnotations, running: 1 }),
       ]);
       expect(world.step(), 'Rule 14: `older` has a status.replicas of 1').toEqual([]);
     });
 
     it('waits for the Pods of every old ReplicaSet', () => {
-      const world = new World(threeReplicas, [old(0), createReplicaSet('older', 0, annotated)]);
+      const world = new World(threeReplicas, [
+        oldSet(0),
+        createReplicaSet('older', 0, scaleAnnotations),
+      ]);
       world.cluster.server.place('pods', podOwnedBy('leaving', 'older', 'Running'));
       expect(world.step(), 'Rule 15: a Pod of `older` is still running').toEqual([]);
     });
 
     it('waits for the twelfth old ReplicaSet too', () => {
-      const olds = Array.from({ length: 12 }, (_, i) => createReplicaSet(`old-${i}`, 0, annotated));
+      const olds = Array.from({ length: 12 }, (_, i) =>
+        createReplicaSet(`old-${i}`, 0, scaleAnnotations),
+      );
       const world = new World(threeReplicas, olds);
       world.cluster.server.place('pods', podOwnedBy('leaving', 'old-11', 'Running'));
       expect(world.step(), 'Rule 15: a Pod of `old-11` is still running').toEqual([]);
-      const stillRunning = createReplicaSet('old-11', 0, { ...annotated, running: 1 });
+      const stillRunning = createReplicaSet('old-11', 0, { ...scaleAnnotations, running: 1 });
       const other = new World(threeReplicas, [...olds.slice(0, 11), stillRunning]);
       expect(other.step(), 'Rule 14: `old-11` has a status.replicas of 1').toEqual([]);
     });
 
     it('waits for terminating Pods', () => {
-      const world = new World(threeReplicas, [old(0), createReplicaSet('older', 0, annotated)]);
+      const world = new World(threeReplicas, [
+        oldSet(0),
+        createReplicaSet('older', 0, scaleAnnotations),
+      ]);
       const { server } = world.cluster;
       const { metadata, ...rest } = podOwnedBy('leaving', 'old', 'Running');
       const deletionTimestamp = '2025-01-01T00:00:00Z';
@@ -85,7 +107,7 @@ export function testRecreate(): void {
 
     it('waits however long a Pod takes to terminate', () => {
       const status = { conditions: [progressing('False', 'ProgressDeadlineExceeded')] };
-      const world = new World(threeReplicas, [old(0)], { status });
+      const world = new World(threeReplicas, [oldSet(0)], { status });
       const { metadata } = podOwnedBy('stuck', 'old');
       world.cluster.server.place('pods', {
         metadata: { ...metadata, deletionTimestamp: timestampAt(-3600) },
@@ -97,20 +119,20 @@ export function testRecreate(): void {
     });
 
     it('waits even if the new ReplicaSet already exists, as after a rollback', () => {
-      const world = new World(threeReplicas, [old(0), young(0)]);
+      const world = new World(threeReplicas, [oldSet(0), newSet(0)]);
       world.cluster.server.place('pods', podOwnedBy('leaving', 'old', 'Running'));
       expect(world.step(), 'Rule 15: a Pod of `old` is still running').toEqual([]);
     });
 
     it("doesn't wait for finished Pods", () => {
-      const world = new World(threeReplicas, [old(0)]);
+      const world = new World(threeReplicas, [oldSet(0)]);
       for (const phase of ['Failed', 'Succeeded'])
         world.cluster.server.place('pods', podOwnedBy(phase.toLowerCase(), 'old', phase));
       expect(world.step(), 'Rule 15').toEqual(created);
     });
 
     it("doesn't wait for a finished Pod that is being deleted", () => {
-      const world = new World(threeReplicas, [old(0)]);
+      const world = new World(threeReplicas, [oldSet(0)]);
       const { metadata, ...rest } = podOwnedBy('ended', 'old', 'Failed');
       const deletionTimestamp = '2025-01-01T00:00:00Z';
       world.cluster.server.place('pods', { ...rest, metadata: { ...metadata, deletionTimestamp } });
@@ -119,14 +141,14 @@ export function testRecreate(): void {
 
     it('waits for a Pod in any other phase, or with no phase', () => {
       for (const phase of ['Running', 'Pending', 'Unknown', undefined]) {
-        const world = new World(threeReplicas, [old(0)]);
+        const world = new World(threeReplicas, [oldSet(0)]);
         world.cluster.server.place('pods', podOwnedBy('a', 'old', phase));
         expect(world.step(), `Rule 15: ${phase ?? 'no phase'}`).toEqual([]);
       }
     });
 
     it("doesn't wait for Pods of the new ReplicaSet, of other controllers, or with no controller", () => {
-      const world = new World(threeReplicas, [old(0), young(1)]);
+      const world = new World(threeReplicas, [oldSet(0), newSet(1)]);
       const { server } = world.cluster;
       for (const owner of ['young', 'other'])
         server.place('pods', podOwnedBy(`of-${owner}`, owner, 'Running'));
@@ -138,13 +160,13 @@ export function testRecreate(): void {
     });
 
     it("considers only the controller among a Pod's owners", () => {
-      const world = new World(threeReplicas, [old(0)]);
+      const world = new World(threeReplicas, [oldSet(0)]);
       const { server } = world.cluster;
       const other = podOwnedBy('other', 'other', 'Running');
       other.metadata!.ownerReferences!.unshift(ownerReferenceTo('old'));
       server.place('pods', other);
       expect(world.step(), 'Rule 15: `old` owns the Pod, but does not control it').toEqual(created);
-      const second = new World(threeReplicas, [old(0)]);
+      const second = new World(threeReplicas, [oldSet(0)]);
       const ownedPod = podOwnedBy('own', 'old', 'Running');
       ownedPod.metadata!.ownerReferences!.unshift(ownerReferenceTo('other'));
       second.cluster.server.place('pods', ownedPod);
@@ -153,7 +175,7 @@ export function testRecreate(): void {
 
     it('lets client errors propagate', () => {
       for (const [code, reason] of apiErrors) {
-        const world = new World(threeReplicas, [old(2)]);
+        const world = new World(threeReplicas, [oldSet(2)]);
         const error = new ApiError({ code, reason, message: 'not today' });
         world.cluster.fail({ verb: 'update', resource: 'replicasets', error });
         const outcome = describeOutcome(() => world.sync());
@@ -162,7 +184,7 @@ export function testRecreate(): void {
     });
 
     it('waits again on every rollout', () => {
-      const world = new World(threeReplicas, [old(0)]);
+      const world = new World(threeReplicas, [oldSet(0)]);
       expect(world.step(), 'there are no Pods to wait for').toEqual(created);
       const [v2Set] = world.replicaSets().filter((each) => imageOf(each) === 'v2');
       world.edit((spec) => {

@@ -9,19 +9,29 @@ import { describeOutcome, imageOf, trackLimitViolations, World } from '../world.
 
 /** At least 8 Pods must stay available. */
 const tenReplicas: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
-const annotated = { desired: 10, max: 13 };
-const old = (size: number, overrides = {}) =>
-  createReplicaSet('old', size, { ...annotated, revision: 1, ...overrides });
-const young = (size: number, overrides = {}) =>
-  createReplicaSet('young', size, { ...annotated, image: 'v2', revision: 2, at: 9, ...overrides });
+const scaleAnnotations = { desired: 10, max: 13 };
+const oldSet = (size: number, overrides = {}) =>
+  createReplicaSet('old', size, { ...scaleAnnotations, revision: 1, ...overrides });
+const newSet = (size: number, overrides = {}) =>
+  createReplicaSet('young', size, {
+    ...scaleAnnotations,
+    image: 'v2',
+    revision: 2,
+    at: 9,
+    ...overrides,
+  });
 const firstRevision = (size: number) =>
   createReplicaSet('first', size, { image: 'v1', revision: 1, desired: size, max: size + 1 });
 
-/** Tests the controller's rolling update, from single syncs to complete rollouts. */
+/**
+ * Tests the controller's rolling update, from single syncs to complete rollouts. `world.step()`
+ * runs one sync and describes its writes. The ReplicaSet named `young` is the new one, and Pods are
+ * available unless stated otherwise. Rule numbers refer to the exercise's brief.md.
+ */
 export function testRollingUpdate(): void {
   describe('Rolling update', () => {
     it('scales up before scaling down, one step per sync', () => {
-      const world = new World(tenReplicas, [old(8), young(3)]);
+      const world = new World(tenReplicas, [oldSet(8), newSet(3)]);
       expect(world.step(), 'Rule 9: the new ReplicaSet comes first').toEqual(['young gets size 5']);
       expect(world.step(), 'Rule 10: then the old one, 8 + 3 available - 8').toEqual([
         'old gets size 5',
@@ -29,26 +39,26 @@ export function testRollingUpdate(): void {
     });
 
     it('can scale down several old ReplicaSets in one step', () => {
-      const older = createReplicaSet('older', 2, { ...annotated, at: 1 });
-      const world = new World(tenReplicas, [old(3), older, young(8)]);
+      const older = createReplicaSet('older', 2, { ...scaleAnnotations, at: 1 });
+      const world = new World(tenReplicas, [oldSet(3), older, newSet(8)]);
       expect(world.step().sort(), 'Rule 10').toEqual(['old gets size 0', 'older gets size 0']);
     });
 
     it('scales the new ReplicaSet even if there are no old ones', () => {
-      const world = new World(tenReplicas, [young(7)]);
+      const world = new World(tenReplicas, [newSet(7)]);
       expect(world.step(), 'Rule 9').toEqual(['young gets size 10']);
     });
 
     it('continues a rollout after its progress deadline', () => {
       const status = { conditions: [progressing('False', 'ProgressDeadlineExceeded')] };
-      const world = new World(tenReplicas, [old(8), young(3)], { status });
+      const world = new World(tenReplicas, [oldSet(8), newSet(3)], { status });
       expect(world.step(), 'Rule 9: the status says ProgressDeadlineExceeded').toEqual([
         'young gets size 5',
       ]);
     });
 
     it('writes nothing if all sizes are correct', () => {
-      const world = new World(tenReplicas, [old(8), young(5, { available: 0 })]);
+      const world = new World(tenReplicas, [oldSet(8), newSet(5, { available: 0 })]);
       expect(world.step(), 'Rules 9 and 10: the new Pods do not come up').toEqual([]);
     });
 
@@ -57,13 +67,13 @@ export function testRollingUpdate(): void {
       const unused = createReplicaSet('unused', 0, { revision: 0 });
       const shrinking = new World(options, [
         unused,
-        old(2, { running: 0, available: 0 }),
-        young(10),
+        oldSet(2, { running: 0, available: 0 }),
+        newSet(10),
       ]);
       expect(shrinking.step(), 'Rule 11: return true, or else `unused` is deleted').toEqual([
         'old gets size 0',
       ]);
-      const growing = new World(options, [unused, young(9, { running: 10, available: 10 })]);
+      const growing = new World(options, [unused, newSet(9, { running: 10, available: 10 })]);
       expect(growing.step(), 'Rule 11: return true, or else `unused` is deleted').toEqual([
         'young gets size 10',
       ]);
@@ -71,14 +81,14 @@ export function testRollingUpdate(): void {
 
     it('lets sync continue to its last step if all sizes are correct', () => {
       const unused = createReplicaSet('unused', 0, { revision: 0 });
-      const world = new World({ ...tenReplicas, revisionHistoryLimit: 0 }, [unused, young(10)]);
+      const world = new World({ ...tenReplicas, revisionHistoryLimit: 0 }, [unused, newSet(10)]);
       expect(world.step(), 'Rule 11: return false, so that `unused` is deleted').toEqual([
         'unused is deleted',
       ]);
     });
 
     it('lets a client error propagate, and does nothing more', () => {
-      const world = new World(tenReplicas, [old(8), young(3)]);
+      const world = new World(tenReplicas, [oldSet(8), newSet(3)]);
       const error = new ApiError({ code: 500, reason: 'InternalError', message: 'not today' });
       world.cluster.fail({ verb: 'update', resource: 'replicasets', error });
       expect(
@@ -93,7 +103,7 @@ export function testRollingUpdate(): void {
         [409, 'Conflict'],
         [404, 'NotFound'],
       ] as const) {
-        const world = new World(tenReplicas, [old(8), young(5)]);
+        const world = new World(tenReplicas, [oldSet(8), newSet(5)]);
         const error = new ApiError({ code, reason, message: 'read again' });
         world.cluster.fail({ verb: 'update', resource: 'replicasets', error });
         const outcome = describeOutcome(() => world.sync());
