@@ -53,8 +53,10 @@ export interface WorldOptions extends Pick<Deployment, 'status'> {
 }
 
 /**
- * A simulated cluster with the Deployment `web` and its controller. The test stands in for the
- * ReplicaSet controller.
+ * A simulated cluster with the Deployment `web`, whose template has the image v2, and its
+ * controller. Nothing runs by itself: the test triggers each sync, and stands in for the ReplicaSet
+ * controller with `updateReplicaSetStatuses`. A "step" is the text description of a write to a
+ * ReplicaSet.
  */
 export class World {
   readonly cluster = new FakeCluster(manualClock(startMs));

@@ -26,7 +26,10 @@ export const serverError = new ApiError({ code: 500, reason: 'InternalError', me
 /** The API server's response to a write based on a stale resourceVersion. */
 export const conflict = new ApiError({ code: 409, reason: 'Conflict', message: 'read again' });
 
-/** A simulated cluster with a garbage collector and minimal objects. */
+/**
+ * A simulated cluster in which tests run a garbage collector and get its writes back as text. Every
+ * object is stored as a ConfigMap whose uid, also its queue key, is `u-<name>`.
+ */
 export class World {
   readonly cluster = new FakeCluster();
   readonly #queue = this.cluster.queue();

@@ -26,25 +26,32 @@ import {
  */
 function getOldSizes(
   options: DeploymentOptions,
-  young: ReplicaSet,
+  newSet: ReplicaSet,
   ...olds: ReplicaSet[]
 ): Record<string, number> {
   const deployment = createDeployment(options);
   const names = olds.map(({ metadata }) => metadata?.name).join(', ');
   const lines = [
     describeDeployment(deployment),
-    describeReplicaSet(young),
+    describeReplicaSet(newSet),
     ...olds.map(describeOldSet),
   ];
   attachCalls(() => [describeCall(`oldReplicaSetSizes(web, young, [${names}])`, lines)]);
-  return applySizes(oldReplicaSetSizes(deployment, young, olds), olds);
+  return applySizes(oldReplicaSetSizes(deployment, newSet, olds), olds);
 }
 
 function describeOldSet(set: ReplicaSet): string {
   return `${describeReplicaSet(set)}, created at ${set.metadata?.creationTimestamp}`;
 }
 
-/** Tests `oldReplicaSetSizes`. */
+/**
+ * Tests `oldReplicaSetSizes`, which shrinks the old ReplicaSets in a rolling update (rules 6 to 8
+ * in the exercise's brief.md).
+ * The budget is the old sizes plus the available new Pods, minus the minimum that must be
+ * available. Nothing shrinks unless it's positive (rule 6). Unavailable Pods go first, up to the
+ * budget (rule 7), then available Pods above the minimum (rule 8).
+ * The set named `young` is the new one, and `at` is a set's creation time.
+ */
 export function testScalingDown(): void {
   describe('Scaling down', () => {
     /** At least 8 Pods must stay available. */
@@ -69,14 +76,14 @@ export function testScalingDown(): void {
     });
 
     it("doesn't scale down while the new Pods aren't coming up", () => {
-      const young = createReplicaSet('young', 5, { available: 0 });
+      const newSet = createReplicaSet('young', 5, { available: 0 });
       const message = 'Rule 6: the budget is 8 + 0 - 8';
-      expect(getOldSizes(tenReplicas, young, createReplicaSet('old', 8)), message).toEqual({
+      expect(getOldSizes(tenReplicas, newSet, createReplicaSet('old', 8)), message).toEqual({
         old: 8,
       });
       const broken = createReplicaSet('old', 8, { available: 7 });
       expect(
-        getOldSizes(tenReplicas, young, broken),
+        getOldSizes(tenReplicas, newSet, broken),
         `${message}, even though one old Pod is broken`,
       ).toEqual({
         old: 8,
@@ -84,9 +91,9 @@ export function testScalingDown(): void {
     });
 
     it("doesn't count a Pod that is ready but not yet available", () => {
-      const young = createReplicaSet('young', 5, { ready: 5, available: 1 });
+      const newSet = createReplicaSet('young', 5, { ready: 5, available: 1 });
       expect(
-        getOldSizes(tenReplicas, young, createReplicaSet('old', 8)),
+        getOldSizes(tenReplicas, newSet, createReplicaSet('old', 8)),
         'Rule 6: the budget is 8 + 1 - 8',
       ).toEqual({
         old: 7,
@@ -164,8 +171,8 @@ export function testScalingDown(): void {
     });
 
     it('counts all available Pods of a new ReplicaSet that is shrinking', () => {
-      const young = createReplicaSet('young', 3, { available: 5, running: 5 });
-      const sizes = getOldSizes(tenReplicas, young, createReplicaSet('old', 5));
+      const newSet = createReplicaSet('young', 3, { available: 5, running: 5 });
+      const sizes = getOldSizes(tenReplicas, newSet, createReplicaSet('old', 5));
       expect(sizes, 'Rule 6: the budget is 5 + 5 - 8; rule 8: 10 - 8').toEqual({ old: 3 });
     });
 
@@ -267,10 +274,10 @@ export function testScalingDown(): void {
           ...replicaSetsOf(snapshot),
         ]);
         for (const [i, sizes] of callEach(oldReplicaSetSizes, argLists).entries()) {
-          const { rolling, young, olds } = snapshots[i]!;
+          const { rolling, young: newSet, olds } = snapshots[i]!;
           const message = `Rules 6 to 8. ${describeSnapshot(snapshots[i]!)}`;
           expect(applySizes(sizes, replicaSetsOf(snapshots[i]!)[1]), message).toEqual(
-            modelOldSizes(rolling, young, olds),
+            modelOldSizes(rolling, newSet, olds),
           );
         }
       });

@@ -36,7 +36,10 @@ function getNewSize(
   return newReplicaSetSize(deployment, newSet, oldSets);
 }
 
-/** Tests `newReplicaSetSize`. */
+/**
+ * Tests `newReplicaSetSize`. The new ReplicaSet, named `young` here, grows until all sizes add up
+ * to `replicas + surge` (rule 4 in the exercise's brief.md), but never beyond `replicas` (rule 5).
+ */
 export function testScalingUp(): void {
   describe('Scaling up', () => {
     const tenReplicas = { replicas: 10, surge: 3 };

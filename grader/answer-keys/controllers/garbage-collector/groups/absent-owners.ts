@@ -2,7 +2,12 @@ import { expect, it } from 'vitest';
 import { conflict, serverError } from '../world.ts';
 import { createWorld } from './create-world.ts';
 
-/** Tests collecting objects whose owners no longer exist. */
+/**
+ * Tests collecting objects whose owners no longer exist. `createWorld` takes the existing objects
+ * by name, so an owner that isn't listed is gone. An owner's prefix `!` sets blockOwnerDeletion,
+ * and `^` marks the controller. `sync` and `settle` return the collector's writes. Rule numbers
+ * refer to the exercise's brief.md.
+ */
 export function testAbsentOwners(): void {
   it('deletes an object whose only owner is gone (rule 9)', () => {
     const world = createWorld({ pod: { owners: ['set'] } });

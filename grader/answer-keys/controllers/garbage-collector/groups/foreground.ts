@@ -3,7 +3,13 @@ import { dependents, parseOwner, waiting } from '../objects.ts';
 import { serverError } from '../world.ts';
 import { createWorld } from './create-world.ts';
 
-/** Tests foreground deletion, in which an owner waits for its dependents. */
+/**
+ * Tests foreground deletion, in which an owner waits for its dependents. An owner is `waiting`
+ * while it's being deleted that way, absent if it isn't listed in `createWorld`, and solid
+ * otherwise. The collector releases it by removing its finalizer.
+ * An owner's prefix `!` sets blockOwnerDeletion, and `^` marks the controller. `sync` returns the
+ * collector's writes. Rule numbers refer to the exercise's brief.md.
+ */
 export function testForeground(): void {
   it('releases an owner only after its blocking dependent is gone (rule 10)', () => {
     const world = createWorld({ set: waiting, pod: { owners: ['!set'] } });

@@ -8,7 +8,12 @@ import { dependents, orphaning } from '../objects.ts';
 import { conflict, serverError } from '../world.ts';
 import { createWorld } from './create-world.ts';
 
-/** Tests the orphan policy, which deletes an owner but keeps its dependents. */
+/**
+ * Tests the orphan policy, which deletes an owner but keeps its dependents. The collector removes
+ * their references to it, then releases it by removing its finalizer.
+ * An owner's prefix `!` sets blockOwnerDeletion, and `^` marks the controller. `sync` returns the
+ * collector's writes. Rule numbers refer to the exercise's brief.md.
+ */
 export function testOrphans(): void {
   it('removes the references from the dependents, then releases the owner (rules 13 and 14)', () => {
     const world = createWorld({ set: orphaning, x: { owners: ['!set'] }, y: { owners: ['set'] } });

@@ -6,7 +6,11 @@ import { createPod, describePods, FakeServer } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
 import { createInformer, createSyncedInformer } from './harness.ts';
 
-/** Tests how the informer handles its initial list. */
+/**
+ * Tests how the informer handles its initial list. Objects are written as `namespace/name`, and
+ * each write gets the next version. `poll` makes the informer fetch from the server, and
+ * `handlerCalls` logs the resulting callbacks. Rule numbers refer to the exercise's brief.md.
+ */
 export function testFirstList(): void {
   it('calls onAdd for every object, marked as part of the initial list', () => {
     const { informer, handlerCalls } = createInformer('d/a', 'd/b');
@@ -84,7 +88,10 @@ export function testFirstList(): void {
   });
 }
 
-/** Tests how the informer applies watch events. */
+/**
+ * Tests how the informer applies watch events. `server.put` and `remove` change an object, while
+ * `server.tell` sends raw events.
+ */
 export function testWatch(): void {
   it('applies events to the cache and notifies the handler', () => {
     const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/b');

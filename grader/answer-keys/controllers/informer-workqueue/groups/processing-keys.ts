@@ -88,7 +88,12 @@ export function testEnqueueKeys(): void {
   });
 }
 
-/** Tests `processNextWorkItem`, one iteration of a controller's worker loop. */
+/**
+ * Tests `processNextWorkItem(queue, controller, informers)`, one iteration of a controller's worker
+ * loop. Rule numbers refer to the exercise's brief.md.
+ * `runBeside` creates a controller inside the learner's sandbox, so that `this` and thrown values
+ * don't cross the boundary. `attachCalls` sets the calls that a failure message lists.
+ */
 export function testProcessNextWorkItem(): void {
   it('takes one key, passes it to sync and marks it done', () => {
     const { controller, keys } = createController(() => undefined);

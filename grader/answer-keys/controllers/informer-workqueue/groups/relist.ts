@@ -9,7 +9,12 @@ function changeWhileDisconnected(server: FakeServer, ...changes: (() => void)[])
   server.reconnect();
 }
 
-/** Tests how the informer reconciles its cache with a new list after missing events. */
+/**
+ * Tests how the informer reconciles its cache with a new list after missing events. A missed
+ * deletion is reported as a Tombstone, which holds the object's key and last known state. Objects
+ * are written as `namespace/name`, and each write gets the next version. Rule numbers refer to the
+ * exercise's brief.md.
+ */
 export function testRelist(): void {
   it('reports an object missing from the list as a Tombstone with its last known state', () => {
     const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/b');

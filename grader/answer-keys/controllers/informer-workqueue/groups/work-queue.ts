@@ -23,7 +23,11 @@ function adviseOnLeakedKeys(): void {
   );
 }
 
-/** Tests the work queue's `add`, `get`, `done` and `length`. */
+/**
+ * Tests the work queue. A key is waiting after `add`, and is held by a worker from `get` until
+ * `done`. Calls are written as data: `callQueue` runs them, and `expectResults` also checks the
+ * results of the last ones. Rule numbers refer to the exercise's brief.md.
+ */
 export function testWorkQueue(): void {
   let queue: RateLimitingQueue;
   beforeEach(() => {
