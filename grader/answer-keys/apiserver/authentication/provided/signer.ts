@@ -29,7 +29,8 @@ export function testBootstrapSigner(): void {
   const signed = detachedSignature(kubeconfig, tokenId, tokenSecret);
   const key = `jws-kubeconfig-${tokenId}`;
 
-  /** Each entry of `secrets` is one token's `[data, overrides]`. `data` fills `cluster-info`. */ function runSigner(
+  /** Each entry of `secrets` is one token's `[data, overrides]`. `data` fills `cluster-info`. */
+  function runSigner(
     secrets: Parameters<typeof createTokenSecret>[],
     data?: Record<string, string>,
   ) {
