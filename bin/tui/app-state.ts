@@ -1,3 +1,6 @@
+// The terminal UI's top-level reducers. They're pure: a key press goes to the active screen, which
+// returns an outcome (its new state, plus an optional message, navigation and effects). That is
+// merged into the app state here, and `Session` then runs the effects, such as grading or saving.
 import { isTooSmall } from './components/layout.ts';
 import { getKeyDisabledReason, handleKeyPress } from './input/handle-key-press.ts';
 import type { Mode } from './input/key-context.ts';
@@ -56,7 +59,10 @@ export function createInitialState(context: ScreenContext, hasWorkspace: boolean
   return { state, effects: restored.effects };
 }
 
-/** Navigates to a destination, closing the help and clearing any message. */
+/**
+ * Navigates to a destination (the screen that a deep link points to), closing the help and clearing
+ * any message.
+ */
 export function openDestination(state: AppState, destination: Destination): Transition {
   const cleared = { ...state, help: null, message: null, disabledKey: null };
   return applyOutcome(cleared, { state: frontScreen(state), ...destination.open(state.context) });

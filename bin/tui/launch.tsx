@@ -34,7 +34,9 @@ const exitSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
  * Runs the UI in this process's terminal, which must be a TTY, and resolves when it exits for any
- * reason. Rejects without touching the terminal if the course content can't be read.
+ * reason. A `Session` holds the state and reaches the rest of the course through `ports`, while a
+ * `TerminalHost` renders it and reads input. Rejects without touching the terminal if the course
+ * content can't be read.
  */
 export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise<ExitSummary> {
   const { stdin, stdout, env } = process;

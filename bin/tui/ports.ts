@@ -1,3 +1,9 @@
+// The interfaces ("ports") through which the terminal UI reaches the disk, the grader and the
+// cluster, so that tests and the browser can supply their own. `Ports`, at the end, collects them.
+//
+// A verdict is the result of grading an exercise. A simulation is an interactive model that
+// produces one moment (a picture with narration) per input. A scene is a scripted demo of the
+// learner's code. A goal is a kubectl task on the live cluster.
 import type { ClusterPicture } from '#simulation';
 import type {
   ActivityEntry,

@@ -16,7 +16,8 @@ import { ifFirstStep, ifLastStep, ifNoSimulation } from './disabled-reasons.ts';
 import type { KeyBinding, SharedKeyBinding } from './key-binding.ts';
 import type { PlayKeyContext, StepKeyContext } from './key-context.ts';
 
-// Key bindings that navigate between screens.
+// Key bindings that navigate between screens. A binding's `rank` is its priority in the footer:
+// when space is short, the highest rank is dropped first.
 
 /** Navigates away from a screen. A lesson uses this to save its reading position first. */
 type LeaveHandler<State> = (
@@ -78,8 +79,9 @@ export function playKey<State>(
 }
 
 /**
- * Binds `]` to go to the next lesson or exercise, core path first. It first stops at the summary
- * screen if a pass just completed something, and at the map after the warm-up.
+ * Binds `]` to go to the next lesson or exercise, preferring the core path (the essential subset of
+ * the course). Two detours come first: the summary screen if a pass just completed a component or
+ * the course, and the home screen's map after the warm-up exercise.
  */
 export function nextStepKey<State extends ItemRef>(
   leave: LeaveHandler<State> = leaveImmediately,

@@ -17,7 +17,11 @@ import { machineActionLabels, paneLabels } from './wording.ts';
 type ClusterKey = KeyBinding<ClusterState, ClusterKeyContext>;
 type ClusterOutcome = Outcome<ClusterState>;
 
-/** The bindings while a cluster is running. */
+/**
+ * The live cluster screen's bindings while a cluster is running. `disabledReason` returns a message
+ * if the key can't be used right now. When the footer is short of space, the highest `rank` is
+ * dropped first.
+ */
 export const clusterKeys: readonly ClusterKey[] = [
   ...listKeys(move),
   {
@@ -134,6 +138,10 @@ function move(state: ClusterState, context: ScreenContext, to: Movement): Cluste
   return { state: clusterReducer(state, { type: 'move', to, rows, height }) };
 }
 
+/**
+ * Stops or restarts the row's node or etcd member. Also resumes updates (`go-on`), so that the
+ * learner sees the effect.
+ */
 function toggleMachine(state: ClusterState, row: Row | undefined): ClusterOutcome {
   if (!row?.toggle) return { state };
   return {

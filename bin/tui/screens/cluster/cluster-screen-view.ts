@@ -25,7 +25,12 @@ import { commandLines, emptyPane, paneFilterNote, paneTitle } from './pane-texts
 import { pictureRowNames, toClusterPicture } from './to-cluster-picture.ts';
 import { messages } from './wording.ts';
 
-/** Renders the live cluster screen. */
+/**
+ * Renders the live cluster screen: a picture of the cluster, four panes, and a description of the
+ * selected row. The panes list API objects, machines (nodes and etcd members), parts (which code
+ * each exercise contributes) and the activity log. They form two columns in a wide terminal and are
+ * stacked in a narrow one. A screen reader (`spoken`) gets only the focused pane.
+ */
 export const clusterScreenView: ScreenView<ClusterState> = {
   header: ({ view, status, goal }) => [
     [

@@ -1,7 +1,10 @@
 import type { ClusterView, Goal } from '../../ports.ts';
 import { type Movement, movementDelta } from '../../text/page.ts';
 
-/** The focusable panes, in Tab order. */
+/**
+ * The focusable panes, in Tab order: the activity log, the API objects, the nodes and etcd members,
+ * and the exercise modules that the cluster runs.
+ */
 export const panes = ['log', 'objects', 'machines', 'parts'] as const;
 export type Pane = (typeof panes)[number];
 
@@ -62,6 +65,7 @@ export const initialClusterState: ClusterState = {
   note: null,
 };
 
+/** Applies an action. `go-on` resumes after a pause and jumps to the latest snapshot. */
 export function clusterReducer(state: ClusterState, action: ClusterAction): ClusterState {
   switch (action.type) {
     case 'move':

@@ -22,7 +22,11 @@ import { findGroupWithoutHints } from './show-next-hint.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { isSelected, moveSelection } from './verdict/fold-page.ts';
 
-/** The values that the exercise screen's key bindings depend on. */
+/**
+ * The values that decide which of the exercise screen's keys are enabled and how they're labeled.
+ * The screen shows the brief (the task) and the verdict (the test results), whose expandable
+ * entries are called folds.
+ */
 export interface ExerciseKeyContext
   extends MoveKeyContext,
     SearchKeyContext,

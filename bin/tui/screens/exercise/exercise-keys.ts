@@ -1,3 +1,7 @@
+// The exercise screen's key bindings. The screen has two panes, the brief (the task) and the
+// verdict (the test results), and hints, diffs and the solution open in an overlay. When the footer
+// is short of space, the highest `rank` is dropped first, so ranks change once the exercise passes
+// (`done`).
 import { backKey, helpKey, languageKey, quitKey, suspendKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import { listKeys, pagerKeys } from '../../input/move-keys.ts';

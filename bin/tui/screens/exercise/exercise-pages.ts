@@ -16,7 +16,12 @@ import { createFoldPage, type FoldPage } from './verdict/fold-page.ts';
 import { typeErrorNote } from './verdict/type-error-note.ts';
 import { verdictEntries } from './verdict/verdict-entries.ts';
 
-/** Lazily lays out the brief, the verdict and the overlay for the current terminal size. */
+/**
+ * Lays out the brief (the task), the verdict (the test results) and the overlay as scrollable pages
+ * for the current terminal size. Each page is computed on first access and cached, because every
+ * key press and frame asks for it again. A page is two rows shorter than its panel, to leave room
+ * for the border.
+ */
 export function exercisePages(state: ExerciseState, context: ScreenContext): ExercisePages {
   return {
     get brief() {
@@ -42,19 +47,20 @@ function briefPage({ text, id }: ExerciseState, context: ScreenContext): Page {
   const key = `${width} ${context.highlight ? 'colored' : ''}`;
   const cached = typesetBriefs.get(text);
   if (cached?.key === key) return createPage(cached.blocks, height);
-  const setting = { ...context, width, wording: text.wordings?.brief };
+  const typesetOptions = { ...context, width, wording: text.wordings?.brief };
   const [head, [first = [], ...rest]] = splitBrief(
     text,
     lookUpExercise(context.outline, id)?.title,
-  ).map((part) => part.map((block) => typeset(block, setting))) as [Line[][], Line[][]];
-  const blocks = [withTranslationNotice(joinBlocks([...head, first]), setting), ...rest];
+  ).map((part) => part.map((block) => typeset(block, typesetOptions))) as [Line[][], Line[][]];
+  const blocks = [withTranslationNotice(joinBlocks([...head, first]), typesetOptions), ...rest];
   typesetBriefs.set(text, { key, blocks });
   return createPage(blocks, height);
 }
 
 /**
- * Splits a brief into its translated title and the blocks that saved positions refer to, which are
- * the same in every language. Drops the title if the screen already shows it.
+ * Splits a brief into `[title, body]`. The title is only set apart in a translation, so that the
+ * body's block indexes, which saved reading positions refer to, are the same in every language.
+ * Drops the title if the screen already shows it.
  */
 function splitBrief(text: ExerciseText, title: string | undefined): (readonly Block[])[] {
   const blocks = parsedBriefs.get(text) ?? parseMarkdown(text.brief);
@@ -90,6 +96,7 @@ const getRules = memoizeLast(
   },
 );
 
+/** Takes each input as a separate argument, so that the cache can compare them one by one. */
 const layOutVerdict = memoizeLast(
   (
     id: string,

@@ -17,7 +17,12 @@ import { startsWithPreview } from './starts-with-preview.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { foldHasFailure, scrollToFailure } from './verdict/fold-page.ts';
 
-/** Updates the exercise screen in response to actions from the disk and the grader. */
+/**
+ * Updates the exercise screen in response to actions from the disk and the grader. `pictured`
+ * delivers a preview, which is a picture of the learner's code running in a simulation. `not-begun`
+ * means that the file is still the unchanged stub, so there's no verdict to show. An exercise is
+ * solved in steps, and `evaluateBySteps` masks the failures of later ones.
+ */
 export const exerciseReducers: Reducers<ExerciseState> = {
   'exercise-read': (
     { id, reading, pendingSearch, pane, preview },

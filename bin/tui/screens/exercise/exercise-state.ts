@@ -25,7 +25,9 @@ import {
 } from './verdict/fold-page.ts';
 
 /**
- * The state of the exercise screen, which has a brief pane, a verdict pane and an optional overlay.
+ * The state of the exercise screen, which has a brief pane (the task), a verdict pane (the test
+ * results) and an optional overlay. `folds` tracks which of the verdict's groups and failures are
+ * selected and expanded.
  */
 export interface ExerciseState {
   readonly kind: 'exercise';
@@ -41,7 +43,7 @@ export interface ExerciseState {
   readonly record: ResultRecord | null;
   readonly steps: readonly EvaluatedStep[];
   /**
-   * A preview of the learner's code running in the small cluster, for exercises that have one.
+   * A picture of the learner's code running in an in-memory cluster, for exercises that have one.
    * Recomputed after each grading.
    */
   readonly preview: SimulationPreview | null;

@@ -1,3 +1,6 @@
+// Builds the live cluster screen's activity log. An entry is an API `request`, a Kubernetes
+// `event`, a component's error (`fault`), or a count of calls to the learner's code (`work`). An
+// entry's `own` flag means that the learner's code sent the request.
 import { fitLine, type Line, span } from '../../../../../text/index.ts';
 import type { ActivityEntry, ClusterView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
@@ -11,8 +14,9 @@ import { isRoutine } from './parse-request.ts';
 type Filter = Pick<ClusterState, 'onlyMine' | 'showsAll' | 'watched'>;
 
 /**
- * Returns the log's rows, oldest first. If an exercise is being watched, hides everything from
- * before it passed and moves its latest row to the end.
+ * Returns the log's rows, oldest first. `watched` is the exercise that the learner opened the
+ * screen to watch. With the "only mine" filter, everything from before it passed is hidden, and its
+ * latest row moves to the end.
  */
 export function logRows({ happenings }: ClusterView, filter: Filter): Row[] {
   const watched = filter.onlyMine ? filter.watched : undefined;
@@ -26,8 +30,9 @@ export function logRows({ happenings }: ClusterView, filter: Filter): Row[] {
 }
 
 /**
- * A `work` entry is timestamped with its first call, so the watched file may have been added to it
- * later.
+ * Returns whether an entry is older than the watched exercise's first pass. A `work` entry that
+ * includes that exercise never is, because it's timestamped with its first call and keeps
+ * accumulating later ones.
  */
 function predatesPass(entry: ActivityEntry, watched: Filter['watched']): boolean {
   if (!watched || (entry.kind === 'work' && watched.id in entry.calls)) return false;
