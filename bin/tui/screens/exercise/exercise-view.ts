@@ -46,8 +46,9 @@ import { warmUpLines } from './warm-up-lines.ts';
 import { messages } from './wording.ts';
 
 /**
- * Renders the exercise screen: the brief and the verdict, side by side if they fit, and any overlay
- * on top.
+ * Renders the exercise screen: the brief (the task) and the verdict (the test results), side by
+ * side if they fit, and any overlay on top. The verdict is a list of expandable entries called
+ * folds. `context.spoken` is set for screen readers.
  */
 export const exerciseView: ScreenView<ExerciseState> = {
   header: drawHeader,

@@ -17,7 +17,11 @@ import {
 } from './goal-state.ts';
 import { messages } from './wording.ts';
 
-/** The values that the goal screen's key bindings depend on. */
+/**
+ * The values that the goal screen's key bindings depend on. A goal is a kubectl task on the live
+ * cluster. Its status goes from `absent` through `setting-up` and `playing` to `reached`, and is
+ * `leaving` while its objects are being deleted.
+ */
 export interface GoalKeyContext extends MoveKeyContext {
   readonly status: GoalStatus;
   readonly hasHint: boolean;
@@ -25,6 +29,10 @@ export interface GoalKeyContext extends MoveKeyContext {
   readonly hasPanes: boolean;
 }
 
+/**
+ * The goal screen's bindings. When the footer is short of space, the highest `rank` is dropped
+ * first.
+ */
 export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   {
     keys: ['enter'],

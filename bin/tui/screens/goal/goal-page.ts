@@ -19,8 +19,9 @@ import { type GoalState, goalAfter, revealedHints } from './goal-state.ts';
 import { messages } from './wording.ts';
 
 /**
- * Lays out the scrollable text. While the goal is in progress, the revealed hints are its last
- * blocks.
+ * Lays out the scrollable text for a goal, which is a kubectl task on the live cluster. It shows
+ * the task, then also the shell instructions and revealed hints while the goal is in progress
+ * (`playing`), and finally the explanation and solution instead.
  */
 export function goalPage(state: GoalState, context: ScreenContext): Page {
   const width = Math.min(context.size.columns - 4, 88);

@@ -47,8 +47,9 @@ const borders: Readonly<Record<ItemStatus, string>> = {
 };
 
 /**
- * Draws the cluster as a diagram of which component talks to which, with a status symbol for each
- * exercise.
+ * Draws the home screen's map: a box per Kubernetes component, with a status symbol for each of its
+ * exercises and lines that show which component talks to which. Everything is placed at fixed
+ * (column, row) coordinates on a character canvas, and each box is three rows tall.
  */
 export function drawMap(
   { outline, progress, conformanceScore }: ScreenContext,
@@ -144,10 +145,10 @@ function drawExerciseStatuses(
   exercises: readonly OutlineItem[],
   context: Pick<ScreenContext, 'progress'>,
 ): void {
-  const step = 2 * exercises.length + 5 <= width ? 2 : 1;
+  const spacing = 2 * exercises.length + 5 <= width ? 2 : 1;
   exercises.forEach((item, index) => {
     const { text, as } = statusSymbol(getItemStatus(item, context.progress));
-    canvas.put(column + step * index, row, text, as?.[0]);
+    canvas.put(column + spacing * index, row, text, as?.[0]);
   });
 }
 

@@ -31,8 +31,9 @@ import { getAssignmentScores } from './assignment-lines.ts';
 import { type Entry, entryTitle } from './home-sections.ts';
 
 /**
- * Renders the details of the selected item: what it is, how long it takes and the learner's
- * progress.
+ * Renders the home screen's details for the selected lesson, exercise or goal (a kubectl task):
+ * what it is, how long it takes and the learner's progress. `item.heart` marks the core path, which
+ * is the essential subset of the course.
  */
 export function detailLines(item: Entry, context: ScreenContext, width: number): Line[] {
   const head = [
@@ -92,8 +93,8 @@ export function nextLine(context: ScreenContext): Line {
 }
 
 /**
- * Returns the title of the final summary if `c` leads there, which it does until the page has
- * been seen.
+ * Returns the title of the final summary if the learner has just finished the core path or the
+ * course and hasn't seen that page yet. Until then, the continue key (`c`) opens it.
  */
 export function pendingCompletionTitle({
   completed,

@@ -29,7 +29,7 @@ export interface HomeKeyContext extends MoveKeyContext, SearchKeyContext, Contin
   readonly isAssigned?: boolean;
   /** Whether the learner has finished the core path or the course. */
   readonly hasFinishedPath: boolean;
-  /** Whether there is a scene for `w` to play. */
+  /** Whether there is a scene (a demo of the learner's code) for `w` to play. */
   readonly hasScene?: boolean;
   readonly isGoalSelected: boolean;
   /** Whether the selection is in the first (or last) component. */
@@ -55,6 +55,11 @@ const nextComponentKey: KeyBinding<HomeState, HomeKeyContext> = {
   press: (state, context) => applyHomeAction(state, context, { type: 'go-to-part', by: 1 }),
 };
 
+/**
+ * The home screen's bindings. The screen lists either the core path (the essential exercises,
+ * marked ★) or the full course by Kubernetes component. When the footer is short of space, the
+ * highest `rank` is dropped first.
+ */
 export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
   ...listKeys((state: HomeState, context, to) =>
     applyHomeAction(state, context, { type: 'move', to }),

@@ -1,3 +1,7 @@
+// Fits a failed test's call log into the available rows. The log (`did`) has one string per call,
+// such as `store.get("a") -> 1`. `chooseCalls` replaces runs of calls that it omits with their
+// count, so a `CallEntry` is a string or a number. The failing call is always shown, with as many
+// of the preceding calls as fit.
 import { type CallEntry, chooseCalls, countCalls } from '../../../../../grader/index.ts';
 import { type Line, span } from '../../../../../text/index.ts';
 import type { TestResult } from '../../../ports.ts';
@@ -34,25 +38,26 @@ export function callRows(
     failed: fullFailed,
     after,
   } = splitCalls(did.map((call) => elideRepeatedError(call, message)));
-  const isTight =
+  const needsShortening =
     received !== null && renderCalls([...before, ...fullFailed], width).length > maxRows;
-  const failed = isTight
+  const failed = needsShortening
     ? fullFailed.map((call) =>
         skipToDifferingItem(elideLongResult(call, width), differences?.[0]?.at),
       )
     : fullFailed;
   const render = (calls: readonly CallEntry[]) => renderCalls(calls, width);
-  // One row that counts omitted calls is enough.
-  const rest = typeof after.at(-1) === 'number' ? after.slice(0, -1) : after;
-  for (let first = 0; first <= before.length; first++) {
-    if (first > 0 && first < before.length && !isTestCall(before[first]!)) continue;
-    const visible = render([...before.slice(first), ...failed]);
-    const earlier = omittedCallsRows(before.slice(0, first));
+  // If earlier calls are omitted, their row replaces the trailing count of omitted calls.
+  const afterWithoutCount = typeof after.at(-1) === 'number' ? after.slice(0, -1) : after;
+  for (let firstShown = 0; firstShown <= before.length; firstShown++) {
+    if (firstShown > 0 && firstShown < before.length && !isTestCall(before[firstShown]!)) continue;
+    const visible = render([...before.slice(firstShown), ...failed]);
+    const earlier = omittedCallsRows(before.slice(0, firstShown));
     const rows = [...earlier, ...visible];
-    if (rows.length <= maxRows) return [...rows, ...render(earlier.length > 0 ? rest : after)];
+    if (rows.length <= maxRows)
+      return [...rows, ...render(earlier.length > 0 ? afterWithoutCount : after)];
   }
   const earlier = omittedCallsRows(before);
-  return [...render([...failed, ...(earlier.length > 0 ? rest : after)]), ...earlier];
+  return [...render([...failed, ...(earlier.length > 0 ? afterWithoutCount : after)]), ...earlier];
 }
 
 /**
@@ -61,7 +66,8 @@ export function callRows(
  */
 function splitCalls(did: readonly string[]) {
   const lastCallIndex = Math.max(0, did.findLastIndex(isTestCall));
-  // Sentences that a suite adds after that call must not be selected instead of it.
+  // A suite can append lines of prose after the last call. Keep them apart, so that `chooseCalls`
+  // doesn't pick them over the call.
   const proseIndex = did.findIndex((call, i) => i > lastCallIndex && /^[^\s.]/.test(call));
   const calls = chooseCalls(proseIndex < 0 ? did : did.slice(0, proseIndex));
   const last = Math.max(0, calls.findLastIndex(isTestCall));

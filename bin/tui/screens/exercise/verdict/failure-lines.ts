@@ -48,9 +48,10 @@ const rowBudgets: readonly RowBudget[] = [
 ];
 
 /**
- * Renders an expanded failure: its cause or rule, the note, the differing values or where it threw,
- * and the test's calls. Sections shrink until the failing call is within the first `visibleRows`
- * rows.
+ * Renders an expanded test failure. A summary comes first: the likely cause, the rules from the
+ * brief that the test checks, the test's note, the differing values and where it threw. The test's
+ * calls follow. To keep the failing call within the first `visibleRows` rows, it tries `rowBudgets`
+ * in order and uses the first that fits. A note or input that doesn't fit moves below the calls.
  */
 export function failureLines(
   test: TestResult,
@@ -73,18 +74,24 @@ export function failureLines(
     );
   };
   const fullLayout = chooseLayout(Infinity);
-  // The failing call's input is more useful than a second difference.
-  const hidesInput = all > needed && fullLayout.summary.length + all > visibleRows;
-  const { summary, note } = hidesInput ? chooseLayout(1) : fullLayout;
-  const inputs = [note, labelLines('input', parts.input ? wrapValueText(parts.input, width) : [])];
-  const visibleInputs = inputs.filter((_, i) => fits(summary, ...inputs.slice(0, i + 1))).length;
-  const above = [...summary, ...inputs.slice(0, visibleInputs).flat()];
+  // If the failing call would be cut off, show only one difference, because the call's arguments
+  // are more useful.
+  const cutsOffCall = all > needed && fullLayout.summary.length + all > visibleRows;
+  const { summary, note } = cutsOffCall ? chooseLayout(1) : fullLayout;
+  const optionalSections = [
+    note,
+    labelLines('input', parts.input ? wrapValueText(parts.input, width) : []),
+  ];
+  const fittingSectionCount = optionalSections.filter((_, i) =>
+    fits(summary, ...optionalSections.slice(0, i + 1)),
+  ).length;
+  const above = [...summary, ...optionalSections.slice(0, fittingSectionCount).flat()];
   const help = messages.helpSources(options.hasLesson, options.groupsWithHints.has(test.group));
   const seed = test.seed === null ? '' : messages.seed(test.seed, !options.noShellMessage);
   const lines = [
     ...above,
     ...labelLines('calls', callRows(test, width, visibleRows - above.length)),
-    ...inputs.slice(visibleInputs).flat(),
+    ...optionalSections.slice(fittingSectionCount).flat(),
     ...labelLines('your log', wrapRecordText(test.output, width)),
     ...labelLines('seed', wrapRecordText(seed, width)),
     ...labelLines('help', wrapRecordText(help, width), 'muted'),

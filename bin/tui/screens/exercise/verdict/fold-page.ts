@@ -1,3 +1,6 @@
+// Selection and scrolling for the verdict pane, which shows an exercise's test results as a list of
+// collapsible entries called folds. `FoldPage` is the rendered list, `FoldState` is the user's
+// position in it, and `top` is always the index of the first visible line.
 import { getAwaitedStep, isFailure } from '../../../../../grader/index.ts';
 import { type Line, type Span, span } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
@@ -81,7 +84,10 @@ export function firstFailure({ tests }: ResultRecord): TestResult | undefined {
   return tests.find(isFailure);
 }
 
-/** Returns the next group to implement, which is the first one with a waiting test. */
+/**
+ * Returns the next group to implement: the first one with a test that is waiting for a step the
+ * learner hasn't written yet.
+ */
 export function firstWaitingGroup({ tests }: ResultRecord): string | undefined {
   return tests.find(getAwaitedStep)?.group;
 }

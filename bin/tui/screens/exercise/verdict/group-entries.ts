@@ -16,8 +16,9 @@ import { compactGroupSummaries, type GroupSummary, groupSummaries } from './grou
 import type { VerdictOptions } from './verdict-options.ts';
 
 /**
- * Returns an entry for each group, followed by its non-passing tests if it's expanded.
- * `visibleRows` is how much of this fits on the first screen.
+ * Builds the collapsible list of test groups in an exercise's results: an entry (`Fold`) for each
+ * group, followed by its non-passing tests if it's expanded. `visibleRows` is how much of the list
+ * fits without scrolling, and the first failure shrinks to fit in it.
  */
 export function groupEntries(
   record: ResultRecord,
@@ -66,7 +67,10 @@ function groupLine({ status, title, text }: GroupSummary): Line {
   return [statusMarkers[status], span(title, style), span(text, 'muted')];
 }
 
-/** Describes the tests that are waiting for a step or weren't run. */
+/**
+ * Describes the tests that weren't run, or that are waiting for a step that the learner hasn't
+ * implemented yet.
+ */
 function pendingTexts(tests: readonly TestResult[]): string[] {
   const notRunCount = tests.filter((test) => test.status === 'not-run').length;
   return [...waitingTexts(tests), ...(notRunCount > 0 ? [messages.notRun(notRunCount)] : [])];

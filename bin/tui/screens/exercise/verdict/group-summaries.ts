@@ -14,7 +14,11 @@ import { messages as sceneMessages } from '../../scene/wording.ts';
 import { messages } from '../wording.ts';
 import type { VerdictOptions } from './verdict-options.ts';
 
-/** A one-line summary of a test group. */
+/**
+ * A one-line summary of a test group in an exercise's results. An exercise is solved in steps, each
+ * with its own groups. A group's status is `passed`, `wrong` (a test fails) or `waiting` (its step
+ * isn't implemented yet).
+ */
 export interface GroupSummary {
   readonly group: string;
   readonly status: TestsState;
@@ -34,8 +38,8 @@ interface GroupStats {
 }
 
 /**
- * Returns whether to suggest `w` (watch) before the exercise passes. An exercise with a preview
- * already shows the code running.
+ * Returns whether to suggest pressing `w` to watch a demo of the learner's code before the exercise
+ * passes. That's redundant if the verdict already has a preview of the code running.
  */
 export function offersScene({ watchMode, preview }: VerdictOptions): boolean {
   return canWatchBeforePass(watchMode) && !preview;
@@ -63,10 +67,13 @@ export function compactGroupSummaries(
   });
   const passedCount = summaries.findIndex(({ status }) => status !== 'passed');
   if (passedCount < 1) return summaries;
-  const steps = options.steps.findIndex(({ state }) => state !== 'works');
-  const title = steps > 0 ? messages.passedSteps(steps) : messages.passedGroups(passedCount);
+  const passedStepCount = options.steps.findIndex(({ state }) => state !== 'works');
+  const title =
+    passedStepCount > 0
+      ? messages.passedSteps(passedStepCount)
+      : messages.passedGroups(passedCount);
   const text =
-    steps > 0 && offersScene(options)
+    passedStepCount > 0 && offersScene(options)
       ? ` ${messages.keyPrompt(sceneMessages.watchHint, options.isTyping)}`
       : '';
   return [{ ...summaries[0]!, title, text }, ...summaries.slice(passedCount)];
@@ -112,7 +119,10 @@ function getGroupStats(
   };
 }
 
-/** From the most detailed to the most compact. */
+/**
+ * The formats for the text after a title, from the most detailed to the most compact: tests, points
+ * and rules; tests and rules; tests and points; tests only. The numbers are column widths.
+ */
 const formats: readonly ((stats: GroupStats) => string)[] = [
   (stats) =>
     `${waitingText(stats, 25) ?? (testsText(stats) + pointsText(stats)).padEnd(25)} ${rulesNote(stats)}`.trimEnd(),

@@ -29,8 +29,9 @@ export const minValueRows = 2;
 type ValueRenderer = (maxRows: number, maxShown?: number) => Line[];
 
 /**
- * Prepares to render where the received value differs from the expected one, or both values in full
- * if no differences are listed.
+ * Prepares to render a failed test's expected and received values. If the test lists the paths at
+ * which they differ, it shows as many of those as fit, and otherwise both values in full. The
+ * result is a function, because the caller tries several heights to find one that fits.
  */
 export function createValueRenderer(test: TestResult, width: number): ValueRenderer {
   const differences = mergeDifferences((test.differences ?? []).map(withReadablePath));

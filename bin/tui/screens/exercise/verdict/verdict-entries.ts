@@ -38,8 +38,10 @@ import type { VerdictOptions } from './verdict-options.ts';
 import { verdictSymbol } from './verdict-symbol.ts';
 
 /**
- * Builds all of a verdict's entries, from top to bottom. Type errors go last because they arrive
- * late.
+ * Builds the entries of the verdict pane, which shows an exercise's test results. From top to
+ * bottom: a preview of the code running (if any), the headline and advice, any problem that stopped
+ * the tests, the test groups, printed output, and type errors, which go last because they arrive
+ * late. Entries with an `id` can be selected and expanded.
  */
 export function verdictEntries(
   record: ResultRecord,
@@ -87,8 +89,8 @@ function headerLines(record: ResultRecord, options: VerdictOptions): Line[] {
 }
 
 /**
- * Returns whether to suggest watching the scene early, which it does once a step has started
- * passing.
+ * Returns whether to suggest watching a demo of the learner's code before the exercise passes,
+ * which it does from the second step on.
  */
 function suggestsWatchingEarly(record: ResultRecord, options: VerdictOptions): boolean {
   const step = getFocusedStep({ record, steps: options.steps });
@@ -120,8 +122,10 @@ function nextText({ tests }: ResultRecord, steps: readonly EvaluatedStep[]): str
 }
 
 /**
- * Renders the title: the step that just started passing, or a later one that regressed. A failure
- * in the focused step needs no title, because the step's own row serves as one.
+ * Renders the headline. An exercise is solved in steps, and the focused step is the one with the
+ * first failure, or else the next to implement. The headline names a step that regressed, or else
+ * the step that just started passing. A failure in the focused step needs none, because the step's
+ * own row serves as one.
  */
 function titleLines(record: ResultRecord, steps: readonly EvaluatedStep[]): Line[] {
   const overallTitle = (): Line => {
