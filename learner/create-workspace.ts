@@ -55,9 +55,13 @@ export interface CreatedWorkspace {
 }
 
 /**
- * Creates a workspace in `dir`. It never overwrites existing files, so it can also repair an
- * incomplete or damaged workspace. Throws UsageError if `dir` is a file, is inside another
- * workspace, isn't writable or belongs to a newer course version.
+ * Creates a workspace, the directory that a learner works in. Each exercise gets a file that starts
+ * as its stub, and `.course/` holds a copy of that stub, the types for `course/kit` and other files
+ * that the course manages.
+ *
+ * It never overwrites the learner's files, so it can also repair an incomplete or damaged
+ * workspace. Throws UsageError if `dir` is a file, is inside another workspace, isn't writable or
+ * belongs to a newer course version.
  */
 export function createWorkspace(dir: string, contents: CourseContents): CreatedWorkspace {
   const path = resolve(dir);

@@ -87,6 +87,10 @@ function parseProtoFile(text) {
   });
 }
 
+/**
+ * Parses one field of a message, along with the `// +marker=value` comments above it that define
+ * its merge strategies. Returns `[[number, field]]`, or `[]` if the text has no field.
+ */
 function parseField(part, protoPackage) {
   const [, repeated, entry, single, name, number] = fieldPattern.exec(part) ?? [];
   if (!name) return [];

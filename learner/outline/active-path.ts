@@ -1,3 +1,6 @@
+// Works out which path a learner is following and how far along it they are: a teacher's
+// assignment, the core path, or the whole course. The core path is the short route through the
+// essential exercises, whose items have `heart` set.
 import { warmUpId } from '../../content/index.ts';
 import { sum } from '../../platform/index.ts';
 import { exerciseProgress, type Progress } from '../progress/progress-state.ts';

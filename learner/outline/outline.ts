@@ -6,7 +6,10 @@ import type { Exercise } from '../../exercises/index.ts';
 import { sum } from '../../platform/index.ts';
 import { exerciseProgress, hasPassed, isRead, type Progress } from '../progress/progress-state.ts';
 
-/** The whole course in teaching order. */
+/**
+ * The whole course in teaching order: lessons and exercises, grouped by Kubernetes component. The
+ * core path is a shorter route through the essential ones, which have `heart` set.
+ */
 export interface Outline {
   readonly components: readonly OutlineComponent[];
   /** The teacher's assignment. Absent if the workspace has no assignment.json. */

@@ -9,7 +9,9 @@ import { assignmentMessages } from './wording.ts';
 /** Looks up an exercise's latest result, or null if it has none. */
 export type VerdictLookup = (exercise: string) => ResultRecord | null;
 
-/** Points as the class awards them, before any late penalty. */
+/**
+ * Points as the teacher's grading will award them, before any late penalty. `worth` is the maximum.
+ */
 export interface Score {
   readonly earned: number;
   readonly worth: number;
@@ -20,7 +22,10 @@ export interface Scores extends Score {
   readonly exercises: ReadonlyMap<string, Score>;
 }
 
-/** Scores the learner's results the way the class will. */
+/**
+ * Scores the learner's results the way the teacher's grading will. `count` is the assignment's rule
+ * for turning a result into a fraction of the exercise's points.
+ */
 export function scoreAssignment(
   { count, exercises }: Pick<Assignment, 'count' | 'exercises'>,
   getVerdict: VerdictLookup,

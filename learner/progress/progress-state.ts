@@ -49,11 +49,11 @@ export interface ExerciseProgress {
   /** The number of hint levels revealed, by group. */
   readonly hints: Readonly<Record<string, number>>;
   readonly solutionSeen: boolean;
-  /** The scroll position in the brief. */
+  /** The scroll position in the brief, the exercise's instructions. */
   readonly brief?: Position;
 }
 
-/** Progress on a live cluster goal. */
+/** Progress on a goal, a puzzle to solve with kubectl on the live cluster. */
 export interface GoalProgress {
   /** When the goal was first reached, if it has been. */
   readonly reachedAt?: number;
@@ -62,8 +62,8 @@ export interface GoalProgress {
 }
 
 /**
- * A learner's saved progress. Entries for lessons and exercises that the course no longer has are
- * preserved.
+ * A learner's saved progress. The functions below are pure, and return an updated copy. Entries for
+ * lessons and exercises that the course no longer has are preserved.
  */
 export interface Progress {
   readonly place: Place;
@@ -79,7 +79,9 @@ export interface Progress {
   readonly goals?: Readonly<Record<string, GoalProgress>>;
   /** Whether the learner chose to see the whole course on the map. Absent until they choose. */
   readonly showsAll?: boolean;
-  /** The ending whose completion page was last shown, if any. */
+  /**
+   * The ending (of the core path or the whole course) whose completion page was last shown, if any.
+   */
   readonly seenEnd?: string;
   /** The language that the learner chose. If absent, the locale decides. */
   readonly language?: string;

@@ -27,7 +27,11 @@ export interface ProgressFile {
   takeNotice(): string | null;
 }
 
-/** Opens a workspace's progress. Nothing is written until the first update. */
+/**
+ * Opens a workspace's progress. Nothing is written until the first update. Each update takes a
+ * lock, copies the file to a backup and replaces it atomically. A corrupt file is moved aside and
+ * restored from that backup.
+ */
 export function openProgress(workspace: Workspace): ProgressFile {
   const paths = {
     dir: workspace.dir,

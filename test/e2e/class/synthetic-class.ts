@@ -13,7 +13,10 @@ import type { Exercise } from '../../../exercises/catalog.ts';
 import { publicFiles, secretFiles } from '../../../exercises/catalog.ts';
 import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
 
-/** One generated learner: the files they submitted and the state of their submission. */
+/**
+ * One generated learner. `entry` says whether their submission is intact (`whole`), unreadable or
+ * missing.
+ */
 export interface SyntheticLearner {
   readonly id: string;
   readonly group: string;

@@ -32,7 +32,10 @@ const nobodyId = 65534;
 const blockedBwrapScript =
   '#!/bin/sh\necho "bwrap: setting up uid map: Permission denied" >&2\nexit 1\n';
 
-/** A fresh cluster, set up like a reader's, for running one lesson's commands. */
+/**
+ * A fresh cluster, set up like a reader's, for checking that a lesson's commands print what the
+ * lesson says. Each step is a shell command plus the output lines that it `shows`.
+ */
 export class LessonCluster {
   readonly #home = mkdtempSync(join(tmpdir(), 'course-try-'));
   readonly #background: LessonCommand[] = [];
