@@ -1,3 +1,7 @@
+// The home screen's list of lessons, exercises and goals (kubectl tasks). With `showsAll`, it has
+// the full course by component. Otherwise it has only the core path, which is the essential subset
+// (`entry.heart`). `homeList` computes the positions for the reducer, and `listLines` renders the
+// same layout.
 import { formatEarnedPoints, isMilestoneReached, minutesOf } from '../../../../learner/index.ts';
 import {
   fitLine,

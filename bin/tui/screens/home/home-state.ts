@@ -14,8 +14,8 @@ import {
 type EntryRef = ItemRef | { readonly kind: 'goal'; readonly id: string };
 
 /**
- * The state of the home screen, which shows the cluster map and lists the core path or the full
- * course.
+ * The state of the home screen, which shows the cluster map and lists the full course or only the
+ * core path (its essential subset). The list is grouped by Kubernetes component.
  */
 export interface HomeState {
   readonly kind: 'home';
@@ -53,6 +53,10 @@ export function createHomeState(selected: EntryRef | null): HomeState {
   return { kind: 'home', showsAll: null, selected, top: 0, search: null, searchedFrom: null };
 }
 
+/**
+ * Applies an action. `go-to-part` jumps to the adjacent component. Canceling a search restores the
+ * selection from before it (`searchedFrom`), while forgetting one keeps the current selection.
+ */
 export function homeReducer(state: HomeState, action: HomeAction, list: HomeList): HomeState {
   const current = selectedIndex(state, list);
   switch (action.type) {

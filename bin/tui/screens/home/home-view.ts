@@ -32,7 +32,11 @@ import { isAllShown, narrowToListed } from './home-sections.ts';
 import { findListMatches, type HomeState } from './home-state.ts';
 import { drawSmallMap } from './small-map.ts';
 
-/** Renders the home screen. */
+/**
+ * Renders the home screen: a map of the cluster's components, the list of lessons and exercises,
+ * and the selected item's details. The list shows the full course, a teacher's assignment, or the
+ * core path, which is the essential subset of the course and is divided into milestones.
+ */
 export const homeView: ScreenView<HomeState> = {
   header: drawHeader,
   status: drawStatus,
@@ -64,7 +68,7 @@ function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, L
 
 /**
  * Measures progress: in points for an assignment, up to the next milestone for the core path, and
- * in parts built for the full course.
+ * in exercises built for the full course.
  */
 function measureProgress(state: HomeState, context: ScreenContext) {
   const { outline, progress } = context;
@@ -97,14 +101,15 @@ function measureProgress(state: HomeState, context: ScreenContext) {
   return { name, reached: built, total: parts, text: `${built} of ${parts} built`, minutes };
 }
 
-function progressBar(passed: number, exercises: number, width: number): Line {
-  const filled = exercises === 0 ? 0 : Math.floor((width * passed) / exercises);
+function progressBar(done: number, total: number, width: number): Line {
+  const filled = total === 0 ? 0 : Math.floor((width * done) / total);
   return [span('━'.repeat(filled), 'pass'), span('─'.repeat(width - filled), 'border')];
 }
 
 /**
  * Renders the first of these that applies: the search, workspace notices, an unseen final summary
- * (which has no row in the list), the assignment, or a new scene.
+ * (which has no row in the list), the assignment, or a newly available scene (a demo of the
+ * learner's code).
  */
 function drawStatus(state: HomeState, context: ScreenContext): Line {
   const { search } = state;

@@ -41,8 +41,10 @@ type Part = { readonly block: Block } | { readonly question: number };
 const unreachableEnd = Number.MAX_SAFE_INTEGER;
 
 /**
- * Lays out the lesson for the terminal's width. Memoized, because each key press calls it several
- * times.
+ * Lays out the lesson for the terminal's width. The lesson is split once into parts (Markdown
+ * blocks and quiz questions), each part is rendered to lines, and `page.starts` maps a part's index
+ * to its first line. The optional "More" section at the end is collapsed by default. Every stage is
+ * cached, because each key press calls this several times.
  */
 export function lessonPage(state: LessonState, context: ScreenContext): LessonPage {
   const { size, highlight, showBackticks, screenReader, outline, cd, noShellMessage } = context;
@@ -86,7 +88,7 @@ const layOutLesson = memoizeLast(
     const { body, collapsed, expanded } = partsOf(lesson, { outline });
     const parts = [...body, ...(isMoreExpanded ? expanded : collapsed)];
     const questions = listQuestions(lesson);
-    const setting = {
+    const typesetOptions = {
       width: textWidth,
       commandWidth,
       highlight,
@@ -98,7 +100,7 @@ const layOutLesson = memoizeLast(
     };
     const blocks = parts.map((part) =>
       'block' in part
-        ? typesetCached(part.block, setting)
+        ? typesetCached(part.block, typesetOptions)
         : drawQuestionCached(questions, part.question, quiz, textWidth),
     );
     const page = createPage(blocks, height);
@@ -174,11 +176,11 @@ function withSimulationTitle(
 /** Caches each block's lines until the width changes or the highlighter loads. */
 const typesetBlocks = new WeakMap<Block, { key: string; lines: Line[] }>();
 
-function typesetCached(block: Block, setting: TypesetOptions): Line[] {
-  const key = `${setting.width} ${setting.commandWidth} ${setting.wording?.language} ${setting.highlight ? 'colored' : ''}`;
+function typesetCached(block: Block, typesetOptions: TypesetOptions): Line[] {
+  const key = `${typesetOptions.width} ${typesetOptions.commandWidth} ${typesetOptions.wording?.language} ${typesetOptions.highlight ? 'colored' : ''}`;
   const cached = typesetBlocks.get(block);
   if (cached?.key === key) return cached.lines;
-  const lines = typeset(block, setting);
+  const lines = typeset(block, typesetOptions);
   typesetBlocks.set(block, { key, lines });
   return lines;
 }

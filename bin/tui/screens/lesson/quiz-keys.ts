@@ -1,3 +1,6 @@
+// Key bindings for the quiz questions in a lesson's text. Tab moves the focus from the text to a
+// question, where `quizKeys` apply until the reader leaves it. When the footer is short of space,
+// the highest `rank` is dropped first.
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
@@ -87,6 +90,10 @@ export const quizKeys: readonly QuizKey[] = [
   ...appKeys,
 ];
 
+/**
+ * Returns the message for a key that is disabled because the question has been answered, or else
+ * false.
+ */
 function isAnswered(keyContext: LessonKeyContext): DisabledReason {
   return keyContext.isAnswered && 'Already answered. Press r to try again, or Tab to continue.';
 }

@@ -112,7 +112,10 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
 
 /**
  * Plays a scene: an animated picture of a cluster, captioned with each call to the learner's code
- * and its result.
+ * and its result. Events arrive through `scene-told` and collect in `state.events`, and `index` is
+ * the one on screen. Clock ticks (`scene-beat`) drive playback, and the arrow keys move between
+ * "stops", the events at which it can pause. A scene belongs to one exercise, except for the
+ * finale.
  */
 export const sceneScreen: Screen<SceneState, SceneKeyContext> = {
   kind: 'scene',
@@ -144,7 +147,10 @@ function pauseAt(state: SceneState, index = state.index): Outcome<SceneState> {
   return { state: { ...state, index, beats: 0, paused: true, showsCommands: false } };
 }
 
-/** Trusts the scene's outcome if it has one, and the saved progress otherwise. */
+/**
+ * Returns whether the learner's file doesn't pass yet. That's the case if the scene ended with an
+ * `outcome`, or if the saved progress has no pass.
+ */
 function isUnfinished({ id, events }: SceneState, { progress }: ScreenContext): boolean {
   if (events.some((event) => event.kind === 'end' && event.outcome)) return true;
   return id !== finaleId && !hasPassed(progress, id);

@@ -1,3 +1,7 @@
+// Playback controls for the simulation screen. A run is a list of inputs (steps and choices), and
+// the simulator responds to each with a moment, which is a snapshot to display. Moments are kept,
+// so the learner can rewind. Each function returns the new state and its effects: `play` starts a
+// run, `play-on` sends it more inputs, and `run-simulation` sets the clock's interval or stops it.
 import type { SimulationInput } from '../../ports.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
@@ -35,7 +39,10 @@ export function stepManually(state: SimulationState, reducedMotion: boolean): Si
   return { state: { ...next.state, callProgress: 0 }, effects };
 }
 
-/** Advances the dot that animates a call, or removes it once it has arrived. */
+/**
+ * Advances the dot that animates a call by an eighth of its path, or removes it once it has
+ * arrived.
+ */
 function advanceCallAnimation(state: SimulationState): SimulationOutcome {
   const { callProgress = 1, error } = state;
   if (callProgress >= 1 || error !== null)
@@ -56,6 +63,10 @@ function hasTooManyPending(state: SimulationState): boolean {
 
 const maxPendingInputs = 4;
 
+/**
+ * Records an input and sends it. After a rewind, the reducer forks a new run, which is replayed
+ * from the start.
+ */
 function sendInput(state: SimulationState, input: SimulationInput): SimulationOutcome {
   const next = simulationReducer(state, { type: 'add-input', input });
   const { id, learnerParts, seed, runId, inputs } = next;

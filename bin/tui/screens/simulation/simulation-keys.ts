@@ -24,6 +24,12 @@ const chooseUpKey: SimulationKey = {
   press: (state, context) => select(state, context, -1),
 };
 
+/**
+ * The simulation screen's bindings. A run is a series of moments (snapshots) that the learner can
+ * step through and rewind. A moment may offer choices, such as deleting a Pod, and a choice's `why`
+ * is the reason that it's unavailable. When the footer is short of space, the highest `rank` is
+ * dropped first.
+ */
 export const simulationKeys: readonly SimulationKey[] = [
   {
     keys: ['space', 'right', 'l'],

@@ -1,3 +1,6 @@
+// Renders the simulation screen's log and its list of choices. A moment is one snapshot of the run,
+// with a picture and sentences that narrate it. `moments[0]` is the start, and `inputs[i]` (a step
+// or a choice) leads from `moments[i]` to `moments[i + 1]`.
 import { narrateCluster } from '../../../../exercises/simulation/index.ts';
 import {
   fitLine,
@@ -17,8 +20,8 @@ import {
 import { messages } from './wording.ts';
 
 /**
- * Returns the height of the tallest picture so far. A cluster picture always reserves rows for
- * pending Pods and the legend.
+ * Returns the height of the tallest picture so far. A cluster picture has a row per component and
+ * node, plus fixed rows, such as those for pending Pods and the legend.
  */
 export function getTallestPictureRows({ moments }: SimulationState): number {
   const rows = moments.map(({ picture, cluster }) =>

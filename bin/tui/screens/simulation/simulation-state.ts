@@ -15,7 +15,9 @@ export interface SavedRun {
 
 /**
  * The state of the simulation screen. A run is a sequence of moments, each a snapshot with a
- * picture, narration and choices.
+ * picture, narration and choices. An input (a step or a choice) is recorded right away, and its
+ * moment arrives from the simulator later. The same seed and inputs reproduce a run, which is how
+ * rewinding and resuming work.
  */
 export interface SimulationState extends SavedRun {
   readonly kind: 'simulation';
@@ -131,6 +133,7 @@ export function selectChoiceById(state: SimulationState, id: string | null): Sim
   return { ...state, selectedId: id, selectedIndex: Math.max(0, index) };
 }
 
+/** Applies an action. `give` appends an input, and `play-anew` restarts the run. */
 export function simulationReducer(
   state: SimulationState,
   action: SimulationAction,

@@ -24,7 +24,11 @@ import {
 } from './simulation-state.ts';
 import { messages } from './wording.ts';
 
-/** Renders the simulation screen: the picture, the log and the choices. */
+/**
+ * Renders the simulation screen for the current moment, which is one snapshot of the run: its
+ * picture, the log that narrates it, and the choices that it offers. `learnerParts` are the
+ * exercises that run the learner's file instead of the reference solution.
+ */
 export const simulationView: ScreenView<SimulationState> = {
   header: drawHeader,
   status: drawStatus,

@@ -45,7 +45,12 @@ export function summaryWidth({ size }: Pick<ScreenContext, 'size'>): number {
   return Math.min(maxTextWidth, size.columns - 4);
 }
 
-/** Lays out the summary: the map, the progress, the exercises or components, and what's next. */
+/**
+ * Lays out the summary of what the learner has built, for one Kubernetes component or, if
+ * `component` is null, for the whole cluster. It has the map, the progress, the exercises or
+ * components, and what's next. Finishing the core path (the essential exercises) or the course
+ * replaces this with a final summary.
+ */
 export function summaryPage(state: SummaryState, context: ScreenContext): Page {
   const { component } = state;
   const height = bodyRows(context.size);
@@ -125,7 +130,7 @@ function headerLines(
   ];
 }
 
-/** Counts parts the same way as `cluster status`. */
+/** Counts only the exercises whose code runs in the cluster, as `cluster status` does. */
 function describeCluster(items: readonly OutlineItem[], context: ScreenContext): string {
   const parts = items.filter(({ id }) => isClusterPart(id, context));
   const { passed, exercises } = getTotals(parts, context.progress);

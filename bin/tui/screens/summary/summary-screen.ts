@@ -23,7 +23,11 @@ interface SummaryKeyContext extends MoveKeyContext, ContinueKeyContext {
   readonly hasPassedAny: boolean;
 }
 
-/** Summarizes what the learner has built, for one component or the whole cluster. */
+/**
+ * Summarizes what the learner has built, for one Kubernetes component or, if `component` is null,
+ * for the whole cluster. The latter becomes the final summary once the learner has finished the
+ * core path (the exercises marked ★) or the course. The screen's kind and mode are called `part`.
+ */
 export const summaryScreen: Screen<SummaryState, SummaryKeyContext> = {
   kind: 'part',
   modes: {
