@@ -1,3 +1,6 @@
+// The architecture's import rules. Each top-level directory is a layer. A rule sees one import as
+// `from`, the importing file's path, and `to`, the imported file's path or, if the import isn't
+// relative, its specifier.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 

@@ -15,9 +15,9 @@ interface Word {
 }
 
 /**
- * Wraps spans into lines of at most `columns`. Breaks at spaces and around wide characters, and
- * starts a new line at each newline character. A word for which `isUnbreakable` returns true is
- * never split, however wide it is.
+ * Wraps spans (runs of styled text) into lines of at most `columns`. Breaks at spaces and around
+ * wide characters such as Chinese, and starts a new line at each newline character. A word that's
+ * wider than a line is split, unless `isUnbreakable` returns true for it.
  */
 export function wrapLine(
   spans: Line,
@@ -96,6 +96,7 @@ function createWord(from: Span, text: string): Word {
   return { pieces: [{ from, text }], width: widthOf(text), blank: text.trim() === '' };
 }
 
+/** Punctuation that must not start a line. `noBreakAfter` must not end one. */
 const noBreakBefore = /^[，。．、；：？！）］｝〕】」』》〉”’％～·—%…,.;:?!)\]}]/u;
 const noBreakAfter = /[（［｛〔【「『《〈“‘([{]$/u;
 

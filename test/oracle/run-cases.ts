@@ -7,7 +7,12 @@ import type { Case, Manifest, Subject } from './subject.ts';
 const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: '$namespace' } };
 const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } };
 
-/** Sends a subject's cases to a server and returns the responses by case name. */
+/**
+ * Sends test cases to an apiserver, ours or the real one, and returns the normalized responses by
+ * case name so that they can be compared. The subject is the object under test: a base manifest,
+ * plus the objects that it `needs`. A case may set up a stored state (`given`, `givenStatus`,
+ * `before`), and then sends one request. Unless that's a raw `request`, it's a dry run.
+ */
 export async function runCases(
   server: Server,
   subject: Subject,

@@ -23,8 +23,9 @@ interface FoundObject {
 }
 
 /**
- * Finds the API objects in a value and reports what the apiserver would reject about them. Missing
- * fields are ignored.
+ * Finds the API objects in a value and reports what the apiserver would reject about them. It's
+ * used to check that test suites only give learners input that could occur in a real cluster.
+ * Missing fields are ignored.
  */
 export function findViolations(value: unknown): Violation[] {
   const objects = findObjects(value, '', new Set());
@@ -87,7 +88,10 @@ function findDuplicateStatuses({ object }: FoundObject): Violation[] {
 const resources = new Map(
   Object.entries(apiResources).map(([resource, { kind }]) => [kind, resource as ResourceName]),
 );
-/** Not a Map, because `countLeft` would count its entries as the reference solution's. */
+/**
+ * Not a Map, because the suites' leak check (`countLeft`) patches Map and would blame the solution
+ * under test for these entries.
+ */
 const validationCache: Record<string, Violation[]> = {};
 
 function findInvalid({ object, kind }: FoundObject): Violation[] {

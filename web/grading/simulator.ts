@@ -25,7 +25,11 @@ import { readImports } from './read-imports.ts';
 /** The time limit when no learner code is involved. */
 const referenceLimitMs = 30_000;
 
-/** Plays a simulation. Each run gets a fresh worker, which also runs the learner's code. */
+/**
+ * Plays a simulation, an interactive text animation that is driven by exercise code. Each
+ * exercise's module is a "part": the learner's file or the reference solution. Each run gets a
+ * fresh worker, which also runs the learner's code.
+ */
 export class Simulator implements Pick<NodeSimulator, keyof NodeSimulator> {
   readonly title: string;
   readonly about: string;

@@ -21,8 +21,10 @@ export interface PictureControls {
 }
 
 /**
- * Renders a cluster picture as HTML, like `drawCluster` does for a terminal. Every possible call
- * endpoint has its name in `data-name`.
+ * Renders a cluster picture as HTML, like `drawCluster` does for a terminal. It shows the
+ * components (`parts`), the unscheduled Pods (`waiting`), the nodes, and an arrow for the current
+ * `call`. `mine` marks the learner's code. Everything that the arrow can point at has its name in
+ * `data-name`.
  */
 export function pictureMarkup(picture: ClusterPicture, controls?: PictureControls): Markup {
   const { parts, nodes, waiting, call, isBrief } = picture;

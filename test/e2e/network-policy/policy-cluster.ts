@@ -33,6 +33,7 @@ const namespaces = {
   dev: { purpose: 'testing' },
   prod: { purpose: 'production', team: 'operations' },
 };
+/** The test Pods by `name` or `namespace/name`, each as its labels followed by its containers. */
 const pods: Readonly<Record<string, readonly [StringMap, ...Container[]]>> = {
   web: [{ app: 'web' }, probed],
   api: [{ app: 'bookstore', role: 'api' }, serve(80)],
@@ -79,7 +80,10 @@ const probes: Readonly<Record<string, { script: string; timeoutOutput: RegExp }>
   send: { script: 'echo echo back | nc -u -w 1 "$@" | grep back', timeoutOutput: /^$/ },
 };
 
-/** A live cluster with Pods that call each other. */
+/**
+ * A live cluster for testing NetworkPolicies, with a fixed set of Pods and Services that call each
+ * other.
+ */
 export class PolicyCluster {
   readonly workspace = new LiveWorkspace();
   #kubectl: ClientProgram | undefined;

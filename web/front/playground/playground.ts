@@ -37,8 +37,9 @@ const [settleSeconds, nodeChangeSettleSeconds] = [4, 90];
 
 /**
  * The front page's demo: a simulated cluster with one Deployment, scheduled by the visitor's
- * function. So that a reader can follow along, it only runs when asked for the next frame, its
- * components take turns, and time only passes during that call.
+ * function. `do` applies a visitor's action. Each call to `next` then runs the components one at a
+ * time until one does something worth narrating, and returns that as a frame. Simulated time only
+ * passes during that call, so that a reader can follow along.
  */
 export class Playground {
   readonly #offNodes = new Set<string>();
