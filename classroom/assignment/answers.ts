@@ -20,9 +20,13 @@ const valueListPattern = /^([a-z]+):(.*)$/s;
 const maxQuotedLength = 60;
 
 /**
- * The teacher's `--answer` options, which explain input that the tool can't interpret on its own.
- * Each answer has a subject, such as a roster column, a file type or a time zone abbreviation, and
- * applies to the whole class.
+ * The teacher's `--answer SUBJECT=MEANING` options, which explain input that class grading can't
+ * interpret on its own. A subject is a roster column, a file type, a time zone abbreviation or the
+ * like, and its answers apply to the whole class.
+ *
+ * An answer is either general (`Status=ignore`) or limited to listed values
+ * (`Status=excused:withdrawn`). A listed value wins over the general answer, which wins over
+ * `*=ignore`. Lookups are recorded, so that `rejectUnused` can catch misspelled answers.
  */
 export class Answers {
   readonly #queried = new Map<string, string>();
@@ -78,7 +82,8 @@ export class Answers {
   }
 
   /**
-   * Builds an answer that assigns `meaning` to these values without overwriting an earlier answer.
+   * Returns the answer to suggest to the teacher for giving these values this `meaning`. It lists
+   * the values if a general answer would overwrite an earlier one.
    */
   suggest(subject: string, meaning: string, values: readonly string[]): string {
     const earlier = this.#getAll(subject);

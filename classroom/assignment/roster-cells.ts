@@ -1,11 +1,15 @@
+// Recognizes and parses the cells of a class roster. Rosters come from learning platforms and
+// hand-edited spreadsheets in many languages, so they also contain totals, captions and
+// placeholders.
 import { ClassInputError } from './class-input-error.ts';
 import { findDuration } from './duration.ts';
 import type { Extension } from './late-policy.ts';
 import { parseDateTime } from './parse-date-time.ts';
 
 /**
- * Parses an id, undoing the changes that spreadsheets make to it. Throws ClassInputError if digits
- * were lost.
+ * Parses a student id, undoing what spreadsheets do to it: a `#` or `'` prefix, an `="…"` wrapper,
+ * or a trailing `.0`. Throws ClassInputError if it was rounded to scientific notation. `where`
+ * names the file and line for that message.
  */
 export function parseId(text: string, where: string): string {
   if (/^\d(?:[.,]\d+)?e\+?\d+$/i.test(text))

@@ -17,9 +17,11 @@ export interface RosterExtras {
 }
 
 /**
- * Attaches to each student whatever the rest of the roster file says about them. `rows` are the
- * students' roster rows, in the same order. Cells on other sheets become unparsed columns such as
- * `Extensions: Days`.
+ * Attaches to each student whatever the rest of the roster file says about them, so that a remark
+ * such as "Ada has until Friday" isn't overlooked. Nothing is interpreted here. Text and cell
+ * annotations become `rosterNotes` for the students that they name or whose row they're in. Rows on
+ * other sheets are matched by id or name, and their cells become `unparsedCells` such as
+ * `Extensions: Days`. `roster.rows` must be in the same order as `learners`.
  */
 export function attachRosterExtras(
   learners: readonly RosterLearner[],
@@ -62,8 +64,8 @@ export function attachRosterExtras(
       isIdOrNameColumn(column) ? [] : [index],
     );
     for (const { line, cells } of rows) {
-      const personal = cells.filter((_, index) => !dataColumns.includes(index)).join(' ');
-      const ids = personal.trim() ? search.inCell(personal, true) : search.inProse(cells);
+      const identityText = cells.filter((_, index) => !dataColumns.includes(index)).join(' ');
+      const ids = identityText.trim() ? search.inCell(identityText, true) : search.inProse(cells);
       const entries = dataColumns.flatMap((index): [string, string][] => {
         const column = `${sheet.name}: ${header[index] || `column ${index + 1}`}`;
         const isRelevant = answers.has(column) || !isIrrelevantField(header[index]!, cells[index]);

@@ -6,7 +6,10 @@ import { catchDiskErrors, logAndDescribeError } from './error-reporting.ts';
 const slowGradingMs = 200;
 
 /**
- * Runs the gradings of the open exercise: one after every save, and any that the learner requests.
+ * Grades the open exercise after every save and on request, and reports to the UI through actions.
+ * A grading starts, may report an early failure while tests are still running, and then delivers
+ * its verdict, which can arrive a second time with type errors added. `focusVerdict` tells the
+ * screen to switch to the verdict pane.
  */
 export class GradingRunner {
   private exercise: string | null = null;
@@ -35,11 +38,12 @@ export class GradingRunner {
     this.stop();
     this.exercise = exercise;
     if (exercise === null) return;
-    const isTouched = () => !this.ports.workspace.isUntouched(exercise);
-    // A save may happen before the first grading has read the file.
-    const wasTouched = isTouched();
+    const isEdited = () => !this.ports.workspace.isUntouched(exercise);
+    // The first grading comes from opening the exercise, so it doesn't take the focus, unless the
+    // learner made their first edit while it was starting.
+    const wasEdited = isEdited();
     let gradingCount = 0;
-    const shouldFocusVerdict = () => gradingCount > 1 || (!wasTouched && isTouched());
+    const shouldFocusVerdict = () => gradingCount > 1 || (!wasEdited && isEdited());
     this.stopWatching = this.ports.grader.watch(exercise, {
       started: () => {
         gradingCount += 1;

@@ -1,3 +1,7 @@
+// Manages the terminal UI's stack of screens, with home always at the bottom. An item is a lesson
+// or an exercise, and a place is the saved screen that the next launch resumes. The functions are
+// pure: they return the new stack, and effects that start the top screen's background work and stop
+// the rest.
 import { isJustFinished, isNewLearner } from '../../../learner/index.ts';
 import type { ItemRef, Place } from '../ports.ts';
 import { revealSelection } from '../screens/home/home-actions.ts';
@@ -45,7 +49,10 @@ function findSavedSelection({ id, kind }: Place, { outline }: ScreenContext): It
   return kinds.map((each) => findItem(outline, { kind: each, id })).find(Boolean);
 }
 
-/** Applies a navigation to the screen stack. */
+/**
+ * Applies a navigation to the screen stack. `map` is the home screen. `closes` first removes the
+ * top screen (`front`) or everything above home (`all`).
+ */
 export function navigate(
   screens: readonly ScreenState[],
   navigation: Exclude<Navigation, { readonly to: 'help' }>,

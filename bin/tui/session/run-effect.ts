@@ -8,7 +8,12 @@ import { logAndDescribeError } from './error-reporting.ts';
 import { openInEditor } from './open-in-editor.ts';
 import type { SessionServices } from './session-services.ts';
 
-/** Runs an effect. Errors are shown to the learner and written to the log. */
+/**
+ * Runs an effect, which is a side effect that a pure reducer has requested. Its handler calls a
+ * port or a background runner, and reports back by dispatching actions. `keep-…` effects save
+ * progress, and the `said` action shows a status message. Errors are shown to the learner and
+ * written to the log.
+ */
 export function runEffect(effect: Effect, services: SessionServices): void {
   const handleError = (error: unknown) => reportEffectError(effect, error as Error, services);
   try {

@@ -32,8 +32,10 @@ import { Store } from './store.ts';
 import { getWorkspaceNotices } from './workspace-notices.ts';
 
 /**
- * Connects the pure UI state to the ports. It feeds input and actions to the reducers and runs the
- * resulting effects.
+ * Runs the terminal UI's update loop. Keys and gestures go to pure reducers, which return a new
+ * state and a list of effects. The session stores the state and runs the effects through `ports`,
+ * its interfaces to the disk, the grader and the cluster. Results come back as actions through
+ * `dispatch`, which only updates the state.
  */
 export class Session {
   private readonly store: Store<AppState>;
@@ -134,10 +136,10 @@ export class Session {
     this.stopped = true;
   }
 
-  private applyStep(step: Transition): void {
+  private applyStep(transition: Transition): void {
     this.store.batch(() => {
-      this.store.set(step.state);
-      for (const effect of step.effects)
+      this.store.set(transition.state);
+      for (const effect of transition.effects)
         catchDiskErrors(() => runEffect(effect, this.services), this.services.dispatch);
     });
   }

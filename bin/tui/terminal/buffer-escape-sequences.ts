@@ -16,8 +16,9 @@ const partialSequences: readonly (readonly [pattern: RegExp, timeoutMs: number])
 ];
 
 /**
- * Matches input that isn't a key: mouse reports in SGR and legacy encoding, focus reports, and
- * fragments of these.
+ * Matches input that isn't a key. In order: an SGR mouse report (`<code;column;row`, then `M` for
+ * press or `m` for release), a legacy mouse report (`M` and three bytes, each offset by 32), a
+ * focus report (`I` or `O`), fragments of mouse reports, and the end of a paste.
  */
 const reportPattern =
   /^\u001b\[(?:<(\d+);(-?\d+);(-?\d+)([Mm])|M([^\u001b]{3})|([IO])|<[\d;-]*[Mm]?|M[^\u001b]*|201~)/;
@@ -54,8 +55,8 @@ export function bufferEscapeSequences(
   }
 
   /**
-   * Buffers a chunk. If a very late report's Esc already counted as a key, restores it so that the
-   * rest isn't read as text.
+   * Buffers a chunk. If a mouse report or paste was split so slowly that its leading Esc timed out
+   * and counted as a key, restores that Esc so that the rest isn't read as text.
    */
   function append(chunk: string): void {
     buffer += wasEscLast && /^\[(<|200~)/.test(chunk) ? esc + chunk : chunk;

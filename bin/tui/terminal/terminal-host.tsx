@@ -31,8 +31,9 @@ export interface TerminalHostOptions {
 const stopSignals = isWindows ? [] : (['SIGTSTP', 'SIGTTOU'] as const);
 
 /**
- * Mounts the app in the terminal, hands the terminal over to other programs, and restores it on
- * exit.
+ * Mounts the Ink app in the terminal and restores the terminal on exit. To let an editor or a shell
+ * use the terminal, it unmounts the app, waits, and mounts it again once this job is in the
+ * foreground. Ctrl+Z works the same way. Frames are written by `frameBuffer` rather than by Ink.
  */
 export class TerminalHost {
   private readonly screen: AlternateScreen;

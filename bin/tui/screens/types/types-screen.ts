@@ -73,7 +73,11 @@ const typeKeys: readonly TypesKey[] = [
   ...appKeys,
 ];
 
-/** Browses the kit's types, for learners whose editor doesn't show them. */
+/**
+ * Browses the types of the kit (the library that exercises import), for learners whose editor
+ * doesn't show them. The screen alternates between a searchable list and one type's declaration.
+ * Enter drills down and pushes the current view onto `history`, and Esc pops it.
+ */
 export const typesScreen: Screen<TypesState, TypesKeyContext> = {
   kind: 'types',
   modes: {
