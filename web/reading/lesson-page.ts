@@ -12,7 +12,10 @@ import { typeset } from './typeset.ts';
 import { type RenderContext, termId, termTitle, typesetLine } from './typeset-line.ts';
 import { typesetQuestion } from './typeset-question.ts';
 
-/** Builds the site's page for a lesson. */
+/**
+ * Builds the site's page for a lesson: a sidebar, the main text, the optional "More" sections in a
+ * collapsed block, and a popover for each glossary term that was used.
+ */
 export function lessonPage(lesson: Lesson, course: Course): Page {
   const { wording } = lesson;
   const { words } = wording ? course : (course.original ?? course);

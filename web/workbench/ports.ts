@@ -27,8 +27,9 @@ import { rewordExercises, rewordSimulatorErrors } from './without-commands.ts';
 import { workbenchMessages } from './wording.ts';
 
 /**
- * Creates the terminal UI's ports for the browser. They use the in-page editor, and reject anything
- * that needs the installed course.
+ * Creates the ports, the interfaces through which the course's terminal UI reaches files, grading
+ * and the editor, for running that UI in a browser. They use the in-page editor, and reject
+ * anything that needs the installed course.
  */
 export async function createBrowserPorts(
   context: LearnerContext,

@@ -12,8 +12,8 @@ const fontSizes = { normal: 13.5, min: 6 };
 export const darkScheme = matchMedia('(prefers-color-scheme: dark)');
 
 /**
- * Opens a terminal and connects it to `process.stdin` and `process.stdout`. Clicking a file link
- * calls `openFile`.
+ * Opens an xterm.js terminal and connects it to a fake `process.stdin` and `process.stdout`, so
+ * that the course's terminal UI can run in the page. Clicking a file link calls `openFile`.
  */
 export function openTerminal(openFile: (path: string) => void): Terminal {
   const activate = (_: MouseEvent, url: string) => {
@@ -84,7 +84,10 @@ function fillPane(terminal: Terminal, pane: HTMLElement): void {
   new ResizeObserver(fill).observe(pane);
 }
 
-/** Makes swipes scroll like the mouse wheel, and stops taps from opening the on-screen keyboard. */
+/**
+ * Makes swipes scroll by sending the escape sequence for a mouse wheel (64 is up, 65 is down), and
+ * stops taps from opening the on-screen keyboard.
+ */
 function connectTouch(terminal: Terminal): void {
   const pane = element('terminal');
   terminal.textarea!.ariaLabel = workbenchMessages.terminal;
