@@ -63,7 +63,13 @@ export interface EnrollOptions {
   readonly check?: (found: EnrollmentData) => Promise<void>;
 }
 
-/** A class of learners that can be graded, adjusted manually and reported on. */
+/**
+ * A class of learners, and the entry point for the `course class` commands. `enroll` imports the
+ * submissions and queues a job for each file, `grade` runs those jobs, and the other methods
+ * adjust, report or export the results. Submitted files are stored as "trees", which are
+ * directories named after their content hash. The store has `submissions` only if it's shared with
+ * workers on other hosts.
+ */
 export class CourseClass extends OpenedClass {
   /** Opens the class in an output directory, creating it if necessary. */
   static async openOrCreate(
@@ -170,8 +176,8 @@ export class CourseClass extends OpenedClass {
       sandbox: options.sandbox,
       fetchTree: submissions && ((tree) => fetchTree(submissions, this.trees, tree)),
       shouldWait: submissions && (() => data.hasUnfinishedJobs()),
-      // Count locally, because querying the store after every try would get slower as the class
-      // grows.
+      // A job counts as done if it has a verdict or was set aside for the teacher. Count locally,
+      // because querying the store after every job would get slower as the class grows.
       onSettled: (_, outcome) => {
         if (outcome === 'done' || outcome === 'aside') done += 1;
         if (!submissions) options.progress?.({ all, done });

@@ -1,3 +1,7 @@
+// Turns a teacher's student list into one record per student. It finds the header, drops the rows
+// that aren't students, picks the id column and parses each row. It then attaches notes from the
+// rest of the file and forms teams. The `entry` column names the student's file or folder among the
+// submissions.
 import { distance } from 'fastest-levenshtein';
 import {
   findScoreColumns,
@@ -33,8 +37,8 @@ import { classifyColumns, createGroupParser, RosterRow } from './roster-row.ts';
 import { formTeams } from './roster-teams.ts';
 
 /**
- * A misspelling of one of these headers is an error, because the cells alone wouldn't reveal an
- * entry or an excuse.
+ * A near miss of one of these headers is an error. Otherwise the column would be silently ignored,
+ * since its values alone may not show what it means.
  */
 const standardColumns = [
   'id',
@@ -111,25 +115,26 @@ export function parseRoster(
  * repeated headers and captions.
  */
 function listLearnerRows({ header, rows }: RosterTable): { rows: TableRow[]; captions: string[] } {
-  const personalCells = ({ cells }: TableRow) =>
+  const getIdentityCells = ({ cells }: TableRow) =>
     cells.filter((_, index) => isIdOrNameColumn(header[index]!));
   const candidates = rows.filter(
     (row) =>
       !isCanvasMetadataRow(row.cells) &&
-      !isTestStudent(personalCells(row), header) &&
-      !isColumnMetadataRow(row.cells, personalCells(row)) &&
+      !isTestStudent(getIdentityCells(row), header) &&
+      !isColumnMetadataRow(row.cells, getIdentityCells(row)) &&
       !row.cells.every((cell, index) => cell === header[index]) &&
       !row.cells.every((cell) => /^[-–—]*$/.test(cell)),
   );
-  const isData = ({ cells }: TableRow) => {
+  const hasGradingData = ({ cells }: TableRow) => {
     const kind = getColumnKind(header[cells.findIndex(Boolean)]!);
     return kind === 'extension' || kind === 'submitted' || kind === 'excused' || kind === 'entry';
   };
   const isLearner = (row: TableRow) =>
-    personalCells(row).some((cell) => cell !== '' && !isCaption(cell)) && !isTotalsRow(row.cells);
-  const last = candidates.findLastIndex((row) => isLearner(row) || isData(row));
+    getIdentityCells(row).some((cell) => cell !== '' && !isCaption(cell)) &&
+    !isTotalsRow(row.cells);
+  const last = candidates.findLastIndex((row) => isLearner(row) || hasGradingData(row));
   const isHeading = (row: TableRow) =>
-    !row.cells.slice(1).some(Boolean) && !isIdOrNameColumn(header[0]!) && !isData(row);
+    !row.cells.slice(1).some(Boolean) && !isIdOrNameColumn(header[0]!) && !hasGradingData(row);
   const captions = candidates.filter((row, index) => (last >= 0 && index > last) || isHeading(row));
   return {
     rows: candidates.filter((row) => !captions.includes(row)),

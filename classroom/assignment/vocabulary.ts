@@ -18,7 +18,11 @@ function words(...alternatives: string[]): RegExp {
   return prefixes(`(?:${alternatives.join('|')})(?![a-zа-я])`);
 }
 
-/** Multilingual keywords to look for in headers, cells, file contents and file names, by topic. */
+/**
+ * Multilingual keywords by topic. Class grading looks for them in roster headers, cells, file
+ * contents and file names, to notice anything that could affect a grade, such as an extension or a
+ * late submission.
+ */
 const vocabulary = {
   extension: prefixes(
     '(?<!file |name |code |lint |editor |\\.[a-z]+ )extensions?\\b(?!/)|extended (?:to|until|by)|(?:deadline|date) (?:is |was )?extended|grace (?:period|day|hour)|accommodat|(?:extra|more) (?:time|day|hour)',

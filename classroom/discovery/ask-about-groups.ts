@@ -1,3 +1,7 @@
+// A roster's "group" column can mean teams, which submit together and share a grade, or sections
+// (tutorials), whose students work alone. Mistaking one for the other changes grades, so this file
+// guesses when the evidence is clear and otherwise asks the teacher. `person.team` is `by-answer`
+// once the teacher has confirmed a team.
 import { groupBy } from '../../platform/index.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { Question } from '../gradebook/questions.ts';

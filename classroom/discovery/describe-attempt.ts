@@ -1,3 +1,6 @@
+// Messages for the teacher about one attempt, which is a single upload of a student's work. An
+// exercise without a usable file is either `not-submitted` (a zero) or `not-gradable` (the work may
+// be there, so someone has to look).
 import type { LoadedAttempt } from './class-submissions.ts';
 import { findExerciseFiles, isNamedAfter, listUngradableFiles } from './find-exercise-files.ts';
 
@@ -120,15 +123,15 @@ function describeUnknownFiles(
   missing: readonly string[],
 ): string[] {
   const named = contents.notes.filter((note) => missing.some((id) => isNamedAfter(note, id)));
-  const others = [...contents.ungradable, ...named];
-  const unknown = `${formatQuotedList(matches.unrecognized)} doesn't match any known exercise, and ${formatMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
+  const ungradableFiles = [...contents.ungradable, ...named];
+  const unrecognizedMessage = `${formatQuotedList(matches.unrecognized)} doesn't match any known exercise, and ${formatMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
   const hasNoTypeScript = contents.files.size === 0 && contents.skippedFiles.length === 0;
-  const other = hasNoTypeScript
-    ? `It contains no TypeScript, only ${formatQuotedList(others)}.`
-    : `${formatQuotedList(others)} can't be graded, and ${formatMissing(missing)}.`;
+  const ungradableMessage = hasNoTypeScript
+    ? `It contains no TypeScript, only ${formatQuotedList(ungradableFiles)}.`
+    : `${formatQuotedList(ungradableFiles)} can't be graded, and ${formatMissing(missing)}.`;
   return [
-    ...(matches.unrecognized.length > 0 ? [unknown] : []),
-    ...(others.length > 0 ? [other] : []),
+    ...(matches.unrecognized.length > 0 ? [unrecognizedMessage] : []),
+    ...(ungradableFiles.length > 0 ? [ungradableMessage] : []),
   ];
 }
 

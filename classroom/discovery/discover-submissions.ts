@@ -63,8 +63,15 @@ export interface DiscoveryOptions {
 }
 
 /**
- * Works out who submitted what in the submissions directory, and reads the files. Doesn't grade
- * anything.
+ * Works out who submitted what in the submissions directory, without grading anything:
+ * 1. Labels each entry (a file or folder) with the owner that its name suggests.
+ * 2. Groups an owner's entries into a submission with one or more attempts (versions of the work),
+ *    and reads their files.
+ * 3. Matches the submissions to the roster, ignoring its groups if they're sections rather than
+ *    teams.
+ * 4. Drops stray entries such as handouts, shares team folders among their members, and sorts each
+ *    student's attempts.
+ * 5. Applies the teacher's answers to earlier questions.
  */
 export async function discoverSubmissions(
   options: DiscoveryOptions,
@@ -97,11 +104,9 @@ export async function discoverSubmissions(
   const ungroupedRoster = roster?.map((person) =>
     person.team === 'by-answer' ? person : { ...person, group: '' },
   );
-  const areIndividual = (assumesSections || groups === 'sections') && ungroupedRoster;
+  const usesSections = (assumesSections || groups === 'sections') && ungroupedRoster;
   const matchedLearners = attachDocuments(
-    areIndividual
-      ? matchLearners(allSubmissions, ungroupedRoster, assignmentWords)
-      : groupedMatches,
+    usesSections ? matchLearners(allSubmissions, ungroupedRoster, assignmentWords) : groupedMatches,
   );
   const strays = roster
     ? listStrayEntries(matchedLearners, (attempt) => uploadsByAttempt.get(attempt)!.isNotes)
@@ -172,8 +177,8 @@ async function labelAllEntries(
     const entries = candidates.filter(isWork);
     const rest = candidates.filter((entry) => !entries.includes(entry));
     ignored.push(...rest.filter(({ name }) => isIgnored(name, answers)).map(({ path }) => path));
-    // Skip entries named after a student's login, because another name in their row would be a
-    // partner's.
+    // The remaining files may be lists that say who owns each entry. Don't look up entries named
+    // after a student's login, because another name in their row would be a partner's.
     const rows = readFileLists(
       rest,
       entries.filter(({ name }) => !logins.has(name)),

@@ -23,7 +23,8 @@ export interface NotGraded {
 
 /**
  * The problems and notes from reading the submissions directory, formatted for the teacher, one
- * line each.
+ * line each. An entry is a file or folder in that directory, and an attempt is one upload of a
+ * student's work.
  */
 export interface Findings {
   readonly notGraded: readonly NotGraded[];
@@ -49,10 +50,10 @@ export function listFindings(discovered: ClassSubmissions, assignment: Assignmen
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const unknownLearners = learners.filter(({ inRoster }) => hasRoster && !inRoster);
   const rosterLearners = learners.filter(({ inRoster }) => inRoster);
-  const entries = groupByAttempt(learners);
+  const ownedAttempts = groupByAttempt(learners);
   const questions = listQuestions(discovered, assignment);
   return {
-    notGraded: entries.flatMap((entry) => describeNotGraded(entry, exercises)),
+    notGraded: ownedAttempts.flatMap((ownedAttempt) => describeNotGraded(ownedAttempt, exercises)),
     questions,
     notMatched: unknownLearners.flatMap(({ possibleMatches }) => possibleMatches),
     notInRoster: unknownLearners
@@ -66,9 +67,9 @@ export function listFindings(discovered: ClassSubmissions, assignment: Assignmen
       )
       .map(formatLearner),
     notes: [
-      ...entries.flatMap((entry) =>
-        describeUnusedFiles(entry.attempt, exercises).map(
-          (text) => `${formatEntry(entry)}: ${text}`,
+      ...ownedAttempts.flatMap((ownedAttempt) =>
+        describeUnusedFiles(ownedAttempt.attempt, exercises).map(
+          (text) => `${formatEntry(ownedAttempt)}: ${text}`,
         ),
       ),
       ...listNotes(discovered, assignment),
@@ -84,18 +85,18 @@ interface OwnedAttempt {
 }
 
 function groupByAttempt(learners: readonly LearnerSubmissions[]): OwnedAttempt[] {
-  const entries = new Map<string, { attempt: LoadedAttempt; owners: LearnerSubmissions[] }>();
+  const ownedAttempts = new Map<string, { attempt: LoadedAttempt; owners: LearnerSubmissions[] }>();
   for (const learner of learners)
     for (const attempt of learner.attempts) {
-      const existing = entries.get(getAttemptKey(attempt));
+      const existing = ownedAttempts.get(getAttemptKey(attempt));
       if (existing) existing.owners.push(learner);
-      else entries.set(getAttemptKey(attempt), { attempt, owners: [learner] });
+      else ownedAttempts.set(getAttemptKey(attempt), { attempt, owners: [learner] });
     }
-  return [...entries.values()];
+  return [...ownedAttempts.values()];
 }
 
-function describeNotGraded(entry: OwnedAttempt, exercises: readonly string[]): NotGraded[] {
-  const { attempt, owners } = entry;
+function describeNotGraded(ownedAttempt: OwnedAttempt, exercises: readonly string[]): NotGraded[] {
+  const { attempt, owners } = ownedAttempt;
   const isLast = owners.some(
     ({ attempts }) => getAttemptKey(attempts.at(-1)!) === getAttemptKey(attempt),
   );
@@ -105,7 +106,7 @@ function describeNotGraded(entry: OwnedAttempt, exercises: readonly string[]): N
     ? [describeUnrelatedFiles(attempt, exercises)]
     : [...describeAttemptProblems(attempt, exercises), ...describeSkippedFiles(attempt, exercises)];
   const learners = owners.map(({ person }) => person.id);
-  return texts.map((text) => ({ learners, text: `${formatEntry(entry)}: ${text}` }));
+  return texts.map((text) => ({ learners, text: `${formatEntry(ownedAttempt)}: ${text}` }));
 }
 
 /**

@@ -20,6 +20,9 @@ import { isDefinitelyNewer } from './upload-order.ts';
 
 /**
  * Lists the questions for the teacher, covering every case where a grade would depend on a guess.
+ * Each question names the affected students and exercises, and its `remedy` says how to answer. An
+ * entry is a file or folder in the submissions directory, and an attempt is one upload of a
+ * student's work.
  */
 export function listQuestions(discovered: ClassSubmissions, assignment: Assignment): Question[] {
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
@@ -90,6 +93,10 @@ function askAboutOwners(
   );
 }
 
+/**
+ * Asks which attempt counts if a student's attempts at an exercise differ and their order is
+ * uncertain.
+ */
 function askWhichAttemptCounts(
   learner: LearnerSubmissions,
   exercises: readonly string[],
@@ -105,13 +112,13 @@ function askWhichAttemptCounts(
         getContentKey(attempt, id, exercises) ===
         getContentKey(withExercise.at(-1)!, id, exercises),
     );
-    const isReplaced = (older: LoadedAttempt) =>
+    const isSupersededOrSame = (older: LoadedAttempt) =>
       sameAsLast.some(
         (attempt) =>
           attempt === older ||
           (attempt.number! > older.number! && isDefinitelyNewer(attempt, older)),
       );
-    return !withExercise.every(isReplaced);
+    return !withExercise.every(isSupersededOrSame);
   });
   if (affected.length === 0) return [];
   const choices = attempts
@@ -151,6 +158,10 @@ function getContentKey(
   return result.missing === 'not-gradable' ? 'unreadable' : null;
 }
 
+/**
+ * Asks for the submission time if a name such as `Late/` marks work as late but the platform gave
+ * no time.
+ */
 function askAboutLateMark(learner: LearnerSubmissions): Question[] {
   const marked = learner.attempts.filter(
     ({ lateName, time }) => lateName && time?.source !== 'platform',

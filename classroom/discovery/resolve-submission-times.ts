@@ -11,14 +11,16 @@ import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './clas
 export type StoredTimeLookup = (learner: string, attempt: LoadedAttempt) => number | null;
 
 /**
- * Determines the submission time that counts for each attempt. The roster takes precedence,
- * followed by the sources in `TimeSource`.
+ * Determines the submission time that counts for each attempt (one upload of a student's work).
+ * From most to least trusted, a time comes from the roster, the learning platform, a git commit,
+ * the files in the student's archive (`archive`), or the files in the submissions directory
+ * (`files`).
  *
- * File times in the submissions directory may just be when someone copied or unpacked the files.
- * They can prove that work was on time but must not cause a penalty, so a late file time counts as
- * unknown. A time stored for the same files by an earlier run is reused, so that published grades
- * don't change after a copy or an upgrade. The exception is when every stored time is late, which
- * means that those came from a copy too.
+ * The last kind may just be when someone copied or unpacked the files. It can prove that work was
+ * on time but must not cause a penalty, so a late one counts as unknown. A time stored for the same
+ * files by an earlier run is reused, so that published grades don't change after a copy or an
+ * upgrade. The exception is when every stored time is late, which means that those came from a copy
+ * too.
  */
 export function resolveSubmissionTimes(
   discovered: ClassSubmissions,
@@ -51,18 +53,20 @@ function resolveTime(
     const detail = person.sources?.submittedMs ?? `the roster's "submitted" column`;
     return { ms: person.submittedMs, source: 'platform', detail };
   }
-  // An uncommitted file's time proves nothing, but a late commit before it does.
+  // An uncommitted file's time proves nothing, but if the commit it builds on (`notBefore`) is
+  // already late, so is the work.
   const commit = attempt.time?.source === 'files' ? attempt.time.notBefore : undefined;
   const time = commit && incursPenalty(commit.ms, person, assignment) ? commit : attempt.time;
-  // Students control their file and commit times, so those only count if they agree with the
-  // platform's late mark.
-  const isMarked = attempt.late !== undefined && time !== null && time.source !== 'platform';
+  // `attempt.late` is the platform's late or on-time flag, if it has one. With that flag, a plain
+  // file time is discarded, and an archive or commit time, which the student controls, only counts
+  // if it agrees.
+  const hasLateFlag = attempt.late !== undefined && time !== null && time.source !== 'platform';
   if (
-    isMarked &&
+    hasLateFlag &&
     (time.source === 'files' || attempt.late !== incursPenalty(time.ms, person, assignment))
   )
     return null;
-  if (isMarked || (time?.source !== 'files' && time?.source !== 'archive')) return time;
+  if (hasLateFlag || (time?.source !== 'files' && time?.source !== 'archive')) return time;
   if (storedMs === time.ms) return time;
   const detail = 'an earlier grading of the same files';
   const stored = storedMs === null ? null : { ms: storedMs, source: time.source, detail };

@@ -14,9 +14,14 @@ export type MatchFiles = (paths: readonly string[]) => ExerciseMatches;
 const discardedPattern = /(?<!\p{L})(?:old|alt|backups?|bak|orig|original|drafts?)(?!\p{L})/iu;
 
 /**
- * Splits an entry into one attempt per upload, oldest first. An upload is an archive, a folder such
- * as `Version 2`, or the files next to those. Archives that contain different exercises stay in one
- * attempt. `exercises` are the assignment's exercise ids.
+ * Splits an entry (a student's file or folder in the submissions directory) into attempts, which
+ * are the versions that get graded separately, oldest first. `exercises` are the assignment's
+ * exercise ids.
+ *
+ * Files are first grouped by upload: an archive, a folder such as `Version 2`, or the files next to
+ * those. Uploads that only complement each other, such as one archive per exercise, stay in one
+ * attempt. Then any second copy of an exercise's file is split off, and unchanged stubs that would
+ * hide real work are dropped.
  */
 export function splitUploads(
   attempt: LoadedAttempt,

@@ -1,3 +1,7 @@
+// Recognizes the entries (files and folders in the submissions directory) that aren't a student's
+// code, such as handouts, logs and reports. A document named after a student joins that student's
+// submission. Others are dropped, unless they could be the work of a student who otherwise has
+// none.
 import type { Answers } from '../assignment/answers.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
 import { readSideFiles } from '../intake/readers/read-side-files.ts';
@@ -122,7 +126,10 @@ function listOwnerWarnings(learners: readonly MatchedLearner[]): Set<string> {
   );
 }
 
-/** Returns false if a platform's naming scheme shows that someone submitted it. */
+/**
+ * Returns whether a submission's owner is known only from its plain name. If it follows a
+ * platform's naming scheme or is a team's shared work, someone did submit it.
+ */
 function isUnlabeled({ owners, isShared }: Submission): boolean {
   return !isShared && owners.every(({ ids, name }) => ids[0] === name);
 }
