@@ -49,7 +49,11 @@ export interface Enrolled extends Findings {
   readonly learners: number;
 }
 
-/** Imports every learner's submissions and stores the new ones, without grading them. */
+/**
+ * Imports every learner's submissions without grading them. It stores a work record for each
+ * learner, exercise and attempt (one upload), and queues a grading job for each record that has a
+ * file. Nothing is stored until `input.accept` has approved the result.
+ */
 export async function enroll(store: ClassStore, input: ClassInput): Promise<Enrolled> {
   const { assignment, trees } = input;
   const storedTimes = await readStoredTimes(store.data);
@@ -98,7 +102,10 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   return { learners: learners.length, ...findings };
 }
 
-/** Returns a learner's entry names, whose numbers are needed to send feedback back. */
+/**
+ * Returns the names of a learner's files and folders in the download. They contain the platform's
+ * account ids, which are needed to send feedback back.
+ */
 function listEntries({ person, submissions }: LearnerSubmissions): [id: string, names: string[]] {
   return [person.id, submissions.flatMap(({ names }) => names)];
 }
@@ -214,16 +221,20 @@ function createWorks(
   });
 }
 
+/**
+ * Creates a job whose id is a hash of everything that determines the verdict, so identical files
+ * are only graded once. A `tree` is the hash of all of an attempt's files.
+ */
 function createJob(
   exercise: Exercise,
-  work: AttemptContents,
+  contents: AttemptContents,
   file: string,
   { trees, suite }: Pick<WorkContext, 'trees' | 'suite'>,
 ): NewJob {
-  const text = readFileSync(join(trees, work.tree, file), 'utf8');
-  const submission = importsOwnFiles(text) ? `${work.tree} ${file}` : work.files.get(file)!;
+  const text = readFileSync(join(trees, contents.tree, file), 'utf8');
+  const submission = importsOwnFiles(text) ? `${contents.tree} ${file}` : contents.files.get(file)!;
   const id = hashBytes([submission, exercise.id, suite, courseVersion].join('\n')).slice(0, 32);
-  return { id, exercise: exercise.id, tree: work.tree, file, suite };
+  return { id, exercise: exercise.id, tree: contents.tree, file, suite };
 }
 
 /**

@@ -1,3 +1,7 @@
+// Handles downloads in which students' entries (their files or folders) are grouped into folders.
+// Such a folder is a team, which shares one grade, or a section, whose students work alone. The
+// roster's groups decide first, then the teacher's answer, and then a guess from the folder's name
+// and contents. If that's unclear, the teacher is asked.
 import { basename, dirname, relative } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
@@ -115,6 +119,11 @@ function listFolders(
   });
 }
 
+/**
+ * Guesses what a folder is. One named like a team must be small and hold a single version of the
+ * work. One named like a group must be small and hold a single submission, and either its peers do
+ * too or that work is directly in the folder.
+ */
 function inferMeaning(
   folder: GroupFolder,
   folders: readonly GroupFolder[],

@@ -33,8 +33,10 @@ export interface ExportOptions extends FillOptions {
 }
 
 /**
- * Exports a class's grades or feedback. Throws ClassInputError if the format needs an option that
- * is missing.
+ * Exports a class's grades or feedback in the given format. With `into`, table formats fill in the
+ * teacher's own file instead of creating one. The result's remarks include any unanswered questions
+ * that affect the exported students, in which case it isn't `complete`. Throws ClassInputError if
+ * the format needs an option that is missing.
  */
 export async function exportClass(
   course: OpenedClass,

@@ -88,7 +88,15 @@ export type ShareCalculator = (
   groupOverrides: readonly GroupOverride[],
 ) => number;
 
-/** Computes a gradebook cell according to the class's rules. */
+/**
+ * Computes one student's grade for one exercise:
+ * 1. Picks the attempt (upload) that counts: the teacher's choice, or else the last or best one.
+ * 2. Computes its points from its grading job, using any manual points for test groups.
+ * 3. Applies the late penalty.
+ *
+ * Manual points for the whole exercise replace the result, and are only penalized if
+ * `beforeLateness` is set.
+ */
 export function computeCell(
   rules: GradingRules,
   column: GradebookColumn,

@@ -34,8 +34,11 @@ export interface FeedbackExportOptions {
 }
 
 /**
- * Exports students' feedback as a zip archive to upload to a platform or send by email. Throws
- * ClassInputError if it would be empty.
+ * Exports students' feedback as a zip archive to upload to a platform or send by email. The
+ * format's planner lists the deliveries, each of which is one file and the students who can read
+ * it. A delivery is skipped if a recipient is still ungraded, or if teammates' feedback differs.
+ * Everyone who gets no file is reported with the reason (an "obstacle"). Throws ClassInputError if
+ * the archive would be empty.
  */
 export async function exportFeedbackArchive(
   course: OpenedClass,

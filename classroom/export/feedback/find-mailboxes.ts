@@ -32,9 +32,10 @@ export interface Mailboxes {
 }
 
 /**
- * Extracts the platform accounts from the names of the students' entries. `entriesJson` is the
- * stored list of those names. Classes saved by older versions don't have it, and only know each
- * student's last entry.
+ * Works out which Moodle or Canvas account each student's feedback should go to. The account ids
+ * are in the names of the entries (the files and folders in the platform's download). `entriesJson`
+ * is the stored list of those names. Classes saved by older versions don't have it, and only know
+ * each student's last entry.
  */
 export function findMailboxes(
   platform: Platform,
@@ -85,9 +86,10 @@ function readUploads(platform: Platform, names: readonly string[]): [string, Upl
 }
 
 /**
- * Decides who can read an account. Shared work is only in one member's account if the account has
- * exactly that member's name. Otherwise it may be the team's account, which all of them can read. A
- * teacher can also assign an entry to a student who didn't upload it.
+ * Decides which of the students who share an upload can read its account. If the account has
+ * exactly one student's name, only that student can. Otherwise a shared upload may be in the team's
+ * account, which all of them can read. A single student only counts if the name could be theirs or
+ * their group's, because a teacher can assign an entry to someone who didn't upload it.
  */
 function chooseRecipients(name: string, sharing: readonly GradebookRow[]): readonly GradebookRow[] {
   const spellings = listNameVariants(name);

@@ -108,6 +108,10 @@ function fillForPlatform(
   return withRemark(fillMoodle(grades, file, lineNotes), 'a Moodle worksheet', 'maximum grade');
 }
 
+/**
+ * Writes each grade that has a usable cell, and reports what was replaced and who was skipped.
+ * Excused and ungraded students, whose outcome is a string rather than points, are left unchanged.
+ */
 function fillColumn(target: FillTarget, grades: Gradebook, file: TableFile): ExportResult {
   const { table, column, found } = target;
   const { outOf, source } = chooseScale(target, grades, file);
@@ -197,8 +201,9 @@ function isMetadataRow({ table, found }: FillTarget, rowIndex: number): boolean 
 }
 
 /**
- * Determines the column's maximum points. `source` completes the sentence that reports them. Throws
- * ClassInputError if the table is contradictory or ambiguous.
+ * Determines the column's maximum points. `--out-of` wins, then a scale that the table states, and
+ * then the assignment's own. Throws ClassInputError if the table contradicts itself or hints at a
+ * scale without stating it. `source` completes the sentence that reports the result.
  */
 function chooseScale(target: FillTarget, grades: Gradebook, { outOf }: TableFile): Scale {
   const { table, column, found } = target;

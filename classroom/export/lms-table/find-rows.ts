@@ -36,9 +36,10 @@ interface IdentifierSource {
 }
 
 /**
- * Finds the class's students in any table, using the same rules as for submissions: ids, logins,
- * email addresses and full names count, and all identifiers in a row must agree. Throws
- * ClassInputError if no one is found.
+ * Finds the class's students in any table. Every column that might hold ids, logins, email
+ * addresses or names is looked up in the roster, and the columns that match enough students become
+ * the identifier sources. A row belongs to a student if all of its identifiers agree, and is
+ * ambiguous if they don't. Throws ClassInputError if no one is found.
  */
 export function findRows(
   gradebookRows: readonly GradebookRow[],
@@ -57,7 +58,7 @@ export function findRows(
     ...listIdSources(index, table, gradeColumn),
     ...listNameSources(index, table),
   ]);
-  if (!sources.some(countHits))
+  if (!sources.some(countMatchedStudents))
     throw new ClassInputError(
       `No student from this class appears in ${table.path}. Its first row is: ${table.rows[0]?.cells.filter(Boolean).join(', ') ?? 'missing'}.`,
       `Is this table from the same course? It needs a column of ids (such as "${gradebookRows[0]?.learner.id}"), email addresses or full names.`,
@@ -75,6 +76,10 @@ export function findRows(
   return { rows, ambiguous, unknown, columns: sources.flatMap(({ columns }) => columns) };
 }
 
+/**
+ * Returns the students that a row may refer to, using the section to break ties, and whether the
+ * match is certain.
+ */
 function matchRow(sources: readonly IdentifierSource[], rowIndex: number, section: string) {
   const filled = sources.filter(({ texts }) => texts[rowIndex]);
   const matching = filled.filter(({ people }) => people[rowIndex]!.length > 0);
@@ -101,9 +106,9 @@ function matchRow(sources: readonly IdentifierSource[], rowIndex: number, sectio
  * One with an unknown header might be "Partner", so it's a last resort.
  */
 function chooseSources(candidates: readonly IdentifierSource[]): IdentifierSource[] {
-  const maxHits = Math.max(1, ...candidates.map(countHits));
+  const maxHits = Math.max(1, ...candidates.map(countMatchedStudents));
   const usable = candidates.filter((source) => {
-    const hits = countHits(source);
+    const hits = countMatchedStudents(source);
     const filled = source.isLabeled ? source.texts.filter(Boolean).length : maxHits;
     return hits > 0 && hits * 2 >= Math.min(maxHits, filled);
   });
@@ -111,7 +116,7 @@ function chooseSources(candidates: readonly IdentifierSource[]): IdentifierSourc
     const ofKind = usable.filter((source) => source.kind === kind);
     const labeled = ofKind.filter(({ isLabeled }) => isLabeled);
     const best = ofKind.filter((source) =>
-      ofKind.every((other) => countHits(source) >= countHits(other)),
+      ofKind.every((other) => countMatchedStudents(source) >= countMatchedStudents(other)),
     );
     // Names that match no one can still show that an id belongs to someone else.
     const names = candidates.filter(
@@ -121,7 +126,7 @@ function chooseSources(candidates: readonly IdentifierSource[]): IdentifierSourc
   });
 }
 
-function countHits({ people }: IdentifierSource): number {
+function countMatchedStudents({ people }: IdentifierSource): number {
   return new Set(people.flat()).size;
 }
 
@@ -186,12 +191,14 @@ function listNameSources(index: RosterIndex, { header, rows }: Table): Identifie
   // A full name next to an empty cell isn't a first and last name pair.
   const hasFullNames = (column: number, pair: IdentifierSource) =>
     sources.some(
-      (first) => `${first.columns}` === `${column}` && countHits(first) >= countHits(pair),
+      (first) =>
+        `${first.columns}` === `${column}` &&
+        countMatchedStudents(first) >= countMatchedStudents(pair),
     );
   return sources.filter(
     (source) =>
       source.columns.length === 1 ||
-      countHits(source) === 0 ||
+      countMatchedStudents(source) === 0 ||
       !source.columns.some((column) => hasFullNames(column, source)),
   );
 }

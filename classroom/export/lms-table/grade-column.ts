@@ -1,3 +1,6 @@
+// Finds the column for an assignment's grades in a teacher's table, and the column's scale (its
+// maximum points). Headers rarely match the assignment's title exactly, so the text that platforms
+// add around it, called decorations here, is stripped before comparing.
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { normalizeId } from '../../matching/normalize.ts';
 import { addsTopic, isOtherWork, isPartOfTitle } from '../../tables/assignment-title.ts';
@@ -67,7 +70,7 @@ export function listMatchingColumns(header: readonly string[], name: string): nu
     normalize(name) !== '' && (!numbers(name) || hasNumbers(text));
   const isDecorated = (text: string) => hasMatchingNumbers(text) && matchesUndecorated(text);
   // "Week 4: Where a Pod fits" has the same topic, but is a different week.
-  const isPart = (text: string) => {
+  const matchesTitlePart = (text: string) => {
     const variants = undecorate(text);
     const hasOwnLabel = /\d[^:]*:/.test(variants.at(-2)!);
     return (hasOwnLabel ? variants.slice(0, -1) : variants).some((form) =>
@@ -78,7 +81,7 @@ export function listMatchingColumns(header: readonly string[], name: string): nu
     (text: string) => text === name,
     (text: string) => hasMatchingNumbers(text) && normalize(text) === normalize(name),
     (text: string) => isDecorated(text) || undecorate(text).some((rest) => addsTopic(rest, name)),
-    isPart,
+    matchesTitlePart,
   ];
   const matchesByRule = rules.map((rule) =>
     [...header.keys()].filter((index) => rule(header[index]!)),
@@ -128,8 +131,8 @@ export function findScaleLabel(cells: readonly string[]): string | undefined {
 }
 
 /**
- * Lists every scale that the table states for a column. `learnerRows` are the indexes of the
- * students' rows.
+ * Lists every scale that the table states for a column: in its header, in a row such as "Points
+ * possible", or in a column of maximum points. `learnerRows` are the indexes of the students' rows.
  */
 export function listScales(
   { header, rows }: Table,
@@ -175,7 +178,10 @@ export function listScales(
   return outOf > 0 ? [{ outOf, source: 'its name' }, ...stated] : stated;
 }
 
-/** Whether a header speaks of something that can be a scale, and can be something else. */
+/**
+ * Returns whether a header contains something that may or may not be a scale, such as `20%` or
+ * `(30/11)`.
+ */
 export function isScaleAmbiguous(header: string, title: string): boolean {
   const name = normalizeId(header).replace(normalizeId(title), '');
   return ambiguousPattern.test(name) && !percent.test(name);
