@@ -18,8 +18,10 @@ export interface GradeChange {
 }
 
 /**
- * Compares two gradebooks for the same class. New students aren't listed, because they had no grade
- * before.
+ * Compares two gradebooks for the same class and explains each changed grade. For every exercise
+ * whose points differ, it looks for causes: manual points, the teacher's open questions, the
+ * assignment's rules, a different submission or grading job, and lateness. New students aren't
+ * listed, because they had no grade before.
  */
 export function listGradeChanges(
   before: Gradebook,
@@ -92,8 +94,9 @@ function compareRows(
 }
 
 /**
- * Formats a cell's points, or the reason why it has none. A change from passed to failed shows up
- * in the points.
+ * Formats a cell's points, or the reason why it has none. It's pending while it awaits the
+ * teacher's answer (`held`) or an unmatched submission may be this student's (`open`). A change
+ * from passed to failed shows up in the points.
  */
 function formatCell({ status, points, of, override, held, open }: GradebookCell): string {
   if (held || open) return 'pending';

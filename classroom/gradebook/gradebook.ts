@@ -97,7 +97,12 @@ export interface GradebookInput {
   readonly getShare?: ShareCalculator;
 }
 
-/** Computes the gradebook from the stored results, overrides and decisions. */
+/**
+ * Computes the gradebook, with a row per student and a cell per exercise. It combines the grading
+ * results with the teacher's overrides (manual points) and decisions (excusing a student or
+ * choosing an attempt). A cell stays undecided while an unanswered question affects it, or while a
+ * student with no work might own an unmatched submission.
+ */
 export function computeGradebook(rules: GradingRules, input: GradebookInput): Gradebook {
   const jobs = new Map(input.jobs.map((job) => [job.id, job]));
   const works = groupBy(input.works, cellKey);

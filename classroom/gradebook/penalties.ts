@@ -37,7 +37,10 @@ export interface Penalties {
   readonly ungraded: readonly Penalty[];
 }
 
-/** Lists a class's penalties. `failures` explains the files whose tests couldn't run. */
+/**
+ * Explains every late penalty, zero and missing grade in a class, so that the teacher can check
+ * them. `failures` explains the files whose tests couldn't run.
+ */
 export function listPenalties(grades: Gradebook, failures: readonly RunFailure[]): Penalties {
   const { rows, rules, of } = grades;
   const failuresByLearner = groupBy(failures, ({ learner }) => learner.id);
@@ -74,6 +77,10 @@ const lateReasons: Readonly<Record<NonNullable<SubmissionTime['source']>, string
   files: 'Based on file times',
 };
 
+/**
+ * Returns one penalty per late attempt. If a better attempt lost out because it was late
+ * (`outscored`), that attempt is the one reported.
+ */
 function listLatePenalties(row: GradebookRow, rules: GradingRules): LatePenalty[] {
   if (row.excused) return [];
   const submitted = row.cells
@@ -129,6 +136,7 @@ function getPointsLostToLateness(cell: GradebookCell): number {
 
 type Cause = readonly [reason: string, detail?: string];
 
+/** Explains a total of zero, using the first cause that applies to each exercise. */
 function explainZero(
   row: GradebookRow,
   rules: GradingRules,

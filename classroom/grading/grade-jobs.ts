@@ -31,7 +31,7 @@ export interface GradeJobsOptions {
    * release their jobs. Defaults to false.
    */
   readonly shouldWait?: (() => Promise<boolean>) | undefined;
-  /** Called after each try. */
+  /** Called each time a job has been run, even if it will be retried. */
   readonly onSettled: (job: Job, outcome: RecordOutcome) => void;
   /** Stops after the jobs in progress. */
   readonly signal?: AbortSignal | undefined;
@@ -40,7 +40,12 @@ export interface GradeJobsOptions {
 /** The options for one grading loop, which may be pinned to a processor. */
 type LoopOptions = GradeJobsOptions & { readonly processor: number | undefined };
 
-/** Grades jobs in parallel, and resolves when there are none left to claim. */
+/**
+ * Grades jobs in parallel, and resolves when there are none left to claim. A job is one submitted
+ * file for one exercise. Each loop claims one submission's jobs under a lease, renews the lease
+ * while it grades them in its own process, and records the results. The owner of a lease is this
+ * run. If one loop throws, the others stop after their current job.
+ */
 export async function gradeJobs(options: GradeJobsOptions): Promise<void> {
   const owner = getOwnerId();
   const failed = new AbortController();

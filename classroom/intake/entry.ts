@@ -74,8 +74,9 @@ export interface EntryListing {
 
 /**
  * Lists a submissions directory, sorted by name. Skips system files and `excludedPaths`, such as
- * the output directory and the roster. A name that isn't UTF-8 is decoded in the encoding that
- * `matchesLearner` accepts, or else the most likely one. Throws if the directory doesn't exist.
+ * the output directory and the roster. A name that isn't UTF-8 has several possible decodings, and
+ * the first that `matchesLearner` accepts is used, or else the most likely one. Throws if the
+ * directory doesn't exist.
  */
 export function readSubmissionsDir(
   dir: string,
@@ -101,9 +102,9 @@ export function readSubmissionsDir(
       continue;
     }
     const kind = getEntryKind(path, name, stat);
-    const entries = decodings.map((reading): SubmissionEntry => {
-      const stem = getStem(reading.name.replace(placeholderPattern, '$1'), kind);
-      return { ...reading, stem, path, kind, modifiedMs: stat.mtimeMs };
+    const entries = decodings.map((decoding): SubmissionEntry => {
+      const stem = getStem(decoding.name.replace(placeholderPattern, '$1'), kind);
+      return { ...decoding, stem, path, kind, modifiedMs: stat.mtimeMs };
     });
     const entry = (entries.length > 1 && entries.find(matchesLearner)) || entries[0]!;
     const isUncertain =

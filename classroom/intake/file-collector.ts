@@ -47,8 +47,13 @@ export interface NestedArchive {
 }
 
 /**
- * Collects the files in one student's submission. Validates their names, enforces the intake
- * limits, and writes the accepted files to a directory.
+ * Collects the files in one student's submission, which is untrusted. A reader first calls `offer`
+ * with a file's name and size, and only reads it and calls `add` if it's accepted, so that limits
+ * apply before anything is unpacked.
+ *
+ * TypeScript files are stored in a directory, and nested archives are saved for later. Other files
+ * are only listed by name, or kept as "side files": text that isn't graded but might mention
+ * something such as an extension.
  */
 export class FileCollector {
   /** A message for each skipped file, with the reason. */
@@ -62,10 +67,7 @@ export class FileCollector {
   readonly ungradable: string[] = [];
   /** The names of the remaining files: notes and standard workspace files. */
   readonly notes: string[] = [];
-  /**
-   * Those ungraded files and any hidden ones, with their text. Excludes files that can't affect a
-   * grade.
-   */
+  /** The ungraded and hidden files, with their text. Excludes files that can't affect a grade. */
   readonly sideFiles: SideFile[] = [];
   readonly branchFiles: BranchFile[] = [];
   /** The author names from the hand-in.txt files that `course hand-in` writes. */
@@ -150,7 +152,8 @@ export class FileCollector {
         this.recordName(name, bytes, classification.category) ?? this.offerSideFile(name, bytes)
       );
     if ('inspect' in classification) {
-      // Stop inspecting once the list of notes is full, because that many means a folder of data.
+      // Text files are inspected for misnamed code. Stop once the list of notes is full, because
+      // that many files suggests a folder of data.
       const shouldInspect =
         bytes <= intakeLimits.fileBytes &&
         (this.notes.length < maxNames || name.endsWith(handInFileName));

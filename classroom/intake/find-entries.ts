@@ -47,9 +47,11 @@ interface SearchContext extends NameClues {
 const maxDepth = 6;
 
 /**
- * Finds the directories that contain students' entries: `dir` itself, and its subdirectories for an
- * assignment, a tutorial or a team. Throws ClassInputError if the download is still zipped, or if
- * two directories have work from the same student.
+ * Finds the directories that contain students' entries (one file or folder per submission): `dir`
+ * itself, and its subdirectories for an assignment, a tutorial or a team. The hard part is telling
+ * a folder that groups submissions from one that is a submission, which is judged from its name and
+ * from how many students the names inside it match. Throws ClassInputError if the download is still
+ * zipped, or if two directories have work from the same student.
  */
 export async function findEntries(
   dir: string,
@@ -70,8 +72,10 @@ export async function findEntries(
 }
 
 /**
- * Expands the subfolders that contain several students' entries. Returns `directory` without those
- * subfolders, followed by the directories found in them.
+ * Recursively opens the subfolders that group submissions. Returns `directory` without those
+ * subfolders, followed by the directories found in them. A subfolder is opened if
+ * `containsSubmissions` is certain about it, if it's a team's folder, or if it holds one student
+ * and its siblings suggest grouping.
  */
 function expand(
   directory: EntryDirectory,
@@ -86,41 +90,49 @@ function expand(
   const entries = directory.entries.filter(
     ({ name }) => hasOwners || !draftsFolderPattern.test(name),
   );
-  const isOnly = isRoot && entries.filter(({ kind }) => kind !== 'unknown').length === 1;
-  // Next to a student's entry, an unknown name is probably another student, who controls the names
-  // inside it.
+  const wrapsDownload = isRoot && entries.filter(({ kind }) => kind !== 'unknown').length === 1;
+  // Next to a student's entry, only open folders with a group or generic name. Any other is
+  // probably an unknown student's submission, and the names inside it can't be trusted.
   const mayOpen = (entry: SubmissionEntry) =>
     entry.kind === 'folder' &&
     depth <= maxDepth &&
     (!hasOwners || ((classifyFolder(entry.name) || isGeneric(entry.name)) && !isOwned(entry))) &&
     !context.isWorkspacePart(entry) &&
-    (isOnly || listDirNames(entry.path).length <= downloadLimits.submissions);
-  const direct = new Set(listLearners([directory], context));
+    (wrapsDownload || listDirNames(entry.path).length <= downloadLimits.submissions);
+  const directLearners = new Set(listLearners([directory], context));
   const folders = entries.filter(mayOpen).flatMap((entry) => {
-    const directories = expand(readEntryDirectory(entry.path, context), context, depth + 1, isOnly);
+    const directories = expand(
+      readEntryDirectory(entry.path, context),
+      context,
+      depth + 1,
+      wrapsDownload,
+    );
     const learners = listLearners(directories, context);
-    if (learners.some((id) => direct.has(id))) return [];
+    if (learners.some((id) => directLearners.has(id))) return [];
     return [
       {
         entry,
         directories,
         learners,
-        isCertain: containsSubmissions(entry, directories, context, isOnly),
+        isCertain: containsSubmissions(entry, directories, context, wrapsDownload),
       },
     ];
   });
-  const seen = new Set(folders.flatMap(({ isCertain, learners }) => (isCertain ? learners : [])));
-  const singles = folders.filter(
+  const groupedLearners = new Set(
+    folders.flatMap(({ isCertain, learners }) => (isCertain ? learners : [])),
+  );
+  const singleStudentFolders = folders.filter(
     ({ isCertain, directories, learners }) =>
       !isCertain &&
       learners.length === 1 &&
-      !seen.has(learners[0]!) &&
+      !groupedLearners.has(learners[0]!) &&
       directories.every((folder) => folder.entries.every((entry) => findLearner(entry))),
   );
   // A folder with just one student in it may be an unknown person's submission, unless its siblings
   // show that folders are used for grouping.
-  const singleLearners = new Set(singles.flatMap(({ learners }) => learners));
-  const openSingles = seen.size > 0 || singleLearners.size > entries.length / 2;
+  const singleLearners = new Set(singleStudentFolders.flatMap(({ learners }) => learners));
+  const opensSingleStudentFolders =
+    groupedLearners.size > 0 || singleLearners.size > entries.length / 2;
   const teams = context.hasRoster
     ? []
     : findTeams(
@@ -131,7 +143,7 @@ function expand(
     (folder) =>
       folder.isCertain ||
       teams.includes(folder.directories[0]!) ||
-      (openSingles && singles.includes(folder)),
+      (opensSingleStudentFolders && singleStudentFolders.includes(folder)),
   );
   const openedEntries = new Set(opened.map(({ entry }) => entry));
   const rest = entries.filter((entry) => !openedEntries.has(entry));
@@ -139,14 +151,15 @@ function expand(
 }
 
 /**
- * Returns whether a folder contains submissions, rather than being one. `isOnly` means that it
- * wraps the whole download.
+ * Returns whether a folder contains submissions, rather than being one. `learners` counts roster
+ * matches, and `owners` counts names in a learning platform's format, as does `iliasOwners` for
+ * ILIAS.
  */
 function containsSubmissions(
   { name }: SubmissionEntry,
   directories: readonly EntryDirectory[],
   context: SearchContext,
-  isOnly: boolean,
+  wrapsDownload: boolean,
 ): boolean {
   const [{ entries, skipped }, ...subdirectories] = directories as [
     EntryDirectory,
@@ -157,9 +170,9 @@ function containsSubmissions(
   const iliasOwners = labelIlias(entries).filter(Boolean).length;
   if (learners > 1 || owners > 1) return true;
   if (classifyFolder(name) && learners + owners + iliasOwners > 0) return true;
-  if (subdirectories.length > 0 && (isOnly || (entries.length === 0 && learners === 0)))
+  if (subdirectories.length > 0 && (wrapsDownload || (entries.length === 0 && learners === 0)))
     return true;
-  if (!isOnly) return false;
+  if (!wrapsDownload) return false;
   const clones = entries.filter(({ kind }) => kind === 'clone' || kind === 'repository');
   const groups = entries.filter((entry) => classifyFolder(entry.name));
   if (owners > 0 || Math.max(iliasOwners, clones.length, groups.length) > 1) return true;

@@ -11,8 +11,8 @@ import type { SideFile } from './side-file.ts';
 import { chooseTime, type SourcedTime } from './sourced-time.ts';
 
 /**
- * The contents of one attempt. Its TypeScript files are stored in a directory named after their
- * hash.
+ * The contents of one attempt, which is one upload of a student's work. Its TypeScript files are
+ * stored in a directory named after their hash, called a tree.
  */
 export interface AttemptContents {
   /**
@@ -56,9 +56,10 @@ export interface AttemptContents {
 const maxTries = 3;
 
 /**
- * Reads an attempt and stores its TypeScript files in `trees/<hash>`. Problems with the submission
- * are reported in the result, not thrown. Times without a zone are read in `timeZone`, or else this
- * machine's zone.
+ * Reads an attempt and stores its TypeScript files in `trees/<hash>`. An attempt consists of one or
+ * more parts (files, folders, archives or repositories). Each is read into a `FileCollector`, and
+ * then any archives found inside are opened. Problems with the submission are reported in the
+ * result, not thrown. Times without a zone are read in `timeZone`, or else this machine's zone.
  */
 export async function ingestAttempt(
   attempt: LocatedAttempt,

@@ -23,8 +23,9 @@ const bareAdvice =
   "it's part of a bare git repository. Unpack the archive and clone the repository in its place";
 
 /**
- * Extracts the git repositories in an archive to temporary directories while its other files are
- * collected.
+ * Handles git repositories inside a student's zip or tar archive. `sink` diverts git's internal
+ * files to temporary directories and passes everything else on to the collector. Once the archive
+ * has been read, call `read` to get the commit times, and then `close`.
  */
 export class ArchivedRepositories {
   /** Pass this to the archive's reader. */

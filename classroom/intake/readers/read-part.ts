@@ -19,8 +19,9 @@ import { readZip } from './read-zip.ts';
 import { recordFiles, recordNestedCommits } from './working-copy.ts';
 
 /**
- * Collects the files in one entry. Returns the submission time, if the source has one. Throws
- * IntakeProblem.
+ * Reads one file or folder of a student's submission into `files`, choosing the reader by its kind:
+ * a folder, a git clone or bare repository, a single TypeScript file, or an archive. Returns the
+ * submission time, if the source has one. Throws IntakeProblem if it can't be read.
  */
 export function readPart(
   { entry, file }: AttemptPart,
@@ -92,7 +93,11 @@ function describeUnsupportedEntry(path: string): string {
   return "it isn't a folder, a TypeScript file, a zip or tar.gz archive, a git bundle or a repository. Ask for the .ts files";
 }
 
-/** Reads a student's folder, which may contain nothing but a git repository. */
+/**
+ * Reads a student's folder. If it contains nothing but a git repository, that is read instead.
+ * Otherwise, this also records commit times from any nested clones, whose unopened `.git` folders
+ * `readFolder` offers as `.git/.`.
+ */
 async function readLearnerFolder(path: string, files: FileSink): Promise<SourcedTime | null> {
   const [only, ...others] = listFolder(path).filter(({ name }) => !name.startsWith('.'));
   const kind = only && others.length === 0 ? getEntryKind(only.path, only.name) : 'folder';
