@@ -14,8 +14,9 @@ const pointsSchema = v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0)));
 const workFields = { learner: v.string(), exercise: v.string() };
 
 /**
- * A change submitted from the marking page. `was` is the value that the marker last saw, so that no
- * one overwrites another person's change without seeing it.
+ * A change submitted from the page on which teachers mark work by hand. `do` is the kind of change.
+ * Saving is a compare-and-swap: `was` is the value that the marker last saw, and the change is only
+ * applied if the current value still equals it or `sent`.
  */
 export const markSchema = v.variant('do', [
   v.strictObject({
@@ -76,8 +77,10 @@ export type MarkRequest = v.InferOutput<typeof markSchema>;
 const maxTries = 20;
 
 /**
- * Saves a change and returns the updated view of the work. `saved` is false if someone else changed
- * the same value after the marker saw it. Throws ClassInputError for an invalid change.
+ * Saves a change and returns the updated view of the student's exercise. `saved` is false if
+ * someone else changed the same value after the marker saw it. The write fails if any other change
+ * lands between the check and the write, in which case both are retried. Throws ClassInputError for
+ * an invalid change.
  */
 export async function applyMarkRequest(
   course: OpenedClass,
@@ -135,32 +138,36 @@ function findOverride(view: WorkView, group: string | null): ManualPoints | null
   );
 }
 
-async function saveChange(course: OpenedClass, request: MarkRequest, since: number): Promise<void> {
+async function saveChange(
+  course: OpenedClass,
+  request: MarkRequest,
+  seenVersion: number,
+): Promise<void> {
   switch (request.do) {
     case 'comment':
-      await commentLine(course, { ...request, since });
+      await commentLine(course, { ...request, since: seenVersion });
       break;
     case 'overall':
-      await commentOverall(course, { ...request, since });
+      await commentOverall(course, { ...request, since: seenVersion });
       break;
     case 'marked':
-      await course.store.data.adjustments.mark({ ...request, upload: request.was }, since);
+      await course.store.data.adjustments.mark({ ...request, upload: request.was }, seenVersion);
       break;
     case 'points':
       await setPoints(course, {
         ...request,
         group: request.group ?? undefined,
         unit: 'assignment',
-        since,
+        since: seenVersion,
       });
       break;
     case 'excuse':
-      await excuseLearner(course, { ...request, since });
+      await excuseLearner(course, { ...request, since: seenVersion });
       break;
     case 'extend':
-      await extendLearner(course, { ...request, reason: '', since });
+      await extendLearner(course, { ...request, reason: '', since: seenVersion });
       break;
     case 'attempt':
-      await chooseAttempt(course, { ...request, since });
+      await chooseAttempt(course, { ...request, since: seenVersion });
   }
 }

@@ -1,3 +1,6 @@
+// Builds the JSON for the browser page on which teachers mark work by hand: `ClassView` for the
+// student list, and `WorkView` for one student's exercise. In both, `of` is the maximum points, and
+// `isDecided` means that the grade is no longer pending.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../../exercises/index.ts';

@@ -12,9 +12,13 @@ import { innerSeparators, listCommon, NamingPatterns } from './naming-patterns.t
 import type { RosterIndex } from './roster-index.ts';
 
 /**
- * Finds clues to a student's identity inside longer strings, such as file names. An id, login,
- * email address or full name counts wherever it appears between separators. Matches that could be
- * coincidental are checked against similar strings, such as the names of all other entries.
+ * Finds out which students a string such as a file name refers to. The string is split into words,
+ * and each run of words that matches an id, login, email address or full name on the roster is a
+ * mention. Mentions of words that most strings share are dropped, and the rest become clues.
+ *
+ * A clue that could be a coincidence, such as an id that looks like a date, gets a caveat. To judge
+ * that, the string is compared with its peers (`texts`), such as the other file names in the
+ * download.
  */
 export class ClueExtractor {
   /**
@@ -32,8 +36,8 @@ export class ClueExtractor {
   ) {
     const all = [...new Set(texts)].filter(Boolean).map(splitWords);
     const terms = all.map((words) => listTerms(index, words));
-    // A word can be in two of three strings by chance, as one student's login and part of another's
-    // name.
+    // With only three strings, a word can be in a majority by chance, as one student's login and
+    // part of another's name.
     const isCoincidence = (text: string) =>
       all.length === 3 &&
       index.fuzzyIds.find(text).size > 0 &&
@@ -55,8 +59,8 @@ export class ClueExtractor {
     const mentions =
       distinctive.length > 0 ? distinctive : all.filter(({ kind }) => kind === 'name');
     const otherWords = this.#listOtherWords(words, mentions);
-    const isNamed = mentions.some(({ kind }) => kind === 'name');
-    const adjacentName = isNamed ? '' : otherWords.map((one) => one.text).join(' ');
+    const hasFullName = mentions.some(({ kind }) => kind === 'name');
+    const adjacentName = hasFullName ? '' : otherWords.map((one) => one.text).join(' ');
     const caveat = this.#findCaveat(mentions, words, otherWords);
     const clues = mentions.map((mention): Clue => {
       const isId = mention.kind === 'id' || mention.kind === 'number';
@@ -122,7 +126,8 @@ export class ClueExtractor {
 
   /**
    * Checks whether a login could be part of the name: `Ann Lee-Ott` isn't necessarily Ann Lee with
-   * her login `ott`. Someone who's asked for both separates them with a comma.
+   * her login `ott`. It's a real login if most strings have one there or, with no strings to
+   * compare, if a comma precedes it.
    */
   #couldBePartOfName(login: Mention, name: Mention, words: readonly Word[]): boolean {
     if (name.kind !== 'name' || login.kind !== 'word' || !areIndependent(login, name)) return false;

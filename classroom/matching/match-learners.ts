@@ -24,9 +24,11 @@ export interface MatchedLearner {
 }
 
 /**
- * Assigns submissions to students. Returns the roster's students in order, followed by owners who
- * aren't on it. Group members share each other's submissions. A submission that could belong to
- * either of two students goes to neither.
+ * Assigns submissions to students. Each owner named by a submission yields a claim, which is that
+ * owner's match against the roster. A student gets their certain claims from the most reliable
+ * match method, plus their group members' claims. A submission that could belong to either of two
+ * students goes to neither, and is listed in `possibleMatches`. Returns the roster's students in
+ * order, followed by owners who aren't on it.
  */
 export function matchLearners(
   submissions: readonly Submission[],
@@ -41,7 +43,7 @@ export function matchLearners(
   const assigned = new Set([...claimsByLearner.values()].flat());
   const unassigned = claims.filter((claim) => !assigned.has(claim));
   const missing = index.learners.filter(
-    (person) => getSharedClaims(person, claimsByLearner).length === 0,
+    (person) => getGroupClaims(person, claimsByLearner).length === 0,
   );
   const isOnlyEntry =
     submissions.filter((one) => !one.isDocument).length === 1 && missing.length > 1;
@@ -50,7 +52,7 @@ export function matchLearners(
       describeCollection(claim, index, missing, isOnlyEntry) ?? describeAmbiguity(claim, missing),
   );
   const enrolled = index.learners.map((person): MatchedLearner => {
-    const learnerClaims = getSharedClaims(person, claimsByLearner);
+    const learnerClaims = getGroupClaims(person, claimsByLearner);
     return {
       person,
       inRoster: true,
@@ -90,7 +92,7 @@ function getOwnClaims(person: RosterLearner, claims: readonly Claim[]): Claim[] 
   return isCertain ? [...groupClaims, ...best, ...documents] : groupClaims;
 }
 
-function getSharedClaims(
+function getGroupClaims(
   person: RosterLearner,
   claimsByLearner: ReadonlyMap<RosterLearner, Claim[]>,
 ): Claim[] {

@@ -9,7 +9,11 @@ import { RosterIndex } from './roster-index.ts';
 
 const maxSearchedLength = 1000;
 
-/** Finds the students that a row, cell or sentence refers to. Every method returns their ids. */
+/**
+ * Finds the students that a row, cell or sentence refers to. Every method returns their ids.
+ * `inRow`, `inCell` and `inProse` are increasingly lenient, and each includes the matches of the
+ * one before. An entry name is the name of a student's submitted file or folder.
+ */
 export class NameSearch {
   readonly #index: RosterIndex;
   readonly #byEntry = new Map<string, string[]>();

@@ -21,8 +21,10 @@ export type SaveComment = (
 ) => Promise<string | null | undefined | Error>;
 
 /**
- * A comment field that autosaves as the marker types. Text is only discarded if the marker presses
- * Esc after being shown someone else's conflicting edit.
+ * A comment field that autosaves as the teacher types. Each save includes the last saved text that
+ * this field knows, so the server can detect that someone else changed it. After such a conflict,
+ * autosave stops until the teacher overwrites the other text with Ctrl+Enter or accepts it with
+ * Esc, which is the only way that typed text is discarded.
  */
 export class CommentBox implements Draft {
   readonly field = createElement('textarea');
@@ -113,7 +115,7 @@ export class CommentBox implements Draft {
     const result = await this.#saveComment(text, this.#savedText, sent);
     if (result instanceof Error)
       return this.#showError(`Your text hasn't been saved. ${result.message}`);
-    // A later save overtook this one.
+    // A conflict for an outdated save can be ignored, because a newer save is in flight.
     if (result !== undefined && this.#inFlight && this.#inFlight.text !== text) return true;
     this.#savedText = result === undefined ? text : result;
     if (result === undefined) return this.#clearError();

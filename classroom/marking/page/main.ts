@@ -1,5 +1,7 @@
-// Entry point of the browser page on which teachers mark a class. It stores nothing locally: every
-// decision goes straight to the server.
+// Entry point of the browser page on which teachers mark a class. It shows one student's exercise
+// (a "work") at a time, with the student list, the code and a panel of points. Every change (a
+// "decision") goes straight to the server, and the page polls for other markers' changes. Drafts
+// are inputs that may not be saved yet, and the page won't leave a work until they are.
 import type { ClassView, WorkView } from '../marking-view.ts';
 import {
   type Decision,
@@ -44,13 +46,17 @@ let workPanel: WorkPanel | undefined;
 let learner = '';
 
 const bindings: readonly Binding[] = [
-  { keys: ['n', 'p'], help: 'student', run: (back) => stepLearner(back ? -1 : 1) },
-  { keys: [']', '['], help: 'exercise', run: (back) => stepExercise(back ? -1 : 1) },
-  { keys: ['ArrowDown', 'ArrowUp'], help: 'line', run: (back) => codeView.move(back ? -1 : 1) },
+  { keys: ['n', 'p'], help: 'student', run: (isReverse) => stepLearner(isReverse ? -1 : 1) },
+  { keys: [']', '['], help: 'exercise', run: (isReverse) => stepExercise(isReverse ? -1 : 1) },
+  {
+    keys: ['ArrowDown', 'ArrowUp'],
+    help: 'line',
+    run: (isReverse) => codeView.move(isReverse ? -1 : 1),
+  },
   {
     keys: ['j', 'k'],
     help: 'student’s lines',
-    run: (back) => codeView.moveToStudentBlock(back ? -1 : 1),
+    run: (isReverse) => codeView.moveToStudentBlock(isReverse ? -1 : 1),
   },
   // If there's no code, focus the overall comment. Otherwise the typed text would trigger
   // shortcuts.
@@ -118,6 +124,10 @@ function renderBinding({ keys, help }: Binding): HTMLElement {
   );
 }
 
+/**
+ * Switches to a student's exercise. Keys pressed in the meantime are buffered, so that they apply
+ * to the new one. If a draft can't be saved or loading fails, the selection reverts.
+ */
 function open(id: string, exercise: string): Promise<void> {
   return keyboard.bufferDuring(async () => {
     if (id === '') return;
@@ -180,11 +190,11 @@ function update(work: WorkView): void {
   if (work.learner !== currentWork?.learner || work.exercise !== currentWork.exercise) return;
   // Responses can arrive out of order.
   if (work.version < currentWork.version) return;
-  const shape = ({ upload, groups }: WorkView) => `${upload} ${groups.length}`;
+  const getLayoutKey = ({ upload, groups }: WorkView) => `${upload} ${groups.length}`;
   const isEditing = codeView.drafts.length > 0 || workPanel!.drafts.some((draft) => draft.isDirty);
-  if (shape(work) !== shape(currentWork) && !isEditing) show(work);
+  if (getLayoutKey(work) !== getLayoutKey(currentWork) && !isEditing) show(work);
   workPanel!.update(work);
-  if (shape(work) !== shape(currentWork)) return;
+  if (getLayoutKey(work) !== getLayoutKey(currentWork)) return;
   codeView.update(work);
   showMarked(work);
 }

@@ -16,8 +16,10 @@ export interface RowView {
 const decimalPattern = /^(?:\d+[.,]?\d{0,2}|[.,]\d{1,2})$/;
 
 /**
- * The inputs for manual points and their reason. The elements are reused across updates, so typed
- * text isn't lost.
+ * A row on the marking page for entering manual points and their reason. It saves when a field
+ * changes, and sends along the values that the teacher last saw, so that the server can reject an
+ * overwrite of someone else's change. The fields are serialized to one string to detect unsaved
+ * changes and outdated responses. The elements are reused across updates, so typed text isn't lost.
  */
 export class PointsRow {
   readonly element: HTMLElement;
