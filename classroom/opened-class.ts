@@ -17,7 +17,11 @@ import type { Override } from './store/adjustment-log.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { StoredWork } from './store/parse-rows.ts';
 
-/** Reads a class from its output directory: its rules, its grades and the learners' submissions. */
+/**
+ * Reads a class from its output directory: its rules, its grades and the learners' submissions.
+ * `CourseClass` adds grading and adjustments. A job grades one submitted file, and its record holds
+ * the test results. A tree is a submission's files, in a directory named after their hash.
+ */
 export class OpenedClass {
   protected constructor(
     readonly out: string,

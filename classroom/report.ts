@@ -1,3 +1,6 @@
+// Gathers the data for the teacher's class page and each learner's feedback, and passes it to the
+// renderers in `pages/`. A job grades one file, so learners who submit identical files share one.
+// Its record holds the test results.
 import { isInProgress } from '../grader/index.ts';
 import { addToGroup } from '../platform/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';

@@ -8,8 +8,11 @@ export interface ParsedText {
 }
 
 /**
- * The conventions shared by most of a set of strings, such as a download's file names. A clue in
- * the same position as in the others isn't a coincidence.
+ * Learns the naming convention of a set of strings, such as a download's file names, to tell real
+ * identifiers from coincidences. A mention is a run of words that matches the roster. If most names
+ * look like `week1_20260042.zip`, a student id in that position is trusted, while the same digits
+ * elsewhere may be a date. A login slot is the position of a login in strings that also have a full
+ * name.
  */
 export class NamingPatterns {
   /** The characters that most strings use between the parts of a name. */
@@ -29,7 +32,7 @@ export class NamingPatterns {
     this.#loginSlots = new Set(listCommon(texts.map(listLoginSlots)));
   }
 
-  /** Checks whether most strings with this position have a roster match there. */
+  /** Checks whether this position usually holds a roster match, among the strings that have it. */
   isUsualPosition(mention: Mention, words: readonly Word[]): boolean {
     return this.#positions.has(this.#positionOf(mention.words[0]!, words));
   }

@@ -1,3 +1,6 @@
+// Decides what a student's feedback says, for both its Markdown and HTML forms. `row` is the
+// student's gradebook row, a `cell` is their grade for one exercise, and a `record` holds that
+// exercise's test results. `of` is the maximum points, and `words` has the sentences.
 import type { ExerciseMetadata } from '../../exercises/index.ts';
 import type { ReportedExercise, ResultRecord } from '../../grader/index.ts';
 import {
@@ -181,14 +184,20 @@ function formatExercise(row: GradebookRow, part: ExerciseFeedback): string {
   return [body, notesText, ...comments].filter(Boolean).join('\n\n');
 }
 
-/** Explains why passing tests earned no points. */
+/**
+ * Explains why passing tests earned no points: a failing test blocks its group, or only completed
+ * steps or exercises count (`cell.count`).
+ */
 function explainWithheldPoints({ cell, exercise, record }: ExerciseFeedback): string[] {
   if (!record || cell.override) return [];
   if (!cell.count)
     return findBlockingTests(record.groups ? record.tests : [])
       .filter((test) => isFailure(test) && !cell.groups.some(({ group }) => group === test.group))
       .map(({ group }) => words.blockedGroup(group));
-  const held = listWithheldSteps(cell, exercise, record);
-  if (held.length === 0) return [];
-  return [words.count[cell.count], ...(cell.count === 'steps' ? held.map(words.heldStep) : [])];
+  const withheldSteps = listWithheldSteps(cell, exercise, record);
+  if (withheldSteps.length === 0) return [];
+  return [
+    words.count[cell.count],
+    ...(cell.count === 'steps' ? withheldSteps.map(words.heldStep) : []),
+  ];
 }

@@ -24,8 +24,10 @@ export interface AttentionData {
 }
 
 /**
- * Renders the questions a teacher must answer, then the issues they should review, then
- * informational notes.
+ * Renders the top of the class report: the questions a teacher must answer, then the issues they
+ * should review, then informational notes. Issues include files whose tests couldn't run
+ * (`stopped`), jobs that were set aside after repeated failures, manual points, and line comments
+ * that no longer match the code. An entry is a file or folder in the submissions directory.
  */
 export function renderNeedsAttention(data: AttentionData): Markup {
   const { gradebook, notMatched = [] } = data;

@@ -64,8 +64,10 @@ type ReadRoster = (
 ) => Promise<RosterLearner[]>;
 
 /**
- * The resolved inputs for one run of `class grade`. They're only saved as the class's setup once
- * they've been accepted.
+ * The inputs for one run of `class grade`: the submissions, roster, assignment and the teacher's
+ * answers. `prepare` takes each from the command line or else from the previous run's saved setup,
+ * and unpacks a downloaded archive. Then call `preview` or `enroll`, and finally `close`. The setup
+ * is only saved once `enroll` has accepted the input.
  */
 export class ClassRun {
   assignment!: Assignment;
@@ -214,8 +216,9 @@ export class ClassRun {
   }
 
   /**
-   * An `assignment.json` next to the submissions may be the students' copy, so it only replaces an
-   * explicitly passed file if it's for another week.
+   * Picks the assignment file: the one passed now, or else an `assignment.json` next to the
+   * submissions, or else the saved one. The adjacent file may be the students' copy, so it only
+   * replaces one that the teacher passed explicitly (`isNamed`) if it's for another week.
    */
   #chooseAssignment(): (InputFile & { isNamed: boolean }) | undefined {
     const { assignment: path } = this.request;
@@ -239,6 +242,7 @@ export class ClassRun {
     return [out, this.#rosterFile?.path ?? out, assignment ?? out].map((path) => resolve(path));
   }
 
+  /** Rejects `--answer` options that had no effect, and checks `--groups` against the roster. */
   #checkOptions<T extends Findings>(findings: T): T {
     this.#answers.rejectUnused(new Answers(this.#savedSetup?.answers));
     const hasFolders = this.#answers.wasQueried(teamFolderSubject);

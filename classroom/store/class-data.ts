@@ -79,7 +79,10 @@ export class ClassData {
     await this.#database.run(sql, name, value);
   }
 
-  /** Replaces the students and their work. Replaced work is archived in `former_works`. */
+  /**
+   * Replaces the students and their work. Unchanged work is left alone, and work whose time changed
+   * is rewritten. Work that was replaced or removed is archived in `former_works`.
+   */
   async enroll(learners: readonly StoredLearner[], works: readonly StoredWork[]): Promise<void> {
     await this.#database.exclusiveTransaction(async (database) => {
       await database.run('delete from learners');
@@ -137,7 +140,7 @@ export class ClassData {
     });
   }
 
-  /** Counts the jobs of current work, in total and done. */
+  /** Counts the jobs that the enrolled work points to, in total and done. */
   progress(): Promise<ClassProgress> {
     return countProgress(this.#database);
   }
