@@ -23,11 +23,14 @@ interface NamedTable extends Input {
   readonly columns: readonly string[];
 }
 
+/** The input of a formula that can't be analyzed. XFD is Excel's last column. */
 const anyCell: Input = { range: parseRange('A:XFD') };
 
 /**
- * Finds the formulas that depend, directly or indirectly, on the `changed` cells of `sheet`. When
- * in doubt, a formula is included.
+ * Finds the formulas in an .xlsx workbook that depend, directly or indirectly, on the `changed`
+ * cells of `sheet`, so that their cached results can be cleared. Each formula's references are
+ * resolved to ranges, and formulas that read a changed cell are marked as changed until no more are
+ * found. When in doubt, a formula is included. `parts` are the files in the workbook's archive.
  */
 export function findDependentCells(
   parts: Parts,

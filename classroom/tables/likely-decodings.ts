@@ -26,8 +26,10 @@ const usualPunctuation =
 const ambiguousPunctuation = /(?<=\p{L})[’‘´–—…]|\u00a0/gu;
 
 /**
- * Decodes the bytes with every code page and returns the distinct results whose words are all
- * plausible, most likely first.
+ * Guesses the code page of a file that isn't UTF-8. It decodes the bytes with every code page, and
+ * keeps the distinct results in which each word can be spelled with the alphabet of some language.
+ * The fewer languages that takes, the more likely the result, and the most likely comes first. East
+ * Asian code pages are checked against their common byte pairs instead.
  */
 export function listLikelyDecodings(bytes: Uint8Array): Decoding[] {
   const decodings = new Map<string, Decoding>();
@@ -69,7 +71,11 @@ function getPunctuationPenalty(text: string): number {
   return unusual.replace(ambiguousPunctuation, ' ').search(punctuation) < 0 ? 1 : 2;
 }
 
-/** Counts the languages needed to spell all words. Returns null if some word fits none of them. */
+/**
+ * Counts the languages needed to spell all words, by repeatedly picking the one that covers the
+ * most. Each language is given as a string of its letters. Returns null if some word fits none of
+ * them.
+ */
 function countLanguages(text: string, languages: readonly string[]): number | null {
   let remaining = listNonAsciiWords(text);
   if (!remaining.every(isCasedLikeAWord)) return null;

@@ -32,7 +32,11 @@ export interface CellResult {
   readonly xml: string;
 }
 
-/** Yields the cells of a worksheet. A row or a cell without an `r` attribute follows the previous one. */
+/**
+ * Yields the cells of an .xlsx worksheet, with their offsets so that they can be edited in place. A
+ * cell looks like `<c r="B2" t="n"><f>A2*2</f><v>4</v></c>`: `r` is its address, `t` its type,
+ * `<f>` its formula and `<v>` its value. A row or a cell without `r` follows the previous one.
+ */
 export function* parseCells(xml: string): Generator<StoredCell> {
   const resolveFormula = createFormulaResolver();
   let row = 0;
@@ -95,7 +99,11 @@ export function clearResult({ prefix, attributes, content, result }: StoredCell)
   return `<${prefix}c${withoutAttribute(attributes, 't')}>${formula}${comment}</${prefix}c>`;
 }
 
-/** Only the first cell of a shared or an array formula stores its text, so cells must be resolved in order. */
+/**
+ * Returns a function that resolves each cell's formula. Only the first cell of a shared formula
+ * (identified by `si`) or an array formula (covering `ref`) stores its text, so it must be called
+ * in cell order.
+ */
 function createFormulaResolver(): (cell: Position, content: string) => string | undefined {
   const shared = new Map<string | undefined, { cell: Position; text: string }>();
   let arrays: { range: Range; text: string }[] = [];

@@ -50,7 +50,8 @@ export async function unpackWorkbook(bytes: Uint8Array, path: string): Promise<W
 
 /**
  * Strips text that some web servers append to a download. Spreadsheet applications tolerate it, but
- * yauzl doesn't.
+ * yauzl doesn't. A zip ends with a 22-byte record, whose last two bytes are the length of the
+ * comment that follows it.
  */
 function withoutTrailer(bytes: Uint8Array): Buffer {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);

@@ -6,7 +6,11 @@ import { isCurrentJobSql, putJobs, recordTry, retryFailedJobs } from '../jobs.ts
 import type { PostgresDatabase, Transaction } from './postgres-database.ts';
 import { nowSql, queueSchema } from './tables.ts';
 
-/** A pg-boss message: this submission has waiting jobs with this number of tries. */
+/**
+ * A pg-boss message, which says that a submission has waiting jobs. A job grades one file. `tree`
+ * is the hash of the submission's files, and `tries` is how often those jobs have already run, so
+ * that retries queue behind new jobs.
+ */
 interface Message {
   readonly tree: string;
   readonly tries: number;
@@ -48,8 +52,8 @@ export class BossQueue implements JobQueue {
         .map(({ owner }) => owner as string)
         .filter((owner) => !isAlive(owner));
       await releaseJobs(transaction, "state = 'claimed' and owner = any(?)", deadOwners);
-      // Resend all messages: a job that no work pointed to when its message was taken may be
-      // current now.
+      // Resend all messages. A job is only claimed while a student's work points to it, so its
+      // message may have been discarded before this run enrolled that work.
       await transaction.run(
         `delete from ${queueSchema}.job where name = ? and state < 'active'`,
         this.#name,

@@ -28,7 +28,11 @@ const sharedSchema = 'course';
  */
 const tablesLock = 7_331_001;
 
-/** A PostgreSQL database that holds classes, each in its own schema. */
+/**
+ * A PostgreSQL database that holds classes of students, so that several machines can grade them.
+ * Each class has its own schema and pg-boss job queue. The shared `classes` table lists them, and
+ * its `tables` column is a class's schema version.
+ */
 export class ClassDatabase {
   readonly #connection: Connection;
   readonly #shared: PostgresDatabase;

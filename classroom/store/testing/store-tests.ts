@@ -46,7 +46,13 @@ const learner = (id: string): StoredLearner => ({
   inRoster: true,
 });
 
-/** Defines the contract tests that every `ClassStore` implementation must pass. */
+/**
+ * Defines the contract tests that every `ClassStore` implementation must pass. A job grades one
+ * file, a work links a student to a job, and a tree identifies a submission. Each test starts with
+ * jobs `a` (Ada's) and `b` (Bob's). `x`, `y` and `z` are workers, which claim jobs under a lease.
+ * Recording a result returns `done`, `again` (retry), `aside` (given up) or `not-yours`. A fake
+ * record has 60 points by default.
+ */
 export function testClassStore(createFixture: () => Promise<StoreFixture>): void {
   let fixture: StoreFixture;
   let store: ClassStore;
