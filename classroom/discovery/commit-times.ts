@@ -44,6 +44,7 @@ export function dateByCommits(
   )) {
     const commit = findCommit(contents, path);
     if (commit) {
+      // With an incomplete history, the file may be older than the commit that was found.
       const relationToFile = commit.time.isUpperBound
         ? 'the oldest one available with'
         : 'which changed';
@@ -53,10 +54,11 @@ export function dateByCommits(
       });
     }
     if (commit && !commit.isModified) continue;
+    // The file is uncommitted or was edited since its commit, so use its modification time.
     const { ms, source } = contents.times.get(path) ?? time;
+    const detail = `the file time of ${path}, which isn't committed`;
     // A file can't be newer than the attempt's own time from the same source. For an archive, that
     // corrects a student's wrong clock.
-    const detail = `the file time of ${path}, which isn't committed`;
     uncommittedTimes.push({
       ms: source === time.source ? Math.min(ms, time.ms) : ms,
       source,
