@@ -8,8 +8,8 @@ import { courseRoot, kitTypes } from '../grader/index.ts';
 import { buildClusterBundles } from './build-cluster-bundles.ts';
 
 /**
- * Builds the content artifacts in dist/: compiled suites and simulations, the kit's types for
- * workspaces, and the lesson index.
+ * Builds the content artifacts in dist/: the kit's types for workspaces, the lesson index, the
+ * fingerprints (hashes) of known solutions, and the compiled suites and simulations.
  */
 export async function buildContent(): Promise<void> {
   buildKitTypes(kitTypes, join(courseRoot, 'exercises', 'kit'));

@@ -105,8 +105,9 @@ it.runIf(findOnPath('bwrap'))(
     const { grading, sandbox } = runDoctor(withFailingProgram('bwrap', bwrapError));
     expect(grading!.state).toBe('good');
     expect(sandbox).toMatchObject({ state: 'note', found: expect.stringContaining(bwrapError) });
-    const inside = runDoctor(withFailingProgram('bwrap', 'execvp node: No such file or directory'))
-      .sandbox!;
-    expect(inside.found).toContain('Node failed to start inside bubblewrap');
+    const sandboxWithoutNode = runDoctor(
+      withFailingProgram('bwrap', 'execvp node: No such file or directory'),
+    ).sandbox!;
+    expect(sandboxWithoutNode.found).toContain('Node failed to start inside bubblewrap');
   },
 );

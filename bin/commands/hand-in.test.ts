@@ -1,3 +1,5 @@
+// Follows one assignment from the learner's `course hand-in` to the teacher's `course class grade`.
+// The tests share a workspace and run in order.
 import {
   copyFileSync,
   mkdirSync,
@@ -49,7 +51,7 @@ it("doesn't count a reformatted stub as started", async () => {
   expect(err).toContain("You haven't started any exercise");
 });
 
-it('class assignment strips the teacher-only fields for learners', async () => {
+it('`class assignment` strips the teacher-only fields for learners', async () => {
   write('week-1.json', JSON.stringify({ ...assignment, excused: ['ada'], answerKeys: '.' }));
   const { out } = await runCourseInProcess(folder, ['class', 'assignment', 'week-1.json']);
   expect(JSON.parse(out)).toEqual(assignment);
@@ -89,7 +91,7 @@ it('includes the --from name, which the workspace remembers', async () => {
   expect((await handIn('--from', 'x'.repeat(201))).code).toBe(2);
 });
 
-it('class grade finds every submission, however the LMS names and nests it', async () => {
+it('`class grade` finds every submission, however the LMS names and nests it', async () => {
   const archive = join(workspace, name);
   const classFolder = join(folder, 'class');
   const copyArchiveTo = (path: string) => {

@@ -1,6 +1,8 @@
 /**
- * Declares the globals that a learner's code can use at runtime, beyond the language itself. A workspace has neither Node's
- * types nor the browser's, which would hide a forgotten import of `Node` or `Event`.
+ * Declares the globals that a learner's code can use at runtime, beyond the language itself. A
+ * workspace deliberately has neither Node's types nor the browser's. With them, a learner who
+ * forgot to import Kubernetes' `Node` or `Event` would get the global type of that name instead of
+ * an error.
  */
 export const workspaceGlobals = `/** Anything you print is shown next to the test that printed it. */
 interface Console {

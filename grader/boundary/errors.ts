@@ -1,9 +1,10 @@
 import * as kit from 'course/kit';
 
 /**
- * Rebuilds an error from the other side, with its name, message and own properties. If `course/kit`
- * exports an error class of that name, the error gets that class. The remote stack is dropped: it
- * means nothing here and must not be mistaken for a local one.
+ * Rebuilds an error that was sent between the grader and the learner's sandbox, in either
+ * direction, with its name, message and own properties. If `course/kit` exports an error class of
+ * that name, the error gets that class. The remote stack is dropped: it means nothing here and must
+ * not be mistaken for a local one.
  */
 export function rebuildError(name: string, message: string, data: Record<string, unknown>): Error {
   const error = createStacklessError(message);
@@ -43,8 +44,8 @@ const kitErrors = new Map(
 );
 
 /**
- * Returns whether to copy a property. `name` and `message` must be strings, whatever the other side
- * sends, because our messages are built from them.
+ * Returns whether to copy a property. `name` and `message` must be strings, whatever the sender put
+ * there, because our messages are built from them.
  */
 function shouldCopyField(key: string, value: unknown): boolean {
   return key !== 'stack' && (typeof value === 'string' || (key !== 'name' && key !== 'message'));

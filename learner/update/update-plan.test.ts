@@ -1,3 +1,6 @@
+// A course update merges changes to an exercise's stub into the learner's file. A new link to
+// upstream source doesn't count as a change, so the file stays `current` and is left alone. A
+// `learnerText` of null means that the learner deleted the file.
 import { expect, it } from 'vitest';
 import { chooseUpdateStep } from './update-plan.ts';
 
@@ -7,7 +10,7 @@ const oldStub = `/**\n * Settled by: lease/lessor.go.\n */\n${code}`;
 const newStub = oldStub.replace(' */', `${link} */`);
 
 it.each([oldStub, oldStub.replace('return 0', 'return 1'), null])(
-  'treats a stub that only gained a link as current, for the file %j',
+  "needs no update if the stub only gained a link and the learner's file is %j",
   (learnerText) => {
     expect(chooseUpdateStep({ oldStub, learnerText, newStub })).toEqual({ kind: 'current' });
   },

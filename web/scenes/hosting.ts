@@ -1,4 +1,5 @@
-// The browser's replacement for grader/hosting.ts, with only the exports that need no child
+// The browser's replacement for grader/hosting.ts, the API for loading learner code. The site's
+// scenes (narrated demos of that code) use it. It has only the exports that need no child
 // processes.
 import type { Exercise } from '../../exercises/index.ts';
 import { loadReferenceCode as compileReference } from '../../grader/browser.ts';

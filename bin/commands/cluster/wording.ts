@@ -3,8 +3,9 @@ import { pluralize } from '../../../text/words.ts';
 import { getInstallCommand, type LessonTool } from './lesson-tools.ts';
 
 /**
- * Formats the output of `cluster up`. `kubectlHint` says how to install kubectl, and is null if
- * it's installed.
+ * Formats the output of `cluster up`. `parts` are the cluster's components, and `own` marks those
+ * that run the learner's code. `kubectlHint` says how to install kubectl, and is null if it's
+ * installed.
  */
 export function formatClusterStarted(
   { parts, addons }: Pick<ClusterView, 'parts' | 'addons'>,
@@ -13,11 +14,11 @@ export function formatClusterStarted(
 ): string {
   if (failure)
     return `Your cluster started, but Pods can't start on this computer: ${failure}\nTo find out how to fix this, run: npx course doctor\n`;
-  const ownCount = parts.filter((part) => part.own).length;
+  const learnerPartCount = parts.filter((part) => part.own).length;
   const partsSummary =
-    ownCount === 0
+    learnerPartCount === 0
       ? 'For now, every component is a reference solution.\nEach exercise you pass replaces one of them with your code.'
-      : `It uses your code for ${pluralize(ownCount, 'component')}.`;
+      : `It uses your code for ${pluralize(learnerPartCount, 'component')}.`;
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
   if (!isolation.isAvailable)
     notes.push(
@@ -46,7 +47,7 @@ export function formatClusterStarted(
   return `Your cluster is running. ${partsSummary}\n\n${notes.length > 0 ? `${notes.join('')}\n` : ''}${nextSteps.join('\n')}\n${addonSection}\nTo stop it and keep its objects, run \`npx course cluster down\`.\n`;
 }
 
-/** Formats each add-on with the command for using it. */
+/** Formats each add-on's name and its `use`, the command for using it. */
 export function formatAddons(addons: ClusterView['addons']): string[] {
   const width = Math.max(0, ...addons.map(({ name }) => name.length));
   return addons.map(({ name, use }) => `${name.padEnd(width)}  ${use}`);

@@ -4,8 +4,8 @@ import type { GoalCluster } from './goal-cluster.ts';
 import { toNanoValue } from './quantities.ts';
 
 /**
- * Finds the innermost volume mount that contains this directory. Defaults to the Pod's first
- * container.
+ * Finds the innermost volume mount that contains this directory. Without a `containerName`, any
+ * container matches, so the first one is used.
  */
 export function findMountAt(
   pod: Pod,

@@ -140,7 +140,8 @@ describe('the schema compared with the kubernetes-types package', () => {
 
 /**
  * Returns the field names of an interface in kubernetes-types, or undefined if there is no such
- * interface.
+ * interface. For `batch/v1.Job`, it finds `export interface Job` in batch/v1.d.ts and reads the
+ * property names at the first level of indentation.
  */
 function readPackageFieldNames(type: string): string[] | undefined {
   const [version = '', name] = type.split(/\.(?=\w+$)/);

@@ -18,7 +18,10 @@ export function addAuthenticated(user: User): User {
   return user.name === anonymousName ? user : addGroup(user, authenticated);
 }
 
-/** Adds the group that marks the user as authenticated or unauthenticated. */
+/**
+ * Like `addAuthenticated`, except that the anonymous user gets `system:unauthenticated`. Used for
+ * impersonation.
+ */
 export function addAuthGroup(user: User): User {
   return addGroup(user, user.name === anonymousName ? unauthenticated : authenticated);
 }

@@ -4,7 +4,10 @@
  * Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go (podActions, SyncPod).
  */
 export interface PodActions {
-  /** Whether to stop all of the Pod's containers and sandboxes. If true, `kill` adds nothing. */
+  /**
+   * Whether to stop all of the Pod's containers and sandboxes. If true, listing containers in
+   * `kill` has no further effect.
+   */
   readonly killPod: boolean;
   /** Whether to create a sandbox, after `killPod`. The old one's init containers are removed so that they rerun. */
   readonly createSandbox: boolean;

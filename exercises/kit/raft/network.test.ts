@@ -1,3 +1,6 @@
+// The simulated network's `weather` is its rates of loss, duplication and delay, and `flights` are
+// the messages in transit. `cut` and `mend` break and restore a link, and `part` partitions the
+// nodes.
 import { beforeEach, describe, expect, it } from 'vitest';
 import { seededRandom } from '../random.ts';
 import type { Message } from './message.ts';

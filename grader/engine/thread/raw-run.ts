@@ -3,7 +3,8 @@ import type { Difference } from '../../verdict/record.ts';
 import type { Replay } from './replay.ts';
 
 /**
- * One test's result as the suite thread saw it. Stack locations still refer to the compiled code.
+ * One test's result as the thread that runs the suite saw it. Stack locations still refer to the
+ * compiled code. `did` lists the calls that the test made to the learner's code.
  */
 export interface RawTest {
   readonly id: string;
@@ -26,7 +27,10 @@ export interface RawTest {
   readonly trace?: readonly string[];
   /** Advice that a passed test left for the learner. */
   readonly advice?: string;
-  /** The values that the sandbox watched. Only set on request. */
+  /**
+   * The errors and argument mutations that the sandbox recorded. Only set when a failed test is
+   * rerun to diagnose it.
+   */
   readonly watched?: WatchReport | undefined;
 }
 
@@ -46,8 +50,13 @@ export interface RawProblem {
 export interface RawRun {
   readonly tests: readonly RawTest[];
   readonly problem: RawProblem | null;
-  /** The number of sandboxes that exited or crashed during the run, whatever the cause. */
+  /**
+   * How many of the `sandboxesLost` exited or crashed, as opposed to being stopped by the grader.
+   */
   readonly boxesEnded: number;
-  /** The number of sandboxes lost in total, including those killed after a timeout. */
+  /**
+   * The number of sandboxes that became unusable for any reason, including those killed after a
+   * timeout.
+   */
   readonly sandboxesLost: number;
 }

@@ -1,4 +1,5 @@
-// One teacher overrides points manually in a real browser.
+// One teacher overrides points manually on the marking (grading) page, in a real browser. The tests
+// share one page and run in order, so each starts where the previous one left off.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,7 +19,7 @@ const folder = mkdtempSync(join(tmpdir(), 'course-points-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe.skipIf(!browser)('the marking page', () => {
-  let course: CourseClass;
+  let gradedClass: CourseClass;
   let marking: MarkingServer;
   let page: BrowserPage;
 
@@ -39,15 +40,15 @@ describe.skipIf(!browser)('the marking page', () => {
     const args = ['--out', 'results', '--roster', 'roster.csv', '--sandbox', 'auto'];
     const { code, err } = await runCourseInProcess(folder, ['class', 'grade', 'class', ...args]);
     expect(code, err).toBe(0);
-    course = await CourseClass.open(join(folder, 'results'), catalog);
-    marking = await MarkingServer.open(course, 0);
+    gradedClass = await CourseClass.open(join(folder, 'results'), catalog);
+    marking = await MarkingServer.open(gradedClass, 0);
     page = await BrowserPage.open(browser!, marking.address);
     await page.waitFor("document.querySelector('.line')");
   });
   afterAll(async () => {
     await page?.close();
     await marking?.close();
-    await course?.close();
+    await gradedClass?.close();
   });
 
   const [pointsInput, reasonInput] = ['aside table input', 'aside .wide'];
@@ -58,7 +59,7 @@ describe.skipIf(!browser)('the marking page', () => {
     page.evaluate(
       `[...document.querySelectorAll('button')].find((one) => one.textContent === '${label}').click()`,
     );
-  const readCell = async (row = 0) => (await course.gradebook()).rows[row]!.cells[0]!;
+  const readCell = async (row = 0) => (await gradedClass.gradebook()).rows[row]!.cells[0]!;
 
   async function fill(selector: string, text: string): Promise<void> {
     await page.evaluate(`${query(selector)}.focus(), ${query(selector)}.select()`);
@@ -109,7 +110,12 @@ describe.skipIf(!browser)('the marking page', () => {
 
   it("warns before overwriting another teacher's change", async () => {
     await fill(pointsInput, '2');
-    await course.override({ learner: 'ada', exercise: warmUp.id, points: 3, reason: 'theirs' });
+    await gradedClass.override({
+      learner: 'ada',
+      exercise: warmUp.id,
+      points: 3,
+      reason: 'theirs',
+    });
     await page.press('Enter');
     await waitForText('someone else just changed this to 3 points, “theirs”');
     await click('Save again');
@@ -133,7 +139,7 @@ describe.skipIf(!browser)('the marking page', () => {
     expect((await readCell(0)).percentOff).toBe(20);
   });
 
-  it("accepts a group's points on the assignment's scale", async () => {
+  it("takes a test group's points on the assignment's scale, and stores 1.2 of 6 as 20 of 100", async () => {
     await fill('aside tbody:nth-child(2) input', '1.2');
     await page.press('Enter');
     await waitForText('manually set to 1.2 of');
@@ -150,7 +156,7 @@ describe.skipIf(!browser)('the marking page', () => {
     await page.type('Two');
     await click('Next');
     await waitForText('ben, 2 of 2');
-    const comments = await course.store.data.adjustments.comments();
+    const comments = await gradedClass.store.data.adjustments.comments();
     expect(comments.map(({ text }) => text)).toEqual(['One', 'Two']);
   });
 

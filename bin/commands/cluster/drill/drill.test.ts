@@ -1,3 +1,5 @@
+// A drill is a timed practice exam made of goals (kubectl puzzles), which are drawn according to
+// the domain weights of a real exam such as the CKA.
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { domainsOf, type Goal } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/usage-error.ts';
@@ -37,7 +39,7 @@ describe('planDrill', () => {
       expect(countByDomain(plan({ goals: 20, seed }).goals)).toEqual([5, 3, 4, 2, 6]);
   });
 
-  it('gives a low-weight domain its share of short drills', () => {
+  it('matches the domain weights on average, even in drills of a single goal', () => {
     const drawn = Array.from({ length: 2000 }, (_, seed) => plan({ goals: 1, seed }).goals).flat();
     const percents = countByDomain(drawn).map((count) => Math.round(count / 100) * 5);
     expect(percents).toEqual([25, 15, 20, 10, 30]);
@@ -97,8 +99,15 @@ describe('playDrill', () => {
   const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
   /**
-   * Runs a drill. `script` maps seconds to a line that the player types, or to an event starting
-   * with `!`. Each setup takes 10 seconds, and the time limit is 2 minutes.
+   * Runs a drill. Each setup takes 10 seconds, and the time limit is 2 minutes. `script` maps
+   * seconds to a line that the player types, where an empty line asks for a hint, or to an event:
+   * - `!repair NAME`: the goal is solved.
+   * - `!refuse NAME`: its setup fails.
+   * - `!hang`, `!down`: the cluster hangs or stops.
+   * - `!leave`: the player quits.
+   *
+   * `steps` logs each goal's outcome, and `leave NAME` when it's cleaned up. The outcome `open`
+   * means that the player stopped the drill during that goal.
    */
   async function runDrill(script: Record<number, string>) {
     const start = Date.now();

@@ -11,7 +11,10 @@ export interface Suggestion {
   readonly command?: string;
 }
 
-/** In the order the final summary lists them. */
+/**
+ * In the order the final summary lists them. `findEnding` returns `course` once every exercise has
+ * passed.
+ */
 export const suggestions: readonly Suggestion[] = [
   {
     title: 'Continue the course.',

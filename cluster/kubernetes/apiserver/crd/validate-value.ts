@@ -28,7 +28,7 @@ function validateChildren(value: unknown, schema: Schema, path: string): FieldEr
     ...missing.map((name) => ({
       ...({ type: 'FieldValueRequired', field: childPath(name), detail: '' } as const),
     })),
-    // The registry sets `status` to undefined if an object has none.
+    // Skip undefined fields: our storage layer sets `status` to undefined if an object has none.
     ...Object.entries(value).flatMap(([name, each]) =>
       each === undefined
         ? []

@@ -7,7 +7,11 @@ interface Revision {
   readonly regions: readonly Region[];
 }
 
-/** Tracks the global order of changes, since each region only knows its own. */
+/**
+ * Restores the global order of etcd's changes. The store is sharded into regions (key ranges), and
+ * each only knows its own changes. This records which regions each revision touched, in order, and
+ * merges their change lists accordingly.
+ */
 export class ChangeOrder {
   #revisions: Revision[] = [];
   /** The last result, cached because many watchers make the same request after each change. */
@@ -33,17 +37,18 @@ export class ChangeOrder {
   #readRegions(from: number): KeyValueEvent[] {
     const changes: KeyValueEvent[] = [];
     const unread = new Map<Region, KeyValueEvent[]>();
-    const take = (region: Region, revision: number) => {
+    const takeNextChange = (region: Region, revision: number) => {
       if (!unread.has(region)) unread.set(region, region.changes(from).reverse());
       const pending = unread.get(region)!;
-      const isDue = pending.length > 0 && pending.at(-1)!.kv.modRevision <= revision;
-      if (isDue) changes.push(pending.pop()!);
-      return isDue;
+      const hasChange = pending.length > 0 && pending.at(-1)!.kv.modRevision <= revision;
+      if (hasChange) changes.push(pending.pop()!);
+      return hasChange;
     };
     for (const { revision, regions } of this.#revisions.slice(this.#indexAfter(from - 1))) {
-      for (const region of regions) take(region, revision);
-      // A learner's store may report more changes than were made. Pass those on too.
-      for (const region of new Set(regions)) while (take(region, revision));
+      for (const region of regions) takeNextChange(region, revision);
+      // A region's store may be the learner's implementation, and a buggy one may report extra
+      // changes for this revision. Pass those on too.
+      for (const region of new Set(regions)) while (takeNextChange(region, revision));
     }
     return changes;
   }

@@ -63,8 +63,8 @@ export function hasValue(value: unknown, keys: readonly string[]): boolean {
 }
 
 /**
- * Collects the values at a path. False, empty and 0 count as unset, except for a
- * `borrowingLimitPercent` of 0.
+ * Collects the values at a path. False, empty and 0 count as unset. The exception is
+ * `borrowingLimitPercent`, where 0 forbids borrowing and unset means no limit.
  */
 function listValues(value: unknown, keys: readonly string[]): unknown[] {
   const [key, ...rest] = keys;

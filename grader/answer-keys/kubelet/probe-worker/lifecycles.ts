@@ -1,7 +1,7 @@
 import { formatTime } from 'course/kit';
 import fc from 'fast-check';
 import { oneOf } from '#lifelike';
-import type { Round, WorkerConfig } from './model.ts';
+import type { TickInput, WorkerConfig } from './model.ts';
 import { podWith, start, terminated, withOtherContainers } from './pods.ts';
 
 /**
@@ -38,7 +38,7 @@ export interface Lifecycle extends WorkerConfig {
   /** Whether the Pod's restartPolicy is Never. */
   readonly never: boolean;
   readonly isSidecar: boolean;
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly TickInput[];
 }
 
 export const anyLifecycle: fc.Arbitrary<Lifecycle> = fc
@@ -68,7 +68,7 @@ export function describeLifecycle(spec: Omit<Lifecycle, 'rounds'>): string {
 }
 
 /** Converts the events to rounds, normally ten seconds apart. */
-function createRounds({ events, never, isSidecar }: Omit<Lifecycle, 'rounds'>): Round[] {
+function createRounds({ events, never, isSidecar }: Omit<Lifecycle, 'rounds'>): TickInput[] {
   let [instance, started, deleted, ended, startedAtMs, now] = [
     1,
     false,

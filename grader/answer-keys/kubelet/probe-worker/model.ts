@@ -1,9 +1,12 @@
+// A model of a correct probe worker, which the learner's worker is compared with on random input. A
+// tick is one call to the worker's `tick` method. Rule numbers refer to the exercise's
+// instructions.
 import { type ContainerStatus, type Pod, type ProbeResult, parseTime } from 'course/kit';
 import type { ProbeKind } from './pods.ts';
 
 /**
- * What a test observes after a tick: its return value (`goesOn`), whether it ran the probe
- * (`asked`), and the worker's result.
+ * What a test observes after a tick: whether the worker wants to keep running (`goesOn`, the tick's
+ * return value), whether it ran the probe (`asked`), and the worker's result.
  */
 export interface Observation {
   readonly goesOn: boolean;
@@ -11,13 +14,13 @@ export interface Observation {
   readonly result: ProbeResult | undefined;
 }
 
-/** The expected observation, with the rule of the brief that determines it. */
+/** The expected observation, with the rule that determines it, for the failure message. */
 export interface ExpectedObservation extends Observation {
   readonly rule: string;
 }
 
 /** The inputs for one tick. `answer` is what the probe returns, or null if it throws. */
-export interface Round {
+export interface TickInput {
   readonly pod: Pod;
   /** The status of the probed container. */
   readonly status: ContainerStatus;
@@ -38,19 +41,19 @@ export interface WorkerConfig {
 }
 
 /**
- * Computes the expected observation for each round. It keeps the full list of answers, so there are
- * no counters to get wrong. The rules leave open whether a new container resets the streak, so
- * `resetsStreak` selects that.
+ * Computes the expected observation for each tick. It keeps the full list of probe results, so
+ * there are no counters to get wrong. The rules leave open whether a new container resets the
+ * streak of equal results, so `resetsStreak` selects that.
  */
 export function expectedObservations(
   config: WorkerConfig,
-  rounds: readonly Round[],
+  ticks: readonly TickInput[],
   resetsStreak: boolean,
 ): ExpectedObservation[] {
   const observations: ExpectedObservation[] = [];
   let [id, result, onHold] = ['', undefined as ProbeResult | undefined, false];
-  let answers: string[] = [];
-  for (const { pod, status, now, answer } of rounds) {
+  let probeResults: string[] = [];
+  for (const { pod, status, now, answer } of ticks) {
     if (pod.status!.phase === 'Failed' || pod.status!.phase === 'Succeeded') {
       observations.push({ goesOn: false, asked: false, result, rule: 'rule 6' });
       break;
@@ -61,7 +64,7 @@ export function expectedObservations(
         config.type
       ] as ProbeResult;
       onHold = false;
-      if (resetsStreak) answers = [];
+      if (resetsStreak) probeResults = [];
     }
     let [goesOn, asked, rule] = [true, false, 'rules 2 and 3'];
     const { running, terminated } = status.state!;
@@ -78,8 +81,8 @@ export function expectedObservations(
     else if (status.started === (config.type === 'startup')) rule = 'rule 5';
     else {
       asked = true;
-      if (answer) answers.push(answer);
-      const last = (count: number) => answers.slice(-count).join();
+      if (answer) probeResults.push(answer);
+      const last = (count: number) => probeResults.slice(-count).join();
       const isStreak = (value: string, count: number) =>
         last(count) === Array(count).fill(value).join();
       if (answer === 'success' && isStreak('success', config.success)) {
@@ -90,7 +93,7 @@ export function expectedObservations(
         result = 'failure';
         onHold = config.type !== 'readiness';
       }
-      if (onHold) answers = [];
+      if (onHold) probeResults = [];
     }
     observations.push({ goesOn, asked, result, rule });
     if (!goesOn) break;

@@ -1,4 +1,5 @@
-// Registers the test groups in the order of the brief's steps.
+// Registers the test groups in the order of the exercise's steps. `@seed` pins the random input, so
+// that editing a test can't change anyone's points.
 // @seed 775613513
 
 import { testConnections } from './groups/connections.ts';

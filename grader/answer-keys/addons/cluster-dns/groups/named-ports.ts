@@ -2,7 +2,13 @@ import { expect, it } from 'vitest';
 import { createDnsServer } from '../harness.ts';
 import { service, servicePorts, slice } from '../objects.ts';
 
-/** Tests SRV records for named ports (rules 10 and 11). */
+/**
+ * Tests SRV records for named ports. Rule numbers refer to the exercise's instructions: rule 10
+ * covers Services with a cluster IP, and rule 11 headless ones.
+ *
+ * A port is written as `[name] number [protocol]`, and an endpoint as `address [hostname] [state]`,
+ * where `sick` means not ready.
+ */
 export function testNamedPorts(): void {
   const web = 'web.shop.svc.cluster.local';
   const db = 'db.shop.svc.cluster.local';

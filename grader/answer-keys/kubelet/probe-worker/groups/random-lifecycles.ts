@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { attachCalls, batchAll } from '#suite';
 import { anyLifecycle, createLifecycle, describeLifecycle, type Lifecycle } from '../lifecycles.ts';
-import { expectedObservations, type Observation, type Round } from '../model.ts';
+import { expectedObservations, type Observation, type TickInput } from '../model.ts';
 import { containerWith } from '../pods.ts';
 import { probeTypes, unwrapOutcomes } from './harness.ts';
 
@@ -136,7 +136,7 @@ function findFirstMismatch(
 function runWorker(
   type: ProbeType,
   container: ReturnType<typeof containerWith>,
-  rounds: readonly Round[],
+  rounds: readonly TickInput[],
 ): Observation[] {
   const asked = rounds.map(() => false);
   const steps = rounds.flatMap(({ pod, now, answer }, i) => {

@@ -6,8 +6,8 @@ import { endpoints, formatEndpoints, formatSlicePods, minimalSlice, slice } from
 const letters = [...'abcdefghijklmnop'];
 
 /**
- * The existing slices and the current Pods (`now`) as letters, and the maximum slice size. An
- * uppercase letter is a Pod that isn't ready.
+ * A test case in which each Pod is a letter, uppercase if it isn't ready. `slices` has the Pods in
+ * each existing slice, `now` the Pods that currently exist, and `max` is the maximum slice size.
  */
 export interface PackingCase {
   readonly max: number;
@@ -16,8 +16,8 @@ export interface PackingCase {
 }
 
 /**
- * Puts each Pod in one of four slices, or in none, and decides whether it was deleted, changed or
- * left unchanged.
+ * Generates a case. Each Pod gets a slice index and a fate: deleted, unchanged or no longer ready.
+ * There are four slices, so indexes 4 and 5 mean a Pod that isn't in any slice yet.
  */
 export const anyPackingCase: fc.Arbitrary<PackingCase> = fc
   .record({
