@@ -74,11 +74,13 @@ it.runIf(isRoot())(
   'reports files owned by root, with the command that fixes their ownership',
   () => {
     const home = mkdtempSync(join(folder, 'workspace '));
-    chownSync(home, 65534, 65534);
-    expect(course(home, ['init'], {}, 65534).code).toBe(0);
+    const nobodyId = 65534;
+    chownSync(home, nobodyId, nobodyId);
+    // The last argument is the user to run as.
+    expect(course(home, ['init'], {}, nobodyId).code).toBe(0);
     const verdictsDir = join(home, 'my-cluster', '.course', 'verdicts');
     mkdirSync(verdictsDir);
-    const { out } = course(home, ['doctor', '--json'], {}, 65534);
+    const { out } = course(home, ['doctor', '--json'], {}, nobodyId);
     const list = JSON.parse(out).findings as DoctorFinding[];
     expect(list.find(({ name }) => name === 'workspace')).toMatchObject({
       state: 'bad',

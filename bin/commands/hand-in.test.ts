@@ -107,6 +107,7 @@ it('`class grade` finds every submission, however the LMS names and nests it', a
   write('class/assignment.json', JSON.stringify(assignment));
   const args = ['class', 'grade', classFolder, '--out', join(folder, 'results'), '--dry-run'];
   const { out } = await runCourseInProcess(folder, args);
+  // Each file is listed once per submission, and five matches split the output into six pieces.
   for (const { id, file } of [store, taints])
     expect(out.split(`${id}: ${file}\n`), out).toHaveLength(6);
   expect(out).not.toContain('left out');

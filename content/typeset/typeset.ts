@@ -23,8 +23,8 @@ import { appendInstallNote, typesetTry } from './typeset-try.ts';
 
 /**
  * Lays out one Markdown block as terminal lines, without surrounding blank lines. The default is
- * the interactive screen. `options.printed` is for static output, and `options.spoken` is for
- * screen readers, which get no drawings.
+ * the interactive screen. `options.printed` is for static output, and `options.screenReader`
+ * replaces drawings with text.
  */
 export function typeset(block: Block, options: TypesetOptions): Line[] {
   switch (block.kind) {

@@ -55,7 +55,7 @@ const minCharsPerValue = 120;
 /**
  * Formats a logged call in about `maxChars` characters. It's a single line, such as
  * `store.put("a", "1") -> { rev: 2 }`, unless both `layOut` and `seenObjects` are given. A thrown
- * error is always shown. A result is shown unless it's undefined or an object with only methods.
+ * error is always shown. A result is usually hidden if it's undefined or has only methods.
  */
 export function formatLoggedCall(
   { by, label, args: readArgs, outcome: readOutcome, note, copiesBack }: LoggedCall,
@@ -71,17 +71,22 @@ export function formatLoggedCall(
 ): string {
   const args = readArgs && listItems(readArgs());
   const outcome = readOutcome?.();
+  // Split the budget between the result and the arguments that are encoded as arrays.
   const largeValueCount = (args ?? []).filter((item) => Array.isArray(item)).length + 1;
   const charsPerValue = Math.max(minCharsPerValue, Math.floor(maxChars / largeValueCount));
   const print = (value: unknown) => formatValue(value, charsPerValue, highlights);
   const getSuiteNameOrDefault = (id: number) => names.getSuiteName(id) ?? 'an object from the test';
   const suiteToLearnerHooks = createDisplayHooks(names.getLearnerName, names.getSuiteName);
   const learnerToSuiteHooks = createDisplayHooks(getSuiteNameOrDefault, () => undefined);
+  // Arguments come from the learner's code only in a callback. A result comes from it only when
+  // the test was the caller. All other values come from the suite.
   const argumentHooks = by === 'learner' ? learnerToSuiteHooks : suiteToLearnerHooks;
   const resultHooks = by === 'test' ? learnerToSuiteHooks : suiteToLearnerHooks;
   const threw = outcome && 'threw' in outcome;
   const decoded = outcome && !threw ? decodeResult(outcome.value, resultHooks) : undefined;
+  // If the test asked to see the arguments after the call, the sandbox sent `{ value, args }`.
   const value = copiesBack ? (decoded as { value?: unknown } | undefined)?.value : decoded;
+  // `-> undefined` is noise, except on the last call of a test that failed on an undefined value.
   const showsResult =
     value !== undefined || (isLast && outcome && !threw && highlights.has('undefined'));
   const call: DecodedCall = {
@@ -140,7 +145,9 @@ function decodeResult(wire: Wire, hooks: DecodeHooks): unknown {
  * are more informative.
  */
 function hasOnlyMethods(wire: Wire): boolean {
-  return getTag(wire) === Tag.object && Object.keys((wire as Wire[])[3] ?? {}).length === 0;
+  if (getTag(wire) !== Tag.object) return false;
+  const [_marker, _tag, _id, dataFields] = wire as Wire[];
+  return Object.keys(dataFields ?? {}).length === 0;
 }
 
 /**

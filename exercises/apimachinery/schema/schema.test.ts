@@ -70,6 +70,7 @@ describe('the schema', () => {
   it('records protobuf field numbers and wire types', () => {
     const spec = podTypeAt('spec');
     expect(findFieldByNumber(spec, 20)?.name).toBe('initContainers');
+    // Wire type 0 is a varint, and 2 is length-delimited.
     expect(findWireType(findField(spec, 'hostNetwork')!)).toBe(0);
     expect(findWireType(findField(spec, 'nodeName')!)).toBe(2);
     expect(findWireType(findField(spec, 'volumes')!)).toBe(2);

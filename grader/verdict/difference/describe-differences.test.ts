@@ -109,6 +109,7 @@ describe('arrays', () => {
   it('handles very long arrays quickly', () => {
     const list = Array.from({ length: 50_000 }, (_, i) => i);
     expect(diff(list, list.with(40_000, -1))).toEqual(['[40000]: 40000 | -1']);
+    // At most six differences are reported.
     expect(diff(list, list.toReversed())).toHaveLength(6);
   });
 });

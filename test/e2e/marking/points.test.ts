@@ -90,6 +90,7 @@ describe.skipIf(!browser)('the marking page', () => {
       await fill(pointsInput, text);
       await page.press('Enter');
       await page.waitFor(`${query('aside .reason .warn')}.textContent.includes('${text}')`);
+      // Clear the status line, so that the next message is known to be new.
       await page.evaluate(`${query('footer span')}.textContent = ''`);
       await click('Next');
       await waitForText('unsaved changes');

@@ -29,8 +29,11 @@ describe('planDrill', () => {
   const goals = domainsOf('cka').flatMap(({ name }) =>
     Array.from({ length: 8 }, (_, index) => makeGoal(`${name}-${index}`, { cka: name })),
   );
+  // Plans a drill on a machine where helm isn't installed.
   const plan = (request: Partial<DrillRequest>, all = goals) =>
     planDrill(all, { goals: 5, seed: 1, ...request }, ['helm']);
+  // The domains are architecture (25% of the exam), workloads (15%), networking (20%), storage
+  // (10%) and troubleshooting (30%).
   const countByDomain = (drawn: readonly Goal[]) =>
     domainsOf('cka').map(({ name }) => drawn.filter(({ cka }) => cka === name).length);
 

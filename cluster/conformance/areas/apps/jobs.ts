@@ -4,6 +4,7 @@ import type { ConformanceClient } from '../../conformance-client.ts';
 import { busybox, shellCommand } from '../../pods.ts';
 import { listPods, makeTemplate, updateWithRetry, waitForReadyPods } from './workloads.ts';
 
+// The exercise to blame if a check fails. Checks of features that no exercise implements omit it.
 const suspect = 'controllers/job';
 
 /** Fails on the first run, and succeeds once it finds the file that the first run left behind. */

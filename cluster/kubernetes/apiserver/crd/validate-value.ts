@@ -26,7 +26,9 @@ function validateChildren(value: unknown, schema: Schema, path: string): FieldEr
   const missing = (schema.required ?? []).filter((name) => value[name] === undefined);
   return [
     ...missing.map((name) => ({
-      ...({ type: 'FieldValueRequired', field: childPath(name), detail: '' } as const),
+      type: 'FieldValueRequired' as const,
+      field: childPath(name),
+      detail: '',
     })),
     // Skip undefined fields: our storage layer sets `status` to undefined if an object has none.
     ...Object.entries(value).flatMap(([name, each]) =>
@@ -73,7 +75,9 @@ function validateCombinators(value: unknown, schema: Schema, path: string): Fiel
     ...(not && matches(not) ? ['must not validate the schema (not)'] : []),
   ];
   const errors = messages.map((message) => ({
-    ...({ type: 'FieldValueInvalid', field: '<nil>', badValue: '' } as const),
+    type: 'FieldValueInvalid' as const,
+    field: '<nil>',
+    badValue: '',
     detail: `${JSON.stringify(path)} ${message}`,
   }));
   // If no alternative matches, report the first one's errors.

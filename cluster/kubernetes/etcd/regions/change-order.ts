@@ -37,6 +37,8 @@ export class ChangeOrder {
   #readRegions(from: number): KeyValueEvent[] {
     const changes: KeyValueEvent[] = [];
     const unread = new Map<Region, KeyValueEvent[]>();
+    // Moves the region's next change to `changes` if it's no newer than `revision`, and returns
+    // whether it did.
     const takeNextChange = (region: Region, revision: number) => {
       if (!unread.has(region)) unread.set(region, region.changes(from).reverse());
       const pending = unread.get(region)!;

@@ -74,10 +74,12 @@ export function expectedObservations(
       result = 'failure';
       goesOn = !terminated || pod.spec?.restartPolicy !== 'Never' || config.isSidecar;
     } else if (pod.metadata?.deletionTimestamp && config.type !== 'readiness') {
+      // A Pod that's being deleted must not be restarted by a probe.
       rule = 'rule 9';
       result = 'success';
       goesOn = false;
     } else if (now < parseTime(running.startedAt!) + config.delay * 1000) rule = 'rule 4';
+    // A startup probe is skipped once the container has started, and the others until it has.
     else if (status.started === (config.type === 'startup')) rule = 'rule 5';
     else {
       asked = true;

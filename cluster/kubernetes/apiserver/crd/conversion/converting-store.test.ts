@@ -54,6 +54,7 @@ describe('ConvertingStore', () => {
       ...converter,
       read(objects) {
         if (isReady || objects[0]?.kind !== 'a') return converter.read(objects);
+        // A converter throws 504 while it's waiting for its webhook.
         throw new ApiError({ code: 504 });
       },
     };
