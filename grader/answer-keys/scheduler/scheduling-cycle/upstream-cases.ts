@@ -24,7 +24,7 @@ const schedulePod = (description: string): Origin => [
   'TestSchedulerSchedulePod',
   description,
 ];
-const less = (description: string): Origin => [sortTestFile, 'TestLess', description];
+const queueSort = (description: string): Origin => [sortTestFile, 'TestLess', description];
 
 /** Node statuses and the message expected for them. */
 export const messageCases: readonly {
@@ -118,8 +118,8 @@ const reverse: SchedulerPlugin = {
 };
 
 /**
- * A Pod and nodes, with either the nodes it may be scheduled on or the plugin that rejects each
- * node.
+ * A Pod (`name`) and nodes, with either the nodes it may be scheduled on or the plugin that rejects
+ * each node. The Pod's name only matters to `matchFilter`, so it's `ignore` in some cases.
  */
 export const scheduleCases: readonly {
   readonly origin: Origin;
@@ -187,10 +187,20 @@ export const orderCases: readonly {
   readonly p2: readonly [priority: number, time: number];
   readonly first: 'p1' | 'p2';
 }[] = [
-  { origin: less('the second has the higher priority'), p1: [10, 0], p2: [100, 0], first: 'p2' },
-  { origin: less('the first has the higher priority'), p1: [100, 0], p2: [10, 0], first: 'p1' },
-  { origin: less('equal, the first came earlier'), p1: [100, 1], p2: [100, 2], first: 'p1' },
-  { origin: less('equal, the second came earlier'), p1: [100, 2], p2: [100, 1], first: 'p2' },
+  {
+    origin: queueSort('the second has the higher priority'),
+    p1: [10, 0],
+    p2: [100, 0],
+    first: 'p2',
+  },
+  {
+    origin: queueSort('the first has the higher priority'),
+    p1: [100, 0],
+    p2: [10, 0],
+    first: 'p1',
+  },
+  { origin: queueSort('equal, the first came earlier'), p1: [100, 1], p2: [100, 2], first: 'p1' },
+  { origin: queueSort('equal, the second came earlier'), p1: [100, 2], p2: [100, 1], first: 'p2' },
 ];
 
 /** A call on the queue. A pop includes the expected Pod. */

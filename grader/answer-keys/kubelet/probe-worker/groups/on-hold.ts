@@ -7,7 +7,11 @@ import { lifecycleModelTests } from './random-lifecycles.ts';
 
 /**
  * Tests the hold: after a final liveness or startup result, a worker stops probing until the
- * container is replaced.
+ * container is replaced. Rule numbers refer to the exercise's instructions.
+ *
+ * `S` and `F` are success and failure. `tick` calls `ask` to run the probe, and returns whether the
+ * worker should keep running. `later` is an hour after `start`, and `callAll` makes several calls
+ * in one round trip to the learner's sandbox.
  */
 export function testOnHold(): void {
   describe('On hold', () => {

@@ -7,6 +7,14 @@ import { anyScenario } from '../any-scenario.ts';
 import { connectionsAfter, formatCalls, runScenario, runScenarios } from '../run-scenario.ts';
 import { countConnections, runLocally } from '../scenario.ts';
 
+/**
+ * Tests connection tracking with the round-robin scheduler (`rr`). In a scenario, `add a 1` adds
+ * server a with weight 1, `SYN 1` is a packet from client port 1, and `SYN 1-2` is one each from
+ * ports 1 and 2. `runScenario` returns the server that got each packet.
+ *
+ * The last test compares with the reference solution. Its single fast-check run holds 50 random
+ * scenarios, so that they reach the learner's sandbox in one round trip.
+ */
 export function testConnections(): void {
   describe('Connections', () => {
     /** New servers go to the front, so the list is b, a. */
