@@ -35,7 +35,11 @@ function createSandboxClock(initialMs: number) {
   return [{ now: () => time }, syncAt] as const;
 }
 
-/** A simulated cluster with the Job `sum` and a Job controller. */
+/**
+ * A simulated cluster with the Job `sum` and the learner's Job controller, which runs in a sandbox.
+ * Tests either call `sync` for a single reconciliation, or `runFor` to let watch events and the
+ * work queue drive it. Each sync's writes are logged and shown if the test fails.
+ */
 export class World {
   readonly cluster = new FakeCluster();
   readonly queue = this.cluster.queue();

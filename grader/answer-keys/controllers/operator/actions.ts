@@ -1,5 +1,8 @@
-// The user actions and failures that scenarios are built from. An action that isn't possible does
-// nothing, so any subset of a scenario is also a valid scenario.
+// The user actions and failures that make up test scenarios for the learner's Website operator.
+// Each Website has three children (a ConfigMap with its page, a Deployment and a Service) and an
+// entry in the directory, a shared ConfigMap of Website URLs.
+//
+// An action that isn't possible does nothing, so any subset of a scenario is also a valid scenario.
 import {
   keyOf,
   type OperatorResource,
@@ -340,7 +343,10 @@ export function atWrites(count: number, fault: WriteFault | Action): Action {
   };
 }
 
-/** Checks rule 7: the passage of time, a relist and a restart must not cause any writes. */
+/**
+ * Checks that an operator with nothing to fix stays idle (rule 7 of the exercise's brief): the
+ * passage of time, a relist and a restart must not cause any writes.
+ */
 export const expectNoWrites: Action = (world) => {
   if (!world.canConverge || world.foreignObjects.size > 0) return;
   const { writes } = world;

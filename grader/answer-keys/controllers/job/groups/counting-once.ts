@@ -11,7 +11,14 @@ const succeeded: PodOptions = { phase: 'Succeeded' };
 const failed: PodOptions = { phase: 'Failed' };
 const noFinalizer: PodOptions = { held: false };
 
-/** Tests that each finished Pod is counted exactly once (rules 10 to 12). */
+/**
+ * Tests that each finished Pod is counted exactly once (rules 10 to 12 of the exercise's brief).
+ * Counting takes two steps: the Pod's uid is first listed in `uncountedTerminatedPods`, and moves
+ * into the count once the Job's finalizer no longer holds the Pod.
+ *
+ * `counts(2, 1, ['a'], ['b'])` is 2 succeeded and 1 failed, with `a` listed as succeeded and `b` as
+ * failed. A `foreign` Pod has another controller's finalizer.
+ */
 export function testCountingOnce(): void {
   it('lists a finished Pod first, and counts it once its finalizer is gone', () => {
     const listed = callCountPods(counts(0, 0), [pod('a', succeeded), pod('b')]);

@@ -8,8 +8,10 @@ const serverError = new ApiError({ code: 500, reason: 'InternalError', message: 
 const conflict = new ApiError({ code: 409, reason: 'Conflict', message: 'not the latest' });
 
 /**
- * Tests the order of writes to the Job and its Pods (rules 13 and 14), and runs Jobs from start to
- * finish.
+ * Tests the order of writes to the Job and its Pods (rules 13 and 14 of the exercise's brief), and
+ * runs Jobs from start to finish in a simulated cluster (`world`). A finished Pod must be listed in
+ * the Job's `uncountedTerminatedPods` before its finalizer is removed. Otherwise the Pod could
+ * disappear uncounted if the controller crashed in between.
  */
 export function testWriteOrder(): void {
   const createWorld = (

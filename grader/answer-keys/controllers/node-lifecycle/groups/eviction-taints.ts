@@ -2,7 +2,14 @@ import { expect, it } from 'vitest';
 import { notReady, taint, unreachable } from '../objects.ts';
 import { createThreeNodes, createWorld, findWaitingNode } from './harness.ts';
 
-/** Tests which nodes get a NoExecute taint, and when it's removed (rules 13 to 16). */
+/**
+ * Tests which nodes get a NoExecute taint, and when it's removed (rules 13 to 16 of the exercise's
+ * brief). Tainting is rate-limited: unhealthy nodes wait in their zone's queue, which normally gets
+ * one turn to taint a node every 10 seconds.
+ *
+ * `world.postStatus` sets the nodes' Ready condition as their kubelets would, and
+ * `world.monitor(50)` runs the controller's health check at second 50.
+ */
 export function testEvictionTaints(): void {
   it('taints a silent node and leaves the others alone', () => {
     const world = createThreeNodes();

@@ -4,6 +4,10 @@ import { observe } from '#exercise/controllers/node-lifecycle';
 import { attachCalls, copyBack } from '#suite';
 import { condition, lease, node, startMs, timeAt, timestampAt } from '../objects.ts';
 
+/**
+ * One call to `observe`: its time, the node, and its Lease's renewTime if it has one. Times are in
+ * seconds.
+ */
 type Observation = readonly [seconds: number, node: Node, leaseRenewed?: number | undefined];
 
 /**
@@ -42,7 +46,11 @@ const explain = (rule: string) =>
 const reportingNode = (heartbeat: number, ready = 'True') => node('n1', { ready, heartbeat });
 const silentNode = node('n1');
 
-/** Tests what `observe` counts as a heartbeat (rules 1 to 3). */
+/**
+ * Tests what `observe` counts as a heartbeat (rules 1 to 3 of the exercise's brief). A node's clock
+ * can't be trusted, so its timestamps only show that something changed. The heartbeat's time, `at`,
+ * is when the controller saw that change.
+ */
 export function testHeartbeats(): void {
   it('records a changed timestamp as a heartbeat now, and ignores an unchanged one', () => {
     const at = heartbeatTimes(

@@ -7,7 +7,9 @@ import { BucketModel, type QueueCall } from '../model.ts';
 import { timeAt } from '../objects.ts';
 
 /**
- * Tests `TaintQueue`, which releases waiting nodes one per turn at a limited rate (rules 8 to 11).
+ * Tests `TaintQueue`, a rate-limited queue of node names (rules 8 to 11 of the exercise's brief). A
+ * turn is permission to release one name, like a token in a bucket of size 1. The default rate is
+ * one turn every 10 seconds. `next(10)` asks for a name at second 10.
  */
 export function testRateLimiting(): void {
   type Call = readonly [method: string, ...args: unknown[]];
@@ -309,6 +311,10 @@ function runHistories(histories: readonly History[]): unknown[][] {
   );
 }
 
+/**
+ * Returns the arguments for a generated call. A generated `setRate` holds the seconds between
+ * turns, which is converted to turns per second.
+ */
 function argumentsOf(call: QueueCall, now: number): unknown[] {
   if (call[0] === 'next') return [now];
   if (call[0] === 'setRate') return [call[1] === 0 ? 0 : 1 / call[1], now];

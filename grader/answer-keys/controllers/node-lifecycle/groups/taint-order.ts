@@ -3,7 +3,14 @@ import { notReady, taint } from '../objects.ts';
 import { catchError, serverError } from '../world.ts';
 import { createThreeNodes, createWorld } from './harness.ts';
 
-/** Tests the order and rate at which nodes get their NoExecute taint (rules 12 and 16). */
+/**
+ * Tests the order and rate at which nodes get their NoExecute taint (rules 12 and 16 of the
+ * exercise's brief). Unhealthy nodes wait in their zone's queue, which normally gets one turn to
+ * taint a node every 10 seconds.
+ *
+ * `world.postStatus` sets the nodes' Ready condition as their kubelets would, and
+ * `world.monitor(15)` runs the controller's health check at second 15.
+ */
 export function testTaintOrder(): void {
   it('taints the node that has waited longest first', () => {
     const world = createWorld();

@@ -5,7 +5,8 @@ import { node } from '../objects.ts';
 
 /**
  * Tests `zoneState` and `evictionRates`, which slow down evictions when much of a zone is
- * unhealthy.
+ * unhealthy. `zone('a', 3, 2)` builds 3 ready and 2 unready nodes. Rates are in nodes per second
+ * and keyed by `region/zone`, so `/a` is zone `a` with no region.
  */
 export function testZones(): void {
   /** Returns the zone state for each pair of ready and unready node counts. */
