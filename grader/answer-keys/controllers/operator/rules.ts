@@ -1,4 +1,9 @@
-// Checks the numbered rules in the brief, based only on the objects in the cluster.
+// Checks the learner's Website operator against the numbered rules in the exercise's brief. Each
+// Website needs three children (a ConfigMap with its page, a Deployment and a Service), an entry in
+// the directory (a shared ConfigMap of URLs) and an accurate status.
+//
+// `checkWrite` checks each write as it happens, and `checkSettledState` checks the cluster once all
+// controllers are idle. Both report only the first violation.
 import {
   type ConfigMap,
   type Container,
@@ -239,8 +244,8 @@ function* findLeftovers(world: World, sites: readonly Site[]): Violations {
 }
 
 /**
- * Reports a duplicate Deployment or Service. A second ConfigMap may be deliberate: one per version
- * of the page.
+ * Describes a duplicate Deployment or Service as a violation. A second ConfigMap may be deliberate:
+ * one per version of the page.
  */
 function* findDuplicates(world: World, created: Stored | undefined): Violations {
   const name = created?.metadata.labels?.[websiteLabel];
@@ -272,8 +277,9 @@ function* checkChange(world: World, before: Stored, after: Stored | undefined): 
 }
 
 /**
- * Checks that users' keys survive in the directory. A lost key that the operator's cache didn't
- * have yet was written concurrently, which falls under rule 11.
+ * Checks that users' keys survive in the directory. Dropping a key is normally damage to someone
+ * else's data (rule 9). If the operator's cache didn't have the key yet, it's a mishandled
+ * concurrent write instead (rule 11).
  */
 function* findLostUserKeys(world: World): Violations {
   const { namespace, name } = websiteDirectory;

@@ -29,8 +29,10 @@ beforeEach(() => {
 });
 
 /**
- * Wraps the learner's operator and mirrors its caches inside the sandbox. Most of its calls are
- * cache reads, and calling back into the suite is slow.
+ * Wraps the learner's operator and mirrors its informer caches inside its sandbox, because most of
+ * its calls are cache reads and calling back into the test process is slow. Informer events pile up
+ * here until `flushEvents` sends them over. There they update the mirrors and run the operator's
+ * handlers, and the keys that those enqueue come back for the real queue.
  */
 export class SandboxedOperator implements Controller {
   readonly #dependencies: OperatorDependencies;
@@ -76,8 +78,9 @@ export class SandboxedOperator implements Controller {
 type Handler = ResourceEventHandler<KubernetesObject>;
 
 /**
- * Runs in the operator's sandbox, so it can't use anything but its arguments. Unusual calls are
- * forwarded to the real dependency, which reports what's wrong with them.
+ * Returns a function that creates the sandbox's proxies for the informers and the queue. It runs in
+ * the sandbox, so it can't use anything but its arguments. Unusual calls are forwarded to the real
+ * dependency, which reports what's wrong with them.
  */
 const loadProxyFactory =
   () =>

@@ -5,8 +5,10 @@ import { checkSettledState, checkWrite, describeViolation } from './rules.ts';
 import { World } from './world.ts';
 
 /**
- * A sequence of actions. The rules are checked after each action that leaves the operator able to
- * converge.
+ * A sequence of user actions and faults, run against the learner's operator in a simulated cluster
+ * (`World`). After each action, the controllers run until they're idle. The numbered rules of the
+ * exercise's brief are then checked, unless the operator is down, a cache lags or the garbage
+ * collector is paused.
  */
 export type Scenario = readonly Action[];
 
@@ -85,8 +87,8 @@ function runScenario(scenario: Scenario, lastRule: number): World {
 }
 
 /**
- * `Ready` is only premature if the children catch up later. If they never do, reports that
- * violation instead.
+ * Rechecks a report that `Ready` became True too early (rule 5). If the Website's children are
+ * still wrong after settling again (rules 1 and 2), reports that violation instead.
  */
 function recheckPrematureReady(world: World): void {
   const { violation: premature, log } = world;

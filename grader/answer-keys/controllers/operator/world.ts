@@ -45,7 +45,13 @@ const maxSyncs = 200;
  */
 const maxSyncsWhileLagging = 25;
 
-/** A simulated cluster that runs the learner's operator and logs everything that happens. */
+/**
+ * A simulated cluster that runs the learner's Website operator and logs everything that happens. A
+ * scenario's actions change the objects and set the fields below, such as `lagging` or
+ * `pendingFault`. `settle` then runs the operator, the garbage collector and the Deployment
+ * controller. Each write by the operator may trigger the pending fault, and is checked against the
+ * rules in the exercise's brief.
+ */
 export class World extends WebsiteCluster {
   /** The scenario's actions, each followed by its indented consequences. */
   readonly log: string[] = [];
@@ -62,8 +68,8 @@ export class World extends WebsiteCluster {
   violation: Violation | undefined;
   pendingFault: PendingFault | undefined;
   /**
-   * The latest cache lag or injected fault, worded to follow "if". Once it's set, the operator
-   * can't always know the latest state.
+   * The latest cache lag or injected fault, as a phrase for failure messages, such as
+   * `a cache lags`. Once it's set, the operator can't always know the latest state.
    */
   fault: string | undefined;
   /** Once a fault has been injected, even the operator's latest read may be stale. */

@@ -7,7 +7,12 @@ import { expectedVolume, randomSearch } from '../model.ts';
 import { claim, dataClaim, volume } from '../objects.ts';
 import { find, findAll } from '../search.ts';
 
-/** Tests which of the unclaimed volumes `findVolume` picks. */
+/**
+ * Tests which of the unclaimed PersistentVolumes `findVolume` picks for a claim. `find` returns the
+ * volume's name or `none`, and `findAll` does so for several searches. `dataClaim` requests 3Gi. In
+ * the builders' options, `modes` is the access modes, `mode` the volumeMode and `type` the storage
+ * class.
+ */
 export function testBestFit(): void {
   describe('The best fit', () => {
     it('picks the smallest volume that is large enough (rule 6)', () => {

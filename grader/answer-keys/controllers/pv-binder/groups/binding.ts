@@ -11,7 +11,10 @@ const bindingWrites = [
 ];
 
 /**
- * Tests the writes that bind a volume and a claim, including conflicts and crashes between them.
+ * Tests the three writes that bind a volume and a claim (the volume's claimRef, the claim's
+ * volumeName, then the claim's status), including conflicts and crashes between them. `dataClaim`
+ * is a 3Gi claim named `data`. `world.sync()` runs the controller once, and returns `done` or the
+ * error's message.
  */
 export function testBinding(): void {
   describe('Binding', () => {

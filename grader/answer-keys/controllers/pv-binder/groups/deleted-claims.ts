@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
 import { createWorld } from './create-world.ts';
 
-/** Tests a volume's phase and reclaim policy, especially after its claim is deleted. */
+/**
+ * Tests a volume's phase and reclaim policy, especially after its claim is deleted. In the
+ * builders' options, `claim` is a volume's claimRef and `on` is a claim's volumeName. Results use
+ * the same links: `Released for data` is a Released volume whose claimRef names `data`, and
+ * `Bound on disk` is a claim bound to `disk`.
+ */
 export function testDeletedClaims(): void {
   describe('Deleted claims', () => {
     it('marks a volume Released when its claim is gone, and keeps the claimRef (rule 16)', () => {

@@ -4,7 +4,11 @@ import { claim, dataClaim, dataClaimRef, volume } from '../objects.ts';
 import { checkPairs, find, findAll } from '../search.ts';
 import { testRandomSearches } from './best-fit.ts';
 
-/** Tests pre-binding, in which a volume or a claim already names the other. */
+/**
+ * Tests pre-binding, in which a volume is reserved through its claimRef (the `claim` option) or a
+ * claim names its volume (`on`). `type` is the storage class. A search is `[claim, volumes, waits]`
+ * and finds a volume's name or `none`. A claim that waits accepts only a reserved volume.
+ */
 export function testReserved(): void {
   describe('Reserved volumes', () => {
     const checkClaimRefs = (...claimRefs: readonly object[]) =>

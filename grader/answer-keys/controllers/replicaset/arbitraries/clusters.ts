@@ -1,3 +1,6 @@
+// fast-check generators for clusters of ReplicaSets and Pods. A test runs `syncAll` on each cluster
+// with both the learner's controller and the reference solution, and compares the results.
+// Repeating a value in a list of choices makes it more likely.
 import type { OwnerReference, Pod, ReplicaSet } from 'course/kit';
 import fc from 'fast-check';
 import { casesOf } from '#cases';

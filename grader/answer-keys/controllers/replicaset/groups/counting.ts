@@ -13,7 +13,12 @@ import {
 } from '../objects.ts';
 import { createClaimingWorld as createWorld } from './create-world.ts';
 
-/** Tests which Pods are active, and which of them a ReplicaSet claims. */
+/**
+ * Tests which Pods are active, and which of them a ReplicaSet claims by keeping or adopting them.
+ * `createReplicaSet(2)` is the ReplicaSet `web` (uid `u-web`, selector app=web) with 2 replicas,
+ * and `ownedPod` is a running Pod that it controls. `world.expect` is Vitest's `expect` with the
+ * cluster described in the failure message.
+ */
 export function testCounting(): void {
   describe('Active Pods', () => {
     function expectActive(pods: readonly Pod[], expected: readonly boolean[]): void {

@@ -3,7 +3,12 @@ import { describe, it } from 'vitest';
 import { createReplicaSet, nameOf, otherOwner, ownedPod, pod, serverError } from '../objects.ts';
 import { createWorld } from './create-world.ts';
 
-/** Tests that the controller creates each missing Pod exactly once. */
+/**
+ * Tests that the ReplicaSet controller creates each missing Pod exactly once. Its Pod cache lags
+ * behind its own writes, so it records expectations: how many creations it has yet to observe. It
+ * must not create more Pods until they're satisfied. These tests call `creationObserved` in place
+ * of the informer's event handler.
+ */
 export function testCreating(): void {
   describe('Creating', () => {
     it('creates the missing Pods (rule 5)', () => {
