@@ -4,8 +4,9 @@ import type { Client, Expectations, KubernetesObject, Lister, Pod } from 'course
 const maxShownCalls = 6;
 
 /**
- * Logs a summary of the calls that a controller makes in each sync. Printing their arguments and
- * results in full would bury the relevant details.
+ * Logs a summary of the calls that a controller makes in each sync, for failure messages. `client`,
+ * `expectations` and `listPods` wrap the controller's dependencies to record each call. Printing
+ * the arguments and results in full would bury the relevant details.
  */
 export class SyncLog {
   private readonly calls: string[][] = [];
@@ -28,6 +29,10 @@ export class SyncLog {
     return this.withDecisions(decisions).flat();
   }
 
+  /**
+   * Inserts `decisions`, lines that say how each Pod should be claimed, after the first sync's
+   * `pods.list` call.
+   */
   private withDecisions(decisions: readonly string[]): string[][] {
     const [first = [], ...later] = this.calls;
     const listed = first.findIndex((line) => line.startsWith('  pods.list('));

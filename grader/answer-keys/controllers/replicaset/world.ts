@@ -33,7 +33,12 @@ type ControllerClass = new (options: ControllerOptions) => Controller;
 /** The return value of a sync, or the `ApiError` that it threw. */
 export type SyncOutcome = { readonly result: SyncResult } | { readonly refused: ApiError };
 
-/** A simulated cluster that runs the ReplicaSet controller under test. */
+/**
+ * A simulated cluster that runs the ReplicaSet controller under test. Unless `withHandlers` is set,
+ * the controller gets no informer events, so a test calls `sync` and fulfills `expectations` (the
+ * creations and deletions that the controller is waiting to observe) itself. The controller's calls
+ * and other clients' writes are recorded for failure messages.
+ */
 export class World {
   readonly cluster = new FakeCluster();
   readonly queue = this.cluster.queue();

@@ -3,7 +3,12 @@ import { describe, it } from 'vitest';
 import { createReplicaSet, hoursAgo, ownedPod, owner, serverError } from '../objects.ts';
 import { createWorld } from './create-world.ts';
 
-/** Tests how the controller deletes surplus Pods and tracks the deletions in its expectations. */
+/**
+ * Tests how the ReplicaSet controller deletes surplus Pods. Its Pod cache lags behind its own
+ * writes, so it records expectations: the deletions that it has yet to observe. It must not delete
+ * more Pods until they're satisfied. These tests call `deletionObserved` in place of the informer's
+ * event handler.
+ */
 export function testDeleting(): void {
   describe('Deleting', () => {
     it('deletes the surplus Pods, in the order of podsToDelete (rule 13)', () => {

@@ -8,7 +8,12 @@ import { deletionOrder, isSameRanking, type RandomPod, randomPod } from '../mode
 import { hoursAgo, nameOf, pod, secondsAgo, startMs, unwrapOutcomes } from '../objects.ts';
 import { expectPodsToDelete } from './expect-pods-to-delete.ts';
 
-/** Tests the order in which `podsToDelete` picks Pods. */
+/**
+ * Tests the order in which `podsToDelete` picks Pods when a ReplicaSet scales down. The first
+ * difference decides: no node, then the earlier phase, then not being ready, then
+ * `comparePodWorth`. The `related` Pods determine how crowded each node is, and `cost` is the
+ * pod-deletion-cost annotation.
+ */
 export function testDeletionOrder(): void {
   describe('Deletion order', () => {
     /** Passes the two Pods in both orders, so returning the input unsorted doesn't pass. */

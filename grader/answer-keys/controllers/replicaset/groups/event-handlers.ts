@@ -6,7 +6,12 @@ import { createReplicaSet, nameOf, ownedPod, serverError } from '../objects.ts';
 import { World } from '../world.ts';
 import { createWorld } from './create-world.ts';
 
-/** Tests the informer event handlers, then runs end-to-end scenarios. */
+/**
+ * Tests the ReplicaSet controller's informer event handlers, then runs end-to-end scenarios. A
+ * handler queues the Pod's ReplicaSet and fulfills its expectations, which are the creations and
+ * deletions that the controller has requested but not yet observed. `settle` runs the controller
+ * until it's idle, and `runPods` stands in for the kubelets.
+ */
 export function testEventHandlers(): void {
   describe('Event handlers', () => {
     it('fulfills one expected creation and queues a sync when a Pod appears (rule 15)', () => {

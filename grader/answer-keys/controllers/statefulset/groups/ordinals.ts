@@ -14,7 +14,10 @@ function callOrdinalOf(...names: string[]): unknown[] {
   return results;
 }
 
-/** Tests `ordinalOf` and `wantedOrdinals`. */
+/**
+ * Tests `ordinalOf` and `wantedOrdinals`. An ordinal is the number at the end of a StatefulSet
+ * Pod's name, and `web(3)` is a StatefulSet with 3 replicas.
+ */
 export function testOrdinals(): void {
   describe('Ordinals', () => {
     it('reads the ordinal from the end of the name (rule 1)', () => {
@@ -47,7 +50,10 @@ export function testOrdinals(): void {
   });
 }
 
-/** Tests `needOf`, which decides the next action for a single ordinal. */
+/**
+ * Tests `needOf`, which decides the next action for a single ordinal. Among the Pod states,
+ * `starting` is running but not ready, and `ending` is being deleted.
+ */
 export function testNeedOf(): void {
   const needs = (...states: PodState[]) =>
     callNeedOf({}, ...states.map((state) => pod('web-1', state)));

@@ -98,7 +98,11 @@ function formatPlanInput({ set, pods }: PlanInput): string {
   return `web.spec: ${formatSpec(set.spec)}\npods: ${formattedPods || 'none'}`;
 }
 
-/** Checks complete plans against the reference solution for random StatefulSets and Pods. */
+/**
+ * Compares the learner's `planPods`, which returns the ordinals to create and delete, with the
+ * reference solution for random StatefulSets and Pods. Each case generates twelve Pod slots
+ * (`fates`), uses one per replica, and adds up to two surplus Pods.
+ */
 export function testRandomSets(): void {
   it('plans correctly for random StatefulSets and Pods (rules 1 to 13)', () => {
     fc.assert(fc.property(planInputs, checkPlans), { numRuns: 1 });

@@ -8,7 +8,12 @@ import { testScenarios } from './scenarios.ts';
 const parallel = { podManagementPolicy: 'Parallel' } as const;
 const partition = (count: number) => ({ updateStrategy: { rollingUpdate: { partition: count } } });
 
-/** Tests how Pods are replaced after the template changes. */
+/**
+ * Tests how a StatefulSet's Pods are replaced after the template changes.
+ * `{ 0: 'old ready', 1: 'ready' }` gives each ordinal's Pod: an optional revision (the newest by
+ * default), then a state. `starting` is running but not ready, and `ending` is being deleted. The
+ * expected plan is `remove(ordinal)`, or `wait` for no action.
+ */
 export function testRollingUpdates(): void {
   describe('Rolling updates', () => {
     it('deletes the old Pod with the highest ordinal (rules 11 and 12)', () => {

@@ -1,3 +1,7 @@
+// Tests when etcd leases expire, and how keepAlive and a leader change extend them. The lessor
+// manages the leases, and only the leader's lessor expires them. TTLs are in seconds and times in
+// milliseconds: `grant(7, 5, 100)` grants lease 7 for 5 s at 100 ms, and `expired(now)` lists the
+// expired ids. `grantAll` takes `[id, ttl]` pairs.
 import { expect, it } from 'vitest';
 import { batch } from '#suite';
 import { expectEtcdError } from '../expectations.ts';

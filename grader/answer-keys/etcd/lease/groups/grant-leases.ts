@@ -1,3 +1,6 @@
+// Tests granting etcd leases and reading their remaining time. TTLs are in seconds and times in
+// milliseconds: `grant(7, 10, 500)` grants lease 7 for 10 s at 500 ms, and `timeToLive(7, now)`
+// queries it.
 import { expect, it } from 'vitest';
 import { Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';

@@ -1,3 +1,7 @@
+// Tests that writes keep etcd's keys attached to the right leases. `leased` is the LeasedStore
+// under test, which writes to the underlying `store` and updates the `lessor`, the owner of the
+// leases. Each test starts at revision 1 with lease 7 granted for 10 seconds. Lease 0 means no
+// lease.
 import { fromKey } from 'course/kit';
 import { expect, it } from 'vitest';
 import { batch, copyBack } from '#suite';
