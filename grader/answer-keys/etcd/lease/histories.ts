@@ -1,4 +1,7 @@
-// fast-check generators for histories, which are random sequences of lessor and store calls.
+// fast-check generators for histories: random sequences of calls on the lessor (etcd's lease
+// manager) and the store, for comparing the learner's code with a model. A call is
+// `[method, ...args]`, such as `['grant', id, ttlSeconds, nowMs]` or
+// `['promote', nowMs, extendMs]`. Repeating a value in a list of choices makes it more likely.
 import type { DeleteRangeOptions, PutOptions } from 'course/kit';
 import fc from 'fast-check';
 import type { Change, LessorCall, StoreCall } from './calls.ts';

@@ -24,8 +24,9 @@ interface Lease {
 }
 
 /**
- * A deliberately naive lessor that serves as the test oracle: a list of leases and a list of
- * attached keys.
+ * A deliberately naive lessor (etcd's lease manager) that serves as the test oracle: a list of
+ * leases and a list of attached keys. `run` applies a `[method, ...args]` call and returns the
+ * expected result, or a `Rejection`. TTLs are in seconds, and all other times in milliseconds.
  */
 export class LessorModel {
   private leases: Lease[] = [];

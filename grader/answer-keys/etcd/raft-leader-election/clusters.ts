@@ -1,3 +1,8 @@
+// Runs simulated Raft clusters of the learner's election nodes. The nodes live in a sandbox where
+// each round trip is slow, so several clusters advance in lockstep, with one batch of calls per
+// tick. Leaders and votes are inferred from the messages that the nodes send, which also feed a
+// checker of Raft's safety properties. A node's hard state is the term and vote that survive a
+// restart.
 import {
   Cluster,
   disturb,

@@ -1,3 +1,6 @@
+// Tests attaching keys to etcd leases, and revoking a lease, which deletes its keys. The lessor
+// manages the leases. The store starts at revision 1 and `putAndAttach` uses one revision per key,
+// so `DELETE a at 5` is the first change after three puts.
 import { fromKey } from 'course/kit';
 import { expect, it } from 'vitest';
 import { Lessor } from '#exercise/etcd/lease';

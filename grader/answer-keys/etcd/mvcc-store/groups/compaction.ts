@@ -3,7 +3,12 @@ import { expect, it } from 'vitest';
 import { expectEtcdError, expectKeys, expectValues } from '../expectations.ts';
 import { applyCalls, compact, createStore, deleteRange, put, putKeys } from '../harness.ts';
 
-/** Covers rules 10 to 12 of the brief. */
+/**
+ * Tests compaction, which discards the history before a revision (rules 10 to 12 of the exercise's
+ * brief). `createStore` applies its arguments to an empty store at revision 1, so the first put is
+ * revision 2. `versionCount` is the number of changes that the store still holds, and
+ * `rangeEnd: fromKey` means every key from this one on.
+ */
 export function testCompaction(): void {
   it('rejects reads below the compacted revision, and allows the rest (rule 10)', () => {
     const store = createStore(put('a', 'x'), put('a', 'y'), put('a', 'z'));

@@ -4,7 +4,11 @@ import { attachCalls, batch } from '#suite';
 import { expectEtcdError, expectKeys } from '../expectations.ts';
 import { applyCalls, createStore, deleteRange, put, putKeys } from '../harness.ts';
 
-/** Covers rules 7 to 9 of the brief. */
+/**
+ * Tests `deleteRange`, and reading deleted keys at earlier revisions (rules 7 to 9 of the
+ * exercise's brief). `createStore` applies its arguments to an empty store at revision 1, so the
+ * first put is revision 2. `rangeEnd: fromKey` means every key from this one on.
+ */
 export function testDeleting(): void {
   it('deletes a key and creates one new revision (rule 7)', () => {
     const store = createStore(...putKeys('a', 'b'));

@@ -18,7 +18,11 @@ import { anyHistory } from '../histories.ts';
 import { readOutcome, StoreModel } from '../model.ts';
 import { describeOperation, formatOperations, type Operation } from '../operations.ts';
 
-/** Covers rules 13 and 14 of the brief, then checks all the rules together on random histories. */
+/**
+ * Tests `changes`, which returns the events from a revision on (rules 13 and 14 of the exercise's
+ * brief), then compares the whole store with a model on random calls. `createStore` applies its
+ * arguments to an empty store at revision 1, so the first put is revision 2.
+ */
 export function testReadingChanges(): void {
   it('returns the changes from the given revision on, in order (rule 13)', () => {
     const store = createStore(put('b', 'x'), put('a', 'y', { lease: 7 }), put('b', 'z'));

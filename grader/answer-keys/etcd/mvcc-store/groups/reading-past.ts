@@ -10,7 +10,11 @@ const sorts: RangeOptions['sort'][] = targets.flatMap((target) => [
   { target, order: 'descend' },
 ]);
 
-/** Covers rules 5 and 6 of the brief. */
+/**
+ * Tests reading keys as they were at an earlier revision (rules 5 and 6 of the exercise's brief).
+ * `createStore` applies its arguments to an empty store at revision 1, so the first put is revision
+ * 2. `rangeEnd: fromKey` means every key from this one on.
+ */
 export function testReadingPast(): void {
   it('reads a key as it was at each revision (rule 5)', () => {
     const store = createStore(put('a', 'x', { lease: 7 }), put('b', 'other'), put('a', 'y'));

@@ -4,7 +4,11 @@ import { callAll } from '#suite';
 import { expectEtcdError, expectKeys } from '../expectations.ts';
 import { applyCalls, createStore, put, putKeys } from '../harness.ts';
 
-/** Covers rules 1 to 4 of the brief. */
+/**
+ * Tests how puts advance the store's revision and each key's createRevision, modRevision and
+ * version (rules 1 to 4 of the exercise's brief). `createStore` applies its arguments to an empty
+ * store.
+ */
 export function testRevisions(): void {
   it('starts at revision 1, and creates the next revision on each put (rule 1)', () => {
     const store = createStore();

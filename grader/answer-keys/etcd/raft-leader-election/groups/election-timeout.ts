@@ -21,7 +21,12 @@ function sortUnique(numbers: Iterable<number>): number[] {
   return [...new Set(numbers)].sort((a, b) => a - b);
 }
 
-/** Covers rules 1 to 3 of the brief. */
+/**
+ * Tests a Raft node's initial state, and how its randomized timeout starts an election (rules 1 to
+ * 3 of the exercise's brief). The node is node 1 of three, and time passes in ticks. With the
+ * default `electionTick` of 5, a timeout takes 5 to 9 ticks, so `maxTimeoutTicks` (9) triggers
+ * exactly one election.
+ */
 export function testElectionTimeout(): void {
   it('requests votes from all other nodes when it hears from no leader (rule 2)', () => {
     const node = createNode();

@@ -24,7 +24,12 @@ const leaderMessages = [
   ['MsgApp', append],
 ] as const;
 
-/** Covers rules 11 and 12 of the brief. */
+/**
+ * Tests a Raft leader's heartbeats, and how other nodes react to them (rules 11 and 12 of the
+ * exercise's brief). The node under test is node 1 of three. `heartbeat(2, 1)` and
+ * `voteRequest(2, 1)` are messages from node 2 in term 1, and `voteResponse(2, 1, true)` is a
+ * rejection sent to node 2.
+ */
 export function testLeading(): void {
   it('sends all other nodes a heartbeat every heartbeatTick ticks (rule 11)', () => {
     const sent = applyCalls(createLeader(), ...repeatTick(3 * heartbeatTick));
