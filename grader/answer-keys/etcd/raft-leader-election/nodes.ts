@@ -1,3 +1,6 @@
+// Builders for the learner's Raft election nodes and their messages. The node under test is node 1,
+// so incoming messages are addressed to it. Nodes live in a sandbox where each round trip is slow,
+// so calls are sent in batches. A node's hard state is the term and vote that survive a restart.
 import type { ElectionConfig, ElectionHalf, LogEnd, Message, RaftRole } from 'course/kit';
 import { expect } from 'vitest';
 import { Election } from '#exercise/etcd/raft-leader-election';

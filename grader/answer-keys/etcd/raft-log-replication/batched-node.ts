@@ -23,9 +23,11 @@ export interface NodeStart {
 }
 
 /**
- * A Raft node that combines the reference election with the log under test. Calls on the log are
- * deferred so that those of many nodes can be batched. In the meantime, the election reads the
- * log's last observed state.
+ * A Raft node that combines the reference solution's election with the learner's log. The log lives
+ * in a sandbox where each round trip is slow, so the node talks to a `DeferredLog` that only queues
+ * the calls and serves reads from the last snapshot. Once per tick, the simulation collects them
+ * with `takeTurn`, runs all nodes' calls in one batch, and passes the results to
+ * `getOutgoingMessages`.
  */
 export class BatchedNode implements ClusterNode, LogOwner {
   readonly raft: RaftNode;
@@ -104,6 +106,9 @@ export function getOutgoingMessages(
 
 const callsReturningMessages = new Set(['step', 'propose', 'becomeLeader']);
 
+/**
+ * Replaces a heartbeat's placeholder commit index with the result of the deferred `commitFor` call.
+ */
 function withCommit(
   message: Message,
   calls: readonly LogCall[],

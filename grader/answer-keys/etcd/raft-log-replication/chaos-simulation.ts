@@ -14,8 +14,11 @@ const chaosTicks = 45;
 const maxRecoveryTicks = 400;
 
 /**
- * Runs several clusters through a chaos phase (crashes, partitions, and lost, duplicated or
- * reordered messages), then lets them recover.
+ * Tests the learner's Raft log by running several clusters through a chaos phase (crashes,
+ * partitions, and lost, duplicated or reordered messages), then letting them recover. Each
+ * `ClusterRun` injects one cluster's faults and checks its safety. The logs live in a sandbox, so
+ * during a tick each node only queues its log calls (its turn), and all turns then run in one
+ * batch.
  */
 export class ChaosSimulation {
   readonly runs: ClusterRun[];

@@ -30,8 +30,10 @@ export interface ClusterOptions {
 }
 
 /**
- * Injects faults and writes into one simulated cluster, and checks Raft's safety properties as it
- * runs.
+ * Injects faults and writes into one simulated Raft cluster, and checks Raft's safety properties as
+ * it runs. `ChaosSimulation` drives it: `injectFaults` before each tick of the chaos phase,
+ * `observeTurn` after each node's tick, then `stopFaults`. Finally, `findViolation` also checks
+ * that all logs have converged.
  */
 export class ClusterRun {
   readonly cluster: Cluster<BatchedNode>;
@@ -55,7 +57,8 @@ export class ClusterRun {
 
   /**
    * Injects one tick's faults and writes. Nodes crash and restart, and leaders may be partitioned
-   * into a smaller group, where they keep writing until they rejoin.
+   * into a smaller group, where they keep writing until they rejoin. The fractions are
+   * probabilities per tick, and `part` and `mend` start and heal a partition.
    */
   injectFaults(): void {
     const random = this.#random;

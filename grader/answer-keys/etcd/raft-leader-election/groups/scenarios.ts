@@ -38,7 +38,11 @@ const expectLaterTerm = (term: number, before: number, observed: ObservedCluster
   expect(actual, `The term of the new leader. ${formatRecentEvents(observed)}`).toBe('later');
 };
 
-/** Runs realistic failure scenarios: crashes, partitions and split votes. */
+/**
+ * Runs Raft elections through realistic failures: crashes, partitions and split votes. `elect` runs
+ * a simulated cluster until it has a stable leader. `network.part` partitions it into two groups of
+ * nodes, and `mendAll` reconnects them.
+ */
 export function testScenarios(): void {
   it('elects a new leader when the old one crashes, and the old one rejoins as a follower', () => {
     const observed = startCluster(3);

@@ -65,7 +65,12 @@ const expectInEachRole = (
 const number = expect.any(Number);
 const anyIndexFields = { index: number, rejectHint: number, logTerm: number };
 
-/** Covers rules 13 and 14 of the brief. */
+/**
+ * Tests that a Raft node adopts a newer term from any message, and rejects or ignores messages from
+ * an older one (rules 13 and 14 of the exercise's brief). The node under test is node 1.
+ * `heartbeat(2, 5)` and `voteRequest(2, 5)` are messages from node 2 in term 5, and
+ * `voteResponse(2, 5, true)` is a rejection sent to node 2.
+ */
 export function testTerms(): void {
   it('votes again in a newer term, even as a candidate or leader (rule 13)', () => {
     expectInEachRole(2, [voteRequest(2, 5, log)], [voteResponse(2, 5, false)], {

@@ -20,6 +20,10 @@ import {
 
 const voterLog = { lastIndex: 4, lastTerm: 3 };
 
+/**
+ * Each candidate's log: a description, its last entry, and whether it's at least as up to date as
+ * `voterLog`.
+ */
 const candidateLogs: readonly (readonly [string, LogEnd, boolean])[] = [
   ['the same last entry', { lastIndex: 4, lastTerm: 3 }, true],
   ['a longer log with the same last term', { lastIndex: 5, lastTerm: 3 }, true],
@@ -42,7 +46,11 @@ function expectVotes(shouldGrant: boolean): void {
   });
 }
 
-/** Covers rules 4 to 6 of the brief, and how they interact with a restart (rule 1). */
+/**
+ * Tests when a Raft node grants its vote, including after a restart (rules 1 and 4 to 6 of the
+ * exercise's brief). The node under test is node 1. `voteRequest(3, 1)` comes from node 3 in term
+ * 1. `voteResponse(3, 1, false)` grants it, because the last argument is `reject`.
+ */
 export function testVotes(): void {
   it('grants its vote to the first candidate that asks (rule 4)', () => {
     const node = createFollower();

@@ -66,7 +66,11 @@ const expectElectionResults = (cases: readonly VoteCase[]) => {
   });
 };
 
-/** Covers rules 7 to 10 of the brief. */
+/**
+ * Tests how a Raft candidate counts votes and becomes the leader (rules 7 to 10 of the exercise's
+ * brief). By default, the candidate is node 1 of three, in term 1. `voteGranted(3, 1)` is node 3's
+ * vote in term 1, and `maxTimeoutTicks` ticks trigger exactly one election.
+ */
 export function testWinning(): void {
   it('becomes the leader on the deciding vote, and tells all other nodes immediately (rule 7)', () => {
     const node = createCandidate();

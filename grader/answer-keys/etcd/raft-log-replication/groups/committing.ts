@@ -11,7 +11,12 @@ import {
 } from '../messages.ts';
 import { startLeader } from '../nodes.ts';
 
-/** Covers rules 13 to 15 of the brief. */
+/**
+ * Tests when a Raft leader advances its commit index (rules 13 to 15 of the exercise's brief).
+ * `startLeader(entries, commit, voters)` makes node 1 the leader of term 5, which appends an empty
+ * entry. `logOf(2, 4)` is a log with entries from terms 2 and 4, and `appendAccepted(1)` is node 2
+ * acknowledging everything up to index 1.
+ */
 export function testCommitting(): void {
   it('commits an entry that a majority has, and notifies all voters (rules 13 and 15)', () => {
     const node = startLeader();

@@ -10,7 +10,12 @@ import {
 } from '../messages.ts';
 import { startFollower } from '../nodes.ts';
 
-/** Covers rules 5 and 6 of the brief. */
+/**
+ * Tests how a Raft follower learns the commit index from appends and heartbeats (rules 5 and 6 of
+ * the exercise's brief). `logOf(1, 4)` is a log with entries from terms 1 and 4, and
+ * `entriesFrom(2, 5)` is an entry at index 2 from term 5. The number passed to `startFollower` or
+ * `heartbeat` is a commit index.
+ */
 export function testFollowerCommits(): void {
   it("follows the leader's commit index (rule 5)", () => {
     const node = startFollower(logOf(5));

@@ -12,7 +12,12 @@ import {
 } from '../messages.ts';
 import { startFollower } from '../nodes.ts';
 
-/** Covers rules 2 to 4 of the brief. */
+/**
+ * Tests how a Raft follower handles an append, or MsgApp (rules 2 to 4 of the exercise's brief).
+ * Its `index` and `logTerm` identify the entry just before the new ones. `logOf(1, 4)` is a log
+ * with entries from terms 1 and 4, and `entriesFrom(3, 4, 5)` has terms 4 and 5 starting at index
+ * 3. `appendRejected` takes the rejected index, then the index and term of an entry that may match.
+ */
 export function testFollowing(): void {
   it('accepts the first entries into an empty log (rules 2 to 4)', () => {
     const node = startFollower();

@@ -21,7 +21,13 @@ const startLeaderOfFive = (entries: Entry[], commit = 0) =>
   startLeader(entries, commit, [1, 2, 3, 4, 5]);
 const sentTo2 = (messages: Message[]) => messages.filter(({ to }) => to === 2);
 
-/** Covers rules 10 to 12 of the brief. */
+/**
+ * Tests how a Raft leader tracks each peer's log and brings it up to date (rules 10 to 12 of the
+ * exercise's brief). The leader is node 1 in term 5, and responses come from node 2 by default.
+ * `logOf` takes each entry's term, and `entriesFrom` takes the first index and then the terms.
+ * `appendRejected(3, 1, 2)` rejects the append at index 3, and hints that index 1 of term 2 may
+ * match. Figure 7 is from the Raft paper.
+ */
 export function testPeerProgress(): void {
   it('starts the next MsgApp after the entries that a peer has accepted (rule 10)', () => {
     const node = startLeaderOfFive([]);

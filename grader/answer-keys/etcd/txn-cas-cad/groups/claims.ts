@@ -13,7 +13,12 @@ import { OldStore, revisionOffset } from '../../mvcc-store/old-store.ts';
 import { FakeEtcd } from '../fake-etcd.ts';
 import { get, getValue, listKeys, put } from '../requests.ts';
 
-/** Covers rules 15 to 17 of the brief. */
+/**
+ * Tests using and releasing a lock built on etcd transactions (rules 15 to 17 of the exercise's
+ * brief). A claim is an owner's place in the lock's queue: the key `<lock>/<owner>` and its
+ * createRevision. The oldest claim holds the lock, and a claim is lost once its key is deleted.
+ * `server.interleave` runs another client's action just before the next request.
+ */
 export function testClaims(): void {
   let server: FakeEtcd;
   beforeEach(() => {
