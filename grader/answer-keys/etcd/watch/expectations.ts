@@ -1,3 +1,6 @@
+// Assertions on the result of a drain, the call that returns a watcher's pending responses. The
+// learner's code may group events into responses as it likes, as long as no revision is split, so
+// most checks flatten them first.
 import type { KeyValueEvent, WatchResponse } from 'course/kit';
 import { expect } from 'vitest';
 import type { DrainResult } from './model.ts';

@@ -1,3 +1,6 @@
+// fast-check generators for random activity on the watch hub, which holds etcd's watchers. Draining
+// a watcher collects its pending events. One that skips a drain falls behind, and a compaction may
+// then cancel it.
 import { compareBytes, fromKey, type WatchOptions } from 'course/kit';
 import fc from 'fast-check';
 

@@ -12,7 +12,8 @@ import { quiet } from '#suite';
 
 /**
  * A fake container runtime for a single Pod. It applies the kubelet's actions and simulates
- * failures.
+ * failures. Each start of a container creates a new instance, called a run. Runs and Pod sandboxes
+ * are stored newest first.
  */
 export class FakeRuntime {
   readonly pod: Pod;

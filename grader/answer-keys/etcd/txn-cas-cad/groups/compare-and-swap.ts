@@ -3,7 +3,11 @@ import { acquire, compareAndDelete, compareAndSwap } from '#exercise/etcd/txn-ca
 import { FakeEtcd } from '../fake-etcd.ts';
 import { getValue, listKeys } from '../requests.ts';
 
-/** Covers rules 5 to 8 of the brief. */
+/**
+ * Tests `compareAndSwap(etcd, key, modRevision, value)` and `compareAndDelete(etcd, key, value)`
+ * (rules 5 to 8 of the exercise's brief). The code under test uses `server.etcd`, while
+ * `server.store` is direct access for other clients. The store's first put is revision 2.
+ */
 export function testCompareAndSwap(): void {
   let server: FakeEtcd;
   beforeEach(() => {

@@ -4,7 +4,12 @@ import { attachCalls } from '#suite';
 import { FakeEtcd } from '../fake-etcd.ts';
 import { allFromKey } from '../requests.ts';
 
-/** Covers rules 12 to 14 of the brief. */
+/**
+ * Tests `acquire(etcd, lock, owner, lease)`, a fair lock built on etcd (rules 12 to 14 of the
+ * exercise's brief). Each owner joins the queue by creating the key `<lock>/<owner>`, its claim.
+ * The oldest claim holds the lock, and every other owner is told to watch the key just ahead of its
+ * own (`waitFor`).
+ */
 export function testLockQueue(): void {
   let server: FakeEtcd;
   beforeEach(() => {

@@ -16,7 +16,11 @@ import {
   request,
 } from '../requests.ts';
 
-/** Covers rules 1 to 4 of the brief. */
+/**
+ * Tests `txn`, which evaluates a request's conditions and then atomically runs its success or
+ * failure branch (rules 1 to 4 of the exercise's brief). `store` and `rawStore` are the same store,
+ * but only calls through `store` appear in failure messages. Its first put is revision 2.
+ */
 export function testTransactions(): void {
   let rawStore: CountingStore;
   let store: CountingStore;

@@ -7,7 +7,11 @@ import { getValue } from '../requests.ts';
 
 function noop(): void {}
 
-/** Covers rules 9 to 11 of the brief. */
+/**
+ * Tests `update`, a read-modify-write loop that retries its compare-and-swap on a conflict (rules 9
+ * to 11 of the exercise's brief). `server.interleave` queues one action by another client before
+ * each request, so `interleave(noop, action)` runs `action` between the read and the first write.
+ */
 export function testUpdate(): void {
   let server: FakeEtcd;
   beforeEach(() => {

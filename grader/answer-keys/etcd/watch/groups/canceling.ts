@@ -1,3 +1,7 @@
+// Tests how an etcd watcher ends: by `cancel`, or because compaction discarded a revision that it
+// still needs. The hub holds the watchers, and `drain` returns one's pending events and moves it up
+// to the current revision. The store starts at revision 1, `putTimes` puts the values 1 to n, and
+// `PUT a=x at 2` is an event at revision 2.
 import { expect, it } from 'vitest';
 import { expectCompacted, expectNoEvents, expectNoResponses } from '../expectations.ts';
 import { createHub, expectDrain, putTimes } from './harness.ts';

@@ -1,3 +1,6 @@
+// Tests an etcd watcher's `filters` and `prevKv` options. The hub holds the watchers, and `drain`
+// returns one's pending events. The store starts at revision 1, and `PUT a=x at 2` is an event at
+// revision 2. `writeTogether` makes several changes in one revision, where null deletes the key.
 import type { WatchOptions } from 'course/kit';
 import { expect, it } from 'vitest';
 import type { WatchHub } from '#exercise/etcd/watch';

@@ -3,6 +3,12 @@ import { expectActions } from '../expect-actions.ts';
 
 const main = { app: null, log: null };
 
+/**
+ * Tests what the kubelet's `computePodActions` does about init containers. Each case is a Pod's
+ * state and the expected actions, where `{}` means none. `init` and `main` map container names to
+ * the state of their run (instance): `null` if there is none, or an array of runs with the newest
+ * first. `one-new` is the id of the newest run of `one`.
+ */
 export function testInitContainers(): void {
   describe('Init containers', () => {
     it('runs init containers one at a time, then starts the containers together (rules 12, 13)', () => {

@@ -1,6 +1,12 @@
 import { describe, it } from 'vitest';
 import { expectActions, forEveryPolicy } from '../expect-actions.ts';
 
+/**
+ * Tests when the kubelet's `computePodActions` kills a container. Each case is a Pod's state and
+ * the expected actions, where `{}` means none. `main` maps container names to the state of their
+ * runs (instances), newest first. `changed` means a changed image, and `not alive` a failed
+ * liveness probe. `app-new` is the id of the newest run of `app`.
+ */
 export function testKilling(): void {
   describe('Killing', () => {
     it('replaces a container whose image changed, whatever the policy (rule 6)', () => {

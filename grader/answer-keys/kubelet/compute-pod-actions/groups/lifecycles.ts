@@ -95,7 +95,12 @@ const expectedTrace = [
   'The kubelet kills the Pod, creates sandbox 1, starts copy.',
 ];
 
-/** Runs the sync loop repeatedly against a fake runtime, through whole Pod lifecycles. */
+/**
+ * Runs the kubelet's sync loop against a fake container runtime, through whole Pod lifecycles. Each
+ * sync applies the actions from the learner's `computePodActions`. One test compares a fixed
+ * lifecycle with `expectedTrace`. The other applies random events, then expects all containers and
+ * sidecars to be running within eight syncs.
+ */
 export function testLifecycles(): void {
   it('takes a Pod through a start, a crash, a new image and a reboot (rules 1 to 16)', () => {
     const runtime = new FakeRuntime(buildPod(['copy', 'side'], ['app']));

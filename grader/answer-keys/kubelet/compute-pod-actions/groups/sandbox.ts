@@ -4,6 +4,12 @@ import { expectActions } from '../expect-actions.ts';
 const recreateSandbox = { killPod: true, createSandbox: true };
 const killWithoutRecreating = { killPod: true };
 
+/**
+ * Tests when the kubelet's `computePodActions` replaces a Pod's sandbox. Each case is a Pod's state
+ * and the expected actions. `sandboxes` are listed newest first, `removed` counts older ones that
+ * are gone, and `attempt` numbers them from 0. `init` and `main` map container names to the state
+ * of their runs (instances), or `null` for none. Names that start with `side` are sidecars.
+ */
 export function testSandbox(): void {
   describe('Sandbox', () => {
     it('creates the first sandbox for a new Pod and starts all its containers (rules 8, 9)', () => {
