@@ -8,7 +8,11 @@ import {
   type RuntimeSandbox,
 } from 'course/kit';
 
-/** A label for the runtime state and probe results of one run (instance) of a container. */
+/**
+ * A label for the state of one run (instance) of a container. `runStates` maps it to the runtime
+ * state, and phrases in the label also set the probe results (`probePhrases`). A label that
+ * contains `start` gives the container a startup probe.
+ */
 export type Run = keyof typeof runStates;
 
 const runStates = {
@@ -131,7 +135,10 @@ function buildRun(name: string, run: Run, i: number): RuntimeContainer {
   };
 }
 
-/** Maps phrases in a run's label to probe results. The first match wins. */
+/**
+ * Maps phrases in a run's label to probe results, as `[probe type, phrase, result]`. The first
+ * match wins.
+ */
 const probePhrases = [
   ['liveness', 'not alive', 'failure'],
   ['liveness', 'alive', 'success'],

@@ -10,6 +10,12 @@ import { testRandomScenes } from './random-scenes.ts';
 const main = { app: null };
 const running = { app: 'running' } as const;
 
+/**
+ * Tests what the kubelet's `computePodActions` does about sidecars, here the init containers whose
+ * names start with `side`. Each case is a Pod's state and the expected actions, where `{}` means
+ * none. `init` and `main` map container names to the state of their runs (instances), or `null` for
+ * none. `changed` means a changed image, and `not alive` a failed liveness probe.
+ */
 export function testSidecars(): void {
   describe('Sidecars', () => {
     it('starts the next container as soon as a sidecar is running (rule 15)', () => {

@@ -9,6 +9,10 @@ import { manifest, sorted } from '../images.ts';
 
 const disk: ImageDisk = { capacity: 100, otherBytes: 0, highPercent: 85, lowPercent: 80 };
 
+/**
+ * Builds a stored image. `sizes` maps each layer's digest to its size in bytes, so images can share
+ * a layer.
+ */
 function image(id: string, lastUsed: number, sizes: Readonly<Record<string, number>>): StoredImage {
   const { digest, layers } = manifest(id, sizes);
   return { digest, layers, names: [`quay.io/app@${digest}`], lastUsed };
@@ -16,6 +20,10 @@ function image(id: string, lastUsed: number, sizes: Readonly<Record<string, numb
 
 const digests = (ids: readonly string[]): string[] => ids.map((id) => `sha256:${id}`);
 
+/**
+ * Checks which images are removed, in order. The default disk holds 100 bytes, so its thresholds
+ * are 85 and 80 bytes.
+ */
 function expectRemoved(
   images: readonly StoredImage[],
   removed: readonly string[],

@@ -90,7 +90,11 @@ function expectToMatchReference(images: readonly ImageFiles[][]): void {
   for (const [i, layers] of images.entries()) expect(actual[i]).toEqual(reference(layers));
 }
 
-/** Tests `mergeLayers`, which builds a container's file system from an image's layers. */
+/**
+ * Tests `mergeLayers`, which builds a container's file system from an image's layers, lowest first.
+ * A whiteout is a marker file that hides files in lower layers: `.wh.a` hides `a`, and the opaque
+ * whiteout `.wh..wh..opq` hides everything in its directory.
+ */
 export function testMergingLayers(): void {
   describe('Merging layers', () => {
     for (const [title, titleCases] of Object.entries(cases))

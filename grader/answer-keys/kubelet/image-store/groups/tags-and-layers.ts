@@ -14,6 +14,10 @@ import {
   storedImage,
 } from '../images.ts';
 
+/**
+ * One pull: the node's images before and after, the manifest that the registry returns, and the
+ * layers to download.
+ */
 interface PullCase {
   readonly before: readonly StoredImage[];
   /** Defaults to `shop`. */
@@ -117,7 +121,11 @@ function expectPull({ before, image = shop, resolvesTo, downloads, after }: Pull
   );
 }
 
-/** Tests how a pull updates the stored images and which layers it downloads. */
+/**
+ * Tests how a pull updates the stored images and which layers it downloads. `shop` is the tag
+ * `quay.io/shop:1`. `oldShop` (layers `base` and `v1`) and `newShop` (`base` and `v2`) are two
+ * manifests that it can point to.
+ */
 export function testTagsAndLayers(): void {
   describe('Tags and layers', () => {
     for (const [title, cases] of Object.entries(pulls)) it(title, () => cases.forEach(expectPull));

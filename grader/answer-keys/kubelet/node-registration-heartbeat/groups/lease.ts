@@ -4,7 +4,11 @@ import { advise } from '#suite';
 import { start, type World } from '../world.ts';
 import { createWorld, etcdDownError } from './harness.ts';
 
-/** Tests `renewLease`. */
+/**
+ * Tests `renewLease`, the kubelet's heartbeat: it creates or updates the node's Lease and returns
+ * whether that succeeded. `world` is a fake cluster. `world.requests()` and `world.writes()` return
+ * what was sent since the last call, so calling one without using the result just clears the log.
+ */
 export function testLease(): void {
   describe('The Lease', () => {
     testRenewal();

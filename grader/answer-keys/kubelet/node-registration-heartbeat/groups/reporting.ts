@@ -3,7 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { start, type World } from '../world.ts';
 import { createWorld, etcdDownError } from './harness.ts';
 
-/** Tests `syncStatus`: what it writes, when it writes, and how it handles errors. */
+/**
+ * Tests `syncStatus`, with which the kubelet reports its Node's status: what it writes, when it
+ * writes, and how it handles errors. `world` is a fake cluster, and `world.machine` is the host
+ * state that the kubelet sees. `world.requests()` and `world.writes()` return what was sent since
+ * the last call, so calling one without using the result just clears the log.
+ */
 export function testReporting(): void {
   describe('Reporting', () => {
     testStatusContent();

@@ -30,6 +30,11 @@ function getNextConditions(pod: Pod): ReturnType<typeof conditionsByType> {
   return after;
 }
 
+/**
+ * Tests `nextStatus(pod, now, ended)`, which computes the Pod status that the kubelet reports.
+ * `ended` means that no container will restart. In `createPod`, `main` maps container names to
+ * states: `runs` is running but not ready, `waits` is waiting, and `ended 1` exited with code 1.
+ */
 export function testNextStatus(): void {
   describe('Status updates', () => {
     it("includes the phase, the QoS class and the kubelet's four conditions (rules 13 to 16)", () => {

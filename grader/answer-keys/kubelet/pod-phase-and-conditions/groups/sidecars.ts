@@ -13,6 +13,13 @@ import {
   type StateShorthand,
 } from '../pods.ts';
 
+/**
+ * Tests how sidecars, here the init containers whose names start with `side`, affect a Pod's phase.
+ * Each case is a Pod and its expected phase. `init` and `main` map container names to states:
+ * `ended 1` exited with code 1, `waits after 1` is waiting after such an exit, `says nothing` has a
+ * status without a state, and `null` has no status. The flag after the cases is `ended`, which
+ * means that no container will restart.
+ */
 export function testSidecars(): void {
   describe('Sidecars', () => {
     it("doesn't become Pending just because a sidecar is still running (rules 9, 10)", () => {

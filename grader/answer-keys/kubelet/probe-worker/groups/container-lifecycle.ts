@@ -13,6 +13,12 @@ import {
 } from '../pods.ts';
 import { F, fakeProbe, probeable, probeTypes, resultsAfter, S } from './harness.ts';
 
+/**
+ * Tests a probe worker whose container has stopped or whose Pod is being deleted.
+ * `tick(pod, now, ask)` may call `ask` to run the probe, and returns whether the worker should keep
+ * going. `fakeProbe` supplies `ask` and counts its calls. `S` and `F` are success and failure, and
+ * `later` is an hour after the container's `start`.
+ */
 export function testContainerLifecycle(): void {
   describe('Container lifecycle', () => {
     stoppedTests();

@@ -10,7 +10,8 @@ import { probeTypes, unwrapOutcomes } from './harness.ts';
 
 /**
  * Lifecycles in which rules interact, keyed by test title. Each runs for all three probe types,
- * with thresholds of 2.
+ * with thresholds of 2. There is one event per tick: `answers` is a successful probe, `fails` a
+ * failed one, and `breaks` one that throws. `is deleted` and `ends` apply to the Pod.
  */
 const ruleInteractions: Readonly<Record<string, Lifecycle['events']>> = {
   "doesn't treat the initial result as final (rules 1, 2 and 10)": [
@@ -67,8 +68,10 @@ const ruleInteractions: Readonly<Record<string, Lifecycle['events']>> = {
 };
 
 /**
- * Compares the worker with the model on fixed and random lifecycles, to catch what the other tests
- * miss.
+ * Compares the learner's probe worker with a model on fixed and random container lifecycles. After
+ * each round (one tick), they must agree on whether the worker keeps going (`goesOn`), whether it
+ * probed (`asked`), and its result. A worker is on hold when it has reached a final result and
+ * waits for a new container.
  */
 export function lifecycleModelTests(): void {
   for (const [name, events] of Object.entries(ruleInteractions))

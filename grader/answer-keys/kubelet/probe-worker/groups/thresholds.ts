@@ -3,6 +3,11 @@ import { type Answer, ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { containerWith, later, podWith } from '../pods.ts';
 import { F, fakeProbe, probeable, probeTypes, resultsAfter, S } from './harness.ts';
 
+/**
+ * Tests a probe worker's initial result, and how a streak of equal probe results changes it once it
+ * reaches the threshold. `S` and `F` are success and failure. `resultsAfter` ticks once per probe
+ * result and returns the worker's result after each. `ask` is the callback that runs the probe.
+ */
 export function testThresholds(): void {
   describe('Thresholds', () => {
     initialResultTests();
