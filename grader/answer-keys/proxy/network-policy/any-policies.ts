@@ -4,8 +4,9 @@ import { casesOf } from '#cases';
 import type { Connection, Direction, End, Verdict } from '#exercise/proxy/network-policy';
 import * as objects from './objects.ts';
 
-// Random policies and connections in a tiny cluster. The model does no selector matching: the
-// tables below spell out what each peer and port matches.
+// Random NetworkPolicies and connections in a tiny cluster, and a model that gives the expected
+// verdict. An end is one side of a connection: a Pod or an outside address. The model does no
+// selector matching, because the tables below spell out what each peer and port matches.
 const { app, team, withPorts, outside, testWeb, testDb } = objects;
 const web = withPorts(objects.web, [{ name: 'http', containerPort: 80 }]);
 const db = withPorts(objects.db, [{ name: 'http', containerPort: 81 }]);

@@ -1,3 +1,6 @@
+// Assertions on where the learner's iptables rules send a simulated packet. An outcome is a string
+// such as `REJECT` or `50% to 10.180.0.1:80, masqueraded`, where masqueraded means that the source
+// address was rewritten. A packet has several outcomes if the rules choose at random.
 import { expect } from 'vitest';
 import {
   attachPaths,

@@ -5,6 +5,12 @@ import { callAll } from '#suite';
 import { containerWith, later, podWith, start } from '../pods.ts';
 import { F, fakeProbe, probeable, probeTypes, S } from './harness.ts';
 
+/**
+ * Tests that a probe worker waits for the initial delay and for the container's `started` flag.
+ * `tick(pod, now, ask)` may call `ask` to run the probe, and `asked.times` counts those calls. `S`
+ * and `F` are success and failure. The container starts at `start`, and `later` is an hour after
+ * that.
+ */
 export function testWhenToProbe(): void {
   describe('When to probe', () => {
     delayTests();

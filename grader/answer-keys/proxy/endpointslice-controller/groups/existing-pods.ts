@@ -12,6 +12,11 @@ import {
 } from '../objects.ts';
 import { pack } from '../pack.ts';
 
+/**
+ * Tests how `packSlices` treats Pods that are already in an EndpointSlice. Each letter is a Pod, in
+ * uppercase if it isn't ready. `pack([minimalSlice('s', 'ab')], 'aB')` computes the writes when
+ * slice `s` lists a and b, and b is no longer ready. `empty` is the template for a new slice.
+ */
 export function testExistingPods(): void {
   describe('Existing Pods', () => {
     it('removes a deleted Pod from its slice and writes no other slice', () => {

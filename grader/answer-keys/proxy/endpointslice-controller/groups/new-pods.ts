@@ -21,6 +21,14 @@ import {
 } from '../objects.ts';
 import { describePackCall, pack } from '../pack.ts';
 
+/**
+ * Tests where `packSlices` puts new Pods: first in EndpointSlices that must be written anyway, then
+ * in the fullest untouched slice with room for them all, and otherwise in a new slice, made from
+ * the template `empty`.
+ *
+ * Each letter is a Pod, in uppercase if it isn't ready. `pack` takes the existing slices, the
+ * current Pods and the maximum per slice, which defaults to 4.
+ */
 export function testNewPods(): void {
   describe('New Pods', () => {
     it('creates a slice for new Pods when there is none', () => {

@@ -31,6 +31,12 @@ import { plan } from '../pack.ts';
 
 type Slices = Parameters<typeof planSlices>[3];
 
+/**
+ * Tests that `planSlices` rewrites an unused EndpointSlice instead of deleting it and creating
+ * another. Each letter is a Pod: `plan(targets('c', on9090), [slice('s', 'ab')])` computes the
+ * writes when only c exists, on port 9090, and slice `s` still lists a and b. The default port is
+ * 8080, and a slice holds 4 Pods.
+ */
 export function testReuse(): void {
   describe('Reuse', () => {
     it('reuses a slice whose ports are no longer in use', () => {

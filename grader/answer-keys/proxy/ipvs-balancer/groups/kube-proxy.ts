@@ -20,6 +20,11 @@ function writesFor(servers: readonly RealServerOptions[], ...endpoints: string[]
   return kernel.writes;
 }
 
+/**
+ * Tests `syncEndpoints`, which makes the kernel's IPVS real servers (backends) match a Service's
+ * endpoints. A former endpoint that still has connections is drained: it gets weight 0, and is
+ * deleted once they're gone.
+ */
 export function testKubeProxy(): void {
   describe('kube-proxy', () => {
     it('adds new endpoints with weight 1', () => {

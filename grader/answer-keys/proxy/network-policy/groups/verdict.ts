@@ -38,6 +38,10 @@ function forDb(name: string, direction: Direction, ...rules: Rule[]): NetworkPol
   return policy(name, { ...pods('db'), policyTypes: [direction], [list]: specRules });
 }
 
+/**
+ * A connection between `db` and another end (a Pod or an address), and whether it should be
+ * allowed.
+ */
 type Probe = readonly [other: End, isAllowed: boolean, port?: number, protocol?: string];
 
 /**
@@ -56,7 +60,12 @@ function expectBothDirections(policyRules: Rule[][], ...probes: Probe[]): void {
   }
 }
 
-/** Tests the combined verdict of all policies on a connection. */
+/**
+ * Tests `decide`, the combined verdict of all NetworkPolicies on a connection. Both the source's
+ * egress and the destination's ingress must allow it. A Pod that no policy isolates in that
+ * direction allows everything. `denied('Ingress', 'db')` names the failed direction and the
+ * isolating policies.
+ */
 export function testVerdict(): void {
   testBothEnds();
   testPolicyRules();

@@ -61,7 +61,12 @@ function rulesWithStubChains(
   return restoreRules({ nat: [...nat, ...chains], filter });
 }
 
-/** Tests traffic to cluster IPs, node ports and external IPs under each traffic policy. */
+/**
+ * Tests kube-proxy's iptables rules for cluster IPs, node ports and external IPs under each traffic
+ * policy. `to SVC` means that a packet reached the chain that balances over all endpoints, and
+ * `to SVL` the chain for this node's endpoints only. `masqueraded` means that its source was
+ * rewritten. Outcomes are listed by sender: a Pod, the node or an outside host.
+ */
 export function testDestinations(): void {
   describe('The cluster IP', () => {
     const toAny = {
