@@ -1,3 +1,6 @@
+// Sends simulated packets through the learner's iptables rules. Rules can choose at random, so a
+// packet has several possible paths, each with a probability. Paths are summarized as outcomes such
+// as `50% to 10.180.0.1:80, masqueraded`.
 import {
   type IptablesRules,
   type PacketHost,
@@ -32,7 +35,10 @@ export const port: ServicePortInfo = {
   externalPolicy: 'Cluster',
 };
 
-/** kube-proxy's chain names for `port` and its endpoint 10.180.0.1:80. */
+/**
+ * kube-proxy's chain names for `port`: `svc` balances over all endpoints, `svl` over this node's,
+ * `ext` handles external traffic, and `sep` leads to the endpoint 10.180.0.1:80.
+ */
 export const chains = {
   svc: 'KUBE-SVC-XPGD46QRK7WJZT7O',
   svl: 'KUBE-SVL-XPGD46QRK7WJZT7O',

@@ -1,3 +1,6 @@
+// Random Pods and nodes for the scheduler's resource tests. Cases are generated as shapes, which
+// hold plain numbers. `createPod` and `createNodeInfo` turn them into API objects for the learner's
+// code, while `peakRequest` and `expectedScore` compute the expected results from the numbers.
 import type { Container, NodeInfo, Pod } from 'course/kit';
 import fc from 'fast-check';
 import { casesOf } from '#cases';
@@ -185,7 +188,10 @@ function addUp(numbers: readonly number[]): number {
   return numbers.reduce((sum, each) => sum + each, 0);
 }
 
-/** Returns a node's expected score for the new Pod. */
+/**
+ * Returns a node's expected score for the new Pod: the weighted average of each resource's free
+ * percentage. A missing request counts as 100m of CPU or 200Mi of memory.
+ */
 export function expectedScore({ life, weights }: Case, node: NodeShape): number {
   const ifMissing: Amounts = { cpu: 100, memory: 200 * mi };
   const counted = resources.filter(

@@ -35,7 +35,12 @@ function formatConditions(endpoint: EndpointInfo): string {
   return trueConditions.join(', ') || 'none of ready, serving, terminating';
 }
 
-/** Tests endpoint selection, DNAT and load balancing. */
+/**
+ * Tests endpoint selection and kube-proxy's iptables rules for DNAT and load balancing. Each test
+ * loads the learner's rules into a simulator and sends a packet through them. With session
+ * affinity, an endpoint's chain adds the client to an iptables `recent` list, which the balancing
+ * chain (SVC, or SVL for local endpoints) checks first.
+ */
 export function testEndpoints(): void {
   describe('Usable endpoints', () => {
     /** Checks that exactly the endpoints in `used`, numbered from 1, are selected. */
@@ -91,7 +96,10 @@ export function testEndpoints(): void {
   describe('DNAT to an endpoint', () => {
     const sticky = { affinitySeconds: 60 };
 
-    /** Generates an endpoint's rules and sends every packet to its chain, whatever its name. */
+    /**
+     * Generates an endpoint's iptables rules and sends every packet to its chain, whatever its
+     * name.
+     */
     const setUpEndpoint = (
       overrides: Partial<ServicePortInfo> = {},
       address = '10.180.0.1:80',
@@ -169,8 +177,8 @@ export function testEndpoints(): void {
     const addresses = (count: number) =>
       Array.from({ length: count }, (_, i) => `10.180.0.${i + 1}:80`);
     /**
-     * Rule 5 isn't about shares: when the choice is random, it only matters that every endpoint is
-     * possible.
+     * The outcomes for a client without affinity. The shares are left out, because it only matters
+     * that every endpoint is possible.
      */
     const anyOfThree = addresses(3).map((address) => `to ${address}`);
 

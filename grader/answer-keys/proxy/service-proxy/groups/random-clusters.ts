@@ -6,6 +6,10 @@ import { rulesFor } from '../generate-rules.ts';
 import { formatFixture, getPorts, type PortFixture, type ServiceFixture } from '../objects.ts';
 
 const anyPolicy = fc.constantFrom('Cluster' as const, 'Local' as const);
+/**
+ * An endpoint's location (`here` is this node) and state. `leaving` is terminating but still
+ * serving, `gone` is terminating and not serving, and `sick` isn't ready.
+ */
 const anyEndpoint = fc.tuple(
   fc.constantFrom('here', 'elsewhere'),
   fc.constantFrom('ready', 'leaving', 'gone', 'sick'),
@@ -87,8 +91,10 @@ const anyCluster: fc.Arbitrary<Cluster> = fc
   });
 
 /**
- * Compares the learner's rules with a model that computes the outcomes directly from the list of
- * endpoints, without any chains.
+ * Compares the learner's iptables rules with a model that computes the outcomes directly from the
+ * list of endpoints, without any chains. For every address of a Service, a packet is sent from a
+ * Pod, the node or an outside host, and must reach the expected endpoints with the expected
+ * masquerading.
  */
 export function testRandomClusters(): void {
   describe('Preserving the client IP', () => {

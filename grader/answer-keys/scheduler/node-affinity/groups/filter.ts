@@ -28,7 +28,12 @@ const rejected = {
 const filter = (pod: Pod, labels: Record<string, string>) =>
   filterNodeAffinity(pod, node('node-1', labels));
 
-/** Tests rules 10 to 12 of the brief. */
+/**
+ * Tests `filterNodeAffinity`, which accepts a node only if it matches both the Pod's nodeSelector
+ * and its required node affinity (rules 10 to 12 of the exercise's brief). `podRequiring` takes
+ * those two in that order. `anyOf` builds a selector from alternative terms, and `allOf` from one
+ * term's expressions.
+ */
 export function testFilter(): void {
   it('requires every nodeSelector label, with exactly that value', () => {
     const pod = podRequiring({ disk: 'ssd', zone: 'eu-1' });

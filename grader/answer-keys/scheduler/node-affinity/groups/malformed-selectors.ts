@@ -15,7 +15,11 @@ const ssd = expression('disk', 'In', 'ssd');
 const matches = (selector: NodeSelector, labels: Record<string, string>) =>
   matchNodeSelector(selector, node('node-1', labels));
 
-/** Tests rules 8 and 9 of the brief. */
+/**
+ * Tests malformed node selectors (rules 8 and 9 of the exercise's brief). A malformed term never
+ * matches. If another term matches, the selector does too. Otherwise `matchNodeSelector` throws an
+ * error with the path of each invalid field.
+ */
 export function testMalformedSelectors(): void {
   it('throws for a malformed selector instead of returning false', () => {
     const expected = invalidSelectorOutcome('nodeSelectorTerms[0].matchExpressions[0].values');

@@ -7,7 +7,10 @@ type Labels = Record<string, string>;
 const matches = (labels: Labels, key: string, operator: string, ...values: string[]) =>
   matchNodeSelector(allOf({ key, operator, values }), node('node-1', labels));
 
-/** Tests rules 1 to 4 of the brief. */
+/**
+ * Tests the node selector operators In, NotIn, Exists, DoesNotExist, Gt and Lt (rules 1 to 4 of the
+ * exercise's brief).
+ */
 export function testOperators(): void {
   it("matches In if the label's value is listed", () => {
     const isListed = (zone: string) => matches({ zone }, 'zone', 'In', 'eu-1', 'eu-2', 'eu-3');

@@ -24,7 +24,11 @@ const eu1 = node('eu-1', { zone: 'eu-1' });
 const eu2 = node('eu-2', { zone: 'eu-2' });
 const us1 = node('us-1', { zone: 'us-1' });
 
-/** Tests rules 13 to 15 of the brief. */
+/**
+ * Tests `scoreNodeAffinity` (rules 13 to 15 of the exercise's brief). It sums the weights of the
+ * preferences that each node matches, then scales the sums so that the highest is 100.
+ * `prefer(weight, term)` builds one preference.
+ */
 export function testScore(): void {
   it('scores the best node 100 and the rest in proportion, keeping their order', () => {
     const manyCores = prefer(30, term(expression('cores', 'Gt', '4')));

@@ -14,7 +14,11 @@ const large = expression('size', 'In', 'large');
 const matches = (selector: NodeSelector, labels: Record<string, string>) =>
   matchNodeSelector(selector, node('node-1', labels));
 
-/** Tests rules 5 to 7 of the brief. */
+/**
+ * Tests how a node selector combines its parts (rules 5 to 7 of the exercise's brief): any one term
+ * must match, and within a term, every expression and field. `anyOf` builds a selector from terms,
+ * and `allOf` from one term's expressions.
+ */
 export function testTerms(): void {
   it('matches if any one term matches', () => {
     const either = anyOf(term(ssd), term(large));

@@ -5,7 +5,11 @@ import { container, gi, mi, pod, podWithInit, sidecar } from '../objects.ts';
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Tests a Pod's peak request, with init containers, sidecars and overhead. */
+/**
+ * Tests `podRequest`, a Pod's peak request in millicores and bytes. Init containers run one at a
+ * time, while a sidecar keeps running alongside everything after it, and the overhead is added to
+ * the peak. `podWithInit` takes the init containers, then each regular container's requests.
+ */
 export function testInitContainers(): void {
   it('counts an init container only if it requests more than the containers combined (rule 9)', () => {
     expect(podRequest(podWithInit([container({ cpu: '3' })], { cpu: '1' }, { cpu: '1' }))).toEqual({

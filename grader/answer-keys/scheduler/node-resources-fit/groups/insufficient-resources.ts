@@ -22,7 +22,11 @@ import { container, gi, nodeInfo, pod, podWithInit } from '../objects.ts';
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Tests which of a node's resources are insufficient for a Pod. */
+/**
+ * Tests which of a node's resources are insufficient for a Pod. `nodeInfo` takes the node's
+ * allocatable resources, then its Pods. `shortage('cpu', 700, 3500, 4000)` is the expected row for
+ * 700 millicores requested, 3500 used and 4000 allocatable.
+ */
 export function testInsufficientResources(): void {
   it("reports a resource when the node's Pods leave too little for the new one (rules 1 and 4)", () => {
     const info = nodeInfo({ cpu: '4' }, pod({ cpu: '3500m' }));
@@ -259,8 +263,8 @@ export function testInsufficientResources(): void {
 }
 
 /**
- * Uses the learner's own `podRequest`. This group is the first step, so it must pass while that
- * function handles only one container. Later groups test the rest.
+ * Returns a Pod's CPU request according to the learner's own `podRequest`. These tests are the
+ * exercise's first step, so they must pass while that function handles only one container.
  */
 function cpuRequest(testPod: Pod): number {
   return podRequest(testPod).cpu ?? 0;

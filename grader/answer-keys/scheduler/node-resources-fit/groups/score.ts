@@ -8,7 +8,11 @@ import { nodeInfo, pod, podWithInit } from '../objects.ts';
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Tests least-allocated scoring, which favors the nodes with the most resources left. */
+/**
+ * Tests least-allocated scoring, which favors the nodes with the most resources left. A node's
+ * score is the weighted average of each resource's free percentage once the new Pod is on it.
+ * `nodeInfo` takes the node's allocatable resources, then its Pods.
+ */
 export function testScore(): void {
   const threeCpuPod = pod({ cpu: '1', memory: '2000' }, { cpu: '2', memory: '3000' });
 
