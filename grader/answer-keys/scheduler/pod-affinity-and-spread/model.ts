@@ -1,8 +1,9 @@
 import type { LabelSelector, NodeInfo, Pod, PodAffinityTerm, StringMap } from 'course/kit';
 import type { Snapshot } from '#exercise/scheduler/pod-affinity-and-spread';
 
-// An independent model of both filters. It groups the nodes into topology domains first, then
-// examines each domain's Pods.
+// A model of the scheduler's Pod affinity and topology spread filters, which gives the expected
+// results in random tests. It groups the nodes into domains (nodes with the same value for a
+// topology key, such as a zone), then examines each domain's Pods.
 
 type NamespaceLabels = Readonly<Record<string, StringMap>>;
 

@@ -1,3 +1,7 @@
+// fast-check generators for Pods and small clusters, used to compare the learner's affinity and
+// spread filters with a model. Selectors are strings: `app` means that the label exists, `!app`
+// that it doesn't, and `app=a|b` that it has either value. Repeating a value in a list of choices
+// makes it more likely.
 import type { NodeInfo, Pod, PodAffinityTerm, TopologySpreadConstraint } from 'course/kit';
 import fc from 'fast-check';
 import { expect } from 'vitest';

@@ -4,7 +4,12 @@ import { copyBack } from '#suite';
 import { node, pod, selector, term } from '../objects.ts';
 import { breaksAffinity, fits, runAffinityFilter } from '../run-filter.ts';
 
-/** Tests that a Pod fits only in domains that contain Pods matching its affinity terms. */
+/**
+ * Tests that a Pod fits only in domains that contain Pods matching its affinity terms. A domain is
+ * the set of nodes with the same value for a term's topology key: `term('app=db', 'zone')` requires
+ * a zone with an app=db Pod. `node` takes a name, labels and the Pods on it. Pods are in the
+ * namespace `shop` by default.
+ */
 export function testAffinity(): void {
   const db = pod('app=db');
   const toDb = pod('app=web', { affinity: [term('app=db', 'zone')] });

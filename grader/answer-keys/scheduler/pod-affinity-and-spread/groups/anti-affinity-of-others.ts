@@ -13,7 +13,12 @@ import {
   runAffinityFilter,
 } from '../run-filter.ts';
 
-/** Tests that the anti-affinity of existing Pods keeps the new Pod out of their domains. */
+/**
+ * Tests that the anti-affinity of existing (placed) Pods keeps the new Pod out of their domains. A
+ * domain is the set of nodes with the same value for a term's topology key:
+ * `term('app=web', 'zone')` keeps app=web Pods out of the zone. `node` takes a name, labels and the
+ * Pods on it. Pods are in the namespace `shop` by default.
+ */
 export function testAntiAffinityOfOthers(): void {
   const web = pod('app=web');
   const avoidsWeb = pod('app=db', { antiAffinity: [term('app=web', 'zone')] });

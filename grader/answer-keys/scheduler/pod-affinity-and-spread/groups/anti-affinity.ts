@@ -2,7 +2,12 @@ import { expect, it } from 'vitest';
 import { node, pod, selector, term } from '../objects.ts';
 import { breaksAffinity, breaksAntiAffinity, fits, runAffinityFilter } from '../run-filter.ts';
 
-/** Tests that a Pod stays out of domains that contain Pods matching its anti-affinity terms. */
+/**
+ * Tests that a Pod stays out of domains that contain Pods matching its anti-affinity terms. A
+ * domain is the set of nodes with the same value for a term's topology key:
+ * `term('app=db', 'zone')` rules out zones with an app=db Pod. `node` takes a name, labels and the
+ * Pods on it. Pods are in the namespace `shop` by default.
+ */
 export function testAntiAffinity(): void {
   const db = pod('app=db');
   const avoidsDb = pod('app=web', { antiAffinity: [term('app=db', 'zone')] });

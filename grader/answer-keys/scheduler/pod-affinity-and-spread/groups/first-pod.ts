@@ -3,8 +3,10 @@ import { node, pod, selector, term } from '../objects.ts';
 import { breaksAffinity, fits, runAffinityFilter } from '../run-filter.ts';
 
 /**
- * Tests the exception that lets the first Pod of a group with self-affinity be scheduled, and when
- * it stops applying.
+ * Tests the exception for the first Pod of a group whose Pods require affinity to each other, which
+ * could otherwise never be scheduled. If a Pod matches all its own terms, and no Pod that does is
+ * in any of their domains (zones or racks), it fits on every node that has the topology labels.
+ * `node` takes a name, labels and the Pods on it.
  */
 export function testFirstPod(): void {
   const web = pod('app=web', { affinity: [term('app=web', 'zone')] });

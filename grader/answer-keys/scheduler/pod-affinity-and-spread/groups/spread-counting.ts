@@ -6,7 +6,11 @@ import { node, pod, spread } from '../objects.ts';
 import { anyCases, anySpreadPod, expectModelResults } from '../random-cluster.ts';
 import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../run-filter.ts';
 
-/** Tests which nodes and Pods count toward a spread constraint. */
+/**
+ * Tests which nodes and Pods count toward a topology spread constraint. `spread('app=web', 'zone')`
+ * lets a zone have at most one more app=web Pod than the emptiest zone. `node` takes a name, labels
+ * and the Pods on it. Pods are in the namespace `shop` by default.
+ */
 export function testSpreadCounting(): void {
   const web = pod('app=web');
   const byZone = pod('app=web', { spread: [spread('app=web', 'zone')] });

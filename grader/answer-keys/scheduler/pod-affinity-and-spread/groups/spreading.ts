@@ -4,7 +4,11 @@ import { copyBack } from '#suite';
 import { node, pod, spread } from '../objects.ts';
 import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../run-filter.ts';
 
-/** Tests that no domain gets more than maxSkew Pods ahead of the emptiest one. */
+/**
+ * Tests that no domain (such as a zone) gets more than maxSkew Pods ahead of the emptiest one. A
+ * constraint is a selector, a topology key and overrides, with maxSkew 1 by default. `node` takes a
+ * name, labels and the Pods on it.
+ */
 export function testSpreading(): void {
   const web = pod('app=web');
   const webs = (count: number) => Array.from({ length: count }, () => web);

@@ -5,7 +5,11 @@ import { asTerminating, nodeInfo, pod, preemptedPod } from '../objects.ts';
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Tests when a Pod is eligible to preempt others. */
+/**
+ * Tests when a Pod is eligible to preempt others. After a preemption, the Pod is nominated for that
+ * node and must wait while its victims (the Pods that were evicted for it) terminate. The number
+ * after a Pod's name is its priority.
+ */
 export function testEligibility(): void {
   const nominated = pod('shop', 100, { nominatedNodeName: 'n1' });
 

@@ -9,7 +9,15 @@ import { candidate, pod, startedPod } from '../objects.ts';
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Tests which candidate node is picked for preemption. */
+/**
+ * Tests which node is picked for preemption. A candidate is a node, its victims (the Pods to evict,
+ * most important first) and how many of them violate a disruption budget. The first difference
+ * decides: fewest violations, lowest top priority, smallest sum of priorities, then the most
+ * recently started top victim.
+ *
+ * The numbers after a Pod's name are its priority and, for `startedPod`, the minute at which it
+ * started.
+ */
 export function testNodeChoice(): void {
   it('picks the candidate with the fewest violations (rule 11)', () => {
     const one = candidate('n1', [pod('a', 10)], 1);
@@ -266,6 +274,10 @@ const anyCases = casesOf(
   100,
 );
 
+/**
+ * Ranks a victim by priority, then by earlier start. `slice(14, 16)` is the minute of the
+ * timestamp.
+ */
 function importanceOf({ spec, status }: Candidate['victims'][number]): number {
   return (spec?.priority ?? 0) * 10 - Number(status?.startTime?.slice(14, 16));
 }

@@ -9,7 +9,11 @@ import { budget, inNamespace, labeledPod, nameOf } from '../objects.ts';
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Tests which Pods are protected by disruption budgets. */
+/**
+ * Tests which Pods are protected from preemption by disruption budgets. Going through the Pods in
+ * order, each uses up one disruption from every budget that covers it, and is protected if one has
+ * none left. `budget('web', 1)` allows one disruption among `web1`, `web2` and so on.
+ */
 export function testProtection(): void {
   const webs = [labeledPod('web1'), labeledPod('web2'), labeledPod('web3')];
 

@@ -20,7 +20,14 @@ import {
 import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Tests which Pods on a node are selected as victims. */
+/**
+ * Tests which Pods on a node are selected as victims, to be evicted for the new Pod `shop`. All
+ * lower-priority Pods are removed, then each is reprieved (put back) if `shop` still fits: first
+ * those that a disruption budget protects, then the rest, most important first.
+ *
+ * The number after a Pod's name is its priority, and `fitsWithin(2)` leaves room for two other
+ * Pods.
+ */
 export function testVictims(): void {
   const shop = pod('shop', 100);
   /**

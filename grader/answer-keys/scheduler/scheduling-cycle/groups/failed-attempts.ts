@@ -9,7 +9,14 @@ import { expect, it } from 'vitest';
 import { failed, placed, SchedulerHarness, thrownBy, unschedulable } from '../harness.ts';
 import { fits, labelPlugin, pod, podLimitPlugin, rejected, scorePlugin } from '../objects.ts';
 
-/** Tests when a Pod is retried after a failed scheduling attempt. */
+/**
+ * Tests when a Pod is retried after a failed scheduling attempt. A rejected Pod waits for an event
+ * that matters to a plugin that rejected it, while an error only causes a back-off, one second at
+ * first. `harness.schedule(nowMs)` makes one attempt.
+ *
+ * In messages, Room is `podLimitPlugin`, and Label is `labelPlugin`, which rejects a node whose
+ * `for` label names another Pod.
+ */
 export function testFailedAttempts(): void {
   const fullMessage = '0/1 nodes are available: 1 Too many pods.';
 
