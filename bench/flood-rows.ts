@@ -29,8 +29,10 @@ const metrics = {
 type Metrics = Record<keyof typeof metrics, number>;
 
 /**
- * Floods the live cluster with list requests twice: once with the reference solution for flow
- * control, and once with a first-come, first-served queue.
+ * Measures how well the course's Kubernetes cluster serves other clients while one floods its
+ * apiserver with list requests. It runs twice: with the reference solution for flow control
+ * (`ours`), and with a first-come, first-served queue installed as the learner's solution
+ * (`theirs`). Returns one row of the results table per metric.
  */
 export async function benchFlood(): Promise<Row[]> {
   const [ours, theirs] = [await measureFlood([]), await measureFlood([flowControlPart])];

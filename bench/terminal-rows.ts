@@ -26,7 +26,11 @@ const keySequence = [
 /** The baseline: a script that responds to each key with an end-of-frame marker. */
 const echoScript = `const end = '\\u001b[?2026l'; const { stdin, stdout } = process; stdin.setRawMode(true).on('data', (key) => String(key) === 'q' ? process.exit() : stdout.write(end)); stdout.write(end)`;
 
-/** Measures the terminal UI's time to first frame, key latency and idle CPU usage. */
+/**
+ * Measures the terminal UI's time to first frame, key latency and idle CPU usage by running it in a
+ * pseudo-terminal. Each result row compares our value (`ours`) with that (`theirs`) of a baseline
+ * (`peer`).
+ */
 export async function* benchTerminal(
   program: string,
   folder: string,
@@ -117,6 +121,10 @@ function createLatencyRow(name: string, ours: readonly number[], theirs: readonl
   };
 }
 
+/**
+ * Presses each key, and returns the milliseconds until the next frame in wall time (`waited`) and
+ * in CPU time (`ran`).
+ */
 async function timeKeys(folder: string, args: string) {
   const terminal = openTerminal(folder, args);
   await terminal.waitForOutput(frameEnd);
@@ -172,6 +180,10 @@ async function benchIdle(program: string, folder: string, seconds: number): Prom
   ];
 }
 
+/**
+ * Returns a process's user plus system time. They're at indexes 11 and 12 of the fields after the
+ * command name.
+ */
 function readCpuSeconds(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
     .replace(/^.*\) /, '')

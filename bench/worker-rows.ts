@@ -19,8 +19,10 @@ const exerciseStride = 3;
 const minRatio = 0.9;
 
 /**
- * Compares two worker processes that share a database with one process running two jobs, in
- * gradings per second from the first result to the last.
+ * Measures the cost of distributing a class's grading: two worker processes that share a PostgreSQL
+ * database (`ours`) against one process running two jobs (`theirs`). A grading is one learner's
+ * solution to one exercise. The rate is in gradings per second from the first result to the last,
+ * and is the median of the rounds.
  */
 export async function benchWorkers(
   program: string,

@@ -46,8 +46,10 @@ interface AuthorCheckOptions {
 const lessonsArgument = 'lessons';
 
 /**
- * Checks lessons and exercises. Prints a status line for each, followed by its findings and their
- * fixes.
+ * Runs `course author check`, with which course authors validate lessons and exercises. Without
+ * ids, it checks everything, including the finale (the course's closing animation). Exercises are
+ * checked in parallel but reported in order, each as a status line followed by its findings and
+ * their fixes.
  */
 export async function authorCheck(
   ids: readonly string[],
@@ -126,8 +128,8 @@ function checkLessons(catalog: readonly Exercise[]): Finding[] {
 }
 
 /**
- * Finds glossary terms that are used before they're introduced. Checks the core path separately,
- * because it has its own order and skips some texts.
+ * Finds glossary terms that are used before they're introduced. The core path (the shorter route
+ * through the course) is checked separately, because it has its own order and skips some texts.
  */
 function checkTermOrder(lessons: readonly Lesson[], catalog: readonly Exercise[]): Finding[] {
   const glossary = readGlossary(courseRoot);

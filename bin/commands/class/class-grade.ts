@@ -147,7 +147,11 @@ async function printWorkerHint({ store: { database, data } }: CourseClass): Prom
     );
 }
 
-/** Formats the counts of students, and of the exercises of those who submitted something. */
+/**
+ * Formats the counts of students, and of the exercises of those who submitted something. A cell is
+ * one student's result for one exercise. A `held` cell waits for the teacher's answer, so it's
+ * counted separately from the statuses.
+ */
 function formatSummary({ rows }: Gradebook): string {
   const expected = rows.filter(({ excused }) => !excused);
   const submitted = expected.filter(({ cells }) =>

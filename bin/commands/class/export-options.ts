@@ -10,7 +10,11 @@ import {
 } from '../../../classroom/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 
-/** The options of `class export` and `class term` that control what is written and where. */
+/**
+ * The options of `class export` and `class term` that control how grades are written. `into` is the
+ * teacher's existing spreadsheet to fill in, and `to` is the file to write instead of standard
+ * output.
+ */
 export interface OutputOptions {
   readonly format?: ExportFormat | undefined;
   readonly to?: string | undefined;

@@ -25,8 +25,10 @@ const sections = Object.entries(levels).flatMap(([level, title]) => [
 const domainNames = [...new Set(domains.map(({ name }) => name))];
 
 /**
- * Lists the goals by level, optionally for one domain only. Throws UsageError for an unknown
- * domain. The list is taller than a terminal, so the most useful lines come last.
+ * Formats the list of goals, which are kubectl tasks that the learner solves on their own cluster.
+ * They're grouped by difficulty, optionally for only one domain (a topic of the CKA or CKAD exam).
+ * Throws UsageError for an unknown domain. The list is taller than a terminal, so the most useful
+ * lines come last.
  */
 export function formatGoalList(
   allGoals: readonly Goal[],

@@ -3,7 +3,11 @@ import { expect, it } from 'vitest';
 import { placed, SchedulerHarness } from '../harness.ts';
 import { nodeNames, pod, podLimitPlugin, scorePlugin } from '../objects.ts';
 
-/** Tests that the next Pod is assigned a node and immediately counts as being on it. */
+/**
+ * Tests one scheduling attempt: the scheduler filters and scores the nodes for the next Pod, then
+ * assumes the Pod on the best one, so that it counts as being there before it's bound.
+ * `harness.schedule(nowMs)` makes one attempt. In messages, Room is `podLimitPlugin`.
+ */
 export function testOneAttempt(): void {
   it('assumes the Pod on the best feasible node (rules 6 and 7)', () => {
     const harness = new SchedulerHarness([

@@ -3,7 +3,11 @@ import { expect, it } from 'vitest';
 import { failed, placed, SchedulerHarness, thrownBy, unschedulable } from '../harness.ts';
 import { fits, labelPlugin, pod, podLimitPlugin, rejected, scorePlugin } from '../objects.ts';
 
-/** Tests that a rejected binding frees the node and requeues the Pod. */
+/**
+ * Tests that a rejected binding frees the node and requeues the Pod, with a back-off that starts at
+ * one second. `harness.schedule(nowMs)` picks a node and assumes the Pod there, which reserves its
+ * place. `harness.bind(nowMs)` then sends the next binding to the apiserver.
+ */
 export function testRejectedBindings(): void {
   const alreadyAssigned = (key: string) => {
     const name = key.replace(/^.*\//, '');

@@ -5,7 +5,10 @@ import { batch, callAll, copyBack } from '#suite';
 import { anyCases, describeCase, nodeWith, untoleratedTaints } from '../any-taints.ts';
 import { fits, node, pod, taint, taintRejection } from '../objects.ts';
 
-/** Tests which nodes are rejected because of their taints, and the reason given. */
+/**
+ * Tests which nodes are rejected because of their taints, and the reason given. `pod` takes
+ * tolerations, and `node` takes taints in kubectl's `key=value:effect` form.
+ */
 export function testFilter(): void {
   it('rejects a node with an untolerated NoSchedule or NoExecute taint (rule 6)', () => {
     const rejected = taintRejection('dedicated: db');

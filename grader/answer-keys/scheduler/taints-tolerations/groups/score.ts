@@ -11,7 +11,11 @@ import {
 } from '../any-taints.ts';
 import { node, pod } from '../objects.ts';
 
-/** Tests how PreferNoSchedule taints lower a node's score. */
+/**
+ * Tests how untolerated PreferNoSchedule taints lower a node's score, from 100 for none to 0 for
+ * the node with the most. `pod` takes tolerations, and `node` takes taints in kubectl's
+ * `key=value:effect` form.
+ */
 export function testScore(): void {
   const old = 'old:PreferNoSchedule';
   const slow = 'slow:PreferNoSchedule';
