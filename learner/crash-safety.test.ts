@@ -184,7 +184,13 @@ describe('kill -9', () => {
 
   it('during workspace creation is repaired by a second run', async () => {
     const { dir, contents } = prepareEmptyDir();
-    const task = { action: 'create', dir, contents, iterations: 1e6, killAfterIteration: 3 } as const;
+    const task = {
+      action: 'create',
+      dir,
+      contents,
+      iterations: 1e6,
+      killAfterIteration: 3,
+    } as const;
     const iterations = (await runWorker(task)).trim().split('\n');
     expectRepairable({ dir: `${dir} ${iterations.length + 1}`, contents });
   });

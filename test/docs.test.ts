@@ -7,7 +7,9 @@ import { createProgram } from '../bin/program.ts';
 
 const root = join(import.meta.dirname, '..');
 const folders =
-  '.ci .github bench bin classroom cluster content docs exercises grader learner lessons platform scripts test text web'.split(' ');
+  '.ci .github bench bin classroom cluster content docs exercises grader learner lessons platform scripts test text web'.split(
+    ' ',
+  );
 /** Build output, and paths that only exist on users' machines. */
 const notInRepository =
   /^(dist|site|my-cluster|\.course|results|submissions)\/|^bench\/bundle|^grader\/classroom|^watch\.ts$/;
