@@ -41,7 +41,7 @@ export interface RunningCluster {
    */
   accessContainer(request: ContainerRequest): Promise<ContainerResponse | null>;
   /** Switches to the currently saved files of these exercises, which must pass their tests. */
-  useParts(exercises: readonly string[]): Promise<null>;
+  loadParts(exercises: readonly string[]): Promise<null>;
 }
 
 /**
@@ -72,6 +72,6 @@ function createClusterClient(folder: ClusterFolder, record: RunningRecord): Runn
       (await sendControlRequest(socket, { ask: 'get', url, accept })) as T,
     request: (request) => sendControlRequest(socket, { ask: 'request', request }),
     accessContainer: (request) => sendControlRequest(socket, { ask: 'inside', request }),
-    useParts: (exercises) => sendControlRequest(socket, { ask: 'use', exercises }),
+    loadParts: (exercises) => sendControlRequest(socket, { ask: 'use', exercises }),
   };
 }

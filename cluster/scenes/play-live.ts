@@ -28,7 +28,7 @@ export async function playLive(
   { root, cluster }: LiveWorkspace,
   listener: SceneListener,
 ): Promise<SceneEnd> {
-  await cluster.useParts(Object.keys(scene.listens));
+  await cluster.loadParts(Object.keys(scene.listens));
   const files = new StandaloneFiles((id) =>
     buildSceneBundle(root, [...partNames, id], [id], 'none'),
   );

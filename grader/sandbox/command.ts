@@ -139,7 +139,7 @@ export function buildLimitCommand(
 let isOldBubblewrap = false;
 
 /** Omits the flags that an older bubblewrap lacks from now on. */
-export function useOldBubblewrapFlags(): void {
+export function switchToOldFlags(): void {
   isOldBubblewrap = true;
 }
 

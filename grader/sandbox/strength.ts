@@ -3,7 +3,7 @@
 // child process).
 import { existsSync, readFileSync } from 'node:fs';
 import { isWindows } from '../../platform/index.ts';
-import { type SandboxStrength, useOldBubblewrapFlags } from './command.ts';
+import { type SandboxStrength, switchToOldFlags } from './command.ts';
 import { findOnPath, hasSetpriv, isNodeWorldExecutable, isRoot } from './host.ts';
 import { probeSandbox } from './probe-sandbox.ts';
 import { findStartError } from './start-error.ts';
@@ -65,7 +65,7 @@ function probe(): SandboxReport {
 
 function probeBubblewrap(): string | null {
   if (probeSandbox('bubblewrap') === null) return null;
-  useOldBubblewrapFlags();
+  switchToOldFlags();
   return probeSandbox('bubblewrap');
 }
 

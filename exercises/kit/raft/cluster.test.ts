@@ -63,7 +63,7 @@ describe('Cluster', () => {
     cluster.tick();
     cluster.start(2);
     cluster.start(2);
-    expect(cluster.node(2)).toMatchObject({ heard: 0, ticks: { count: 3 } });
+    expect(cluster.node(2)).toMatchObject({ received: 0, ticks: { count: 3 } });
     expect(cluster.trace.sentences().at(-2)).toBe(
       'Tick 4: node 1 sends node 2 its heartbeat as leader of term 4.',
     );

@@ -171,7 +171,7 @@ describe('imports in the graded code', () => {
     [`./${'x'.repeat(100_000)}`],
   ])('are rejected for %s', async (specifier) => {
     const response = await importModule(specifier);
-    expect(response).toHaveProperty('refused');
+    expect(response).toHaveProperty('rejected');
     expect(JSON.stringify(response).length).toBeLessThan(1000);
   });
 
@@ -179,20 +179,20 @@ describe('imports in the graded code', () => {
     for (const name of ['data.json', 'code.js', 'code.node', '.env', 'view.tsx'])
       write(`etcd/${name}`, '1');
     for (const name of ['data.json', 'code.node', '.env', 'view.tsx', 'code.js'])
-      expect(await importModule(`./${name}`), name).toHaveProperty('refused');
+      expect(await importModule(`./${name}`), name).toHaveProperty('rejected');
   });
 
   it('are rejected if they go through a symlink', async () => {
     symlinkSync(folder, join(root, 'out'));
     symlinkSync(join(folder, 'secret.ts'), join(root, 'etcd/link.ts'));
     for (const name of ['../out/secret.ts', './link.ts'])
-      expect(await importModule(name), name).toHaveProperty('refused');
+      expect(await importModule(name), name).toHaveProperty('rejected');
   });
 
   it('are rejected if the importing file was never read', async () => {
     write('etcd/keys.ts', '');
-    expect(await importModule('./keys.ts', '../../secret.ts')).toHaveProperty('refused');
-    expect(await importModule('./etcd/keys.ts', 'never-read.ts')).toHaveProperty('refused');
+    expect(await importModule('./keys.ts', '../../secret.ts')).toHaveProperty('rejected');
+    expect(await importModule('./etcd/keys.ts', 'never-read.ts')).toHaveProperty('rejected');
   });
 
   it('can be hard links, because those are files in the workspace', async () => {
@@ -216,7 +216,7 @@ describe('imports in the graded code', () => {
     write('etcd/data.json', '{}');
     const submission = new Submission(root, 'etcd/store.ts');
     expect((await submission.readEntry()).code).toContain('require("../data.json")');
-    expect(await submission.importModule('etcd/store.ts', './data.json')).toHaveProperty('refused');
+    expect(await submission.importModule('etcd/store.ts', './data.json')).toHaveProperty('rejected');
   });
 });
 

@@ -85,8 +85,8 @@ function resultLine(
   width: number,
 ): Line {
   const titleWidth = Math.min(38, Math.floor(width * 0.36));
-  const fit = context.screenReader ? truncateLine : fitLine;
-  const title = fit(
+  const fitTitle = context.screenReader ? truncateLine : fitLine;
+  const title = fitTitle(
     highlightWords([span(doc.title, ...(selected ? ['strong' as const] : []))], words),
     titleWidth,
   );
