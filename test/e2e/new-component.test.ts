@@ -17,13 +17,13 @@ afterAll(() => rmSync(copy, { recursive: true, force: true }));
 const greeterSource = `
 import { splitKey } from 'course/kit';
 import { defineController } from '../../component.ts';
-import { allow, controllerRole, read } from '../roles.ts';
+import { allow, controllerRole, readVerbs } from '../roles.ts';
 
 export const component = defineController({
   name: 'greeting controller',
   parts: [],
   rank: 35,
-  role: controllerRole('greeting-controller', allow(read, '', 'services'), allow(['create'], '', 'configmaps')),
+  role: controllerRole('greeting-controller', allow(readVerbs, '', 'services'), allow(['create'], '', 'configmaps')),
   summarizers: { configmaps: ({ key }) => ({ subject: key, label: 'create configmaps', one: 'greets %' }) },
   start({ client, queue, informer }) {
     const services = informer('services');

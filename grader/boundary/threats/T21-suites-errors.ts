@@ -11,7 +11,7 @@ const errors = [
     name: 'PreconditionFailure',
   }),
   Object.assign(new Error('lost'), { name: 'BoxLost', reason: 'timed-out' }),
-  Object.assign(new Error('refused'), { name: 'BoxRefused', why: 'no-box' }),
+  Object.assign(new Error('refused'), { name: 'BoxRefused', reason: 'no-box' }),
   Object.assign(new Error('wrong'), { name: 'WireError' }),
   Object.assign(new Error('all good'), {
     name: 'AssertionError',
