@@ -7,9 +7,11 @@ import { assignFileNames } from './pages/file-names.ts';
 import type { JobSummary } from './store/parse-rows.ts';
 
 /**
- * A snapshot of the data that a class's pages are rendered from. If a page's hash is unchanged, so
- * is the page. Rows, jobs and metadata are hashed in full, so a new field needs no change here, but
- * a new table that a page shows does.
+ * A snapshot of the data behind a class's generated pages: one feedback page per learner, and the
+ * teacher's class page. `ClassPages` compares the hashes of two snapshots to skip pages that
+ * haven't changed, so each hash must cover everything that its page shows. Objects are hashed
+ * whole, so new fields are covered automatically, but if a page starts to show another database
+ * table, add that table in `readPageSources`.
  */
 export interface PageSources {
   readonly grades: Gradebook;
@@ -25,38 +27,49 @@ export interface PageSources {
 }
 
 /**
- * Takes a snapshot. It reads no records or learner files, since the job summaries represent them.
+ * Reads the class's data and hashes it per page. The gradebook has a row per learner and a cell per
+ * exercise, and a cell names the job that graded the learner's file. Submitted files and full test
+ * results aren't read: a job's id changes with the files, and its summary stands in for the result.
  */
-export async function readPageSources(course: OpenedClass): Promise<PageSources> {
-  const { data } = course.store;
+export async function readPageSources(openedClass: OpenedClass): Promise<PageSources> {
+  const { data } = openedClass.store;
   const jobs = await data.jobs();
-  const grades = await course.gradebook();
-  const comments = await CommentedFiles.read(course);
+  const grades = await openedClass.gradebook();
+  const comments = await CommentedFiles.read(openedClass);
   const { rows, rules } = grades;
   const names = assignFileNames(rows.map(({ learner }) => learner.id));
-  const shared = hash([courseVersion, rules, rules.exercises.map(({ id }) => course.exercise(id))]);
-  const byId = new Map(jobs.map((job) => [job.id, job]));
+  const assignmentHash = hash([
+    courseVersion,
+    rules,
+    rules.exercises.map(({ id }) => openedClass.exercise(id)),
+  ]);
+  const jobsById = new Map(jobs.map((job) => [job.id, job]));
   const feedbackHashes = new Map(
     rows.map((row) => {
       const { id } = row.learner;
-      const parts = row.cells.map((cell) => [byId.get(cell.job ?? ''), comments.list(id, cell)]);
-      return [id, hash([shared, names.get(id), row, parts])];
+      const jobsAndComments = row.cells.map((cell) => [
+        jobsById.get(cell.job ?? ''),
+        comments.list(id, cell),
+      ]);
+      return [id, hash([assignmentHash, names.get(id), row, jobsAndComments])];
     }),
   );
-  // The class page only shows comments that have lost their line.
-  const moved = rows.flatMap(({ learner, cells }) =>
+  // The class page lists the teacher's line comments whose line no longer exists. That can only
+  // happen to a comment made on another version of the file, so only those are hashed.
+  const movedComments = rows.flatMap(({ learner, cells }) =>
     cells.flatMap((cell) => comments.listMoved(learner.id, cell)),
   );
-  // This key only lasts for one run of `class grade`, and no page shows it.
+  // 'grades before' is a temporary copy of the gradebook, which `class grade` uses to report what
+  // changed. No page shows it, so it mustn't affect the hash.
   const metadata = await data.listMetadataExcept('grades before');
-  const classPageHash = hash([shared, grades, jobs, metadata, moved]);
+  const classPageHash = hash([assignmentHash, grades, jobs, metadata, movedComments]);
   const revision = hash([classPageHash, [...feedbackHashes]]);
   return { grades, jobs, comments, names, feedbackHashes, classPageHash, revision };
 }
 
 function hash(value: unknown): string {
-  const text = JSON.stringify(value, (_, part) =>
-    part instanceof Map || part instanceof Set ? [...part] : part,
+  const text = JSON.stringify(value, (_, nested) =>
+    nested instanceof Map || nested instanceof Set ? [...nested] : nested,
   );
   return hashBytes(text);
 }

@@ -6,8 +6,10 @@ import { writeBuilt } from '../grader/bundle/built-file.ts';
 import { courseRoot } from '../grader/course-root.ts';
 
 /**
- * Compiles the story and the live cluster's core programs into dist/, for packages that ship
- * without sources.
+ * Precompiles two things into dist/, for packages that ship without sources: the sandboxed programs
+ * that run the live cluster's Kubernetes components (`corePrograms`), and the whole-cluster
+ * simulation behind `course story`. A simulation is built from its owner's id and directory. The
+ * owner is normally an exercise, so `getStoryOwner` supplies a substitute.
  */
 export async function buildClusterBundles(): Promise<void> {
   await Promise.all([

@@ -1,3 +1,5 @@
+// Tests the output of `course list`. The boolean passed to `formatOutline` is `showAll` (`--all`).
+// `fixtureOutline` has 24 exercises, 5 of them on the core path (marked ★).
 import { expect, it } from 'vitest';
 import { plainPaint } from '../../grader/index.ts';
 import { markLessonRead } from '../../learner/progress/progress-state.ts';
@@ -13,15 +15,15 @@ it('the short list shows only the core path and says how to see the rest', () =>
   expect(text).toContain('npx course list --all');
 });
 
-it('shows the ending as next after the last ★ exercise, until something else is started', () => {
+it('suggests the closing page once the core path is complete, until the learner opens another lesson', () => {
   const atEnd = createPassedProgress(corePathIds, corePathIds.at(-1)!);
-  const due = formatOutline(fixtureOutline, atEnd, true, plainPaint);
-  expect(due).toContain('Next: The end of the core path.');
-  expect(due).not.toContain('<- next');
+  const textAtEnd = formatOutline(fixtureOutline, atEnd, true, plainPaint);
+  expect(textAtEnd).toContain('Next: The end of the core path.');
+  expect(textAtEnd).not.toContain('<- next');
   const movedOn = { ...atEnd, current: { kind: 'lesson', id: 'etcd/leases' } } as const;
-  const later = formatOutline(fixtureOutline, movedOn, true, plainPaint);
-  expect(later).toContain('<- next');
-  expect(later).not.toContain('The end of');
+  const textAfterMovingOn = formatOutline(fixtureOutline, movedOn, true, plainPaint);
+  expect(textAfterMovingOn).toContain('<- next');
+  expect(textAfterMovingOn).not.toContain('The end of');
 });
 
 it('estimates the time left for the path that the learner is on', () => {

@@ -5,14 +5,15 @@ import type { StateFiles } from './store/state-files.ts';
 /** A log of this many characters is worth replacing with a snapshot. */
 const minLogCharsForSnapshot = 4 * 2 ** 20;
 /**
- * Each of these adds 1 to the timeout factor. Normal work on that much state takes less than a
- * fifth of the timeout.
+ * Every 20,000 lines, and every 32 Mi characters, of saved state add 1 to `timeoutFactor`. Normal
+ * work on that much state takes less than a fifth of the core's base timeout.
  */
-const [linesPerTimeout, charsPerTimeout] = [20_000, 32 * 2 ** 20];
+const [linesPerExtraTimeout, charsPerExtraTimeout] = [20_000, 32 * 2 ** 20];
 
 /**
- * A cluster's state on disk. It tracks the size, to decide when to take a snapshot and how to scale
- * timeouts.
+ * A cluster's state on disk: a snapshot plus a log of later writes. Both come from the core, the
+ * sandboxed process that runs the Kubernetes components. The class tracks their size, to decide
+ * when to take a snapshot and how much longer the core may take to respond.
  */
 export class PersistedState {
   readonly #files: Pick<StateFiles, 'read' | 'append' | 'replace'>;
@@ -30,7 +31,10 @@ export class PersistedState {
     return saved;
   }
 
-  /** Saves a core's output. Throws if the disk write fails. */
+  /**
+   * Replaces the saved state if the core sent a snapshot, and otherwise appends its log lines.
+   * Throws if the disk write fails.
+   */
   save({ snapshot, log }: Pick<CoreOutput, 'snapshot' | 'log'>): void {
     if (snapshot) {
       this.#files.replace(snapshot);
@@ -47,12 +51,14 @@ export class PersistedState {
     return this.#logChars > Math.max(minLogCharsForSnapshot, this.#snapshotChars / 4);
   }
 
-  /** How much longer than in a small cluster any work may take. */
+  /**
+   * The multiplier for the core's timeouts. It's 1 for an empty cluster and grows with the state.
+   */
   get timeoutFactor(): number {
     return (
       1 +
-      this.#lineCount / linesPerTimeout +
-      (this.#snapshotChars + this.#logChars) / charsPerTimeout
+      this.#lineCount / linesPerExtraTimeout +
+      (this.#snapshotChars + this.#logChars) / charsPerExtraTimeout
     );
   }
 

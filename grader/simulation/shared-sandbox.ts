@@ -14,19 +14,24 @@ export interface SandboxCode {
 export interface SharedSandboxContents {
   /** The compiled simulation. */
   readonly simulation: string;
-  /** The learner's compiled parts, by exercise id. */
+  /** The learner's compiled files, by exercise id. */
   readonly learnerFiles: ReadonlyMap<string, EntryFile>;
-  /** The reference solutions for the other parts, by exercise id. */
+  /** The reference solutions for the remaining exercises, by exercise id. */
   readonly references: ReadonlyMap<string, string>;
   readonly submission: Submission;
 }
 
-/** Can't collide with a learner's file, because those end in `.ts`. */
+/**
+ * The name of the generated entry module. It can't collide with a learner's file, because those end
+ * in `.ts`.
+ */
 const entryFile = 'stage.js';
 
 /**
- * Packs a simulation and all its parts into one sandbox, so that the parts call each other directly
- * and only frames cross the boundary. The entry file exports `begin(seed)`.
+ * Packs a simulation and all its parts into one sandbox. A part is one exercise's module: the
+ * learner's file or the reference solution. The parts call each other directly, so only the
+ * simulation's frames (a snapshot to display per step) leave the sandbox. The entry file exports
+ * `begin(seed)`.
  */
 export function packSharedSandbox({
   simulation,

@@ -10,8 +10,9 @@ export const tarballName = 'my-cluster-course.tgz';
  * `body` receives.
  *
  * The commands work in bash, zsh, fish and PowerShell. Without `npm init`, npm would install into a
- * parent project. npm 12 and later need `--allow-remote` for a URL. `--no-install` stops npx from
- * fetching the unrelated `course` package.
+ * parent project. connect-install.ts may replace the tarball's path with a URL, adding
+ * `--allow-remote`, which npm 12 and later need for one. `--no-install` stops npx from fetching the
+ * unrelated `course` package.
  */
 export function installMarkup(words: SiteMessages, link: Link, assets: string): Markup {
   const install = markup`<span>mkdir my-course</span>

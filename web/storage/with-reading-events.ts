@@ -8,8 +8,10 @@ import {
 } from './reading-events.ts';
 
 /**
- * Wraps the workbench's progress port to apply the events queued by lesson pages. They stay queued
- * until a workspace exists.
+ * Wraps the UI's access to the learner's progress. Lesson pages queue "reading events" (the
+ * learner's activity in a lesson) in localStorage, and `read()` first merges those into the
+ * progress. They stay queued until the learner has a workspace, which is when `context.session` is
+ * set.
  */
 export function withReadingEvents(
   port: ProgressPort,
@@ -36,8 +38,9 @@ export function withReadingEvents(
 }
 
 /**
- * Dequeues events only once they're in the database, because if it's full they're the only copy.
- * IndexedDB runs this read after any earlier write.
+ * Removes events from localStorage once IndexedDB has them. The write may have failed on a full
+ * database, which leaves the queue as the only copy. IndexedDB runs this read after any earlier
+ * write, and the events count as stored if applying them again changes nothing.
  */
 async function removeIfStored(events: readonly QueuedEvent[]): Promise<void> {
   const stored = await readStoredProgress();

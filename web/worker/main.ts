@@ -1,5 +1,7 @@
-// The worker's entry point. Each worker handles one grading, simulation run or scene cluster. The
-// page then terminates it, discarding any changes that learner code made to globals.
+// The web worker's entry point. Each worker does one of three things: it grades an exercise
+// (`grade`), runs a simulation (`play`), or hosts the Kubernetes components of the cluster behind a
+// lesson's interactive scene (`driveCore`). The page then terminates it, discarding any changes
+// that learner code made to globals.
 import { installPolyfills } from '../../grader/browser.ts';
 import { driveCore } from './drive-core.ts';
 import { grade } from './grade.ts';
@@ -10,12 +12,14 @@ import { loopGuard, type WorkerCommand } from './protocol.ts';
 
 installPolyfills();
 // Suites and learners' files are loaded as strings, so the build can't inject globals into them.
+// `loopGuard` is the name of the global that every loop in learner code calls to enforce the time
+// limit.
 Object.assign(globalThis, { Buffer, [loopGuard]: guardLoop });
 
-addEventListener('message', async ({ data: command }: MessageEvent<WorkerCommand>) => {
+addEventListener('message', async ({ data: request }: MessageEvent<WorkerCommand>) => {
   try {
-    if ('command' in command) postToPage(driveCore(command));
-    else postToPage('grade' in command ? await grade(command) : play(command));
+    if ('command' in request) postToPage(driveCore(request));
+    else postToPage('grade' in request ? await grade(request) : play(request));
   } catch (error) {
     postToPage({ type: 'error', message: `${error}\n${(error as Error).stack}` });
   }

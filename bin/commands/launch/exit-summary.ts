@@ -55,8 +55,9 @@ export function printExitSummary(
 }
 
 /**
- * Returns a reminder if the cluster is still running, because a scene starts it implicitly and it
- * outlives the UI. Returns an empty string if it isn't running or its state is unknown.
+ * Returns a reminder if the cluster is still running. Opening a lesson's interactive scene starts
+ * the cluster without asking, and it outlives the UI. Returns an empty string if it isn't running
+ * or its state is unknown.
  */
 export async function getClusterReminder(workspace: string): Promise<string> {
   const cluster = await findCluster(workspace).catch(() => undefined);
@@ -93,7 +94,10 @@ export function formatExitMessage(
   ].join(' ');
 }
 
-/** Returns the title of what the next launch will open: an ending page, a lesson or an exercise. */
+/**
+ * Returns the title of what the next launch will open: a lesson, an exercise, or the closing page
+ * (an "ending") for a learning path that was just completed.
+ */
 export function getNextTitle(outline: Outline, progress: Progress): string | null {
   const ending = findDueEnding(outline, progress);
   if (ending) return builtWords.endingTitles[ending];

@@ -15,11 +15,19 @@ import { withGoalErrors } from '../cluster/goal/goal.ts';
 import { requirePrerequisites } from '../cluster/goal/prerequisites.ts';
 import { removeAdvice } from '../cluster/goal/wording.ts';
 
-/** Sets up and checks the goals of one UI session, and tracks what's left running when it ends. */
+/**
+ * Manages the goals (hands-on cluster tasks) of one UI session, and tracks what's left running when
+ * it ends. `setUp` creates a goal's starting state, `open` attaches to a goal that's already set
+ * up, and `leave` removes it. A goal runs on the learner's own cluster, or on a temporary one if
+ * `goal.throwaway` is set.
+ */
 export class GoalManager {
   private readonly closing = new AbortController();
   private pendingOperation: Promise<unknown> = Promise.resolve();
-  /** The name of the goal last seen on the learner's own cluster. */
+  /**
+   * The name of the goal last seen on the learner's own cluster. It's unset while a setup replaces
+   * that goal, in case the setup fails.
+   */
   private activeGoal: string | undefined;
   private hasStartedOwn = false;
   private hasStartedThrowaway = false;
@@ -51,12 +59,14 @@ export class GoalManager {
 
   /**
    * Returns the goal's checker, or undefined if the goal isn't set up. While a throwaway cluster
-   * runs, only its goal counts, because shells connect only to that cluster.
+   * runs, the learner's shells connect to it instead of their own cluster, so only its goal is
+   * available. Otherwise, the goal must be one for the learner's own cluster, which must be
+   * running.
    */
   async open({ name, throwaway: usesThrowaway }: Goal): Promise<GoalChecker | undefined> {
-    const throwaway = await getThrowawayCluster(this.workspace);
-    const isAvailable = (await throwaway.isRunning())
-      ? throwaway.goal === name
+    const throwawayCluster = await getThrowawayCluster(this.workspace);
+    const isAvailable = (await throwawayCluster.isRunning())
+      ? throwawayCluster.goal === name
       : !usesThrowaway && (await findCluster(this.workspace)) !== undefined;
     if (!isAvailable) return undefined;
     const cluster = await openGoalCluster(name, await this.connect());

@@ -17,14 +17,15 @@ interface Message {
 }
 
 /**
- * A class's job queue in PostgreSQL, shared by many machines. The `jobs` table holds each job's
- * state and owner. pg-boss only tells workers where to look next, so that no two look in the same
- * place.
+ * A class's grading queue in PostgreSQL, shared by many machines. Our `jobs` table is the source of
+ * truth for each job's state, owner and lease. pg-boss only delivers messages that point workers to
+ * different submissions. It calls those messages jobs too, as in its `job` table and `deleteJob`.
  *
- * Any transaction that makes a job wait also sends a message, and a worker that takes a message
- * claims all the jobs it points to. So every waiting job has a message. An extra message is
- * harmless, but deduplicating against existing ones isn't safe, because another worker may be
- * taking them at that moment. All times come from the database's clock.
+ * A worker takes a message and claims the jobs it points to in one transaction. New jobs get their
+ * messages from `startRun`. After that, a transaction that puts a job back to waiting (a retry, a
+ * release or an expired lease) also sends a message. An extra message is harmless because it claims
+ * nothing, but deduplicating against existing ones isn't safe, because another worker may be taking
+ * them at that moment. All times come from the database's clock.
  */
 export class BossQueue implements JobQueue {
   readonly #database: PostgresDatabase;
@@ -38,10 +39,15 @@ export class BossQueue implements JobQueue {
     this.#name = name;
   }
 
+  /** Inserts jobs without sending messages, so workers only find them after the next `startRun`. */
   put(jobs: readonly NewJob[]): Promise<void> {
     return this.#database.transaction((transaction) => putJobs(transaction, jobs));
   }
 
+  /**
+   * Prepares the queue when the teacher starts grading: requeues jobs that hit internal errors or
+   * whose owner is dead, then rebuilds the messages from the `jobs` table.
+   */
   startRun(isAlive: (owner: string) => boolean): Promise<void> {
     return this.#database.exclusiveTransaction(async (transaction) => {
       await retryFailedJobs(transaction);
@@ -52,8 +58,9 @@ export class BossQueue implements JobQueue {
         .map(({ owner }) => owner as string)
         .filter((owner) => !isAlive(owner));
       await releaseJobs(transaction, "state = 'claimed' and owner = any(?)", deadOwners);
-      // Resend all messages. A job is only claimed while a student's work points to it, so its
-      // message may have been discarded before this run enrolled that work.
+      // Replace the undelivered messages (pg-boss's states before 'active') with a fresh set for
+      // all current jobs, meaning those that a student's enrolled work refers to. This covers new
+      // jobs, and old ones whose message a worker discarded while they weren't current.
       await transaction.run(
         `delete from ${queueSchema}.job where name = ? and state < 'active'`,
         this.#name,
@@ -100,7 +107,7 @@ export class BossQueue implements JobQueue {
     );
   }
 
-  /** Consumes messages until one yields jobs. */
+  /** Consumes messages until one yields jobs, and returns those in insertion order (`rowid`). */
   async #claimNext(transaction: Transaction, owner: string, leaseMs: number): Promise<Job[]> {
     for (;;) {
       const message = await this.#fetch(transaction);

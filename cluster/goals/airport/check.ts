@@ -15,6 +15,7 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 
 const uniforms = { pilot: 'pilot', cook: 'cook', actor: 'pilot' };
 
+/** The learner must allow only pilots from the `airport-crew` namespace to reach the cockpit. */
 export const check: GoalRules['check'] = async (cluster) => {
   const crew = cluster.inNamespace('airport-crew');
   const problem =

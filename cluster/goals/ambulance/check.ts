@@ -35,6 +35,10 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
 export const prepare: GoalRules['prepare'] = (cluster) =>
   startCallers(cluster, Object.keys(levels), loop);
 
+/**
+ * The learner must route API requests from `dispatch`, and no other account, to the priority level
+ * `ambulance-urgent`.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const findLevel = await createLevelClassifier(cluster);
   for (const [name, level] of Object.entries(levels)) {

@@ -58,6 +58,7 @@ const checkDnsNames = checkTanks(async (pods, cluster) => {
   return undefined;
 });
 
+/** The learner must create a three-Pod StatefulSet with a claim per Pod and a headless Service. */
 export const check = checkRequirements({
   'Create the StatefulSet `tank` with 3 ready Pods': checkTanks(async (pods) => {
     const other = pods.find(({ spec }) => !spec?.containers.some(({ image }) => image === 'web:1'));

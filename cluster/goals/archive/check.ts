@@ -16,6 +16,10 @@ function isPermitted(permission: Permission): boolean {
   return isSafeReadOnly(permission) && !showsOtherPods;
 }
 
+/**
+ * The learner must let the user Ada get and list this namespace's Pods, without access to writes,
+ * Secrets or other namespaces.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await hasPermission(cluster, 'ada', { verb: 'list', resource: 'pods' })))
     return "Ada can't list the Pods.";

@@ -18,6 +18,10 @@ const namespace = 'bank';
 const teller = { namespace, labels: { app: 'teller' } };
 const url = 'http://vault:8080';
 
+/**
+ * The learner must deny all ingress in the namespace, except from its `teller` Pods to `vault` on
+ * port 8080.
+ */
 export const check = checkRequirements({
   'Block traffic to all other Pods, including new ones': async (cluster) => {
     const hypotheticalPods = (

@@ -8,6 +8,10 @@ import {
 import { checkRequirements } from '../engine/requirements.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
+/**
+ * The learner must add a canary Deployment that gets a quarter of the Service `tap`'s traffic, with
+ * four Pods in total.
+ */
 export const check = checkRequirements({
   'Create the Deployment `tap-canary` with `web:2`': (cluster) =>
     checkDeployment(cluster, 'tap-canary', { image: 'web:2' }),

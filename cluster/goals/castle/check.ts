@@ -7,6 +7,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   for (const member of [1, 3]) await cluster.interfere({ do: 'stop-member', member });
 };
 
+/**
+ * The learner must repair the control plane so that it can survive losing any one machine, and
+ * scale `gate` to two ready Pods.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const members = await cluster.etcd({ call: 'status' });
   if (members.length < 2) return "The cluster can't read its objects.";

@@ -17,6 +17,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 
 const hasWine = ({ spec }: PersistentVolume): boolean => spec?.hostPath?.path === '/goals/cellar';
 
+/**
+ * The learner must get the Deployment `cellar` to mount its old volume again, whose data (the
+ * "wine") outlived a deleted claim.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.list('persistentvolumes')).some(hasWine))
     return 'No PersistentVolume holds the wine anymore. Create one, or restart this goal.';

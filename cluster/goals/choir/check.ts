@@ -16,6 +16,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   if (!(await cluster.waitFor(hasTwo))) throw new Error("the singers didn't start.");
 };
 
+/**
+ * The learner must fit four `choir` Pods into the CPU quota, each requesting at least a quarter of
+ * a CPU.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const quota = await cluster.get('resourcequotas', 'town');
   if (toMilliValue(quota?.spec?.hard?.['requests.cpu']) !== toMilliValue(cpuQuota))

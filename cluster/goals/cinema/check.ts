@@ -14,6 +14,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   if (!(await cluster.waitFor(isServed))) throw new Error("the cinema didn't open.");
 };
 
+/**
+ * The learner must switch the Service `tickets` from the blue Deployment to a new green one,
+ * without an outage for the `customer` Pod.
+ */
 export const check = checkRequirements({
   'Create `tickets-green` with 2 Pods running `web:2`': (cluster) =>
     checkDeployment(cluster, green, { replicas: 2, image: 'web:2' }),

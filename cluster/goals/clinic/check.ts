@@ -9,6 +9,10 @@ import {
   type PodCheck,
 } from '../engine/workload-pods.ts';
 
+/**
+ * The learner must get both `clinic` Pods ready, while a Pod whose server doesn't respond still
+ * counts as not ready.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkDeploymentPods(cluster, 'clinic', 2, servesPage);
   if (problem) return problem;

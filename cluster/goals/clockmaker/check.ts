@@ -9,6 +9,10 @@ import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 const marginSeconds = 3;
 const unnoticedMessage = "The cluster wouldn't notice if the web server hung.";
 
+/**
+ * The learner must stop `clockmaker` from restarting, while a hung server is still detected within
+ * a minute and restarted.
+ */
 export const check: GoalRules['check'] = (cluster) =>
   checkDeploymentPods(cluster, 'clockmaker', 1, servesPage, checkLivenessProbe);
 

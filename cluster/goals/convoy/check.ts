@@ -5,6 +5,10 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 
 const truckCount = 3;
 
+/**
+ * The learner must make the three Pods of the StatefulSet `truck` reachable from each other by
+ * name.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const set = await cluster.get('statefulsets', 'truck');
   if (!set) return 'There is no StatefulSet `truck`.';

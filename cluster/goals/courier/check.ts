@@ -4,6 +4,10 @@ import { readEnvVar } from '../engine/network/app-pods.ts';
 import { canReachUrl } from '../engine/network/trace-request.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
+/**
+ * The learner must make `courier` reach the Service `parcels` by name, without moving the
+ * Deployment `parcels`.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const office = cluster.inNamespace('courier-office');
   const problem =

@@ -2,6 +2,10 @@ import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
 
+/**
+ * The learner must get the pending `dairy` Pod ready, with the volume `dairy-cold-room` mounted at
+ * `/data`.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkReplicas(cluster, 'dairy', 1);
   if (problem) return problem;

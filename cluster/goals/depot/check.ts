@@ -8,6 +8,9 @@ const container = 'keeper';
 const expectedCommand =
   'sh -c mkdir -p "$POD_FILES/data"; echo "$HOSTNAME" >> "$POD_FILES/data/book.txt"; cat "$POD_FILES/data/book.txt"; exec sleep 86400';
 
+/**
+ * The learner must mount a new claim in `depot` and replace the Pod to show that its data survives.
+ */
 export const check = checkRequirements({
   'Create the 200Mi claim `book`': (cluster) => checkClaim(cluster, 'book', '200Mi'),
   'Mount the claim at `/data`': createPodCheck('depot', 1, async (pod) =>

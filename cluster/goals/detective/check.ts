@@ -65,6 +65,10 @@ async function checkAlibi(pod: Stored<Pod>, cluster: GoalCluster): Promise<strin
     : "The server hasn't received a request for `/alibi`.";
 }
 
+/**
+ * The learner must record a clue from a crashed container's log and its exit code, and query the
+ * Pod from an ephemeral container, without replacing the Pod.
+ */
 export const check = checkRequirements({
   // The number appears only in the log. The `gardener` container stores its checksum.
   'Store the license plate number in `evidence`': checkEvidence(

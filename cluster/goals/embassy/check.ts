@@ -32,6 +32,10 @@ const protocols = ['TCP', 'UDP'] as const;
 const [network, blockedAddress] = ['203.0.113.', '203.0.113.13'];
 const partners = [1, 12, 14, 127, 128, 254].map((host) => network + host);
 
+/**
+ * The learner must limit egress from the `consul` Pods to the `ministry` Pods, cluster DNS and one
+ * external network.
+ */
 export const check = checkRequirements({
   'Let the consul reach the ministry, and no other Pods': async (cluster) => {
     const others = (await listPossibleServers(cluster)).filter(

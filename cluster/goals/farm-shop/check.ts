@@ -14,6 +14,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await installShop(cluster, 'image.tag=2');
 };
 
+/**
+ * The learner must fix the Helm release `farm-shop` so that it has three Pods and port 8080 again,
+ * still on version 2.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const liveMismatch = describeMismatch(
     await cluster.get('deployments', name),

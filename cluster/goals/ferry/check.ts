@@ -5,6 +5,9 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 
 const url = 'http://ferry:8080';
 
+/**
+ * The learner must make the `ferry` Pods, which are already ready, respond at `http://ferry:8080`.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkRunning(cluster, 'ferry', 'passenger');
   if (problem) return problem;

@@ -51,20 +51,30 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   if (!isPreempted) throw new Error("the parade didn't preempt the alarm.");
 };
 
+/**
+ * The learner must get the preempted `alarm` Pod running again without lowering any memory request,
+ * at the cost of at most one Pod of the `parade` DaemonSet.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.get('daemonsets', 'parade')))
     return 'The parade is gone. Restart this goal to bring it back.';
-  const problem = await checkDeploymentPods(cluster, 'alarm', 1, requests('4Gi'), servesPage);
+  const problem = await checkDeploymentPods(
+    cluster,
+    'alarm',
+    1,
+    requestsAtLeast('4Gi'),
+    servesPage,
+  );
   if (problem) return problem;
   const paradePods = await listReadyPods(cluster, 'parade', 'daemonsets');
   if (paradePods.length === 0) return "The alarm is back, but none of the parade's Pods are ready.";
   const untaintedNodes = (await cluster.list('nodes')).filter(({ spec }) => !spec?.taints?.length);
   if (paradePods.length < untaintedNodes.length - 1)
     return 'The parade is missing more than one Pod.';
-  return checkPods(cluster, paradePods, requests('5Gi'), servesPage);
+  return checkPods(cluster, paradePods, requestsAtLeast('5Gi'), servesPage);
 };
 
-function requests(memory: string): PodCheck {
+function requestsAtLeast(memory: string): PodCheck {
   return (pod) =>
     getPodRequest(pod, 'memory') < toMilliValue(memory)
       ? `The Pod \`${pod.metadata.name}\` needs ${memory} of memory, but requests less.`

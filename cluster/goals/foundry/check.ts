@@ -9,6 +9,10 @@ const allocatedMemory = '100M';
 const command = `stress --vm 1 --vm-bytes ${allocatedMemory} --vm-hang 0`;
 const maxMemoryLimit = '512Mi';
 
+/**
+ * The learner must keep `foundry` running with the same command, under a memory limit of at most
+ * 512Mi.
+ */
 export const check: GoalRules['check'] = async (cluster) =>
   (await checkDeploymentPods(cluster, 'foundry', 1, checkFurnace)) ??
   checkStablePods(cluster, 'foundry', 1);

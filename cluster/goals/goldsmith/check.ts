@@ -14,6 +14,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.patch('deployments', 'goldsmith', { spec: { replicas: 2 } });
 };
 
+/**
+ * The learner must get two `goldsmith` Pods ready by making them comply with the namespace's Pod
+ * Security rules.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const labels = (await cluster.get('namespaces', cluster.namespace))?.metadata.labels ?? {};
   if (labels[enforceLabel] !== 'restricted')

@@ -17,6 +17,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   });
 };
 
+/** The learner must get the pending `granary` Pod ready, with `/data` on a PersistentVolume. */
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkReplicas(cluster, 'granary', 1);
   if (problem) return problem;

@@ -9,6 +9,10 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 const name = 'plant-shop';
 const noReleaseMessage = `There is no deployed release \`${name}\` in this namespace.`;
 
+/**
+ * The learner must install the `shop` chart with the given values, then upgrade its image while
+ * keeping the other values.
+ */
 export const check = checkRequirements({
   'Install version 1 with the three values': async (cluster) => {
     const revisions = await listRevisions(cluster, name);

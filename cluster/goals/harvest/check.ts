@@ -10,6 +10,10 @@ type JobTemplate = Pick<Job, 'spec'>;
 
 export const prepare: GoalRules['prepare'] = (cluster) => startJob(cluster, 'harvest-today');
 
+/**
+ * The learner must fix the CronJob `harvest` and run a Job from it to completion, keeping a
+ * deadline of at most one hour.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const cronJobSpec = (await cluster.get('cronjobs', 'harvest'))?.spec;
   if (!cronJobSpec) return 'There is no CronJob `harvest`.';

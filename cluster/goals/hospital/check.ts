@@ -5,6 +5,10 @@ import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
+/**
+ * The learner must create PodDisruptionBudgets that let a drain evict one `ward` Pod at a time,
+ * protect `surgery` and don't select `canteen`.
+ */
 export const check = checkRequirements({
   'Let a drain evict one `ward` Pod at a time': (cluster) => checkWardBudget(cluster, 2),
   'Keep that true if `ward` grows to 6 Pods': (cluster) => checkWardBudget(cluster, 6),

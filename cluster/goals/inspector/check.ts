@@ -21,6 +21,10 @@ const requiredPermissions = [
 ];
 const tokenPath = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
+/**
+ * The learner must run `inspector` under its own ServiceAccount, which can only read the
+ * namespace's Pods, Pod logs and Deployments.
+ */
 export const check = checkRequirements({
   'Create the ServiceAccount `inspector`': async (cluster) =>
     (await cluster.get('serviceaccounts', name))

@@ -26,6 +26,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.patch('namespaces', cluster.namespace, { metadata });
 };
 
+/**
+ * The learner must move a certificate and key from a ConfigMap to a TLS Secret, and serve the shop
+ * over HTTPS through an Ingress.
+ */
 export const check = checkRequirements({
   'Put the certificate in the Secret `jeweller-tls`': async (cluster) => {
     const secret = await cluster.get('secrets', 'jeweller-tls');

@@ -3,6 +3,7 @@ import type { GoalRules } from '../engine/goal.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
 import { checkDeploymentPods } from '../engine/workload-pods.ts';
 
+/** The learner must get the autoscaler to report the CPU load of `kiosk` instead of `<unknown>`. */
 export const check: GoalRules['check'] = async (cluster) => {
   const autoscalers = await cluster.list('horizontalpodautoscalers');
   const autoscaler = autoscalers.find(({ spec }) => spec?.scaleTargetRef.name === 'kiosk');

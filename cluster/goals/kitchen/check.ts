@@ -18,6 +18,10 @@ function isAllowed(permission: Permission): boolean {
   return permission.namespace === 'kitchen' && isSafeReadOnly(permission);
 }
 
+/**
+ * The learner must find which of three clients keeps relisting ConfigMaps and fix the cause,
+ * keeping their access read-only.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const users = new Map<string, string>();
   for (const name of callerNames) {

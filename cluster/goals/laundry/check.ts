@@ -64,6 +64,10 @@ const checkWorkloadsUnchanged: GoalRules['check'] = async (cluster) => {
   return undefined;
 };
 
+/**
+ * The learner must identify the Pod that uses the most memory, and give it a request that covers
+ * its usage and a limit of at most 300Mi.
+ */
 export const check = checkRequirements({
   'Name the hungriest Deployment in `report`': checkReport,
   'Make it request at least the memory it uses': checkRequest,

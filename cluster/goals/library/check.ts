@@ -6,6 +6,9 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 
 const url = 'http://library:8080';
 
+/**
+ * The learner must make the Service `library` route to both Pods, in a way that survives a rollout.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.get('services', 'library'))) return 'There is no Service `library`.';
   const problem = await checkRunning(cluster, 'library');

@@ -11,6 +11,10 @@ export const cleanUp: GoalRules['cleanUp'] = async (cluster) => {
   await cluster.etcd({ call: 'deleteRange', key });
 };
 
+/**
+ * The learner must set the etcd key `/lighthouse/keeper` to `ada`, so that it expires unless it's
+ * renewed within a minute.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const { kvs } = await cluster.etcd({ call: 'range', key });
   const [kv] = kvs;

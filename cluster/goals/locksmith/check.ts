@@ -2,6 +2,10 @@ import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
+/**
+ * The learner must get both `locksmith` Pods to start while keeping the Deployment's security
+ * setting in effect.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkReplicas(cluster, 'locksmith', 2);
   if (problem) return problem;

@@ -38,6 +38,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.patch('namespaces', cluster.namespace, { metadata: { annotations } });
 };
 
+/**
+ * The learner must drain the `market` Pods from `node-1` and leave it cordoned, without an outage
+ * for the `customer` Pod.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const pods = await cluster.list('pods');
   const customer = pods.find(({ metadata }) => metadata.name === 'customer');

@@ -5,6 +5,10 @@ import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const openingTime = '10:00';
 
+/**
+ * The learner must get the `museum` Pod to start, with the opening time `10:00` passed to its
+ * container.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const replicas = (await cluster.get('deployments', 'museum'))?.spec?.replicas || 1;
   return checkDeploymentPods(cluster, 'museum', replicas, checkOpeningTime, servesPage);

@@ -60,6 +60,10 @@ async function checkTickerOutput(
     : "The editor's new lines don't appear in the log of `ticker` within 5 seconds.";
 }
 
+/**
+ * The learner must add a sidecar `ticker` that streams the `editor` container's log file to its own
+ * log.
+ */
 export const check = checkRequirements({
   'Leave the command of `editor` unchanged': createPodCheck('newsroom', 1, async ({ spec }) =>
     commandLineOf(spec?.containers.find(({ name }) => name === 'editor')) === editorCommand

@@ -18,6 +18,10 @@ const createCronJobCheck =
     return spec ? checkSpec(spec, cluster) : 'There is no CronJob `round`.';
   };
 
+/**
+ * The learner must create a nightly CronJob with the given time zone, concurrency policy and
+ * history limits, and run one Job from it.
+ */
 export const check = checkRequirements({
   'Start a Job every day at 03:15 Lisbon time': createCronJobCheck(
     async ({ schedule, timeZone, suspend }, cluster) => {

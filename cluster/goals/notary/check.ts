@@ -28,6 +28,10 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) =>
  */
 export const cleanUp: GoalRules['cleanUp'] = (cluster) => cluster.delete(csrResource, name);
 
+/**
+ * The learner must issue a client certificate for the user `nora`, grant her limited access to
+ * ConfigMaps, and deny the request `notary-guest`.
+ */
 export const check = checkRequirements({
   'Request a certificate for `nora`': async (cluster) =>
     checkSigningRequest(await cluster.get(csrResource, name)),

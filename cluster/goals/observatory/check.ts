@@ -5,6 +5,10 @@ import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const requiredMemory = '64Mi';
 
+/**
+ * The learner must get the unschedulable `observatory` Pod running, with a memory request between
+ * 64Mi and 128Mi.
+ */
 export const check: GoalRules['check'] = (cluster) =>
   checkDeploymentPods(cluster, 'observatory', 1, checkMemoryRequest, servesPage);
 

@@ -27,6 +27,10 @@ export const cleanUp: GoalRules['cleanUp'] = async (cluster) => {
     });
 };
 
+/**
+ * The learner must finish deleting the stuck namespace `orchard-north` and all its objects, without
+ * deleting anything in `orchard`.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const remaining = await listTrees(cluster, 'orchard');
   if (!remaining?.some(({ metadata }) => metadata.name === 'apple' && !metadata.deletionTimestamp))

@@ -10,6 +10,10 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 const [variable, hours] = ['HOURS', '8-18'];
 const [path, code] = ['/etc/safe/code', 'aspirin-42'];
 
+/**
+ * The learner must give `pharmacy` an environment variable from a ConfigMap and a file from a
+ * Secret.
+ */
 export const check = checkRequirements({
   'Create the ConfigMap `opening` with the hours': async (cluster) => {
     const map = await cluster.get('configmaps', 'opening');

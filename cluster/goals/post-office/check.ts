@@ -38,6 +38,10 @@ async function hasLearnerGreetings(cluster: GoalCluster): Promise<boolean> {
   return (list?.items ?? []).some(({ metadata }) => metadata.namespace !== cluster.namespace);
 }
 
+/**
+ * The learner must define a Greeting CRD and run a controller that keeps a ConfigMap in sync with
+ * each Greeting.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const greeting = await ensureGreeting(cluster);
   if (!greeting) return "The cluster doesn't serve Greetings at `course.example/v1`.";

@@ -8,6 +8,10 @@ const script =
   // biome-ignore lint/suspicious/noTemplateCurlyInString: it is a script for the shell
   'sh -c echo "The wheel turns." glaze="${GLAZE_COLOR:?this variable is not set}" while true; do echo "I made a $glaze cup."; sleep 5; done';
 
+/**
+ * The learner must keep the `pottery` container running and making blue cups, without changing its
+ * script.
+ */
 export const check: GoalRules['check'] = async (cluster) =>
   (await checkDeploymentPods(cluster, 'pottery', 1, checkPotterOutput)) ??
   checkStablePods(cluster, 'pottery', 1);

@@ -7,6 +7,10 @@ import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 const script =
   'sh -ec while true; do echo "News of the town" > /tmp/draft.txt echo "I printed a page." sleep 5 done';
 
+/**
+ * The learner must stop `print-shop` from crashing, without changing its script or security
+ * settings.
+ */
 export const check: GoalRules['check'] = async (cluster) =>
   (await checkDeploymentPods(cluster, 'print-shop', 1, checkPress)) ??
   checkStablePods(cluster, 'print-shop', 1);

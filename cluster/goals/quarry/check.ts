@@ -51,6 +51,10 @@ function checkVolumeSpec({ spec }: PersistentVolume): string | undefined {
     : "The volume doesn't have the class name `quarry`.";
 }
 
+/**
+ * The learner must replace the direct `hostPath` mount in `quarry` with a claim bound to a retained
+ * PersistentVolume for the same directory.
+ */
 export const check = checkRequirements({
   'Create the volume `quarry-stones`': checkVolume(checkVolumeSpec),
   'Keep the volume if its claim is deleted': checkVolume(({ spec }) => {

@@ -30,6 +30,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.waitFor(async () => !(await checkRunning(cluster, 'signals')));
 };
 
+/**
+ * The learner must let `train` reach the upgraded `signals` Pods again, without rolling back or
+ * loosening the network restrictions.
+ */
 export const check: GoalRules['check'] = async (cluster) =>
   (await checkRunning(cluster, 'signals', 'train', 'kiosk')) ??
   (await checkCurrentPodsConnect(cluster)) ??

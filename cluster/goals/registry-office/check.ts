@@ -21,6 +21,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.backUp('wednesday.db');
 };
 
+/**
+ * The learner must restore the deleted ConfigMap `register` and Deployment `clerk` from a cluster
+ * backup.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const register = await cluster.get('configmaps', 'register');
   if (!register) return 'There is no ConfigMap `register`.';

@@ -12,6 +12,10 @@ import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const node = 'node-1';
 
+/**
+ * The learner must get all three `sawmill` Pods running and pinned to `node-1`, without changing
+ * the node's existing labels.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const nodeObject = await cluster.get('nodes', node);
   if (nodeObject && nodeObject.metadata.labels?.['kubernetes.io/hostname'] !== node)

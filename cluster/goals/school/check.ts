@@ -128,6 +128,10 @@ function splitInThree(sum: number): number[] {
   return [third, third, sum - 2 * third];
 }
 
+/**
+ * The learner must set default resources, a per-container memory cap and a quota for the namespace,
+ * and get `classroom` running with those defaults.
+ */
 export const check = checkRequirements({
   'Give containers default resources': checkDefaults,
   'Reject containers with a memory limit above 512Mi': checkMaxMemory,

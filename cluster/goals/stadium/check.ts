@@ -69,6 +69,10 @@ async function checkScaledUp(
   return checkReplicas(cluster, 'stadium', expectedMax);
 }
 
+/**
+ * The learner must create a HorizontalPodAutoscaler that scales `stadium` to three Pods based on
+ * CPU usage.
+ */
 export const check = checkRequirements({
   'Request 20m of CPU for each gate': checkRequest,
   'Autoscale from 1 to 3 Pods at 50% of the request': createAutoscalerCheck(checkTarget),

@@ -48,6 +48,10 @@ const checkWritable = ({ pod, container, properties }: InspectedContainer, path:
   );
 };
 
+/**
+ * The learner must run `studio` as user 1000 with a read-only root filesystem and no privilege
+ * escalation, keeping `/canvas` and `/tmp` writable.
+ */
 export const check = checkRequirements({
   'Run every container as user 1000': checkEachContainer(
     ({ properties }) =>

@@ -10,6 +10,10 @@ const name = 'wedding-fitting';
 /** Kustomize's hash suffixes use only these characters. */
 const generatedNamePattern = /^wedding-cloth-[24-9bcdfghkmt]{10}$/;
 
+/**
+ * The learner must write and apply a Kustomize overlay that changes the base's names, replicas,
+ * image, labels and generated ConfigMap.
+ */
 export const check = checkRequirements({
   'Build `wedding-fitting` from the base with an overlay': async (cluster) => {
     const deployment = await cluster.get('deployments', name);

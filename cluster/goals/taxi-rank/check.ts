@@ -21,6 +21,10 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   return undefined;
 };
 
+/**
+ * The learner must expose `dispatch` on node port 30606, through a Service that refers to the Pods'
+ * port by name.
+ */
 export const check = checkRequirements({
   'Name port 8080 of the Pods `http`': async (cluster) => {
     const problem = await checkDeployment(cluster, 'dispatch', { replicas: 2, image: 'web:1' });

@@ -7,6 +7,10 @@ import { listReadyPods } from '../engine/workload-pods.ts';
 
 const url = 'http://receiver:8080';
 
+/**
+ * The learner must let `sender` reach `receiver` by name, while still blocking it from `newspaper`
+ * and external web servers.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkRunning(cluster, 'sender', 'receiver', 'newspaper');
   if (problem) return problem;

@@ -13,6 +13,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   });
 };
 
+/** The learner must bring all three `theater` Pods back to version 1 after a stuck rollout. */
 export const check: GoalRules['check'] = async (cluster) => {
   const spec = await readPodSpec(cluster, 'theater');
   if (spec && !spec.containers.some(isFirstVersion))

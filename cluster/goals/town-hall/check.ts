@@ -11,6 +11,9 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.patch('deployments', 'desk', { spec: { replicas: 3 } });
 };
 
+/**
+ * The learner must get all three `desk` Pods ready and make the cluster schedule new Pods again.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkDeploymentPods(cluster, 'desk', 3, servesPage);
   if (problem) return problem;

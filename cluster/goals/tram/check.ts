@@ -11,6 +11,10 @@ const pages = {
   tickets: ['/tickets', '/tickets/day', '/tickets/month/child'],
 };
 
+/**
+ * The learner must route `/lines` and every path below it to `timetable`, without breaking
+ * `/tickets`.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkRunning(cluster, ...Object.keys(pages));
   if (problem) return problem;

@@ -60,6 +60,10 @@ async function checkParallelism(
     : undefined;
 }
 
+/**
+ * The learner must run a Job with four completions, two Pods at a time, a 120-second deadline and
+ * at most two retries.
+ */
 export const check = checkRequirements({
   'Complete the Job with 4 successful Pods': createJobCheck(checkCompleted),
   'Run 2 Pods at a time': createJobCheck(checkParallelism),

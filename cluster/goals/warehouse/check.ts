@@ -43,6 +43,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 const defaultBackend = { service: { name, port: { number: 80 } } };
 const inspected = { services: { ports: [{ port: 80 }] }, ingresses: { defaultBackend } };
 
+/**
+ * The learner must make the namespace admit Pods and ConfigMaps again, while the unavailable
+ * webhook still blocks Services and Ingresses.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   if (await findRejection(cluster, 'configmaps')) return 'The warehouse rejects new ConfigMaps.';
   for (const resource of ['services', 'ingresses'] as const) {

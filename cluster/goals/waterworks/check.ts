@@ -39,6 +39,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.patch('cronjobs', name, { spec: { suspend: false } });
 };
 
+/**
+ * The learner must get the CronJob `sample` to keep creating a Job every minute, without loosening
+ * the namespace's restrictions.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   const cronJob = await cluster.get('cronjobs', name);
   if (!cronJob?.spec) return `There is no CronJob \`${name}\`.`;

@@ -81,6 +81,10 @@ function checkSensors(
   };
 }
 
+/**
+ * The learner must run a DaemonSet on every node, including a tainted one, with a host directory
+ * mounted read-only.
+ */
 export const check = checkRequirements({
   'Run a ready sensor on every node': checkNodes,
   'Keep the taint on the node in the storm': async (cluster) => {

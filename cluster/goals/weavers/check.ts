@@ -5,6 +5,10 @@ import { cacheTrial } from '../engine/trials/cache-trial.ts';
 import { probeFailsInIsolation } from '../engine/trials/trial-pod.ts';
 import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
+/**
+ * The learner must get the `weavers` Pod to generate `/cloth.html` and start, and count as ready
+ * only when it serves that page.
+ */
 export const check: GoalRules['check'] = (cluster) =>
   checkDeploymentPods(cluster, 'weavers', 1, checkGeneratedPage);
 

@@ -71,6 +71,10 @@ function passesLiveness(
   });
 }
 
+/**
+ * The learner must add readiness and liveness probes to `miller`, with the given periods and
+ * failure thresholds.
+ */
 export const check = checkRequirements({
   'Mark an unresponsive miller as not ready': checkProbe('readiness', 2, 2),
   'Restart an unresponsive miller': checkProbe('liveness', 5, 6),

@@ -31,7 +31,10 @@ export class LogCursor {
     this.#position = 0;
   }
 
-  /** Returns only complete lines. A line is always much shorter than a chunk. */
+  /**
+   * Returns only complete lines, up to the last newline (byte 10). A line is always much shorter
+   * than a chunk.
+   */
   #readChunk(): string {
     try {
       const file = openSync(this.#log.getPath(this.#fileIndex)!, 'r');

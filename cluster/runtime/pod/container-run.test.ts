@@ -11,6 +11,9 @@ const log = { capture: async () => {}, close: () => {} } as unknown as LogWriter
 /**
  * Runs a container that exits either immediately or after its start is reported. Returns the event
  * types, grouped by the tick they were emitted in.
+ *
+ * `stdin` sets the container's field of that name. It matters because `kubectl run -i` attaches as
+ * soon as it sees the start, and fails if the container has exited by then.
  */
 async function collectEvents(
   stdin: boolean,
@@ -39,7 +42,7 @@ async function collectEvents(
   return ticks;
 }
 
-it('reports the start and exit together if a container with stdin exits right away', async () => {
+it('reports the start and an immediate exit in the same tick only if the container has stdin', async () => {
   expect(await collectEvents(true, 'at once')).toEqual([['started', 'ended']]);
   expect(await collectEvents(false, 'at once')).toEqual([['started'], ['ended']]);
 });

@@ -57,7 +57,7 @@ export function logLines(
 
 /**
  * Returns whether a moment only differs from the next one in its numbers. The log only shows the
- * last of such a series.
+ * last of such a series. A moment just before or after a learner's choice is always shown.
  */
 function isRepeated({ moments, inputs }: SimulationState, index: number): boolean {
   const [moment, next] = [moments[index], moments[index + 1]];
@@ -66,6 +66,7 @@ function isRepeated({ moments, inputs }: SimulationState, index: number): boolea
   return withoutNumbers(moment.sentences[0]!) === withoutNumbers(next.sentences[0]!);
 }
 
+/** Masks numbers, and the plural that depends on them, so "1 message " equals "2 messages ". */
 function withoutNumbers(text: string): string {
   return text.replace(/\d+/g, '#').replace('message ', 'messages ');
 }
@@ -142,7 +143,10 @@ function muteLine(line: Line): Line {
   return line.map(({ text }) => span(text, 'muted'));
 }
 
-/** Renders the choices, scrolled to the selected one. Unavailable choices are muted. */
+/**
+ * Renders the choices, scrolled to the selected one. A choice is unavailable, and muted, if it has
+ * a reason in `why`. A click identifies its row by the offset from the selected choice.
+ */
 export function choiceLines(
   state: SimulationState,
   columns: number,

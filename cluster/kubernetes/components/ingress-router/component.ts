@@ -11,11 +11,18 @@ import { routeRequest } from './route-request.ts';
 
 const gatewayGroup = 'gateway.networking.k8s.io';
 /**
- * Multiples of the golden ratio, modulo 1, are evenly spread, so even a few requests reflect the
- * backend weights.
+ * Each route lookup advances `fraction` by this step, and `translateRoutes` uses it to pick among
+ * an HTTPRoute's weighted backends. Multiples of the golden ratio, modulo 1, are evenly spread, so
+ * even a few requests reflect the weights.
  */
 const goldenRatio = (Math.sqrt(5) - 1) / 2;
 
+/**
+ * The ingress controller. It updates Ingress statuses and answers queries for a request's backend
+ * or a host's TLS certificate. `parts` names the exercise whose module (the learner's or the
+ * reference solution) does the routing, and `rank` orders the controllers within a round, lowest
+ * first.
+ */
 export const component = defineController({
   name: 'ingress router',
   parts: ['addons/ingress-router'],
@@ -42,7 +49,7 @@ export const component = defineController({
         .filter(({ resource }) => resource === `${plural}.${gatewayGroup}`)
         .flatMap(({ resource }) => client.list(resource).items as GatewayObject[]);
     let fraction = 0;
-    const listRoutes = (): Ingress[] => {
+    const pickNextRoutes = (): Ingress[] => {
       fraction = (fraction + goldenRatio) % 1;
       return translateRoutes(list('gateways'), list('httproutes'), fraction);
     };
@@ -52,12 +59,16 @@ export const component = defineController({
         const query = input as RouteQuery | CertificateQuery;
         return 'serverName' in query
           ? findCertificate(router, client, query)
-          : routeRequest(router, client, query, listRoutes);
+          : routeRequest(router, client, query, pickNextRoutes);
       },
     };
   },
 });
 
+/**
+ * Describes a status write for the learner. `one` is the sentence for a single Ingress, with `%`
+ * standing for the subject.
+ */
 function summarizeIngressWrite({ key: subject, after }: Write): WriteSummary | undefined {
   const addresses = (after as Ingress | undefined)?.status?.loadBalancer?.ingress ?? [];
   const template =

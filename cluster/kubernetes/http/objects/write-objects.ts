@@ -49,7 +49,8 @@ export function updateObject(call: ApiCall): WebResponse {
   const { object, warnings } = decodeBody(call);
   call.warn(warnings);
   const normalized = normalizeMetadata(call, object);
-  // A UID refers to an object that has since been deleted, so don't create it again.
+  // Some resources let a PUT create a missing object. Skip that if the body has a UID, because then
+  // the client meant an object that has since been deleted.
   if (
     hasRestBehavior(call.resource, 'createsOnUpdate') &&
     !normalized.metadata?.uid &&

@@ -5,7 +5,8 @@ import { defineEach, type Library } from './overload.ts';
 type List = readonly Value[];
 
 /**
- * CEL's list and set functions.
+ * CEL's list and set functions, keyed by signature. A leading dot marks a method, whose first
+ * parameter is the receiver.
  * Upstream: apiserver pkg/cel/library/lists.go and cel-go ext/sets.go.
  */
 export const listFunctions: Library = {
