@@ -9,7 +9,10 @@ export { mistake } from './mistake.ts';
 
 export const prepare: GoalRules['prepare'] = (cluster) => waitForPods(cluster, 'bell', 3);
 
-/** Counts the Pods directly, because the buggy controller reports wrong replica counts. */
+/**
+ * The learner must find the buggy component and get three ready `bell` Pods. This counts the Pods
+ * directly, because the buggy controller reports wrong replica counts.
+ */
 export const check: GoalRules['check'] = async (cluster) => {
   // Check this first, because a stopped controller leaves stale counts.
   if (!(await isComponentHealthy(cluster, 'controller-manager')))

@@ -36,7 +36,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   );
 };
 
-/** Anyone can fake a status, so also require that a Pod really starts on the node. */
+/**
+ * The learner must get both nodes ready, each with a ready `guard` Pod. Anyone can fake a status,
+ * so this also requires that a Pod really starts on the node.
+ */
 export const check: GoalRules['check'] = async (cluster) =>
   (await checkGuardPods(cluster)) ??
   (await checkPods(cluster, await listReadyPods(cluster, 'guard', 'daemonsets'), servesPage)) ??
