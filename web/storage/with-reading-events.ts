@@ -8,10 +8,9 @@ import {
 } from './reading-events.ts';
 
 /**
- * Wraps the UI's access to the learner's progress. Lesson pages queue "reading events" (the
- * learner's activity in a lesson) in localStorage, and `read()` first merges those into the
- * progress. They stay queued until the learner has a workspace, which is when `context.session` is
- * set.
+ * Wraps the UI's access to the learner's progress. Lesson pages queue "reading events" (quiz
+ * answers and finished lessons) in localStorage, and `read()` first merges those into the progress.
+ * They stay queued until the learner has a workspace, which is when `context.session` is set.
  */
 export function withReadingEvents(
   port: ProgressPort,
