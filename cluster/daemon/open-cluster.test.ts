@@ -115,11 +115,11 @@ it(
     const hub = 'etcd/watch';
     const text = readFileSync(join(courseRoot, 'grader/answer-keys', hub, 'reference.ts'), 'utf8');
     const endless =
-      "const events = this.#readNews(watcher);\n    if (watcher.key === 'endless' && events[0]) for (;;) {}";
+      "const events = this.#readEvents(watcher);\n    if (watcher.key === 'endless' && events[0]) for (;;) {}";
     mkdirSync(join(root, 'etcd'), { recursive: true });
     writeFileSync(
       join(root, `${hub}.ts`),
-      text.replace('const events = this.#readNews(watcher);', endless),
+      text.replace('const events = this.#readEvents(watcher);', endless),
     );
     copyFileSync(join(answerKeyFolder, 'reference.ts'), learnerFile());
     await open([part, hub]);

@@ -126,8 +126,8 @@ describe('the Raft simulation', () => {
 
   it("names the Raft guarantee that a learner's election violates", async () => {
     const votesTwice = readReference(election.id).replace(
-      'const free = this.vote === 0 || this.vote === from;',
-      'const free = true;',
+      'const canVote = this.vote === 0 || this.vote === from;',
+      'const canVote = true;',
     );
     const simulator = await harness.open(raft.id, { [election.id]: votesTwice });
     const inputs = [{ do: 'choose', id: 'storm' } as const, ...steps(120)];
