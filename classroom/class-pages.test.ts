@@ -109,13 +109,13 @@ describe('a class stored in a file', () => {
   });
 
   it('only writes the files that a change affects', async () => {
-    expect(await run(grade())).toEqual({ written: [], made: 0 });
-    expect(await run(comment('ada'))).toEqual({ written: ['ada.html', 'ada.md'], made: 1 });
-    const bob = { written: ['bob.html', 'bob.md', 'index.html'], made: 1 };
+    expect(await run(grade())).toEqual({ written: [], rendered: 0 });
+    expect(await run(comment('ada'))).toEqual({ written: ['ada.html', 'ada.md'], rendered: 1 });
+    const bob = { written: ['bob.html', 'bob.md', 'index.html'], rendered: 1 };
     expect(await run(overridePoints('bob'))).toEqual(bob);
     expect(await run(excuse('bob'))).toEqual(bob);
     submit('dan', 'dan();');
-    expect(await run(grade())).toEqual({ written: ['dan.html', 'dan.md', 'index.html'], made: 1 });
+    expect(await run(grade())).toEqual({ written: ['dan.html', 'dan.md', 'index.html'], rendered: 1 });
     // Bob is excused, so his pages show no points.
     const { written } = await run(grade(20));
     expect(written.join(' ')).toBe('ada.html ada.md cleo.html cleo.md dan.html dan.md index.html');
@@ -214,7 +214,7 @@ describe.skipIf(!findPostgres())('a class stored in PostgreSQL', () => {
     await colleague.report(0).finally(() => colleague.close());
     const { written } = await run(comment('ada'));
     expect(written).toEqual(['ada.html', 'ada.md', 'bob.html', 'bob.md']);
-    expect(await run(comment('cleo'))).toEqual({ written: ['cleo.html', 'cleo.md'], made: 1 });
+    expect(await run(comment('cleo'))).toEqual({ written: ['cleo.html', 'cleo.md'], rendered: 1 });
     await expectSameAsFullReport();
   });
 });
