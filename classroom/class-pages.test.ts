@@ -115,7 +115,10 @@ describe('a class stored in a file', () => {
     expect(await run(overridePoints('bob'))).toEqual(bob);
     expect(await run(excuse('bob'))).toEqual(bob);
     submit('dan', 'dan();');
-    expect(await run(grade())).toEqual({ written: ['dan.html', 'dan.md', 'index.html'], rendered: 1 });
+    expect(await run(grade())).toEqual({
+      written: ['dan.html', 'dan.md', 'index.html'],
+      rendered: 1,
+    });
     // Bob is excused, so his pages show no points.
     const { written } = await run(grade(20));
     expect(written.join(' ')).toBe('ada.html ada.md cleo.html cleo.md dan.html dan.md index.html');

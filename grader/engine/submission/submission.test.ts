@@ -216,7 +216,9 @@ describe('imports in the graded code', () => {
     write('etcd/data.json', '{}');
     const submission = new Submission(root, 'etcd/store.ts');
     expect((await submission.readEntry()).code).toContain('require("../data.json")');
-    expect(await submission.importModule('etcd/store.ts', './data.json')).toHaveProperty('rejected');
+    expect(await submission.importModule('etcd/store.ts', './data.json')).toHaveProperty(
+      'rejected',
+    );
   });
 });
 
