@@ -2,6 +2,7 @@
 // answer keys and the kit's types.
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { build } from 'esbuild';
+import { bypassIndexes } from './scripts/bypass-indexes.mjs';
 import { findClusterParts } from './scripts/find-cluster-parts.mjs';
 import { writeLicenses } from './scripts/licenses.mjs';
 
@@ -125,7 +126,7 @@ const programs = await build({
   banner: {
     js: "import{createRequire as __createRequire}from'node:module';const require=__createRequire(import.meta.url),__filename=import.meta.filename;",
   },
-  plugins: [yogaWithoutFetch, inkWithoutDev],
+  plugins: [yogaWithoutFetch, inkWithoutDev, bypassIndexes],
 });
 const { buildContent } = await import('./dist/build-content.js');
 const bundles = await Promise.all([
