@@ -115,8 +115,8 @@ function needsBubblewrap({ needs = [] }: Goal): boolean {
 
 async function runSolution(goal: Goal, lessonCluster: LessonCluster): Promise<void> {
   const { request, accessContainer } = (await findCluster(lessonCluster.workspace))!;
-  const player = { meanwhile: async () => {} };
-  const pause = () => sleep(250).then(() => player.meanwhile());
+  const player = { backgroundTask: async () => {} };
+  const pause = () => sleep(250).then(() => player.backgroundTask());
   const rules = await loadRules(goal.name);
   const cluster = await setUpGoal(goal, rules, { request, accessContainer, pause });
   const { solution } = await import(`../../../cluster/goals/${goal.name}/plays.ts`);
