@@ -55,7 +55,8 @@ function workerBundle(name: string, script: string): BuildOptions {
     ...shared,
     entryPoints: { [name]: script },
     format: 'iife',
-    plugins: [workerPlugin, gradingPlugin(), browserShimsPlugin],
+    // The shims come first, so that the grader's lazy imports stay out of a worker.
+    plugins: [workerPlugin, browserShimsPlugin, gradingPlugin()],
   };
 }
 

@@ -18,7 +18,10 @@ const replacements: Readonly<Record<string, string>> = {
   'grader/type-check.ts': 'type-check.ts',
 };
 
-/** Swaps in the browser's versions of these files. It must come before the plugin that drops lazy imports. */
+/**
+ * Swaps in the browser's versions of these files. In a page's bundle, it must come before the plugin
+ * that drops lazy imports.
+ */
 export function gradingPlugin(): Plugin {
   const paths = new Map([
     [resolve('grader/engine/grader.ts'), resolve('grader/engine/grader.ts')],
