@@ -69,7 +69,7 @@ describe('diffing two texts', () => {
   it('colors each line by its kind', () => {
     const lines = diffTexts('a\n', 'b\n');
     expect(formatUnifiedDiff(lines, names, (kind, line) => `${kind}(${line})`)).toBe(
-      'removed(--- the stub)\nadded(+++ your file)\nplace(@@ -1,1 +1,1 @@)\nremoved(-a)\nadded(+b)\n',
+      'removed(--- the stub)\nadded(+++ your file)\nhunk-header(@@ -1,1 +1,1 @@)\nremoved(-a)\nadded(+b)\n',
     );
   });
 });

@@ -135,7 +135,7 @@ it('saves the reading position once scrolling stops, and keeps it across a resiz
   app.press('space', 'space');
   expect(app.ports.calls.join()).not.toContain('save position');
   app.ports.runTimers();
-  expect(app.ports.calls.at(-1)).toMatch(/^keep position \d+:\d+$/);
+  expect(app.ports.calls.at(-1)).toMatch(/^save position \d+:\d+$/);
   const [first] = (await app.lastFrame()).split('\n').slice(2);
   app.resize(large);
   expect((await app.lastFrame()).split('\n')[2]).toContain(first!.trim().slice(0, 20));
