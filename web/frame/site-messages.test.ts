@@ -12,7 +12,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 it('adding a language only takes files, and missing messages fall back to English', () => {
   for (const folder of ['web', 'lessons']) mkdirSync(join(root, folder));
   const files = {
-    'web/wording.en.yaml': readFileSync(join(courseRoot, 'web/wording.en.yaml')),
+    'web/wording.en.yaml': readFileSync(join(courseRoot, 'web/frame/wording.en.yaml')),
     'web/wording.de.yaml': "lesson: { toRead: '<b>{minutes}</b> Minuten' }",
     'lessons/wording.de.yaml': '{ name: Deutsch, notice: Übersetzt., pace: { words: 120 } }',
   };

@@ -1,5 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import * as v from 'valibot';
 import { phrase, readWording, readYaml, type Wording } from '../../content/index.ts';
 import { validateContent } from '../../exercises/index.ts';
@@ -12,8 +12,8 @@ type Values = Parameters<typeof interpolate>[1] & object;
 const SectionsSchema = v.record(v.string(), v.record(v.string(), v.string('a text')));
 
 /**
- * The site's UI messages in one language, from `web/wording.<language>.yaml`. Keys have the form
- * `<section>.<name>`.
+ * The site's UI messages in one language, from every `wording.<language>.yaml` under `web/`. Keys
+ * have the form `<section>.<name>`.
  */
 export class SiteMessages {
   /** The language's native name. */
@@ -33,7 +33,7 @@ export class SiteMessages {
 
   translate(key: string, values?: Values): string {
     const text = this.#messages[key];
-    if (text === undefined) throw new Error(`web/wording.en.yaml has no ${key}. Add it there.`);
+    if (text === undefined) throw new Error(`The site has no ${key}. Add it to a wording.en.yaml.`);
     return interpolate(text, values);
   }
 
@@ -77,12 +77,15 @@ export class SiteMessages {
 }
 
 function readMessages(root: string, language: string): Record<string, string> {
-  const file = join(root, 'web', `wording.${language}.yaml`);
-  if (!existsSync(file)) return {};
+  const files = readdirSync(join(root, 'web'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => basename(file) === `wording.${language}.yaml`)
+    .sort();
+  return Object.fromEntries(files.flatMap((file) => readEntries(join(root, 'web', file))));
+}
+
+function readEntries(file: string): [key: string, text: string][] {
   const value = readYaml(readFileSync(file, 'utf8'), file, 'the wording') ?? {};
-  return Object.fromEntries(
-    Object.entries(validateContent(SectionsSchema, value, file)).flatMap(([section, texts]) =>
-      Object.entries(texts).map(([name, text]) => [`${section}.${name}`, text]),
-    ),
+  return Object.entries(validateContent(SectionsSchema, value, file)).flatMap(([section, texts]) =>
+    Object.entries(texts).map(([name, text]): [string, string] => [`${section}.${name}`, text]),
   );
 }

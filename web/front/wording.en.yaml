@@ -1,0 +1,27 @@
+front:
+  heading: Learn how Kubernetes works by building it
+  promise: Write the scheduler, the controllers, the kubelet, the apiserver and etcd in TypeScript, one small step at a time. Then watch your code run a cluster.
+  start: Start
+  startNote: In your browser. No sign-up.
+  read: Read
+  aboutRead: Each short lesson explains one idea behind Kubernetes. <a href="{first}">Read the first one</a>.
+  write: Write
+  aboutWrite: Fill in one file, a step at a time. Every save runs the tests and shows you the first thing to fix.
+  watch: Watch
+  aboutWatch: Your code runs in a cluster from the very first step, so you can see what it decides and what a bug does.
+  footer: Your work stays in your browser, and nothing is uploaded. The course is MIT licensed. <a href="{licenses}">Third-party licenses</a>
+playground:
+  legend: An interactive cluster
+  cluster: The cluster
+  less: Remove a replica
+  more: Add a replica
+  notLoaded: The cluster starts once its JavaScript has loaded.
+  function: Your function
+  chooses: <b>Your code</b> picks each Pod’s node
+  change: Edit the code, or pick
+  at random: at random
+  the first: the first
+  the last: the last
+  lastCall: Latest call
+  challenge: Can you spread the Pods evenly? That’s <a href="{warmUp}">the warm-up</a>.
+  smallPrint: This is the course’s own cluster, running in your tab. Its machines are simulated, and it fast-forwards through waits.

@@ -1,0 +1,47 @@
+contents:
+  shortWay: The core path
+  aboutShortWay: Start here. It follows one Pod through the cluster in about {time}, and the first milestone fits in an evening.
+  onShortWay: on the core path
+  about: about {time}
+  wholeCourse: The full course
+  aboutWholeCourse: '{lessons} lessons and {exercises} exercises. A ★ marks the core path.'
+  lesson: Read
+  exercise: Build
+  skip: Skip to content
+  sideList: Lessons and sections
+neighbors:
+  label: Previous and next
+  lesson: lesson
+  exercise: exercise
+  previous: 'Previous: {kind}'
+  next: 'Next: {kind}'
+  nextOnShortWay: 'Next on the core path: {kind}'
+  nextLesson: Next lesson
+lesson:
+  toRead: '{minutes} min read'
+  notTranslated: This lesson hasn’t been translated yet, so it’s shown in English.
+  simulation: 'Simulation: {title}'
+  aboutSimulation: Opens in the workbench, in a new tab. Use the keys from this lesson there.
+  # Regular expressions for the words around `p` in "Press `p` to open". They become one of the two links below.
+  press: 'Press '
+  toOpen: ' to open'
+  open: Open
+  openSimulation: Open the simulation
+  onlyShown: What you’d run and see in <a href="{install}">the installed course</a>
+  commandsNeed: (These commands need <a href="{install}">the installed course</a>.)
+  question: Question {number} of {total}
+  right: Correct.
+  wrong: Not quite.
+glossary:
+  title: Glossary
+  about: Short definitions of the Kubernetes terms used in the lessons.
+  letters: Letters
+  lessons: 'Lessons:'
+  withOriginal: '{term} ({original})'
+progress:
+  lesson: read
+  exercise: passed
+  milestone: '{done} of {total} done'
+  reached: Reached
+  score: '{right} of {total} correct'
+  notKept: This browser doesn’t allow the page to save your progress.
