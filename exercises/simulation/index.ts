@@ -8,6 +8,7 @@ export * from './describe-cluster.ts';
 export * from './draw-cluster.ts';
 export { podSymbols, shortName } from './draw-pods.ts';
 export { isOverloaded } from './draw-rows.ts';
+export { maxWidth } from './line-layout.ts';
 export * from './narrate-cluster.ts';
 export * from './picture.ts';
 export * from './show-cluster.ts';
