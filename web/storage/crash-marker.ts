@@ -1,5 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import { storageName } from './database.ts';
+import { readWorkspace, type WorkspaceSnapshot, workspacePath } from './workspace-files.ts';
 
 /** The editor's latest text, which may not have reached the database yet. */
 export interface Draft {
@@ -18,19 +20,16 @@ export class CrashMarker {
   readonly hasCrashed: boolean;
   /** While true, the marker stays in place even if the page closes normally. */
   shouldPersist = false;
-  private readonly key = storageName();
   private draft: Draft | null;
 
   /**
    * Restores the draft from a crashed page. Only the tab that holds the workspace may create one.
    */
   constructor() {
-    const previous = tryStorage(
-      () => JSON.parse(localStorage[this.key]) as { draft: Draft | null },
-    );
+    const previous = readMarker();
     this.hasCrashed = previous !== undefined;
     this.draft = previous?.draft ?? null;
-    if (this.draft) restoreDraft(this.draft);
+    if (this.draft && isPending(this.draft)) writeFileSync(this.draft.path, this.draft.text);
     this.write();
     // Browsers discard hidden pages without warning, and that isn't a crash.
     document.addEventListener('visibilitychange', () =>
@@ -45,20 +44,40 @@ export class CrashMarker {
   }
 
   private write(): void {
-    tryStorage(() => localStorage.setItem(this.key, JSON.stringify({ draft: this.draft })));
+    tryStorage(() => localStorage.setItem(storageName(), JSON.stringify({ draft: this.draft })));
   }
 
   private remove(): void {
-    if (!this.shouldPersist) tryStorage(() => localStorage.removeItem(this.key));
+    if (!this.shouldPersist) removeMarker();
   }
 }
 
-/**
- * Restores a draft only if the file still matches its base. After a power failure, the file may be
- * newer.
- */
-function restoreDraft({ path, base, text }: Draft): void {
-  if (existsSync(path) && readFileSync(path, 'utf8') === base) writeFileSync(path, text);
+/** Reads the workspace, including any typing that the editor hasn't saved yet. */
+export function readWorkspaceWithDraft(): WorkspaceSnapshot {
+  const files = new Map(readWorkspace());
+  const draft = readMarker()?.draft;
+  if (draft && isPending(draft)) files.set(relative(workspacePath, draft.path), draft.text);
+  return files;
+}
+
+/** Keeps this page's draft and crash from carrying over into a different workspace. */
+export function discardCrashMarker(): void {
+  removeMarker();
+  // The marker may be written again before the page unloads.
+  addEventListener('pagehide', removeMarker);
+}
+
+function readMarker(): { readonly draft: Draft | null } | undefined {
+  return tryStorage(() => JSON.parse(localStorage[storageName()]));
+}
+
+function removeMarker(): void {
+  tryStorage(() => localStorage.removeItem(storageName()));
+}
+
+/** Whether the file still matches the draft's base. After a power failure, it may be newer. */
+function isPending({ path, base }: Draft): boolean {
+  return existsSync(path) && readFileSync(path, 'utf8') === base;
 }
 
 /**

@@ -1,11 +1,9 @@
-import { Database, storageName } from './database.ts';
-import { Saver, type WriteFiles } from './saver.ts';
-import {
-  readWorkspace,
-  type WorkspaceSnapshot,
-  watchDisk,
-  writeWorkspace,
-} from './workspace-files.ts';
+import { translate } from '../frame/translate.ts';
+import { discardCrashMarker, readWorkspaceWithDraft } from './crash-marker.ts';
+import { Database, type ReplacedWorkspace, type Replacement, storageName } from './database.ts';
+import { LoadError } from './load/load-error.ts';
+import { Saver } from './saver.ts';
+import { readWorkspace, watchDisk, writeWorkspace } from './workspace-files.ts';
 
 export { downloadWorkspace } from './download.ts';
 export { workspacePath } from './workspace-files.ts';
@@ -13,14 +11,11 @@ export { workspacePath } from './workspace-files.ts';
 /** Shows a storage problem to the learner, or clears it if null. */
 export type ReportStorageProblem = (problem: string | null) => void;
 
-const messages = {
-  waiting: 'The course is open in another tab. Continue there, or close that tab to continue here.',
-  full: 'Your work is not being saved. Browser storage is probably full. Free up some space, or download your workspace before you leave.',
-  forbidden:
-    'Your work is not being saved because this browser blocks storage for this page. Download your workspace before you leave.',
-  insecure:
-    'Your work is not being saved because this page is not served over HTTPS. Download your workspace before you leave.',
-};
+/** Rejects if storage is unavailable. */
+let database: Promise<Database>;
+let problem: string | null = null;
+/** While true, the files in memory are obsolete and must not be saved. */
+let isReplacing = false;
 
 /**
  * Resolves once this tab holds the workspace and has loaded it into the in-memory file system. From
@@ -28,31 +23,71 @@ const messages = {
  * warns through `report`.
  */
 export async function openStorage(report: ReportStorageProblem): Promise<void> {
-  // Browsers use different errors for full storage, so infer the cause from when the error occurs.
-  let problem = messages.full;
-  const { files, write } = await openDatabase(report).catch((error: unknown) => {
-    problem = isSecureContext ? messages.forbidden : messages.insecure;
+  const setProblem = (key: string | null) => {
+    problem = key && translate(key);
     report(problem);
-    return { files: new Map(), write: () => Promise.reject(error) };
+  };
+  // Browsers use different errors for full storage, so infer the cause from when the error occurs.
+  let cause = 'storage.full';
+  database = openDatabase(report);
+  await database.catch(() => {
+    cause = isSecureContext ? 'storage.blocked' : 'storage.insecure';
+    setProblem(cause);
   });
-  writeWorkspace(files);
-  const saver = new Saver(write, files);
-  const save = () =>
-    saver.save(readWorkspace()).then(
-      (hasWritten) => hasWritten && report(null),
-      () => report(problem),
-    );
+  const saver = new Saver(
+    async (paths, files) => (await database).write(paths, files),
+    readWorkspace(),
+  );
+  const save = async () => {
+    try {
+      if (!isReplacing && (await saver.save(readWorkspace()))) setProblem(null);
+    } catch {
+      setProblem(cause);
+    }
+  };
   watchDisk(save);
   // Retry on focus, in case the learner has freed up space.
   addEventListener('focus', save);
   addEventListener('beforeunload', (event) => {
-    if (!saver.isSaved) event.preventDefault();
+    if (!saver.isSaved && !isReplacing) event.preventDefault();
   });
 }
 
-async function openDatabase(
-  report: ReportStorageProblem,
-): Promise<{ files: WorkspaceSnapshot; write: WriteFiles }> {
+/** Explains why the learner's work isn't being saved. Returns null if it is. */
+export function getStorageProblem(): string | null {
+  return problem;
+}
+
+/** Lists the workspaces that the learner can go back to, newest first. */
+export function listReplacedWorkspaces(): Promise<ReplacedWorkspace[]> {
+  return database.then((opened) => opened.listReplaced()).catch(() => []);
+}
+
+/**
+ * Sets the current workspace aside, stores the next one and reloads the page. Reading events that
+ * are still queued will be applied to the new workspace. Throws LoadError, changing nothing, if
+ * storage is full or blocked.
+ */
+export async function replaceWorkspace(next: Replacement): Promise<void> {
+  if (isReplacing) return;
+  isReplacing = true;
+  try {
+    await (await database).replace(
+      { files: readWorkspaceWithDraft(), replacedAt: Date.now() },
+      next,
+    );
+  } catch (cause) {
+    isReplacing = false;
+    throw new LoadError('notStored', { cause });
+  }
+  discardCrashMarker();
+  // Without a hash, the workbench opens where the new workspace left off.
+  history.replaceState(null, '', location.pathname + location.search);
+  location.reload();
+}
+
+/** Waits until no other tab holds the workspace, then copies it into memory. */
+async function openDatabase(report: ReportStorageProblem): Promise<Database> {
   const name = storageName();
   // A waiting tab forwards its URL hash to the tab that holds the workspace, so links still work.
   const tabs = new BroadcastChannel(name);
@@ -60,14 +95,15 @@ async function openDatabase(
     const forwardHash = () => tabs.postMessage(location.hash);
     forwardHash();
     addEventListener('hashchange', forwardHash);
-    report(messages.waiting);
+    report(translate('storage.waiting'));
     await acquireLock(name, {});
     removeEventListener('hashchange', forwardHash);
     report(null);
   }
   tabs.onmessage = ({ data }: MessageEvent<string>) => data && location.assign(data);
-  const database = await Database.open(name);
-  return { files: await database.read(), write: (paths, files) => database.write(paths, files) };
+  const opened = await Database.open(name);
+  writeWorkspace(await opened.read());
+  return opened;
 }
 
 /** Acquires a Web Lock and holds it until the page closes. */

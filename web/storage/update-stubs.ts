@@ -1,5 +1,6 @@
 import type { LearnerContext } from '../../bin/index.ts';
 import { courseContents, updateWorkspace } from '../../learner/index.ts';
+import { translate } from '../frame/translate.ts';
 
 /**
  * Does the work of `course update`, since the browser has no commands. Returns a notice for the
@@ -8,18 +9,15 @@ import { courseContents, updateWorkspace } from '../../learner/index.ts';
 export function updateStubs({ session }: Pick<LearnerContext, 'session'>): string | null {
   if (!session) return null;
   const updates = updateWorkspace(session.workspace, courseContents(session.catalog));
-  const describeUpdates = (kind: string, prefix: string) => {
+  const describeUpdates = (kind: string, key: string) => {
     const files = updates
       .filter(({ step }) => step.kind === kind)
       .map((update) => update.exercise.file);
-    return files.length > 0 ? [`${prefix}: ${files.join(', ')}.`] : [];
+    return files.length > 0 ? [translate(key, { files: files.join(', ') })] : [];
   };
   const notices = [
-    ...describeUpdates(
-      'left',
-      'A newer stub conflicts with your edits, so your file was left unchanged',
-    ),
-    ...describeUpdates('merged', 'A newer stub was merged with your edits'),
+    ...describeUpdates('left', 'storage.stubConflict'),
+    ...describeUpdates('merged', 'storage.stubMerged'),
   ];
   return notices.join(' ') || null;
 }
