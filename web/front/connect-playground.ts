@@ -1,16 +1,13 @@
 /// <reference lib="dom" />
 import { narrateCluster } from '#simulation';
 import { originalLanguage } from '../../text/index.ts';
+import { assetUrl } from '../frame/site-url.ts';
 import { translate } from '../frame/translate.ts';
 import { PictureView } from '../picture/picture-view.ts';
 import { openFunctionEditor } from './function-editor.ts';
-import { Player } from './player.ts';
-import {
-  formatChooseNode,
-  indexLines,
-  type PlaygroundAction,
-  type PlaygroundFrame,
-} from './playground/frame.ts';
+import { type Playback, Player } from './player.ts';
+import { formatChooseNode, indexLines, isOwnCode } from './playground/frame.ts';
+import { readSavedFunction, saveFunction } from './saved-function.ts';
 
 const element = (id: string) => document.getElementById(id)!;
 
@@ -20,43 +17,94 @@ export function connectPlayground(): void {
   const view = new PictureView(element('picture'));
   let hasInteracted = false;
 
-  const show = (frame: PlaygroundFrame, isIdle: boolean) => {
-    view.show(frame.picture, frame);
-    const count = frame.replicas;
-    element('replicas').textContent = translate(
-      count === 1 ? 'controls.replica' : 'controls.replicas',
-      {
-        count,
-      },
-    );
-    Object.assign(element('told'), { textContent: frame.text, lang: originalLanguage });
-    element('last-call').textContent = frame.lastCall;
-    if (element('trouble').textContent !== (frame.error ?? ''))
-      element('trouble').textContent = frame.error ?? '';
-    // Only announce changes to screen readers once the visitor has interacted.
-    if (hasInteracted)
-      element('heard').textContent = isIdle ? narrateCluster(frame.picture).join(' ') : frame.text;
+  const player = startPlayer((playback) => {
+    view.show(playback.frame.picture, playback.frame);
+    showNarration(playback);
+    showFunctionStatus(playback);
+    if (hasInteracted) announce(playback);
     if (!playground.disabled) return;
     playground.disabled = false;
     if (hasInteracted || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
     for (const by of [1, 1] as const) player.send({ do: 'scale', by });
-  };
-  const player = new Player(show, () => {
-    playground.disabled = true;
-    element('told').removeAttribute('lang');
-    element('told').textContent = translate('controls.noCluster');
   });
-  const dispatch = (action: PlaygroundAction) => {
-    hasInteracted = true;
-    player.send(action);
-  };
-  const setCode = openFunctionEditor(element('code'), (code) => dispatch({ do: 'choose', code }));
+
+  const savedCode = readSavedFunction()?.code ?? '';
+  player.send(isOwnCode(savedCode) ? { do: 'restore', code: savedCode } : null);
+  const setCode = openFunctionEditor(element('code'), {
+    code: isOwnCode(savedCode) ? savedCode : formatChooseNode(),
+    onEdit(code) {
+      hasInteracted = true;
+      saveFunction({ code, isCarried: false });
+    },
+    onPause: (code) => player.send({ do: 'choose', code }),
+  });
 
   playground.addEventListener('click', ({ target }) => {
-    const { scale, pod, node, line } = (target as Element).closest('button')?.dataset ?? {};
-    if (scale) dispatch({ do: 'scale', by: scale === '1' ? 1 : -1 });
-    if (pod) dispatch({ do: 'delete', pod });
-    if (node) dispatch({ do: 'switch', node });
+    const button = (target as Element).closest('button');
+    if (!button || button.ariaDisabled === 'true') return;
+    hasInteracted = true;
+    const { scale, pod, node, line } = button.dataset;
+    if (scale) player.send({ do: 'scale', by: scale === '1' ? 1 : -1 });
+    if (pod) player.send({ do: 'delete', pod });
+    if (node) player.send({ do: 'switch', node });
     if (line) setCode(formatChooseNode(indexLines[line]));
+    if (button.id === 'back') player.back();
+    if (button.id === 'pause') player.togglePause();
+    if (button.id === 'step') player.step();
   });
+  new ResizeObserver(measureCluster).observe(element('cluster'));
+}
+
+function startPlayer(show: (playback: Playback) => void): Player {
+  const worker = new Worker(assetUrl('playground.js'));
+  const player = new Player((action) => worker.postMessage(action), show);
+  worker.onmessage = ({ data }) => player.receive(data);
+  worker.onerror = () => {
+    worker.terminate();
+    element('playground').toggleAttribute('disabled', true);
+    element('told').removeAttribute('lang');
+    setText('told', translate('playground.noCluster'));
+  };
+  return player;
+}
+
+function showNarration({ frame, isPaused, isAtStart, isAtEnd }: Playback): void {
+  const count = frame.replicas;
+  setText(
+    'replicas',
+    translate(count === 1 ? 'playground.replica' : 'playground.replicas', { count }),
+  );
+  setText('told', frame.text);
+  element('told').lang = originalLanguage;
+  setText('pause', translate(isPaused ? 'playground.play' : 'playground.pause'));
+  element('pause').classList.toggle('primary', isPaused);
+  // Unlike `disabled`, this leaves the keyboard focus on the button.
+  element('back').ariaDisabled = String(isAtStart);
+  element('step').ariaDisabled = String(isAtEnd);
+}
+
+/** The error and the praise are about the code in the editor, so stepping back doesn't undo them. */
+function showFunctionStatus({ frame, latest }: Playback): void {
+  setText('last-call', (latest.error ? latest : frame).lastCall || translate('playground.noCall'));
+  setText('trouble', latest.error ?? '');
+  element('challenge').hidden = latest.spreadsEvenly;
+  element('praise').hidden = !latest.spreadsEvenly;
+}
+
+function announce({ frame, isAtEnd }: Playback): void {
+  setText('heard', isAtEnd ? narrateCluster(frame.picture).join(' ') : frame.text);
+}
+
+/** Tells the stylesheet how far the cluster can scroll before its nodes would leave the screen. */
+function measureCluster(): void {
+  const cluster = element('cluster').getBoundingClientRect();
+  const nodes = element('cluster').querySelector('.nodes')!.getBoundingClientRect();
+  const { style } = element('playground');
+  style.setProperty('--nodes-offset', `${nodes.top - cluster.top}px`);
+  style.setProperty('--nodes-height', `${cluster.bottom - nodes.top}px`);
+}
+
+/** Leaves unchanged text alone, so that screen readers don't repeat it. */
+function setText(id: string, text: string): void {
+  if (element(id).textContent !== text) element(id).textContent = text;
 }

@@ -7,38 +7,48 @@ import { editorTheme } from '../workbench/editor-theme.ts';
 
 const debounceMs = 900;
 
-/**
- * Replaces the text in `host` with an editor that calls `onChange` when typing pauses. Returns a
- * function that sets the editor's text.
- */
+interface FunctionEditorOptions {
+  readonly code: string;
+  /** Called after every change. */
+  onEdit(code: string): void;
+  /** Called when typing pauses. */
+  onPause(code: string): void;
+}
+
+/** Replaces the text in `host` with an editor. Returns a function that sets the editor's text. */
 export function openFunctionEditor(
   host: HTMLElement,
-  onChange: (code: string) => void,
+  { code, onEdit, onPause }: FunctionEditorOptions,
 ): (code: string) => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const emitChange = () => {
+  const emitPause = () => {
     clearTimeout(timer);
-    onChange(view.state.doc.toString());
+    onPause(view.state.doc.toString());
   };
   const view = new EditorView({
-    doc: host.textContent,
+    doc: code,
     extensions: [
       history(),
       keymap.of([...standardKeymap, ...historyKeymap]),
       typescriptLanguage,
       editorTheme,
       EditorView.lineWrapping,
-      EditorView.contentAttributes.of({ 'aria-label': translate('controls.function') }),
-      EditorView.updateListener.of(({ docChanged }) => {
+      // CodeMirror scrolls to the cursor itself, and ignores the stylesheet's margin.
+      EditorView.scrollMargins.of(() => ({
+        top: Number.parseFloat(getComputedStyle(host).scrollMarginTop),
+      })),
+      EditorView.contentAttributes.of({ 'aria-label': translate('playground.editor') }),
+      EditorView.updateListener.of(({ docChanged, state }) => {
         if (!docChanged) return;
+        onEdit(state.doc.toString());
         clearTimeout(timer);
-        timer = setTimeout(emitChange, debounceMs);
+        timer = setTimeout(emitPause, debounceMs);
       }),
     ],
   });
   host.replaceChildren(view.dom);
   return (insert) => {
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
-    emitChange();
+    emitPause();
   };
 }

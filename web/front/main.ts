@@ -10,6 +10,6 @@ connectPlayground();
 connectInstall();
 showProgress((title, address) => {
   const start = document.querySelector<HTMLAnchorElement>('#start')!;
-  Object.assign(start, { textContent: translate('controls.goOn'), href: pageUrl(address) });
+  Object.assign(start, { textContent: translate('playground.continue'), href: pageUrl(address) });
   document.querySelector('#start-note')!.textContent = title;
 });

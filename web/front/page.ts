@@ -20,7 +20,7 @@ export async function createFrontPage(course: Course): Promise<Page> {
     address: frontAddress,
     description: words.translate('front.promise'),
     bundle: 'front',
-    messageSections: ['progress', 'controls'],
+    messageSections: ['progress', 'controls', 'playground'],
     body: (link, assets) => markup`<main id="main">
 <div class="opening">
 <div><h1>${words.translate('front.heading')}</h1><p>${words.translate('front.promise')}</p></div>
@@ -46,23 +46,32 @@ function playgroundMarkup(firstFrame: PlaygroundFrame, words: SiteMessages, link
     (name) =>
       markup`<button type="button" data-line="${name}">${words.translate(`playground.${name}`)}</button>`,
   );
+  const playbackButtons = ['back', 'pause', 'step'].map(
+    (id) =>
+      markup`<button type="button" id="${id}">${words.translate(`playground.${id}`)}</button>`,
+  );
+  const warmUp = link(exerciseAddress('start/warm-up'));
   return markup`<fieldset id="playground" disabled>
 <legend class="visually-hidden">${words.translate('playground.legend')}</legend>
 <section class="card" id="cluster" aria-label="${words.translate('playground.cluster')}">
 <div class="card-head"><span>Deployment <code>web</code></span>
-<span class="stepper"><button type="button" data-scale="-1" aria-label="${words.translate('playground.less')}">−</button><span id="replicas">${words.translate('controls.replicas', { count: firstFrame.replicas })}</span><button type="button" data-scale="1" aria-label="${words.translate('playground.more')}">+</button></span>
+<span class="stepper"><button type="button" data-scale="-1" aria-label="${words.translate('playground.less')}">−</button><span id="replicas">${words.translate('playground.replicas', { count: firstFrame.replicas })}</span><button type="button" data-scale="1" aria-label="${words.translate('playground.more')}">+</button></span>
 </div>
 <div id="picture"${englishLang}>${pictureMarkup(firstFrame.picture, firstFrame)}</div>
-<p id="told">${words.translate('playground.notLoaded')}</p>
+<div class="narration"><p id="told">${words.translate('playground.notLoaded')}</p>
+<div role="group" aria-label="${words.translate('playground.narration')}">${playbackButtons}</div></div>
 <p id="heard" class="visually-hidden" role="log"${englishLang}></p>
 </section>
 <section class="card" id="function" aria-label="${words.translate('playground.function')}">
 <div class="card-head"><span>${words.html('playground.chooses')}</span></div>
 <div id="code"><pre>${formatChooseNode()}</pre></div>
 <p id="trouble" role="status"${englishLang}></p>
+<div class="goal" role="status">
+<p id="challenge">${words.html('playground.challenge', { warmUp })}</p>
+<p id="praise" hidden><span>${words.html('playground.praise')}</span> <a class="button primary" href="${warmUp}">${words.translate('playground.toWarmUp')}</a></p>
+</div>
 <p class="lines">${words.translate('playground.change')} ${presetButtons}</p>
 <figure><figcaption>${words.translate('playground.lastCall')}</figcaption><pre id="last-call">${firstFrame.lastCall}</pre></figure>
-<p>${words.html('playground.challenge', { warmUp: link(exerciseAddress('start/warm-up')) })}</p>
 </section>
 <p class="small-print">${words.translate('playground.smallPrint')}</p>
 </fieldset>`;

@@ -1,5 +1,3 @@
-/// <reference lib="dom" />
-import { assetUrl } from '../frame/site-url.ts';
 import type { PlaygroundAction, PlaygroundFrame } from './playground/frame.ts';
 
 /**
@@ -7,44 +5,87 @@ import type { PlaygroundAction, PlaygroundFrame } from './playground/frame.ts';
  * read.
  */
 const [newTextMs, similarTextMs, shortTextMs] = [1700, 650, 900];
+const maxFrames = 200;
+
+/** What the page should show. */
+export interface Playback {
+  readonly frame: PlaygroundFrame;
+  /** Differs from `frame` after the visitor steps back. */
+  readonly latest: PlaygroundFrame;
+  readonly isPaused: boolean;
+  readonly isAtStart: boolean;
+  /** Whether the cluster has settled and this is its last frame. */
+  readonly isAtEnd: boolean;
+}
 
 /**
- * Requests frames from the cluster's worker one at a time, at reading pace. User actions are sent
- * immediately.
+ * Requests frames from the cluster one at a time, at reading pace, and keeps them so that the
+ * visitor can step back. `post` sends the cluster an action, or null to request the next frame.
  */
 export class Player {
-  readonly #worker = new Worker(assetUrl('playground.js'));
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #frames: readonly PlaygroundFrame[] = [];
+  #stepsBack = 0;
+  #isPaused = false;
   #pendingRequests = 0;
-  #lastFrame: PlaygroundFrame | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(show: (frame: PlaygroundFrame, isIdle: boolean) => void, onError: () => void) {
-    this.#worker.onerror = () => {
-      this.#worker.terminate();
-      onError();
-    };
-    this.#worker.onmessage = ({
-      data,
-    }: MessageEvent<{ frame: PlaygroundFrame; isIdle: boolean }>) => {
-      const { frame, isIdle } = data;
-      const ms = this.#getDisplayMs(frame);
-      this.#lastFrame = frame;
-      if (--this.#pendingRequests === 0 && !isIdle)
-        this.#timer = setTimeout(() => this.send(null), ms);
-      show(frame, isIdle);
-    };
-    this.send(null);
-  }
+  constructor(
+    private readonly post: (action: PlaygroundAction | null) => void,
+    private readonly show: (playback: Playback) => void,
+  ) {}
 
-  /** Sends a user action, or null to request the next frame. */
+  /** Sends an action immediately. If the visitor had stepped back, resumes from the present. */
   send(action: PlaygroundAction | null): void {
     clearTimeout(this.#timer);
+    if (this.#stepsBack > 0) this.#isPaused = false;
+    this.#stepsBack = 0;
     this.#pendingRequests++;
-    this.#worker.postMessage(action);
+    this.post(action);
   }
 
-  #getDisplayMs({ text, picture }: PlaygroundFrame): number {
-    if (!picture.call) return text.length < 60 ? shortTextMs : newTextMs;
-    return text.slice(0, 15) === this.#lastFrame?.text.slice(0, 15) ? similarTextMs : newTextMs;
+  /** Accepts the cluster's response to a request. */
+  receive(frame: PlaygroundFrame): void {
+    this.#pendingRequests--;
+    this.#frames = [...this.#frames, frame].slice(-maxFrames);
+    this.#seek(this.#stepsBack > 0 ? this.#stepsBack + 1 : 0);
   }
+
+  togglePause(): void {
+    this.#isPaused = !this.#isPaused;
+    if (this.#isPaused) this.#seek(this.#stepsBack);
+    else this.#advance();
+  }
+
+  back(): void {
+    this.#isPaused = true;
+    this.#seek(this.#stepsBack + 1);
+  }
+
+  step(): void {
+    this.#isPaused = true;
+    this.#advance();
+  }
+
+  #advance(): void {
+    if (this.#stepsBack > 0) this.#seek(this.#stepsBack - 1);
+    else if (this.#pendingRequests > 0 || this.#frames.at(-1)!.isSettled) this.#seek(0);
+    else this.send(null);
+  }
+
+  #seek(stepsBack: number): void {
+    clearTimeout(this.#timer);
+    this.#stepsBack = Math.min(stepsBack, this.#frames.length - 1);
+    const latest = this.#frames.at(-1)!;
+    const frame = this.#frames.at(-1 - this.#stepsBack)!;
+    const previous = this.#frames.at(-2 - this.#stepsBack);
+    const isAtEnd = frame === latest && frame.isSettled;
+    if (!this.#isPaused && !isAtEnd && this.#pendingRequests === 0)
+      this.#timer = setTimeout(() => this.#advance(), getDisplayMs(frame, previous));
+    this.show({ frame, latest, isPaused: this.#isPaused, isAtStart: !previous, isAtEnd });
+  }
+}
+
+function getDisplayMs({ text, picture }: PlaygroundFrame, previous?: PlaygroundFrame): number {
+  if (!picture.call) return text.length < 60 ? shortTextMs : newTextMs;
+  return text.slice(0, 15) === previous?.text.slice(0, 15) ? similarTextMs : newTextMs;
 }

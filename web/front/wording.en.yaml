@@ -9,13 +9,22 @@ front:
   aboutWrite: Fill in one file, a step at a time. Every save runs the tests and shows you the first thing to fix.
   watch: Watch
   aboutWatch: Your code runs in a cluster from the very first step, so you can see what it decides and what a bug does.
-  footer: Your work stays in your browser, and nothing is uploaded. The course is MIT licensed. <a href="{licenses}">Third-party licenses</a>
+  footer: Nothing is uploaded. Your work is saved only in this browser, which may delete it, so download a copy from the workbench now and then. The course is MIT licensed. <a href="{licenses}">Third-party licenses</a>
 playground:
   legend: An interactive cluster
   cluster: The cluster
   less: Remove a replica
   more: Add a replica
   notLoaded: The cluster starts once its JavaScript has loaded.
+  noCluster: The cluster failed to start. Reload the page to try again.
+  replica: 1 replica
+  replicas: '{count} replicas'
+  narration: Narration
+  back: Back
+  pause: Pause
+  play: Play
+  step: Step
+  editor: The chooseNode function
   function: Your function
   chooses: <b>Your code</b> picks each Pod’s node
   change: Edit the code, or pick
@@ -23,5 +32,9 @@ playground:
   the first: the first
   the last: the last
   lastCall: Latest call
+  noCall: This version hasn’t been called yet.
   challenge: Can you spread the Pods evenly? That’s <a href="{warmUp}">the warm-up</a>.
+  praise: <b>Well done! Your function spreads the Pods evenly.</b> The warm-up has harder cases, such as nodes that are busy or down.
+  toWarmUp: Continue to the warm-up
+  continue: Continue
   smallPrint: This is the course’s own cluster, running in your tab. Its machines are simulated, and it fast-forwards through waits.

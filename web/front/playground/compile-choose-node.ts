@@ -33,7 +33,7 @@ export async function compileChooseNode(text: string): Promise<ChooseNode> {
   return (nodes) => {
     iterations = 0;
     const names = nodes.map(({ name }) => name);
-    const chosen = runVisitorCode(() => visitorFunction(nodes));
+    const chosen = runVisitorCode(() => visitorFunction(structuredClone(nodes)));
     if (chosen === null || names.includes(chosen)) return chosen;
     const shown = runVisitorCode(() => JSON.stringify(chosen) ?? String(chosen)).slice(0, 60);
     throw new Error(`Your function returned ${shown}. It must return a node's name or null.`);
@@ -48,10 +48,10 @@ function runVisitorCode<T>(run: () => T): T {
   }
 }
 
-/** Formats a call and its result as code. */
-export function formatChooseNodeCall(nodes: readonly NodeLoad[], chosen: string | null): string {
+/** Formats a call as code, followed by its outcome. */
+export function formatChooseNodeCall(nodes: readonly NodeLoad[], outcome: string): string {
   const rows = nodes.map(
     ({ name, pods, ready }) => `  { name: '${name}', pods: ${pods}, ready: ${ready} },`,
   );
-  return ['chooseNode([', ...rows, `]) → ${chosen === null ? null : `'${chosen}'`}`].join('\n');
+  return ['chooseNode([', ...rows, `]) ${outcome}`].join('\n');
 }

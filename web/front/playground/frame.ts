@@ -6,7 +6,9 @@ export type PlaygroundAction =
   | { readonly do: 'delete'; readonly pod: string }
   | { readonly do: 'switch'; readonly node: string }
   /** Replaces the source code of `chooseNode`. */
-  | { readonly do: 'choose'; readonly code: string };
+  | { readonly do: 'choose'; readonly code: string }
+  /** Like `choose`, but skips ahead until the cluster has settled. */
+  | { readonly do: 'restore'; readonly code: string };
 
 /** The state of the cluster after one event. */
 export interface PlaygroundFrame {
@@ -16,10 +18,14 @@ export interface PlaygroundFrame {
   readonly off: readonly string[];
   /** A sentence or two describing the event. */
   readonly text: string;
-  /** The arguments and result of the last call to the visitor's function. */
+  /** The arguments and result of the last call to the visitor's current code, if any. */
   readonly lastCall: string;
   /** The error in the visitor's function, if any. */
   readonly error?: string;
+  /** Whether the visitor's function meets the page's challenge. */
+  readonly spreadsEvenly: boolean;
+  /** Whether nothing more will happen until the visitor acts. */
+  readonly isSettled: boolean;
 }
 
 /** The number of Pods that fit on one node in the diagram. */
@@ -39,4 +45,10 @@ export function formatChooseNode(indexLine = indexLines['at random']): string {
   ${indexLine}
   return ready[index]?.name ?? null;
 }`;
+}
+
+/** Returns whether the code is neither blank nor one of the presets, ignoring whitespace. */
+export function isOwnCode(code: string): boolean {
+  const presets = Object.values(indexLines).map(formatChooseNode);
+  return ['', ...presets].every((each) => each.replace(/\s/g, '') !== code.replace(/\s/g, ''));
 }

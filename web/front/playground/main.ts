@@ -11,7 +11,7 @@ addEventListener('message', ({ data }: MessageEvent<PlaygroundAction | null>) =>
     .then(() => opening)
     .then(async (playground) => {
       const frame = await (data ? playground.do(data) : playground.next());
-      postMessage({ frame: frame ?? playground.now, isIdle: !frame });
+      postMessage(frame ?? playground.now);
     })
     .catch(reportError);
 });

@@ -77,6 +77,25 @@ describe("the front page's cluster", () => {
     expect(running(playground)).toEqual([0, 4, 0]);
   });
 
+  it('praises a function that spreads Pods evenly, but not a preset or broken code', async () => {
+    const playground = await Playground.open();
+    const isPraised = async (line: string) => (await playground.do(choose(line))).spreadsEvenly;
+    for (const line of [...Object.values(indexLines), 'return null;', 'const index = ;']) {
+      expect(await isPraised('ready.sort((a, b) => a.pods - b.pods); const index = 0;')).toBe(true);
+      expect(await isPraised(line)).toBe(false);
+    }
+  });
+
+  it('restores a saved function in a single frame', async () => {
+    const playground = await Playground.open();
+    const code = `let turn = 0; ${formatChooseNode('const index = turn++ % ready.length;')}`;
+    expect(await playground.do({ do: 'restore', code })).toMatchObject({
+      isSettled: true,
+      spreadsEvenly: true,
+    });
+    expect(running(playground)).toEqual([2, 1, 1]);
+  });
+
   it.each([
     ['const index = ;', 'Line 3 has a syntax error'],
     ['for (;;);', 'infinite loop'],
@@ -88,6 +107,8 @@ describe("the front page's cluster", () => {
     const playground = await Playground.open();
     await play(playground, choose(line));
     expect(playground.now.error).toContain(expectedError);
+    expect(playground.now.lastCall).toMatch(/^$|✗ failed$/);
+    expect(playground.now.text).not.toContain('All is well');
     await play(playground, choose(indexLines['the last']!));
     expect([playground.now.error, running(playground)]).toEqual([undefined, [0, 0, 4]]);
   });

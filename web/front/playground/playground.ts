@@ -25,10 +25,13 @@ import {
   narrateKubelet,
   narrators,
 } from './narration.ts';
+import { spreadsEvenly } from './spreads-evenly.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 const apps = '/apis/apps/v1/namespaces/default';
 const initialReplicas = 4;
+const keepsPreviousVersion =
+  'Your code has an error, so the scheduler keeps using the previous version.';
 /**
  * How many idle seconds pass before the cluster counts as settled. The longer wait applies after a
  * node is switched, since a node that's off takes about 50 seconds to be noticed.
@@ -50,6 +53,7 @@ export class Playground {
   #compileError: string | undefined;
   #runtimeError: string | undefined;
   #lastCall = '';
+  #spreadsEvenly = false;
   #state: NarrationState = { nodes: [], waiting: [], desiredReplicas: 0 };
   #turns = this.#takeTurns();
 
@@ -84,24 +88,29 @@ export class Playground {
 
   /** The current frame, with no component active. */
   get now(): PlaygroundFrame {
-    const text =
-      this.#state.waiting.length > 0
-        ? 'The Pods stay pending because your function returns no node for them.'
-        : 'All is well. Click a Pod to delete it, or turn off a node.';
-    return this.#createFrame({ text });
+    return { ...this.#createFrame({ text: this.#describeSettled() }), isSettled: true };
   }
 
   async do(action: PlaygroundAction): Promise<PlaygroundFrame> {
     const narration = await this.#applyAction(action);
     await this.#refreshState();
     this.#turns = this.#takeTurns();
-    return this.#createFrame(narration);
+    if (action.do !== 'restore') return this.#createFrame(narration);
+    while (await this.next());
+    return this.now;
   }
 
   /** Advances to the next frame. Returns undefined once the cluster has settled. */
   async next(): Promise<PlaygroundFrame | undefined> {
     const { value } = await this.#turns.next();
     return value ? this.#createFrame(value) : undefined;
+  }
+
+  #describeSettled(): string {
+    if (this.#compileError) return keepsPreviousVersion;
+    if (this.#state.waiting.length === 0)
+      return 'All is well. Click a Pod to delete it, or turn off a node.';
+    return `The Pods stay pending because your function ${this.#runtimeError ? 'fails' : 'returns no node for them'}.`;
   }
 
   async #applyAction(action: PlaygroundAction): Promise<Narration> {
@@ -127,6 +136,7 @@ export class Playground {
         return { text: `You turn ${isOn ? 'on' : 'off'} ${node}. Nothing has noticed yet.` };
       }
       case 'choose':
+      case 'restore':
         return this.#installFunction(action.code);
     }
   }
@@ -140,10 +150,12 @@ export class Playground {
       this.chooseNode = await compileChooseNode(code);
     } catch (error) {
       this.#compileError = (error as Error).message;
-      return { text: 'The scheduler keeps using the last version that worked.' };
+      return { text: keepsPreviousVersion };
     }
     this.#compileError = undefined;
     this.#runtimeError = undefined;
+    this.#lastCall = '';
+    this.#spreadsEvenly = await spreadsEvenly(code);
     await this.client.request('DELETE', `${pods}?gracePeriodSeconds=0`);
     return {
       text: 'Pods never move, so the page deletes them all and your function places new ones.',
@@ -207,11 +219,12 @@ export class Playground {
 
   #choose(loads: Parameters<ChooseNode>[0]): string | null {
     try {
-      const chosen = this.chooseNode(loads.map((load) => ({ ...load })));
-      this.#lastCall = formatChooseNodeCall(loads, chosen);
+      const chosen = this.chooseNode(loads);
+      this.#lastCall = formatChooseNodeCall(loads, chosen === null ? '→ null' : `→ '${chosen}'`);
       this.#runtimeError = undefined;
       return chosen;
     } catch (error) {
+      this.#lastCall = formatChooseNodeCall(loads, '✗ failed');
       this.#runtimeError = (error as Error).message;
       return null;
     }
@@ -242,13 +255,16 @@ export class Playground {
       },
     ];
     const picture = { parts, nodes, waiting, call };
+    const error = this.#compileError ?? this.#runtimeError;
     return {
       picture,
       text,
       replicas: this.#replicas,
       off: [...this.#offNodes],
-      error: this.#compileError ?? this.#runtimeError,
-      lastCall: this.#lastCall,
+      error,
+      lastCall: this.#compileError ? '' : this.#lastCall,
+      spreadsEvenly: this.#spreadsEvenly && !error,
+      isSettled: false,
     };
   }
 }
