@@ -12,6 +12,10 @@ apt-get install -y -qq --no-install-recommends chromium >/dev/null || echo "Chro
 if [ "${1:-}" = --nightly ] && ! command -v firefox >/dev/null; then
   apt-get install -y -qq --no-install-recommends firefox-esr >/dev/null || echo "Firefox cannot be installed here."
 fi
+# WebKitGTK stands in for Safari. It has no headless mode, so it needs a virtual display.
+if [ "${1:-}" = --nightly ]; then
+  apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb >/dev/null || echo "WebKit cannot be installed here."
+fi
 # Extract only promtool, because installing the package would start a Prometheus server. Newer systems package promtool separately.
 if ! command -v promtool >/dev/null && ! apt-get install -y -qq --no-install-recommends promtool >/dev/null 2>&1; then
   download=$(mktemp -d)

@@ -6,6 +6,7 @@ import { nightly } from '../../support/nightly.ts';
 import { type Browser, findBrowserBinary } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
 import { firefox } from './browsers/firefox.ts';
+import { webkit } from './browsers/webkit.ts';
 import { SiteServer } from './site-server.ts';
 import { Visitor } from './visitor.ts';
 
@@ -25,8 +26,8 @@ export interface SiteTestContext {
 }
 
 /**
- * Declares the tests for Chromium and, in nightly runs, for Firefox. A request that leaves the site
- * or hits a missing file fails the test.
+ * Declares the tests for Chromium and, in nightly runs, for Firefox and WebKit. A request that
+ * leaves the site or hits a missing file fails the test.
  */
 export function describeInBrowsers(declare: (context: SiteTestContext) => void): void {
   const scratch = mkdtempSync(join(tmpdir(), 'course-site-'));
@@ -36,6 +37,7 @@ export function describeInBrowsers(declare: (context: SiteTestContext) => void):
   for (const [kind, options] of [
     [chromium, {}],
     [firefox, nightly],
+    [webkit, nightly],
   ] as const) {
     const binary = findBrowserBinary(kind);
     describe.runIf(binary)(`in ${kind.name}`, options, () => {

@@ -1,16 +1,20 @@
 import { spawnSync } from 'node:child_process';
 
-/** A browser tab, with the same interface for Chromium and Firefox. */
+export type Modifier = 'Control' | 'Shift';
+
+/** A browser tab, with the same interface in every browser. */
 export interface Tab {
   /** Resolves once the previous page has unloaded. */
   goTo(address: string): Promise<void>;
   /** Evaluates an expression in the page. The result must be JSON-serializable. */
   evaluate(expression: string): Promise<unknown>;
-  /** Presses a character or a named key such as `Enter`, optionally with Ctrl. */
-  press(key: string, modifier?: 'Control'): Promise<void>;
+  /** Presses a character or a named key such as `Enter`. */
+  press(key: string, modifier?: Modifier): Promise<void>;
   /** Moves the mouse to a position in the viewport. */
   moveMouse(x: number, y: number): Promise<void>;
   clickAt(x: number, y: number): Promise<void>;
+  /** Picks a file or a directory in the file input that matches the selector. */
+  chooseFile(selector: string, path: string): Promise<void>;
   resize(width: number, height: number): Promise<void>;
   /** Emulates media features such as `prefers-color-scheme`. Chromium only. */
   emulateMedia?(features: Readonly<Record<string, string>>): Promise<void>;
@@ -33,11 +37,15 @@ export interface LaunchOptions {
   readonly folder: string;
   /** The loopback port of the proxy that receives all requests to other hosts. */
   readonly proxyPort: number;
+  /** Makes pages prefer the dark color scheme. */
+  readonly isDark?: boolean;
 }
 
 export interface BrowserType {
   readonly name: string;
   readonly binaries: readonly string[];
+  /** A flag that makes the binary exit successfully right away. Defaults to `--version`. */
+  readonly probeFlag?: string;
   start(binary: string, options: LaunchOptions): Promise<Browser>;
 }
 
@@ -45,8 +53,12 @@ export interface BrowserType {
 export const viewport = { width: 1366, height: 768 };
 
 /** Returns the name of the browser's binary. Warns and returns undefined if it isn't installed. */
-export function findBrowserBinary({ name, binaries }: BrowserType): string | undefined {
-  const found = binaries.find((binary) => spawnSync(binary, ['--version']).status === 0);
+export function findBrowserBinary({
+  name,
+  binaries,
+  probeFlag = '--version',
+}: BrowserType): string | undefined {
+  const found = binaries.find((binary) => spawnSync(binary, [probeFlag]).status === 0);
   if (!found) console.warn(`SKIPPED: the site in ${name}, because it is not installed`);
   return found;
 }

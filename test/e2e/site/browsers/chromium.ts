@@ -1,28 +1,34 @@
 import { join } from 'node:path';
-import { type BrowserType, type Tab, viewport } from './browser.ts';
+import { type BrowserType, type Modifier, type Tab, viewport } from './browser.ts';
 import { BrowserConnection } from './browser-connection.ts';
 
 const keyCodes: Readonly<Record<string, number>> = {
+  Backspace: 8,
   Tab: 9,
   Enter: 13,
   Escape: 27,
   End: 35,
   Home: 36,
+  ArrowLeft: 37,
   ArrowUp: 38,
+  ArrowRight: 39,
   ArrowDown: 40,
   F2: 113,
   F4: 115,
 };
 
+const modifierBits: Readonly<Record<Modifier, number>> = { Control: 2, Shift: 8 };
+
 export const chromium: BrowserType = {
   name: 'Chromium',
   binaries: ['chromium', 'chromium-browser', 'google-chrome'],
-  async start(binary, { folder, proxyPort }) {
+  async start(binary, { folder, proxyPort, isDark }) {
     const flags = [
       ...['--headless=new', '--no-sandbox', '--disable-gpu', '--no-first-run'],
       `--user-data-dir=${join(folder, 'profile')}`,
       `--proxy-server=127.0.0.1:${proxyPort}`,
       '--remote-debugging-port=0',
+      ...(isDark ? ['--force-dark-mode'] : []),
     ];
     const remote = await BrowserConnection.start(binary, [...flags, 'about:blank'], folder);
     await remote.send('Browser.setDownloadBehavior', { behavior: 'allow', downloadPath: folder });
@@ -36,7 +42,7 @@ export const chromium: BrowserType = {
 };
 
 interface EvaluateResponse {
-  readonly result: { readonly value?: unknown };
+  readonly result: { readonly value?: unknown; readonly objectId?: string };
   readonly exceptionDetails?: object;
 }
 
@@ -63,6 +69,11 @@ async function openTab(remote: BrowserConnection): Promise<Tab> {
       await moveMouse(x, y);
       for (const type of ['mousePressed', 'mouseReleased'])
         await send('Input.dispatchMouseEvent', { type, x, y, button: 'left', clickCount: 1 });
+    },
+    async chooseFile(selector, path) {
+      const expression = `document.querySelector(${JSON.stringify(selector)})`;
+      const { result } = await send<EvaluateResponse>('Runtime.evaluate', { expression });
+      await send('DOM.setFileInputFiles', { objectId: result.objectId, files: [path] });
     },
     emulateMedia: (features) =>
       send('Emulation.setEmulatedMedia', {
@@ -91,9 +102,9 @@ async function openTab(remote: BrowserConnection): Promise<Tab> {
   };
 }
 
-function describeKey(key: string, modifier: string | undefined): object {
+function describeKey(key: string, modifier: Modifier | undefined): object {
   const letterCode = /^\w$/.test(key) ? key.toUpperCase().charCodeAt(0) : undefined;
   const event = { key, windowsVirtualKeyCode: keyCodes[key] ?? letterCode };
-  if (modifier) return { ...event, modifiers: 2 };
+  if (modifier) return { ...event, modifiers: modifierBits[modifier] };
   return { ...event, text: key.length === 1 ? key : key === 'Enter' ? '\r' : undefined };
 }

@@ -2,20 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type BrowserType, type LaunchOptions, type Tab, viewport } from './browser.ts';
 import { BrowserConnection } from './browser-connection.ts';
-
-/** WebDriver's code points for special keys. */
-const keyValues: Readonly<Record<string, string>> = {
-  Tab: '\uE004',
-  Enter: '\uE006',
-  Control: '\uE009',
-  Escape: '\uE00C',
-  End: '\uE010',
-  Home: '\uE011',
-  ArrowUp: '\uE013',
-  ArrowDown: '\uE015',
-  F2: '\uE032',
-  F4: '\uE034',
-};
+import { createKeyActions, createMouseActions } from './webdriver-actions.ts';
 
 export const firefox: BrowserType = {
   name: 'Firefox',
@@ -28,7 +15,7 @@ export const firefox: BrowserType = {
   },
 };
 
-function createProfile({ folder, proxyPort }: LaunchOptions): string {
+function createProfile({ folder, proxyPort, isDark }: LaunchOptions): string {
   const preferences = {
     'browser.download.folderList': 2,
     'browser.download.dir': folder,
@@ -40,6 +27,7 @@ function createProfile({ folder, proxyPort }: LaunchOptions): string {
     'network.proxy.ssl_port': proxyPort,
     'network.proxy.failover_direct': false,
     'network.proxy.allow_bypass': false,
+    'ui.systemUsesDarkTheme': isDark ? 1 : 0,
   };
   const lines = Object.entries(preferences).map(
     ([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`,
@@ -61,15 +49,16 @@ async function openTab(remote: BrowserConnection): Promise<Tab> {
   });
   const send = <T>(method: string, params = {}) => remote.send<T>(method, { context, ...params });
   await send('browsingContext.setViewport', { viewport });
-  const moveMouse = (x: number, y: number, ...buttonActions: string[]): Promise<void> => {
-    const move = { type: 'pointerMove', x: Math.round(x), y: Math.round(y) };
-    const actions = [move, ...buttonActions.map((type) => ({ type, button: 0 }))];
-    return send('input.performActions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
-  };
+  const perform = (actions: object) => send<void>('input.performActions', actions);
   return {
     resize: (width, height) => send('browsingContext.setViewport', { viewport: { width, height } }),
-    moveMouse: (x, y) => moveMouse(x, y),
-    clickAt: (x, y) => moveMouse(x, y, 'pointerDown', 'pointerUp'),
+    moveMouse: (x, y) => perform(createMouseActions(x, y)),
+    clickAt: (x, y) => perform(createMouseActions(x, y, 'pointerDown', 'pointerUp')),
+    async chooseFile(selector, path) {
+      const locator = { type: 'css', value: selector };
+      const { nodes } = await send<{ nodes: object[] }>('browsingContext.locateNodes', { locator });
+      await send('input.setFiles', { element: nodes[0], files: [path] });
+    },
     goTo: (url) => send('browsingContext.navigate', { url, wait: 'interactive' }),
     async evaluate(expression) {
       const { result, exceptionDetails } = await remote.send<EvaluateResponse>('script.evaluate', {
@@ -80,10 +69,7 @@ async function openTab(remote: BrowserConnection): Promise<Tab> {
       if (exceptionDetails) throw new Error(`${expression}: ${exceptionDetails.text}`);
       return result?.value && JSON.parse(result.value);
     },
-    press: (key, modifier) =>
-      send('input.performActions', {
-        actions: [createKeyChord(modifier ? [modifier, key] : [key])],
-      }),
+    press: (key, modifier) => perform(createKeyActions(key, modifier)),
     screenshot: async () =>
       Buffer.from(
         (await send<{ data: string }>('browsingContext.captureScreenshot')).data,
@@ -91,11 +77,4 @@ async function openTab(remote: BrowserConnection): Promise<Tab> {
       ),
     close: () => send('browsingContext.close'),
   };
-}
-
-function createKeyChord(keys: readonly string[]): object {
-  const values = keys.map((key) => keyValues[key] ?? key);
-  const down = values.map((value) => ({ type: 'keyDown', value }));
-  const up = values.toReversed().map((value) => ({ type: 'keyUp', value }));
-  return { type: 'key', id: 'keyboard', actions: [...down, ...up] };
 }
