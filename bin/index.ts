@@ -23,6 +23,7 @@ export type {
   ResultRecord,
   SearchDocument,
   ShownCluster,
+  SimulationPlayer,
   SimulatorPort,
   WorkspacePort,
 } from './tui/ports.ts';
@@ -38,9 +39,36 @@ export {
   resumeQuiz,
   wasTried,
 } from './tui/screens/lesson/quiz-state.ts';
+export {
+  applyChoice,
+  changePace,
+  pauseRun,
+  resetRun,
+  type SimulationOutcome,
+  startRun,
+  stepBack,
+  stepForward,
+  tickSimulation,
+  toggleRunning,
+} from './tui/screens/simulation/playback.ts';
+export { simulationReducers } from './tui/screens/simulation/simulation-reducers.ts';
+export {
+  canStep,
+  countPending,
+  createSimulationState,
+  getChosenLabel,
+  getCurrentMoment,
+  getEndReason,
+  isAtEnd,
+  type SimulationState,
+  selectChoiceById,
+  selectedChoice,
+} from './tui/screens/simulation/simulation-state.ts';
+export { markedCluster } from './tui/screens/simulation/simulation-view.ts';
 export { type Destination, findDestination, listDestinations } from './tui/session/addresses.ts';
 export type { ScreenContext } from './tui/session/screen-context.ts';
 export { Session } from './tui/session/session.ts';
+export { SimulationRunner } from './tui/session/simulation-runner.ts';
 export { ScreenReaderWriter } from './tui/terminal/screen-reader-writer.ts';
 export { memoizeLast } from './tui/text/memoize-last.ts';
 export { highlightWords } from './tui/text/search.ts';

@@ -25,6 +25,7 @@ import { writePackedCourse } from './install/packed-course.ts';
 import { readCourse } from './reading/course.ts';
 import { listReadingPages } from './reading/pages.ts';
 import { listPassages } from './reading/search/passages.ts';
+import { writeSimulation } from './simulation/build.ts';
 import { readDeclarations } from './types/read-declarations.ts';
 import { declarationsName } from './types/type-files.ts';
 import { workbenchPage } from './workbench/page.ts';
@@ -68,6 +69,7 @@ async function writeAssets(): Promise<string> {
     listBundles(workbench).map((options) => build({ ...options, outdir, metafile: true })),
   );
   writeGradingFiles(outdir);
+  for (const simulation of original.simulations.values()) await writeSimulation(simulation, outdir);
   writeFileSync(join(outdir, declarationsName), JSON.stringify(readDeclarations()));
   for (const course of courses) {
     const { language } = course.words;

@@ -68,6 +68,7 @@ export function listBundles(workbench = 'web/workbench/main.ts'): BuildOptions[]
     pageBundle('workbench', workbench, 'web/workbench/workbench.css'),
     readingBundle('reading', 'web/reading/main.ts'),
     readingBundle('search', 'web/reading/search/main.ts'),
+    { ...workerBundle('simulation', 'web/simulation/worker/main.ts'), minifyIdentifiers: true },
     workerBundle('worker', 'web/worker/main.ts'),
     // The TypeScript compiler must not see the Node shims, or it would think that it's running in
     // Node.

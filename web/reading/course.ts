@@ -5,6 +5,7 @@ import { courseRoot } from '../../grader/index.ts';
 import { itemsOf, type Outline, readCourseOutline } from '../../learner/index.ts';
 import { originalLanguage } from '../../text/index.ts';
 import { SiteMessages } from '../frame/site-messages.ts';
+import { type PreparedSimulation, prepareSimulations } from '../simulation/build.ts';
 
 /** The content that the site's pages are generated from, in one language. */
 export interface Course {
@@ -12,17 +13,21 @@ export interface Course {
   readonly lessons: readonly Lesson[];
   readonly glossary: Glossary;
   readonly words: SiteMessages;
+  /** The simulations that the lessons embed, by id. */
+  readonly simulations: ReadonlyMap<string, PreparedSimulation>;
   /** For a translation, the English course. */
   readonly original?: Course;
 }
 
 /** Reads the course in the given language. Throws AuthorError. */
 export async function readCourse(language = originalLanguage, original?: Course): Promise<Course> {
-  const { outline } = await readCourseOutline(courseRoot, language);
+  const { outline, catalog } = await readCourseOutline(courseRoot, language);
   const glossary = readGlossary(courseRoot, language);
   const goals = readGoals(courseRoot);
   const lessons = itemsOf(outline).flatMap((item) =>
     item.kind === 'lesson' ? [readLesson(item.lesson, glossary, goals)] : [],
   );
-  return { outline, lessons, glossary, words: new SiteMessages(courseRoot, language), original };
+  const words = new SiteMessages(courseRoot, language);
+  const simulations = original?.simulations ?? (await prepareSimulations(lessons, catalog));
+  return { outline, lessons, glossary, words, simulations, original };
 }

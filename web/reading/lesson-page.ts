@@ -24,7 +24,7 @@ export function lessonPage(lesson: Lesson, course: Course): Page {
     title: lesson.title,
     description: lesson.summary,
     bundle: 'reading',
-    messageSections: ['progress'],
+    messageSections: ['progress', 'simulation'],
     body: (link) => lessonBody(lesson, { course, link, words, wording, terms: new Set() }),
   };
 }
@@ -35,10 +35,9 @@ function lessonBody(lesson: Lesson, context: RenderContext): Markup {
   const item = itemsOf(outline).find(({ kind, id }) => kind === 'lesson' && id === lesson.id)!;
   const component = outline.components.find(({ items }) => items.includes(item))!;
   const { body, more } = splitLesson(lesson, course);
-  const parts = [...body, ...more].flatMap((section) => section.parts);
   const uiLangAttribute = context.words.langAttribute(words.language);
   const typesetSection = (section: Section) =>
-    markup`${typesetHeading(section, lesson, context)}${section.parts.map((each) => markup`${typesetPart(each, lesson, { ...context, simulation: simulationFor(each, parts) })}\n`)}`;
+    markup`${typesetHeading(section, lesson, context)}${section.parts.map((each) => markup`${typesetPart(each, lesson, context)}\n`)}`;
   return markup`<div class="book">
 ${sidebarMarkup(course, link, { item, language: lesson.language, sections: [...body, more[0]!] })}
 <main id="main" class="text" data-lesson="${lesson.id}">
@@ -81,15 +80,6 @@ function typesetPart(part: SectionPart, lesson: Lesson, context: RenderContext):
     part.questions.at(-1) === all.at(-1) &&
     markup`<p class="score"${context.words.langAttribute(context.course.words.language)} hidden></p>`;
   return markup`${part.questions.map((question) => typesetQuestion(question, all, context))}${score}`;
-}
-
-/**
- * Returns the simulation that a passage refers to: the next one in the lesson, or else the last
- * one.
- */
-function simulationFor(part: SectionPart, parts: readonly SectionPart[]): string | undefined {
-  const isSimulation = (each: SectionPart) => each.kind === 'simulation';
-  return (parts.slice(parts.indexOf(part)).find(isSimulation) ?? parts.findLast(isSimulation))?.id;
 }
 
 function listTopics(more: readonly Section[]): string {

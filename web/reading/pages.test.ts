@@ -32,7 +32,7 @@ function listLines(body: string): string[] {
     .replace(/^```simulation\n.*|^ *```.*|^ *(- id|choices|correct):.*|^[|: -]+$/gm, '')
     .replace(/^ *(question|- text|why): (>-?$)?|^(alt:|#+|\$|>) |^ *\d+\. /gm, '')
     .replace(/\]\(http\S*\)/g, '')
-    .split(/\n|Press `p`(?: to open)?|(?<=\|)/);
+    .split(/\n|(?<=\|)/);
 }
 
 describe.each(course.lessons)('the page for $id', (lesson) => {
@@ -70,11 +70,10 @@ it.each(Object.entries(formerAnchors))(
   },
 );
 
-it('turns "Press p" into a link to the simulation', () => {
-  expect(pageOf('etcd/revisions')).toContain(
-    '<a href="/workbench.html#simulation/etcd/mvcc-store" target="workbench">Open</a> a store with',
-  );
-  expect(pageOf('etcd/watch')).toContain('>Open the simulation</a>, then press Space');
+it('shows the first frame of a simulation, and links to it in the workbench', () => {
+  const { sentences } = course.simulations.get('etcd/mvcc-store')!.initialState.moments[0]!;
+  expect(pageOf('etcd/revisions')).toContain(markup`${sentences.join(' ')}`.text);
+  expect(pageOf('etcd/revisions')).toContain('"/workbench.html#simulation/etcd/mvcc-store"');
 });
 
 it('links to mentioned lessons, and from a goal to the install instructions', () => {

@@ -34,17 +34,15 @@ describe.each(course.lessons.filter(({ wording }) => wording))(
 it('shows a notice on an untranslated lesson and marks it as English', () => {
   const untranslated = { ...course, lessons: english.lessons };
   const html = pageOf('etcd/revisions', untranslated);
-  expect(html).toMatch(/<article lang="en">.*lang="zh-CN">这一课还没有翻译.*>Open<\/a> a store/s);
+  expect(html).toMatch(/<article lang="en">.*lang="zh-CN">这一课还没有翻译.*Below is a store/s);
   expect(html).not.toContain('由模型译自英文');
 });
 
 it.each([
-  ['按 `p` 打开一个存储。', 'target="workbench">打开</a>一个存储。'],
-  ['先按 `p`，再按空格键。', 'target="workbench">打开模拟</a>，再按空格键。'],
   ['一次[[监视]]，然后', 'popovertarget="term_watch">监视</button>，</span>然后'],
   ['```\n│键，a\n```', '<i>│</i><i class="wide">键</i><i class="wide">，</i>a'],
 ])('typesets %j', (source, expected) => {
-  const context = { course, link, words: course.words, terms: new Set<never>(), simulation: 'a/b' };
+  const context = { course, link, words: course.words, terms: new Set<never>() };
   expect(typeset(parseMarkdown(source)[0]!, context).text).toContain(expected);
 });
 

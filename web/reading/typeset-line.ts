@@ -17,8 +17,6 @@ export interface RenderContext {
   readonly wording?: Wording;
   /** Collects the glossary terms that need a popover on the page. */
   readonly terms: Set<GlossaryEntry>;
-  /** The id of the simulation that the text refers to. */
-  readonly simulation?: string;
   /** Whether the text is inside a clickable element, and so can't contain terms or links. */
   readonly isControl?: boolean;
 }

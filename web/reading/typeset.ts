@@ -4,9 +4,9 @@
 import stringWidth from 'string-width';
 import type { Block, ListItem, TryStep } from '../../content/index.ts';
 import { deferBackgroundOutput, highlight, phrase, toneLabels } from '../../content/index.ts';
-import { getSimulationTitle } from '../../grader/index.ts';
 import { type Line, Markup, markup, plainText } from '../../text/index.ts';
 import { installAddress, simulationAddress } from '../frame/addresses.ts';
+import { simulationMarkup } from '../simulation/simulation-markup.ts';
 import { type RenderContext, typesetLine, typesetSpan } from './typeset-line.ts';
 
 type BlockOf<Kind> = Extract<Block, { kind: Kind }>;
@@ -16,7 +16,7 @@ export function typeset(block: Block, context: RenderContext): Markup {
     case 'heading':
       return markup`<h${block.level}>${typesetLine(block.text, context)}</h${block.level}>`;
     case 'paragraph':
-      return markup`<p>${typesetProse(block.text, context)}${installNote(block.text, context)}</p>`;
+      return markup`<p>${typesetLine(block.text, context)}${installNote(block.text, context)}</p>`;
     case 'list':
       return typesetList(block, context);
     case 'table':
@@ -24,7 +24,7 @@ export function typeset(block: Block, context: RenderContext): Markup {
     case 'code':
       return markup`<pre tabindex="0"><code>${typesetCode(block)}</code></pre>`;
     case 'diagram':
-      return markup`<pre class="diagram" tabindex="0" role="img" aria-label="${block.alt}">\n${alignGlyphs(block.text)}</pre>`;
+      return typesetDiagram(block);
     case 'callout':
       return markup`<div class="callout ${block.tone}" role="note"><strong>${phrase(toneLabels[block.tone], context.wording)}</strong>${typesetAll(block.blocks, context)}</div>`;
     case 'quote':
@@ -44,37 +44,20 @@ function typesetAll(blocks: readonly Block[], context: RenderContext): Markup[] 
   return blocks.map((block) => typeset(block, context));
 }
 
-/**
- * Renders a paragraph, turning "Press `p` to open" into a link because the key does nothing on a
- * web page.
- */
-function typesetProse(text: Line, context: RenderContext): Markup {
-  const { words } = context;
-  const pressPattern = new RegExp(`(?:${words.translate('lesson.press')})$`);
-  const keyIndex = text.findIndex(
-    (span, index) => span.text === 'p' && pressPattern.test(text[index - 1]?.text ?? ''),
-  );
-  if (keyIndex < 0 || !context.simulation) return typesetLine(text, context);
-  const [press, , after = { text: '' }] = text.slice(keyIndex - 1);
-  const rest = after.text.replace(new RegExp(`^(?:${words.translate('lesson.toOpen')})`), '');
-  const before = [
-    ...text.slice(0, keyIndex - 1),
-    { ...press, text: press!.text.replace(pressPattern, '') },
-  ];
-  const label = words.translate(rest === after.text ? 'lesson.openSimulation' : 'lesson.open');
-  return markup`${typesetLine(before, context)}<a ${simulationLinkAttributes(context.simulation, context)}>${label}</a>${typesetProse([{ ...after, text: rest }, ...text.slice(keyIndex + 2)], context)}`;
+/** Renders a diagram without its indentation. The stylesheet scales its columns to fit the page. */
+function typesetDiagram({ text, alt }: BlockOf<'diagram'>): Markup {
+  const indent = Math.min(...(text.match(/^ *(?=\S)/gm) ?? []).map(({ length }) => length));
+  const lines = text.split('\n').map((line) => line.slice(indent));
+  const columns = Math.max(...lines.map((line) => stringWidth(line)));
+  return markup`<div class="diagram" style="--columns: ${columns}"><pre tabindex="0" role="img" aria-label="${alt}">\n${alignGlyphs(lines.join('\n'))}</pre></div>`;
 }
 
-/**
- * Returns the link attributes that open a simulation in another tab, so that the lesson's
- * instructions stay visible.
- */
-function simulationLinkAttributes(simulation: string, { link }: RenderContext): Markup {
-  return markup`href="${link(simulationAddress(simulation))}" target="workbench"`;
-}
-
-function typesetSimulation({ id, title }: BlockOf<'simulation'>, context: RenderContext): Markup {
-  return markup`<a class="simulation" ${simulationLinkAttributes(id, context)}><strong>${context.words.translate('lesson.simulation', { title: getSimulationTitle(id) ?? title })}</strong> <small>${context.words.translate('lesson.aboutSimulation')}</small></a>`;
+/** Renders a simulation's first frame. The page's script takes it from there. */
+function typesetSimulation({ id }: BlockOf<'simulation'>, context: RenderContext): Markup {
+  const { words, simulations } = context.course;
+  const player = simulationMarkup(simulations.get(id)!.initialState, words.translate.bind(words));
+  return markup`<figure data-simulation="${id}"${context.words.langAttribute(words.language)}>${player}
+<figcaption><noscript>${words.translate('simulation.needsScripts')}</noscript> <a href="${context.link(simulationAddress(id))}">${words.translate('simulation.withYourCode')}</a></figcaption></figure>`;
 }
 
 function installNote(text: Line, context: RenderContext): Markup | false {

@@ -7,6 +7,7 @@ import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import {
   countPending,
+  firstRun,
   getCurrentMoment,
   getEndReason,
   isAtEnd,
@@ -19,7 +20,7 @@ import {
 } from './simulation-state.ts';
 import { messages } from './wording.ts';
 
-type SimulationOutcome = Outcome<SimulationState>;
+export type SimulationOutcome = Outcome<SimulationState>;
 
 /** Moves to the next recorded moment, or requests a new step at the end. */
 export function stepForward(state: SimulationState): SimulationOutcome {
@@ -28,6 +29,10 @@ export function stepForward(state: SimulationState): SimulationOutcome {
   const end = getEndReason(state);
   if (end !== null) return { state: simulationReducer(state, { type: 'pause' }), message: end };
   return hasTooManyPending(state) ? { state } : sendInput(state, { do: 'step' });
+}
+
+export function stepBack(state: SimulationState): SimulationOutcome {
+  return pauseRun(state, { type: 'go-to', position: state.position - 1 });
 }
 
 /** Steps in response to a key press. In a cluster picture, also animates the step's call. */
@@ -112,7 +117,7 @@ export function tickSimulation(state: SimulationState): SimulationOutcome {
   return next.state.running ? next : { ...next, effects: [...(next.effects ?? []), stopClock] };
 }
 
-export function changePace(state: SimulationState, by: 1 | -1): SimulationOutcome {
+export function changePace(state: SimulationState, by: number): SimulationOutcome {
   const next = simulationReducer(state, { type: 'change-pace', by });
   const message = messages.pace(stepDelaysMs[next.pace]!);
   return next.running ? { ...startClock(next), message } : { state: next, message };
@@ -141,4 +146,10 @@ export function startRun(
   const { id, runId, inputs } = next;
   const effects: Effect[] = [{ effect: 'play', simulation: id, learnerParts, seed, runId, inputs }];
   return { state: next, effects: next.running ? effects : [stopClock, ...effects] };
+}
+
+/** Discards every input and returns to the start of the first run, which the lessons describe. */
+export function resetRun(state: SimulationState): SimulationOutcome {
+  const { seed, inputs, position } = firstRun;
+  return startRun({ ...state, inputs, position, running: false }, seed, state.learnerParts);
 }

@@ -1,12 +1,7 @@
 import { isWide } from '../../components/layout.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { listLearnerPartSets } from './learner-part-sets.ts';
-import {
-  getCurrentMoment,
-  getEndReason,
-  isAtEnd,
-  type SimulationState,
-} from './simulation-state.ts';
+import { canStep, getCurrentMoment, type SimulationState } from './simulation-state.ts';
 
 /** The values that the simulation screen's key bindings depend on. */
 export interface SimulationKeyContext {
@@ -32,7 +27,7 @@ export function getSimulationKeyContext(
   return {
     ready: moment !== null,
     canRewind: state.position > 0,
-    canStep: state.error === null && (!isAtEnd(state) || getEndReason(state) === null),
+    canStep: canStep(state),
     running: state.running,
     choiceCount: moment?.choices.length ?? 0,
     choicesVisible: areChoicesVisible(state, context),

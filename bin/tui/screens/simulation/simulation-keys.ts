@@ -9,6 +9,7 @@ import {
   changePace,
   pauseRun,
   startRun,
+  stepBack,
   stepManually,
   toggleRunning,
 } from './playback.ts';
@@ -44,7 +45,7 @@ export const simulationKeys: readonly SimulationKey[] = [
     description: 'Step back',
     footer: { rank: 3, label: 'back' },
     disabledReason: ifAtStart,
-    press: (state) => pauseRun(hideChoices(state), { type: 'go-to', position: state.position - 1 }),
+    press: (state) => stepBack(hideChoices(state)),
   },
   {
     keys: ['r'],

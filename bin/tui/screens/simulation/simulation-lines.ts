@@ -12,6 +12,7 @@ import {
   wrapLine,
 } from '../../../../text/index.ts';
 import {
+  getChosenLabel,
   getCurrentMoment,
   isAtEnd,
   type SimulationState,
@@ -104,18 +105,14 @@ function narrateNodes(state: SimulationState): string[] {
  * instead.
  */
 function momentLines(
-  { moments, inputs }: SimulationState,
+  state: SimulationState,
   index: number,
   columns: number,
   forScreenReader: boolean,
 ): Line[] {
-  const moment = moments[index];
+  const moment = state.moments[index];
   if (!moment) return [];
-  const input = inputs[index - 1];
-  const choiceLabel =
-    input?.do === 'choose'
-      ? (moments[index - 1]?.choices.find(({ id }) => id === input.id)?.label ?? input.id)
-      : null;
+  const choiceLabel = getChosenLabel(state, index);
   const title =
     choiceLabel !== null
       ? messages.learnerChoice(choiceLabel)

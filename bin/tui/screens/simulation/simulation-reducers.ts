@@ -3,7 +3,7 @@ import type { Reducers } from '../screen.ts';
 import type { SimulationState } from './simulation-state.ts';
 
 /** Updates the simulation screen in response to actions from its player. */
-export const simulationReducers: Reducers<SimulationState> = {
+export const simulationReducers = {
   'simulation-ready': (state, { info }) => ({ ...state, info }),
   'simulation-started': (state, { moments }) => replaceMoments(state, moments),
   'simulation-advanced': (state, { moments }) => appendMoments(state, moments),
@@ -13,7 +13,7 @@ export const simulationReducers: Reducers<SimulationState> = {
     isStarting: false,
     running: false,
   }),
-};
+} satisfies Reducers<SimulationState>;
 
 /**
  * Replaces all moments with those of a resumed or forked run. Keeps the position, clamped to the

@@ -62,13 +62,19 @@ export type SimulationAction =
   | { readonly type: 'restart'; readonly seed: number; readonly learnerParts: readonly string[] }
   | { readonly type: 'go-to'; readonly position: number }
   | { readonly type: 'run' | 'pause' }
-  | { readonly type: 'change-pace'; readonly by: 1 | -1 }
+  | { readonly type: 'change-pace'; readonly by: number }
   | { readonly type: 'select'; readonly by: number };
 
 /** The delay between automatic steps, from slowest to fastest. */
 export const stepDelaysMs = [2000, 1000, 400, 150] as const;
 
-const firstRun: SavedRun = { learnerParts: [], passed: [], seed: 1, inputs: [], position: 0 };
+export const firstRun: SavedRun = {
+  learnerParts: [],
+  passed: [],
+  seed: 1,
+  inputs: [],
+  position: 0,
+};
 
 /** Creates the initial state, resuming `savedRun` if there is one. */
 export function createSimulationState(
@@ -119,6 +125,17 @@ export function countPending({ inputs, moments, isStarting }: SimulationState): 
 /** Returns whether the latest moment is on screen. */
 export function isAtEnd(state: SimulationState): boolean {
   return state.position >= state.moments.length - 1;
+}
+
+export function canStep(state: SimulationState): boolean {
+  return state.error === null && (!isAtEnd(state) || getEndReason(state) === null);
+}
+
+/** Returns the label of the choice that led to a moment, or null if no choice did. */
+export function getChosenLabel({ moments, inputs }: SimulationState, index: number): string | null {
+  const input = inputs[index - 1];
+  if (input?.do !== 'choose') return null;
+  return moments[index - 1]?.choices.find(({ id }) => id === input.id)?.label ?? input.id;
 }
 
 export function selectedChoice(state: SimulationState) {

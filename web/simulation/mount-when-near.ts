@@ -1,0 +1,16 @@
+/// <reference lib="dom" />
+import { mountSimulation } from './mount-simulation.ts';
+import { openReferencePlayer } from './reference-player.ts';
+
+/** Loads a lesson's simulation once it's within a quarter of a screen of the viewport. */
+export function mountWhenNear(host: HTMLElement): void {
+  const observer = new IntersectionObserver(
+    (entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      mountSimulation(host, { open: () => openReferencePlayer(host.dataset.simulation!) });
+    },
+    { rootMargin: '25% 0px' },
+  );
+  observer.observe(host);
+}

@@ -1,0 +1,52 @@
+/// <reference lib="dom" />
+import type { SimulationPlayer } from '../../bin/index.ts';
+import type { PlayCommand, PlayEvent } from '../../grader/browser.ts';
+import type { SimulationFrame } from '../../grader/index.ts';
+import { assetUrl } from '../frame/site-url.ts';
+import { translate } from '../frame/translate.ts';
+import { fetchJsonAsset } from '../grading/fetch-json-asset.ts';
+import {
+  type ReferencePart,
+  type ReferenceSimulation,
+  referenceSimulationAsset,
+} from './reference-simulation.ts';
+
+type Response = Exclude<PlayEvent, { type: 'sandbox-ready' }>;
+
+/** Opens a simulation with the reference solutions, which takes no grader and no workspace. */
+export async function openReferencePlayer(id: string): Promise<SimulationPlayer> {
+  const worker = new Worker(assetUrl('simulation.js'));
+  const send = connect(worker);
+  try {
+    const asset = referenceSimulationAsset(id);
+    const { title, about, code, parts } = await fetchJsonAsset<ReferenceSimulation>(asset);
+    return {
+      title,
+      about,
+      begin: (seed, inputs) => send({ begin: { simulation: code, parts, seed }, inputs }),
+      applyInputs: (inputs) => send({ inputs }),
+      close: async () => worker.terminate(),
+    };
+  } catch (cause) {
+    worker.terminate();
+    throw new Error(translate('simulation.loadFailed'), { cause });
+  }
+}
+
+/** Returns a function that sends a command to the worker and resolves to its frames. */
+function connect(
+  worker: Worker,
+): (command: PlayCommand<ReferencePart>) => Promise<readonly SimulationFrame[]> {
+  const waiting: ((response: Response) => void)[] = [];
+  worker.onmessage = ({ data }) => waiting.shift()!(data);
+  const failure = new Promise<Response>((resolve) => {
+    worker.onerror = () => resolve({ type: 'error', message: translate('simulation.loadFailed') });
+  });
+  return async (command) => {
+    worker.postMessage(command);
+    const reply = new Promise<Response>((resolve) => waiting.push(resolve));
+    const response = await Promise.race([reply, failure]);
+    if (response.type === 'error') throw new Error(response.message);
+    return response.frames;
+  };
+}

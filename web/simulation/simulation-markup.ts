@@ -1,0 +1,103 @@
+// The player's HTML. It needs no DOM, so the build can render a lesson's first frame with it.
+// Simulations aren't translated, which is why their own text is marked as English.
+import type { Choice } from '#simulation';
+import {
+  canStep,
+  getChosenLabel,
+  getCurrentMoment,
+  getEndReason,
+  isAtEnd,
+  type SimulationState,
+} from '../../bin/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
+import type { translate } from '../frame/translate.ts';
+import { frameMarkup } from '../picture/frame-markup.ts';
+
+type Translate = typeof translate;
+
+/** The path of each main button's icon, on a 16 by 16 grid. */
+const icons = {
+  reset: 'M3 2.5v3.5h3.5M3.3 6a5.1 5.1 0 1 1-.1 3.7',
+  back: 'M10 3 5 8l5 5',
+  play: 'M4.5 3v10l8-5z',
+  pause: 'M5 3v10M11 3v10',
+  step: 'm6 3 5 5-5 5',
+} as const;
+
+/** The name of each `pace`. */
+const speeds = ['slow', 'normal', 'fast', 'fastest'] as const;
+
+/** Renders the whole player. `SimulationView` then updates its parts. */
+export function simulationMarkup(state: SimulationState, t: Translate): Markup {
+  const frame = getCurrentMoment(state);
+  return markup`<div class="simulation" role="group" aria-label="${t('simulation.label')}">
+<div class="simulation-intro" lang="en">${introMarkup(state)}</div>
+<div class="simulation-stage">
+<div class="simulation-picture" lang="en">${frame && frameMarkup(frame)}</div>
+<div class="simulation-log" role="group" tabindex="0" aria-label="${t('simulation.log')}"><div class="simulation-history"></div><div class="simulation-now" aria-live="polite" aria-atomic="true">${entryMarkup(state, 0, t)}</div></div>
+</div>
+<div class="simulation-controls">${controlsMarkup(state, t)}</div>
+</div>`;
+}
+
+export function introMarkup({ info }: SimulationState): Markup {
+  return markup`${info && markup`<strong>${info.title}</strong><p>${info.intro}</p>`}`;
+}
+
+/** Renders the narration of the frame at `index`, with the choice that led to it. */
+export function entryMarkup(state: SimulationState, index: number, t: Translate): Markup {
+  const { sentences = [], chapter, part = '' } = state.moments[index] ?? {};
+  const chosen = getChosenLabel(state, index);
+  const startsChapter = chapter !== undefined && chapter !== state.moments[index - 1]?.chapter;
+  return markup`<div class="simulation-entry"><span>${index > 0 && index}</span> <div>${[
+    startsChapter && markup`<b lang="en">${chapter}</b>`,
+    chosen !== null && markup`<b>${t('simulation.chosen')} <span lang="en">${chosen}</span></b>`,
+    state.learnerParts.includes(part) &&
+      markup`<b class="simulation-yours">${t('simulation.yourCode', { part })}</b>`,
+    markup`<p lang="en">${sentences.join(' ')}</p>`,
+  ]}</div></div>`;
+}
+
+/** Says that the run is over, once its last frame is showing. */
+export function endMarkup(state: SimulationState, t: Translate): Markup | false {
+  const reason = isAtEnd(state) ? getEndReason(state) : null;
+  if (reason === null) return false;
+  const isNarrated = getCurrentMoment(state)!.sentences.includes(reason);
+  return markup`<p class="simulation-note">${!isNarrated && markup`<span lang="en">${reason}</span> `}${t('simulation.over')}</p>`;
+}
+
+/** Buttons use `aria-disabled`, since a `disabled` one would lose the focus and ignore taps. */
+export function controlsMarkup(state: SimulationState, t: Translate): Markup {
+  if (state.error !== null)
+    return markup`<section class="simulation-error"><p role="alert">${state.error}</p><button type="button" name="retry">${t('simulation.retry')}</button></section>`;
+  const canAdvance = !state.isStarting && canStep(state);
+  const button = (name: keyof typeof icons, isEnabled: boolean, label: string = name): Markup =>
+    markup`<button type="button" name="${name}"${name === 'step' && markup` class="primary"`} aria-disabled="${String(!isEnabled)}"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="${icons[name]}"/></svg>${t(`simulation.${label}`)}</button>`;
+  const choices = getCurrentMoment(state)?.choices ?? [];
+  const hasChoices = state.moments.some((frame) => frame.choices.length > 0);
+  return markup`<div class="simulation-buttons">${[
+    button('reset', state.inputs.length > 0 || state.seed > 1),
+    button('back', state.position > 0),
+    button(state.running ? 'pause' : 'play', canAdvance),
+    button('step', canAdvance, state.isStarting ? 'loading' : 'step'),
+  ]}</div>
+<div class="simulation-options">${[
+    hasChoices && markup`<b>${t('simulation.choices', { count: choices.length })}</b>`,
+    speedMarkup(state, t),
+    hasChoices &&
+      markup`<button type="button" name="newRun" title="${t('simulation.aboutNewRun')}" aria-disabled="${String(state.isStarting)}">${t('simulation.newRun')}</button>`,
+  ]}</div>
+<div class="simulation-choices" lang="en">${choices.map((choice) => choiceMarkup(choice, canAdvance))}</div>`;
+}
+
+function speedMarkup({ pace }: SimulationState, t: Translate): Markup {
+  const options = speeds.map(
+    (speed, index) =>
+      markup`<option${index === pace && ' selected'}>${t(`simulation.${speed}`)}</option>`,
+  );
+  return markup`<label>${t('simulation.speed')} <select autocomplete="off">${options}</select></label>`;
+}
+
+function choiceMarkup({ id, label, why }: Choice, canAdvance: boolean): Markup {
+  return markup`<button type="button" name="choose" value="${id}" aria-disabled="${String(!canAdvance || why !== undefined)}"${why !== undefined && markup` title="${why}"`}>${label}</button>`;
+}

@@ -1,0 +1,113 @@
+/// <reference lib="dom" />
+import morphdom from 'morphdom';
+import {
+  countPending,
+  createSimulationState,
+  getCurrentMoment,
+  markedCluster,
+  type SimulationState,
+} from '../../bin/index.ts';
+import type { SimulationFrame } from '../../grader/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
+import { translate } from '../frame/translate.ts';
+import { FrameView } from '../picture/frame-view.ts';
+import { keepInPlace } from './keep-in-place.ts';
+import {
+  controlsMarkup,
+  endMarkup,
+  entryMarkup,
+  introMarkup,
+  simulationMarkup,
+} from './simulation-markup.ts';
+
+type Part = 'intro' | 'stage' | 'picture' | 'log' | 'history' | 'now' | 'controls';
+
+/** How much of the window a long narration may fill, together with the picture. */
+const maxStageShare = 0.72;
+
+/** Keeps a player's HTML up to date with its state. */
+export class SimulationView {
+  readonly root: HTMLElement;
+  readonly #picture: FrameView;
+  #frame: SimulationFrame | undefined;
+  #stageWidth = 0;
+
+  constructor(host: HTMLElement) {
+    if (!host.firstElementChild)
+      host.innerHTML = simulationMarkup(createSimulationState(''), translate).text;
+    this.root = host.querySelector('.simulation')!;
+    this.#picture = new FrameView(this.#get('picture'));
+  }
+
+  /** While a run is starting, the previous one stays on screen. */
+  render(state: SimulationState): void {
+    const hasFailed = state.error !== null;
+    this.root.dataset.status = hasFailed ? 'failed' : countPending(state) > 0 ? 'busy' : 'ready';
+    if (state.isStarting) return;
+    // A screen reader can't keep up with autoplay.
+    this.#get('now').setAttribute('aria-live', state.running ? 'off' : 'polite');
+    this.#showControls(state);
+    const frame = getCurrentMoment(state);
+    if (hasFailed || !frame || frame === this.#frame) return;
+    if (this.#frame) keepInPlace(this.#get('controls'), () => this.#showFrame(frame, state));
+    else this.#showFrame(frame, state);
+  }
+
+  /** Adds a note to the narration that says why a choice is unavailable. */
+  explainUnavailable(why: string): void {
+    const note = markup`<p class="simulation-note">${translate('simulation.unavailable')} <span lang="en">${why}</span></p>`;
+    this.root.querySelector('.simulation-note')?.remove();
+    this.#get('now').insertAdjacentHTML('beforeend', note.text);
+    this.#get('now').lastElementChild!.scrollIntoView({ block: 'nearest' });
+  }
+
+  #showControls(state: SimulationState): void {
+    const controls = this.#get('controls');
+    const focused = controls.querySelector(':focus');
+    this.#update('controls', controlsMarkup(state, translate));
+    if (focused && focused !== document.activeElement)
+      controls
+        .querySelector<HTMLElement>('[name=step], [name=retry]')!
+        .focus({ preventScroll: true });
+  }
+
+  #showFrame(frame: SimulationFrame, state: SimulationState): void {
+    this.#frame = frame;
+    const cluster = markedCluster(frame, state.learnerParts);
+    this.#update('intro', introMarkup(state));
+    this.#picture.show({ ...frame, ...(cluster && { cluster }) });
+    this.#showHistory(state);
+    this.#update(
+      'now',
+      markup`${entryMarkup(state, state.position, translate)}${endMarkup(state, translate)}`,
+    );
+    this.#growStage();
+    this.#get('log').scrollTop = this.#get('history').offsetHeight;
+  }
+
+  /** A run can be thousands of frames long, so only the entries at the end are touched. */
+  #showHistory(state: SimulationState): void {
+    const history = this.#get('history');
+    while (history.childElementCount > state.position) history.lastElementChild!.remove();
+    for (let index = history.childElementCount; index < state.position; index++)
+      history.insertAdjacentHTML('beforeend', entryMarkup(state, index, translate).text);
+  }
+
+  /** Makes room for the frame. The stage never shrinks back, unless its width has changed. */
+  #growStage(): void {
+    const stage = this.#get('stage');
+    if (stage.offsetWidth !== this.#stageWidth) stage.style.minHeight = '';
+    this.#stageWidth = stage.offsetWidth;
+    const overflow = this.#get('now').offsetHeight - this.#get('log').clientHeight;
+    const wanted = Math.min(stage.offsetHeight + overflow, innerHeight * maxStageShare);
+    stage.style.minHeight = `${Math.max(stage.offsetHeight, Math.floor(wanted))}px`;
+  }
+
+  #update(part: Part, content: Markup): void {
+    morphdom(this.#get(part), `<div>${content.text}</div>`, { childrenOnly: true });
+  }
+
+  #get(part: Part): HTMLElement {
+    return this.root.querySelector(`.simulation-${part}`)!;
+  }
+}
