@@ -45,6 +45,7 @@ export {
 export {
   buildOutline,
   clusterItems,
+  currentExercise,
   type ExerciseItem,
   findOrphanedExercises,
   findUnknownSimulations,

@@ -6,7 +6,6 @@ import type { Plugin } from 'esbuild';
 /** Course files that need a real operating system, mapped to their browser replacements. */
 const fileReplacements: Readonly<Record<string, string>> = {
   'learner/disk/lock.ts': 'web/node/lock.ts',
-  'bin/tui/terminal/terminal-watchdog.ts': 'web/node/terminal-watchdog.ts',
   'cluster/goals/engine/load-rules.ts': 'web/node/absent.cjs',
   'cluster/supervisor/core-code.ts': 'web/scenes/core-code.ts',
   'cluster/supervisor/core-process.ts': 'web/scenes/core-process.ts',

@@ -28,6 +28,7 @@ import { listPassages } from './reading/search/passages.ts';
 import { writeSimulation } from './simulation/build.ts';
 import { readDeclarations } from './types/read-declarations.ts';
 import { declarationsName } from './types/type-files.ts';
+import { typesetExercises } from './workbench/exercise/exercise-text.ts';
 import { workbenchPage } from './workbench/page.ts';
 
 const [site = 'site', workbench] = process.argv.slice(2);
@@ -73,11 +74,12 @@ async function writeAssets(): Promise<string> {
   writeFileSync(join(outdir, declarationsName), JSON.stringify(readDeclarations()));
   for (const course of courses) {
     const { language } = course.words;
-    writeFileSync(
-      join(outdir, `course.${language}.json`),
-      JSON.stringify(readCourseFiles(language)),
-    );
+    writeFileSync(join(outdir, `course.${language}.json`), JSON.stringify(readCourseFiles(course)));
     writeFileSync(join(outdir, `search.${language}.json`), JSON.stringify(listPassages(course)));
+    for (const [name, html] of typesetExercises(course)) {
+      mkdirSync(dirname(join(outdir, name)), { recursive: true });
+      writeFileSync(join(outdir, name), JSON.stringify(html));
+    }
   }
   const metafiles = bundles.map(({ metafile }) => metafile);
   writeLicenses(metafiles, join(site, 'THIRD-PARTY-LICENSES.txt'));

@@ -5,7 +5,6 @@ import { gradingPlugin, workerPlugin } from './grading/build.ts';
 const shared = {
   bundle: true,
   target: 'es2022',
-  jsx: 'automatic',
   logLevel: 'error',
   legalComments: 'none',
   minifySyntax: true,
@@ -23,10 +22,7 @@ const shared = {
     '@vitest/utils/error': './grader/engine/thread/expect/no-diff.ts',
     chokidar: './web/node/chokidar.ts',
     execa: './web/node/absent.cjs',
-    'react-devtools-core': './bin/tui/no-devtools.ts',
-    'signal-exit': './web/node/signal-exit.cjs',
     'write-file-atomic': './web/node/write-file-atomic.ts',
-    ws: './web/node/absent.cjs',
   },
 } satisfies BuildOptions;
 

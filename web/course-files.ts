@@ -1,33 +1,28 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { listLanguages } from '../exercises/index.ts';
-import { originalLanguage } from '../text/index.ts';
+import type { Course } from './reading/course.ts';
 
-/** The files that the UI reads, as a pattern per directory. */
+/** The files that the workbench reads, as a pattern per directory. */
 const filePatterns: Readonly<Record<string, RegExp>> = {
-  lessons: /\.(md|ya?ml)$/,
-  exercises: /^[^/]+\/[^/]+\/(exercise\.json|(brief|hints|guide)(\.[\w-]+)?\.md|stub\.ts)$/,
-  'cluster/goals': /^[^/]+\/[^/]+\.(json|md|yaml)$/,
+  exercises: /^[^/]+\/[^/]+\/(exercise\.json|stub\.ts)$/,
   'grader/answer-keys': /^[^/]+\/[^/]+\/reference\.ts$/,
-  dist: /^(lesson-index\.json|kit-types\/.*\.d\.ts)$/,
+  dist: /^kit-types\/.*\.d\.ts$/,
 };
 
 const declaredTypes = 'dist/declared-types.json.gz';
 
 /**
- * Returns the course files that a page in this language needs, keyed by path. Entries ending in
+ * Returns the course files that the workbench needs, keyed by path. Entries ending in
  * `.gz` aren't compressed yet.
  */
-export function readCourseFiles(language: string): Record<string, string> {
-  const otherLanguages = listLanguages('.').filter(
-    (tag) => tag !== language && tag !== originalLanguage,
-  );
-  const paths = Object.entries(filePatterns)
-    .flatMap(([dir, pattern]) => listFiles(dir, pattern))
-    .filter((path) => !otherLanguages.includes(path.split(/[./]/).at(-2)!));
+export function readCourseFiles({ lessons }: Course): Record<string, string> {
+  const paths = Object.entries(filePatterns).flatMap(([dir, pattern]) => listFiles(dir, pattern));
+  // Lessons have their own pages, so the workbench only needs enough to put them in order.
+  const lessonHeads = JSON.stringify(lessons, ['id', 'component', 'title', 'minutes', 'language']);
   const existenceOnlyPaths = listFiles('exercises', /^[^/]+\/[^/]+\/(simulation|scene)\.ts$/);
   return Object.fromEntries([
     ...['package.json', ...paths].map((path) => [path, readFileSync(path, 'utf8')]),
+    ['lessons/heads.json', lessonHeads],
     [declaredTypes, gunzipSync(readFileSync(declaredTypes)).toString()],
     ...existenceOnlyPaths.map((path) => [path, '']),
     ...listFiles('dist/simulations', /\.json\.gz$/).map((path) => [

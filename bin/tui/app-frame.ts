@@ -1,11 +1,4 @@
-import {
-  fitLine,
-  headerLine,
-  type Line,
-  lineWidth,
-  span,
-  truncateAtWord,
-} from '../../text/index.ts';
+import { fitLine, headerLine, type Line, span, truncateAtWord } from '../../text/index.ts';
 import {
   type AppState,
   activeScreen,
@@ -39,13 +32,7 @@ export function drawFrame(state: AppState): Frame {
   const [left, right] = getScreen(front).view.header(front, context);
   const margin = span(' ');
   const status = truncateAtWord([margin, ...renderStatusLine(state)], columns);
-  const escapeHint = context.isTyping ? [span('Esc', 'key'), span(', then:  ', 'warning')] : [];
-  const footerWidth = columns - 2 - lineWidth(escapeHint);
-  const footer = [
-    margin,
-    ...escapeHint,
-    ...footerLine(getActiveMode(state), getKeyContext(state), footerWidth, context.noShellMessage),
-  ];
+  const footer = [margin, ...footerLine(getActiveMode(state), getKeyContext(state), columns - 2)];
   return {
     rows: rows - 1,
     parts: [
@@ -56,14 +43,10 @@ export function drawFrame(state: AppState): Frame {
   };
 }
 
-const typingHint = 'The editor has the keyboard. Press Esc to use the keys below.';
-
 /** Returns the app's current message, or else the screen's own status. */
 function renderStatusLine(state: AppState): Line {
   const message = getStatusMessage(state);
   if (message) return [span(message, 'warning')];
   const front = frontScreen(state);
-  const screenStatus = getScreen(front).view.status?.(front, state.context) ?? [];
-  const isWarning = screenStatus.some(({ as }) => as?.includes('warning'));
-  return state.context.isTyping && !isWarning ? [span(typingHint, 'warning')] : screenStatus;
+  return getScreen(front).view.status?.(front, state.context) ?? [];
 }

@@ -11,7 +11,6 @@ import type { HelpState } from './screens/help/help-state.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { tooSmallState } from './screens/too-small/too-small-screen.ts';
 import { getScreen } from './screens.ts';
-import { type Destination, findDestination } from './session/addresses.ts';
 import type { Effect } from './session/effect.ts';
 import { navigate, restoreScreens } from './session/navigation.ts';
 import type { Outcome } from './session/outcome.ts';
@@ -57,26 +56,6 @@ export function createInitialState(context: ScreenContext, hasWorkspace: boolean
     lastVerdict: null,
   };
   return { state, effects: restored.effects };
-}
-
-/**
- * Navigates to a destination (the screen that a deep link points to), closing the help and clearing
- * any message.
- */
-export function openDestination(state: AppState, destination: Destination): Transition {
-  const cleared = { ...state, help: null, message: null, disabledKey: null };
-  return applyOutcome(cleared, { state: frontScreen(state), ...destination.open(state.context) });
-}
-
-/**
- * Returns the initial state for a deep link. The previously open screen isn't resumed unless it's
- * the linked one.
- */
-export function createInitialStateAt(context: ScreenContext, destination: Destination): Transition {
-  const resumed = createInitialState(context, true);
-  const { screens } = resumed.state;
-  if (findDestination(screens, context).address === destination.address) return resumed;
-  return openDestination({ ...resumed.state, screens: screens.slice(0, 1) }, destination);
 }
 
 /** Returns the top screen of the stack, which the help may be covering. */

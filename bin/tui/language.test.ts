@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
+import { noProgress } from '../../learner/index.ts';
 import { readCourseOutline } from '../../learner/outline/course-outline.ts';
 import { itemsOf } from '../../learner/outline/outline.ts';
 import { setLanguage } from '../../learner/progress/progress-state.ts';
@@ -13,7 +14,7 @@ import { openLearnerContext } from '../commands/launch/launch-ui.ts';
 import { LearnerContext } from '../commands/launch/learner-context.ts';
 import { frontScreen } from './app-state.ts';
 import { createFixturePorts } from './fixture/ports.ts';
-import type { ItemRef } from './ports.ts';
+import type { ItemRef, Ports, Progress } from './ports.ts';
 import { exercisePages } from './screens/exercise/exercise-pages.ts';
 import { findKeys } from './screens/find/find-keys.ts';
 import { initialFindState } from './screens/find/find-state.ts';
@@ -24,6 +25,7 @@ import type { Page } from './text/page.ts';
 
 let home: string;
 let workspace: LearnerContext;
+let ports: Pick<Ports, 'content' | 'language'>;
 let session: Session;
 
 beforeEach(async () => {
@@ -35,19 +37,8 @@ beforeEach(async () => {
   process.chdir(cwd);
   const content = createContentPort(workspace);
   await content.prepare();
-  const ports = {
-    ...createFixturePorts({}),
-    content,
-    language: createLanguagePort(workspace, content),
-  };
-  const terminal = { handOver: async () => {}, suspend: async () => {}, quit: () => {} };
-  const size = { columns: 80, rows: 24 };
-  session = new Session(ports, terminal, {
-    size,
-    showBackticks: false,
-    screenReader: false,
-    reducedMotion: true,
-  });
+  ports = { content, language: createLanguagePort(workspace, content) };
+  session = startSession(noProgress);
 });
 
 afterEach(() => {
@@ -55,13 +46,19 @@ afterEach(() => {
   rmSync(home, { recursive: true });
 });
 
-function open(item: ItemRef): void {
-  session.open({
-    ...item,
-    address: item.id,
-    title: item.id,
-    open: () => ({ navigation: { to: 'item', item, closes: 'all' } }),
+function startSession(progress: Progress): Session {
+  const terminal = { handOver: async () => {}, suspend: async () => {}, quit: () => {} };
+  return new Session({ ...createFixturePorts({ progress }), ...ports }, terminal, {
+    size: { columns: 80, rows: 24 },
+    showBackticks: false,
+    screenReader: false,
+    reducedMotion: true,
   });
+}
+
+function open(item: ItemRef): void {
+  session.close();
+  session = startSession({ ...noProgress, place: { screen: item.kind, id: item.id } });
   if (item.kind === 'lesson') session.press('m');
 }
 

@@ -2,7 +2,6 @@ import { constants } from 'node:os';
 import { isWindows } from '../../platform/index.ts';
 import { isScreenReader } from '../terminal.ts';
 import type { Ports, ResultRecord } from './ports.ts';
-import type { Destination } from './session/addresses.ts';
 import { Session } from './session/session.ts';
 import { sendConsoleToLog } from './terminal/console-to-log.ts';
 import { TerminalHost } from './terminal/terminal-host.tsx';
@@ -19,17 +18,6 @@ export interface ExitSummary {
   readonly logPath: string;
 }
 
-/**
- * Hooks for a host that embeds the terminal and has URLs, such as a web page. Requires an existing
- * workspace.
- */
-export interface EmbeddingHost {
-  /** The screen to open instead of the one the learner last had open. */
-  readonly start: Destination | undefined;
-  /** Called once the session has started. */
-  onSessionStart(session: Session): void;
-}
-
 const exitSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
@@ -38,7 +26,7 @@ const exitSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  * `TerminalHost` renders it and reads input. Rejects without touching the terminal if the course
  * content can't be read.
  */
-export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise<ExitSummary> {
+export async function runTerminalUi(ports: Ports): Promise<ExitSummary> {
   const { stdin, stdout, env } = process;
   const screenReader = isScreenReader(env);
   const reducedMotion = screenReader || (env.REDUCED_MOTION ?? '0') !== '0';
@@ -65,7 +53,6 @@ export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise
       reducedMotion,
       mouse,
     },
-    host?.start,
   );
   const restoreConsole = sendConsoleToLog((text) => ports.log.write(text));
   const removeListeners = addProcessListeners(
@@ -76,7 +63,6 @@ export async function runTerminalUi(ports: Ports, host?: EmbeddingHost): Promise
   );
   terminal.openInForeground(session).catch(crash);
   session.start();
-  host?.onSessionStart(session);
   const reason = await exit.reason;
   session.close();
   terminal.close();

@@ -1,10 +1,3 @@
-// The interfaces ("ports") through which the terminal UI reaches the disk, the grader and the
-// cluster, so that tests and the browser can supply their own. `Ports`, at the end, collects them.
-//
-// A verdict is the result of grading an exercise. A simulation is an interactive model that
-// produces one moment (a picture with narration) per input. A scene is a scripted demo of the
-// learner's code. A goal is a kubectl task on the live cluster.
-import type { ClusterPicture } from '#simulation';
 import type {
   ActivityEntry,
   ClusterView,
@@ -123,8 +116,6 @@ export interface LanguagePort {
  */
 export interface ProgressPort {
   read(): Progress;
-  /** Subscribes to changes made outside the UI. Returns a function that unsubscribes. */
-  watch?(onChange: () => void): () => void;
   savePlace(place: Place): void;
   saveShowsAll(showsAll: boolean): void;
   saveEndingSeen(ending: string): void;
@@ -157,11 +148,8 @@ export type EarlyFailureCallback = (partialRecord: ResultRecord) => void;
 export interface WatchListener {
   started(): void;
   early: EarlyFailureCallback;
-  /**
-   * Called with the verdict, and again if type errors are added to it. A quiet verdict doesn't take
-   * the focus.
-   */
-  graded(record: ResultRecord, isQuiet?: boolean): void;
+  /** Called with the verdict, and again if type errors are added to it. */
+  graded(record: ResultRecord): void;
   failed(error: Error): void;
 }
 
@@ -267,11 +255,6 @@ export interface DiffLine {
 export interface WorkspacePort {
   /** The absolute path of the workspace, or of where it would be created. */
   readonly path: string;
-  /**
-   * Where the workspace is stored if it isn't a directory the learner can see or choose, such as
-   * `this browser`.
-   */
-  readonly storageName?: string;
   /** Returns the command that changes to the workspace in a second terminal. */
   cd(): string;
   exists(): boolean;
@@ -331,24 +314,11 @@ export interface EditorPort {
   readonly name: string | null;
   /** Whether the editor takes over the terminal while it runs. */
   readonly inTerminal: boolean;
-  /** Whether the editor is always visible next to the UI and is the only one available. */
-  readonly isEmbedded?: boolean;
   /**
    * Opens the file. Resolves when a terminal editor exits, or as soon as a GUI editor has been
    * asked to open it.
    */
   open(path: string, position: EditorPosition | null): Promise<void>;
-}
-
-/** The cluster that the current screen shows. `pending` means that it's still being computed. */
-export type ShownCluster = ClusterPicture | 'pending' | undefined;
-
-/** Draws a picture of a cluster next to the UI. */
-export interface PicturePort {
-  /** Returns whether the picture fits next to the UI at the current window size. */
-  isVisible(): boolean;
-  /** Called after every state change, even if the picture is the same. */
-  show(cluster: ShownCluster): void;
 }
 
 /** Runs a failing test under a debugger. */
@@ -375,7 +345,7 @@ export interface LogPort {
  */
 export interface Ports {
   readonly content: ContentPort;
-  readonly language?: LanguagePort;
+  readonly language: LanguagePort;
   readonly progress: ProgressPort;
   readonly grader: GraderPort;
   readonly simulator: SimulatorPort;
@@ -383,13 +353,7 @@ export interface Ports {
   readonly goals: GoalPort;
   readonly workspace: WorkspacePort;
   readonly editor: EditorPort;
-  readonly picture?: PicturePort;
   readonly debugger: DebuggerPort;
   readonly clock: ClockPort;
   readonly log: LogPort;
-  /**
-   * Set when there is no shell, and therefore no commands, cluster or debugger. Keys that need a
-   * shell show this message.
-   */
-  readonly noShellMessage?: string;
 }

@@ -68,9 +68,17 @@ export function playPassed(
   scene: Scene,
   root: string,
   signal?: AbortSignal,
+  onEvent?: OnEvent,
 ): Promise<SceneEvent[]> {
   const ownIds = Object.keys(scene.listens);
-  return playInSandboxes(scene, { root, ownIds, fallback: 'none', hasPassed: true, signal });
+  return playInSandboxes(scene, {
+    root,
+    ownIds,
+    fallback: 'none',
+    hasPassed: true,
+    signal,
+    onEvent,
+  });
 }
 
 interface PlayOptions {

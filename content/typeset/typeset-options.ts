@@ -22,8 +22,6 @@ export interface TypesetOptions {
   readonly printed?: boolean;
   /** Returns the command that changes to the workspace in a second terminal. */
   readonly cd?: () => string;
-  /** Set if the reader has no shell in which to run course commands. */
-  readonly noShellMessage?: string;
   /** Set only for translated text. */
   readonly wording?: Wording | undefined;
 }

@@ -1,4 +1,4 @@
-import { type Line, plainText, span } from '../../text/index.ts';
+import { type Line, span } from '../../text/index.ts';
 import type { TryStep } from '../lesson.ts';
 import { phrase } from '../wording.ts';
 import { breakCommand } from './break-command.ts';
@@ -20,14 +20,7 @@ export function typesetTry(steps: readonly TryStep[], options: TypesetOptions): 
   return [...typesetCaption(options), ...rows];
 }
 
-/** Appends a note to text that mentions `npx course` if the reader has no shell to run it in. */
-export function appendInstallNote(text: Line, { noShellMessage }: TypesetOptions): Line {
-  const needsNote = noShellMessage && plainText(text).includes('npx course');
-  return needsNote ? [...text, span(installNote, 'muted')] : text;
-}
-
 function typesetCaption(options: TypesetOptions): Line[] {
-  if (options.noShellMessage) return typesetText([span(noShellCaption, 'accent')], options);
   return [
     ...typesetText(
       [
@@ -40,8 +33,6 @@ function typesetCaption(options: TypesetOptions): Line[] {
   ];
 }
 
-const installNote = ' (Commands require the installed course.)';
-const noShellCaption = "Here's what you would run and see in the installed course.";
 const openShellCaption = ' The first command opens a cluster shell.';
 const shellCommand = 'npx course cluster shell';
 

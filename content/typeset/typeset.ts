@@ -19,7 +19,7 @@ import { typesetCode } from './typeset-code.ts';
 import { getGlyphs, reduceWidth, type TypesetOptions } from './typeset-options.ts';
 import { typesetTable } from './typeset-table.ts';
 import { typesetText } from './typeset-text.ts';
-import { appendInstallNote, typesetTry } from './typeset-try.ts';
+import { typesetTry } from './typeset-try.ts';
 
 /**
  * Lays out one Markdown block as terminal lines, without surrounding blank lines. The default is
@@ -31,7 +31,7 @@ export function typeset(block: Block, options: TypesetOptions): Line[] {
     case 'heading':
       return typesetHeading(block.text, block.level, options);
     case 'paragraph':
-      return typesetText(appendInstallNote(block.text, options), options);
+      return typesetText(block.text, options);
     case 'list':
       return typesetList(block, options);
     case 'table':

@@ -34,7 +34,7 @@ export interface Page {
   readonly messageSections: readonly string[];
   /** A short inline script. It runs first, even if no other file loads. */
   readonly inlineScript?: string;
-  /** Buttons for the top bar. They replace all links except the first. */
+  /** Buttons for the top bar. They replace the links to the workbench and the install steps. */
   readonly tools?: Markup;
   /** Renders everything below the top bar. Must contain one `<main id="main">`. */
   body(link: Link, assets: string): Markup;
@@ -51,7 +51,7 @@ export interface Site {
 
 /** Makes the browser block anything from another host. */
 const contentSecurityPolicy =
-  "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; connect-src 'self' data:; style-src 'self' 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'self'";
+  "default-src 'none'; script-src 'self'; worker-src 'self'; connect-src 'self'; style-src 'self' 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'self'";
 
 const logo = markup`<svg viewBox="0 0 16 16" xmlns="http://www.w3.org/2000/svg" aria-hidden="true"><g fill="#2f7de1"><rect x="1" y="9" width="6" height="6" rx="1.5"/><rect x="9" y="9" width="6" height="6" rx="1.5"/><rect x="5" y="1" width="6" height="6" rx="1.5" fill="#e8912d"/></g></svg>`;
 
@@ -103,7 +103,7 @@ ${scripts.map((script) => new Markup(`<script>${script}</script>`))}
 <body data-words="${JSON.stringify(messages.pick(page.messageSections))}">
 <header class="site-bar">
 <a class="site-name" href="${link(frontAddress)}">${logo}<span>${siteName}</span></a>
-<nav aria-label="${messages.translate('frame.site')}">${tools ? [links[0]!, tools] : links}${languageLinks}</nav>
+<nav aria-label="${messages.translate('frame.site')}">${tools ? [links.slice(0, 2), tools] : links}${languageLinks}</nav>
 </header>
 ${page.body(link, assets)}
 </body>

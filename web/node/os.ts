@@ -5,5 +5,3 @@ export const platform = (): string => 'browser';
 export const arch = (): string => 'none';
 export const release = (): string => 'none';
 export const type = (): string => 'Browser';
-export const constants = { signals: {} };
-export default { homedir, hostname, tmpdir, constants };

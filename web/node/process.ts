@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 export const env: Record<string, string | undefined> = {};
 export const cwd = (): string => '/';
 
-/** A minimal `process` for the browser. The page adds `stdin` and `stdout`. */
+/** A minimal `process` for the browser. */
 export default Object.assign(new EventEmitter(), {
   env,
   cwd,

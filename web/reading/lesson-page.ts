@@ -86,6 +86,7 @@ function listTopics(more: readonly Section[]): string {
   return more.flatMap(({ heading, title }) => (heading?.level === 3 ? [title] : [])).join(' · ');
 }
 
-function definitionPopover(entry: GlossaryEntry, course: Course, link: Link): Markup {
+/** Renders the popover that a glossary term's button opens. */
+export function definitionPopover(entry: GlossaryEntry, course: Course, link: Link): Markup {
   return markup`<div class="explanation" id="${termId(entry)}" popover><dfn>${termTitle(entry, course)}</dfn> <p>${entry.definition}</p> <a href="${link(glossaryAddress)}#${termAnchor(entry)}">${course.words.translate('glossary.title')}</a></div>\n`;
 }

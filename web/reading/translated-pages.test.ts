@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { searchDocuments } from '../../bin/tui/screens/find/search-documents.ts';
 import { parseMarkdown } from '../../content/typeset/parse.ts';
-import { readCourseFiles } from '../course-files.ts';
 import { type Course, readCourse } from './course.ts';
 import { lessonPage } from './lesson-page.ts';
 import { excerptAround } from './search/excerpt-around.ts';
@@ -57,11 +56,4 @@ it('finds a term by any of its names', () => {
 it('centers a search excerpt on the match in a long paragraph without spaces', () => {
   const shown = excerptAround(`${'节点很多，'.repeat(100)}租约${'节点很多，'.repeat(100)}`, '租约');
   expect(shown).toMatch(/^… .{60,80}租约.{150,190} …$/);
-});
-
-it('loads no translations in the English workbench', () => {
-  const listChinese = (language: string) =>
-    Object.keys(readCourseFiles(language)).filter((path) => path.includes('zh-CN'));
-  expect(listChinese('en')).toEqual([]);
-  expect(listChinese('zh-CN')).toContain('exercises/start/warm-up/brief.zh-CN.md');
 });

@@ -1,4 +1,4 @@
-import { checkingEvent, findFirstFailing, sanitizeSceneEvent } from '../../bin/index.ts';
+import { findFirstFailing, sanitizeSceneEvent } from '../../bin/index.ts';
 import { playPassed, playUnfinished } from '../../cluster/browser.ts';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { loadScene } from '../../cluster/index.ts';
@@ -7,23 +7,32 @@ import { courseRoot } from '../../grader/index.ts';
 
 /**
  * Plays a scene with the files in the workspace at `root`. In a browser, even passing files run on
- * a simulated cluster. Aborting `signal` stops the workers.
+ * a simulated cluster. They're graded first, unless the caller knows whether they pass. Aborting
+ * `signal` stops the workers.
  */
 export async function* playScene(
   root: string,
   id: string,
   signal: AbortSignal,
+  passes?: boolean,
 ): AsyncIterable<SceneEvent> {
   const scene = await loadScene(id);
   const exercises = readCatalog(courseRoot).filter((exercise) => exercise.id in scene.listens);
-  yield checkingEvent(exercises);
-  const failing = await findFirstFailing(root, exercises, signal);
+  const failing = passes === undefined && (await findFirstFailing(root, exercises, signal));
   if (failing && exercises.length > 1) {
     const text = `The scene needs your file ${failing.file}, which doesn't pass at the moment. Open the exercise "${failing.title}" to see what fails.`;
     yield { kind: 'end', ok: false, text };
     return;
   }
-  yield { kind: 'preparing', text: 'Preparing the scene in your browser.' };
-  const events = await (failing ? playUnfinished : playPassed)(scene, root, signal);
-  yield* events.map(sanitizeSceneEvent);
+  const play = (passes ?? !failing) ? playPassed : playUnfinished;
+  const events = new ReadableStream<SceneEvent>({
+    async start(stream) {
+      const all = await play(scene, root, signal, (event) => stream.enqueue(event));
+      stream.enqueue(all.at(-1)!);
+      stream.close();
+    },
+  }).getReader();
+  // Safari can't iterate over a stream.
+  for (let next = await events.read(); !next.done; next = await events.read())
+    yield sanitizeSceneEvent(next.value);
 }

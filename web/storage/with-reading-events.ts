@@ -1,11 +1,6 @@
 import type { LearnerContext, ProgressPort } from '../../bin/index.ts';
 import { readStoredProgress } from './page-progress.ts';
-import {
-  applyReadingEvents,
-  listQueuedEvents,
-  type QueuedEvent,
-  watchQueuedEvents,
-} from './reading-events.ts';
+import { applyReadingEvents, listQueuedEvents, type QueuedEvent } from './reading-events.ts';
 
 /**
  * Wraps the UI's access to the learner's progress. Lesson pages queue "reading events" (quiz
@@ -27,11 +22,6 @@ export function withReadingEvents(
         void removeIfStored(events);
       }
       return port.read();
-    },
-    watch(onChange) {
-      const controller = new AbortController();
-      watchQueuedEvents(onChange, controller.signal);
-      return () => controller.abort();
     },
   };
 }

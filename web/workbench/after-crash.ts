@@ -1,9 +1,9 @@
 import type { GraderPort, Ports } from '../../bin/index.ts';
 import { fingerprintFile } from '../../learner/index.ts';
+import { translate } from '../frame/translate.ts';
 import type { CrashMarker } from '../storage/crash-marker.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import type { Editor } from './editor.ts';
-import { workbenchMessages } from './wording.ts';
 
 /**
  * Pauses grading of the exercise that was open when the page crashed, until the learner asks for
@@ -31,10 +31,6 @@ export function pauseGradingAfterCrash(
   );
   return {
     ...grader,
-    gradeNow(id, ...rest) {
-      if (id === pausedId) release();
-      return grader.gradeNow(id, ...rest);
-    },
     watch(id, listener) {
       if (id !== pausedId || !isPaused) return grader.watch(id, listener);
       // Keep the crash marker, because a reload would reopen this exercise.
@@ -47,7 +43,7 @@ export function pauseGradingAfterCrash(
         stop = grader.watch(id, listener);
       };
       listener.started();
-      listener.failed(new Error(workbenchMessages.pausedAfterCrash));
+      listener.failed(new Error(translate('verdict.pausedAfterCrash')));
       return () => stop();
     },
   };

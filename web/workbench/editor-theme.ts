@@ -3,7 +3,8 @@ import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
-const highlightStyle = HighlightStyle.define([
+/** The syntax colors. Their classes are only defined on a page that has an editor. */
+export const highlightStyle = HighlightStyle.define([
   { tag: tags.keyword, color: 'var(--keyword)' },
   { tag: [tags.string, tags.regexp], color: 'var(--string)' },
   { tag: [tags.number, tags.bool, tags.null], color: 'var(--number)' },

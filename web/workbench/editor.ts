@@ -6,17 +6,17 @@ import { EditorState, type Extension, type Line } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { basicSetup } from 'codemirror';
 import type { EditorPosition } from '../../bin/index.ts';
+import { translate } from '../frame/translate.ts';
 import type { Draft } from '../storage/crash-marker.ts';
 import { workspacePath } from '../storage/index.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import { typeWorker } from '../types/type-worker.ts';
+import { element } from './dom.ts';
 import { editorKeys, protectAltSymbols } from './editor-keys.ts';
 import { type Mark, setMarks } from './editor-marks.ts';
 import { editorTheme } from './editor-theme.ts';
 import { languageFeatures, markTypeErrors } from './editor-types.ts';
 import type { Failure } from './failures.ts';
-import { element } from './frame.ts';
-import { workbenchMessages } from './wording.ts';
 
 /** Every save triggers grading, so wait for a pause in typing. */
 const autosaveDelayMs = 1000;
@@ -46,28 +46,30 @@ export class Editor {
   ) {
     protectAltSymbols(this.view.dom);
     typeWorker.onChange = () => {
-      element('types-state').textContent = workbenchMessages.types[typeWorker.state];
+      element('types-state').textContent =
+        typeWorker.state === 'waiting' ? '' : translate(`types.${typeWorker.state}`);
       this.checkTypes();
     };
     watchDisk(() => this.reloadIfChanged());
+    // A long verdict takes its space from the editor, which could hide the line being edited.
+    new ResizeObserver(() => this.revealCursor()).observe(this.view.dom);
     document.addEventListener('visibilitychange', () => this.save());
     addEventListener('beforeunload', (event) => {
       // The browser persists it asynchronously, and the page may be gone by then.
       if (this.save()) event.preventDefault();
     });
-    addEventListener('keydown', (event) => {
-      if (event.key.toLowerCase() !== 's' || event.altKey) return;
-      if (!event.ctrlKey && !event.metaKey) return;
-      event.preventDefault();
-      // Write even if nothing changed, because Ctrl+S requests a verdict.
-      if (!this.save() && this.path) this.write(false);
-    });
+  }
+
+  /** Saves at the learner's request. Writes even if nothing changed, so that the tests run. */
+  saveNow(): void {
+    if (!this.save(false) && this.path) this.write(false);
   }
 
   /** Shows a file without moving the focus. */
   show(path: string): void {
-    if (path === this.path || !existsSync(path)) return;
     this.save();
+    this.wasAutosaved = false;
+    if (path === this.path || !existsSync(path)) return;
     if (this.path) this.states.set(this.path, this.view.state);
     const doc = readFileSync(path, 'utf8');
     this.path = path;
@@ -76,22 +78,16 @@ export class Editor {
     );
     this.saved = this.view.state.doc.toString();
     this.reloadIfChanged();
-    element('welcome').hidden = true;
-    element('file').hidden = false;
     element('file-name').textContent = relative(workspacePath, path);
-    element('file-state').textContent = workbenchMessages.saved;
+    element('file-state').textContent = translate('editor.saved');
     this.moveTo(this.view.state.selection.main.head);
     this.checkTypes();
   }
 
-  /** Shows a file and focuses the editor. */
-  open(path: string, position: EditorPosition | null): void {
-    this.show(path);
-    if (position) {
-      const { from, to } = this.lineAt(position.line);
-      this.moveTo(Math.min(from + (position.column ?? 1) - 1, to));
-    }
-    this.focus();
+  /** Moves the cursor, by default to the start of the line's text, and scrolls it into view. */
+  goTo({ line, column }: EditorPosition): void {
+    const { from, to, text } = this.lineAt(line);
+    this.moveTo(column ? Math.min(from + column - 1, to) : to - text.trimStart().length);
   }
 
   focus(): void {
@@ -121,9 +117,9 @@ export class Editor {
   }
 
   /** Returns false if there was nothing to save. */
-  private save(isAutosave = false): boolean {
+  private save(isAutosave = true): boolean {
     clearTimeout(this.timer);
-    element('file-state').textContent = workbenchMessages.saved;
+    element('file-state').textContent = translate('editor.saved');
     if (!this.path || !this.isChanged()) return false;
     this.write(isAutosave);
     return true;
@@ -139,8 +135,8 @@ export class Editor {
     this.saveDraft({ path: this.path!, base: this.saved, text: this.view.state.doc.toString() });
     if (!this.isChanged()) return;
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.save(true), autosaveDelayMs);
-    element('file-state').textContent = workbenchMessages.typing;
+    this.timer = setTimeout(() => this.save(), autosaveDelayMs);
+    element('file-state').textContent = translate('editor.editing');
   }
 
   /** Reloads the file if something else changed it, such as a reset or an undo. */
@@ -163,6 +159,11 @@ export class Editor {
     return doc.line(Math.max(1, Math.min(number, doc.lines)));
   }
 
+  private revealCursor(): void {
+    const { head } = this.view.state.selection.main;
+    this.view.dispatch({ effects: EditorView.scrollIntoView(head, { yMargin: 40 }) });
+  }
+
   private moveTo(anchor: number): void {
     const effects = EditorView.scrollIntoView(anchor, { y: 'center' });
     this.view.dispatch({ selection: { anchor }, effects });
@@ -178,7 +179,7 @@ export class Editor {
       lintGutter(),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({
-        'aria-label': workbenchMessages.editorName(relative(workspacePath, path)),
+        'aria-label': translate('editor.label', { file: relative(workspacePath, path) }),
         // It's focusable anyway, but without this, accessibility checkers report its scroll area as
         // unreachable.
         tabindex: '0',

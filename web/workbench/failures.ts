@@ -1,13 +1,6 @@
 import { join } from 'node:path';
-import type { LearnerContext } from '../../bin/index.ts';
-import {
-  evaluateSteps,
-  getExerciseSteps,
-  isFailure,
-  maskLaterFailures,
-  type ResultRecord,
-} from '../../grader/index.ts';
-import { getPassedSteps } from '../../learner/index.ts';
+import { isFailure, type ResultRecord } from '../../grader/index.ts';
+import { workspacePath } from '../storage/index.ts';
 
 /** A test failure or load error at a line of a file. */
 export interface Failure {
@@ -16,22 +9,12 @@ export interface Failure {
   readonly message: string;
 }
 
-/**
- * Lists a verdict's failures that have a location, at most one per line. As in the terminal UI,
- * failures in later steps are hidden.
- */
-export function listFailures(record: ResultRecord, context: LearnerContext): Failure[] {
-  const steps = getExerciseSteps(context.exercise(record.exercise));
-  const passedSteps = getPassedSteps(
-    context.requiredSession.progress.read(),
-    record.exercise,
-    steps,
-  );
-  const stepResults = evaluateSteps(steps, record.tests, passedSteps);
-  const tests = maskLaterFailures(stepResults, record.tests).filter(isFailure);
+/** Lists a verdict's failures that have a location, at most one per line. */
+export function listFailures(record: ResultRecord): Failure[] {
+  const tests = record.tests.filter(isFailure);
   const located = [...(record.problem ? [record.problem] : []), ...tests].flatMap(
     ({ at, message }) =>
-      at ? [{ path: join(context.path, at.file), line: at.line, message }] : [],
+      at ? [{ path: join(workspacePath, at.file), line: at.line, message }] : [],
   );
   return located.filter(
     (failure) =>

@@ -1,46 +1,62 @@
-import { LearnerContext, runTerminalUi } from '../../bin/index.ts';
-import { courseRoot } from '../../grader/index.ts';
-import { readCourseOutline } from '../../learner/index.ts';
-import { CrashMarker } from '../storage/crash-marker.ts';
-import { readAddress, syncAddressBar } from './address-bar.ts';
-import { Editor } from './editor.ts';
-import { connectPanes } from './frame.ts';
-import { createBrowserPorts } from './ports.ts';
-import { syncPageWithSession } from './sync-page.ts';
-import { darkScheme, openTerminal, waitForEnter } from './terminal.ts';
-import { workbenchMessages } from './wording.ts';
+import { markup } from '../../text/index.ts';
+import { translate } from '../frame/translate.ts';
+import { watchQueuedEvents } from '../storage/reading-events.ts';
+import { watchDisk } from '../storage/workspace-files.ts';
+import { element, showMessage } from './dom.ts';
+import { ExerciseView } from './exercise/exercise-view.ts';
+import { readRoute, routeTitle, routeUrl, updateNextLink } from './navigation.ts';
+import { connectPanes } from './panes.ts';
+import type { Route } from './routes.ts';
+import { mountScene } from './scene-view.ts';
+import { mountLearnerSimulation } from './simulation-view.ts';
+import { mountSummary } from './summary-view.ts';
+import { createWorkbench, type Workbench } from './workbench.ts';
 
-/** Runs the terminal UI next to the editor, and reopens it whenever it exits. */
-export async function launch(): Promise<never> {
-  const crashMarker = new CrashMarker();
-  const context = new LearnerContext(
-    await readCourseOutline(courseRoot, document.documentElement.lang),
-    undefined,
-  );
-  // There's only one possible workspace location in a browser, so don't ask.
-  if (!context.hasWorkspace) context.create();
-  const editor = new Editor(
-    () => terminal.focus(),
-    (draft) => crashMarker.saveDraft(draft),
-  );
-  const terminal = openTerminal((path) => editor.open(path, null));
-  const ports = await createBrowserPorts(context, editor, crashMarker);
-  connectPanes(terminal, editor);
-  // The UI picks its colors at startup, so restart it when the color scheme changes.
-  darkScheme.addEventListener('change', () => process.emit('SIGTERM', 'SIGTERM'));
-  for (;;) {
-    process.env.COURSE_THEME = darkScheme.matches ? 'dark' : 'light';
-    const sessionController = new AbortController();
-    const { reason } = await runTerminalUi(ports, {
-      start: readAddress(context.course),
-      onSessionStart(session) {
-        syncAddressBar(session, sessionController.signal);
-        syncPageWithSession(session, () => terminal.focus(), sessionController.signal);
-      },
+const siteName = document.title.split(' · ').at(-1);
+
+/** Opens the workspace, shows what the URL points to, and follows the URL from then on. */
+export async function launch(): Promise<void> {
+  const workbench = createWorkbench();
+  let route: Route;
+  let view = new AbortController();
+  const navigate = async () => {
+    view.abort();
+    view = new AbortController();
+    route = readRoute(workbench);
+    if (route.redirect) return location.replace(routeUrl(route));
+    history.replaceState(null, '', routeUrl(route));
+    document.title = `${routeTitle(route)} · ${siteName}`;
+    updateNextLink(route, workbench);
+    await openView(route, workbench, view.signal).catch((error: Error) => {
+      console.error(error);
+      element('exercise').hidden = true;
+      showMessage(markup`${translate('workbench.notOpened', { reason: error.message })}`);
     });
-    sessionController.abort();
-    if (reason === 'quit') await waitForEnter(terminal, workbenchMessages.closed);
-    else if ('crash' in reason)
-      await waitForEnter(terminal, workbenchMessages.crashed(reason.crash.message));
-  }
+    document.getElementById('loading')?.remove();
+  };
+  addEventListener('hashchange', () => {
+    showMessage(null);
+    element<HTMLDialogElement>('dialog').close();
+    void navigate();
+  });
+  connectPanes(workbench.editor);
+  watchDisk(() => updateNextLink(route, workbench));
+  watchQueuedEvents(() => updateNextLink(route, workbench));
+  if (workbench.notice) showMessage(markup`${workbench.notice}`);
+  await navigate();
+}
+
+async function openView(route: Route, workbench: Workbench, signal: AbortSignal): Promise<void> {
+  const { kind, id } = route;
+  if (kind === 'exercise' || kind === 'scene') return ExerciseView.open(route, workbench, signal);
+  const page = element('page');
+  page.innerHTML = markup`<h1 tabindex="-1">${routeTitle(route)}</h1><div></div>`.text;
+  page.hidden = false;
+  element('exercise').hidden = true;
+  signal.addEventListener('abort', () => page.toggleAttribute('hidden', true));
+  page.querySelector('h1')!.focus();
+  const host = page.querySelector('div')!;
+  if (kind === 'summary') mountSummary(host, workbench, signal);
+  else if (kind === 'finale') mountScene(host, id, workbench, signal).run({ autoplay: true });
+  else mountLearnerSimulation(host, id, workbench, signal);
 }

@@ -1,21 +1,148 @@
-# translated by a model from wording.en.yaml afa343be9b45
+# translated by a model from wording.en.yaml eaff54b5250d
 workbench:
-  about: 在浏览器里编写 Kubernetes 的各个组件，每次保存都有评测结果。
-  download: 下载
+  about: 在浏览器里编写 Kubernetes 的各个组件，边写边运行测试。
+  yourWork: 我的工作区
   downloadWorkspace: 下载工作区
-  closest: 最接近的是 <a id="lost-closest"></a>。
   task: 题目
   code: 代码
+  cluster: 集群
+  simulation: 模拟
+  lesson: 阅读课文
+  next: 下一步：{title}
+  milestone: 里程碑 {number}/{total}：{title}
+  useMyCode: 使用我的代码：{parts}
+  carriedOver: 你在首页写的函数已经放进编辑器了。
+  usesReference: 在你的代码通过之前，这里运行的是参考答案。
   loads: 正在加载课程……
   needsScripts: 工作台要在浏览器里运行你的代码，所以需要 JavaScript。请允许本站使用 JavaScript，然后刷新页面。
   meanwhile: 你可以先去<a href="{contents}">读课文</a>。
-  asText: 屏幕内容的文本（The screen as text）
-  welcome: 关于本页
-  appearsHere: 你的代码会出现在这里
-  aboutEditor: 打开练习，它的文件就会在这里打开。编辑器会标出类型错误，每次保存都会评测。场景（scene）在本标签页里运行集群，让你看到自己的代码如何工作。程序的提示信息和测试标题是英文的。
-  aboutStorage: 你写的内容只留在这个浏览器里，不会上传。想留一份副本，就下载工作区。
-  aboutInstalled: 用 kubectl 操作的集群、其中的目标（goal）和调试器都需要<a href="{install}">安装版</a>。你随时可以转过去，进度不会丢。
-  editor: 编辑器
-  editorKeys: <kbd>Esc</kbd> 题目 <kbd>Ctrl+S</kbd> 立即保存 <kbd>Tab</kbd> 补全
-  paneKeys: <span><kbd>F2</kbd> 切换题目和代码</span> <span><kbd>F4</kbd> 按钮</span>
-  asPage: 以网页形式阅读
+  unknownAddress: '找不到 #{address}。最接近的是：'
+  notLoaded: 有文件加载失败，课程无法启动。请检查网络后刷新页面。如果网站刚更新过，请按住 Shift 再刷新。你的代码不受影响。加载失败的文件：
+  notRun: 浏览器无法运行课程的脚本。请刷新页面；如果仍然不行，请改用较新版本的 Chrome、Edge、Firefox 或 Safari。你的代码不受影响。
+  notStarted: 课程无法启动。请刷新页面；如果网站刚更新过，请按住 Shift 再刷新。你的代码不受影响。原因：{reason}
+  notOpened: 无法打开此页面。请检查网络后刷新。你的代码不受影响。原因：{reason}
+routes:
+  scene: 代码运行演示：{title}
+  simulation: 模拟：{title}
+  story: 模拟：整个集群
+  finale: 一个 Pod 走过你写的各个组件
+  summary: 你的成果
+  map: 目录
+editor:
+  label: 你的代码，{file}。按 Esc 离开编辑器。
+  saved: 已保存
+  editing: 正在编辑
+  atRisk: 浏览器可能会删除这些代码
+types:
+  loading: 正在加载类型
+  on: 类型检查已开启
+  off: 类型检查未开启，刷新页面可重试。
+hints:
+  show: 查看提示
+  next: 下一条提示
+  close: 收起
+  title: “{group}”的提示
+  count: 提示 {revealed}/{total}
+headline:
+  notStarted: 尚未开始
+  outdated: 编写中
+  steps: 已完成 {passed}/{total} 步
+  passed: 已通过
+  partial: 目前都通过了
+  starting: 刚刚开始
+  failed: 尚未通过
+  cannot-run: 代码还不能运行
+  timed-out: 超时
+  error: 内部错误
+  not-gradable: 未评测
+verdict:
+  label: 测试结果
+  run: 运行测试
+  howToStart: 文件会自动保存，每个步骤一通过就会打勾。想知道哪里没通过，请点击“运行测试”或按 Ctrl+S。
+  outdated: 写好后请运行测试。
+  points: '{earned}/{worth} 分'
+  tests: '{passed}/{total} 个测试'
+  attempt: 第 {attempts} 次尝试
+  toDo: 待完成
+  step: 第 {number}/{total} 步：{title}
+  goToStep: 跳到 TODO
+  regressed: 第 {number} 步之前通过了，现在却失败了。
+  firstFailure: 第一个失败：{name}。
+  otherFailures: 其他失败（{count}）
+  output: 有打印输出的测试（{count}）
+  typeErrors: 类型错误，不影响得分（{count}）
+  advice: 建议（不扣分）：{text}
+  watch: 观看运行
+  milestone: 已达成里程碑 {number}/{total}：{title}
+  backUp: 你的代码只保存在这个浏览器里，现在正好备份一下。
+  pausedAfterCrash: 页面刚才崩溃了，是不是有循环耗尽了内存？想重试时请点击“运行测试”。
+failure:
+  expected: 预期
+  received: 实际
+  differs: 差异位置
+  absent: 无（不应存在）
+  missing: 无（缺失）
+  fullValues: 查看完整的值
+  at: 位置
+  line: 第 {line} 行
+  rule: 规则 {number}
+  typeError: 类型错误
+  input: 输入
+  calls: 调用
+  omittedCalls: ……另有 {count} 次调用，见完整过程
+  output: 你的日志
+  syntax: 文件有语法错误，测试没有运行。
+  load: 文件加载失败，测试没有运行。
+  timed-out: 文件加载超时，测试没有运行。
+  engine: 这是课程的 bug，与你的代码无关，得分不变。欢迎向我们报告。
+  no-box: 这个练习只能在安装版里评测，请查看页面顶部的“安装”。
+  noTests: 测试没有运行。
+tools:
+  types: 类型
+  typesTitle: course/kit 中的类型和函数
+  searchTypes: 按名称或字段搜索
+  noTypes: kit 中没有与“{query}”匹配的内容。
+  noImports: 这个练习不需要用到 kit。
+  widen: 加宽
+  changes: 改动
+  changesTitle: 你对初始代码的改动
+  compare: 对比
+  compareTitle: 你的文件与参考答案的对比
+  identical: 没有差异。
+  solution: 参考答案
+  solutionTitle: 参考答案
+  guide: 真实源码
+  guideTitle: 真实源码导读
+  answer: 查看答案
+  reset: 重置
+  resetTitle: 重新开始这个练习？
+  aboutReset: 文件将恢复为初始代码。你的版本会先备份，之后可以在这个对话框里还原。
+  confirmReset: 恢复为初始代码
+  undoReset: 撤销上一次重置
+  trace: 查看完整过程
+  traceTitle: 测试的完整过程
+  tracing: 正在重新运行测试……
+  noLongerFails: 这个测试已经不再失败了。
+scene:
+  title: 代码运行演示
+  watch: 观看运行
+  enlarge: 放大
+  backToTask: 返回题目
+  preparing: 正在启动模拟集群……
+  cannotRun: 代码能运行后，这里会重新显示集群。
+  play: 播放
+  pause: 暂停
+  replay: 重播
+  back: 后退
+  step: 单步
+  end: 结尾
+  commands: 等效的命令
+  yourCode: 你的代码
+  referenceCode: 参考答案
+  mixedCode: 你的代码，其中 {steps} 使用参考答案
+summary:
+  empty: 你还没有完成集群的任何组件。
+  short-way: 核心路线已完成
+  course: 你的集群已全部完成
+  aboutDownload: 下载的文件包含本页的 Markdown 版本，可以直接用作 README。
+  install: 安装课程后，就能用真正的 kubectl 操作你的集群。

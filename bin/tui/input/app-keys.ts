@@ -23,7 +23,6 @@ export const languageKey: SharedKeyBinding = {
 export const suspendKey: SharedKeyBinding = {
   keys: ['ctrl+z'],
   description: 'Suspend to the shell (fg to resume)',
-  needsShell: true,
   press: (state) => ({ state, effects: [{ effect: 'suspend' }] }),
 };
 

@@ -29,12 +29,7 @@ export function getKeyDisabledReason<State extends ScreenState>(
 ): string | null {
   const keymap = getActiveKeymap(state);
   const binding = findBinding(keymap, name);
-  if (binding)
-    return getDisabledReason(
-      binding,
-      getScreen(state).keyContext(state, context),
-      context.noShellMessage,
-    );
+  if (binding) return getDisabledReason(binding, getScreen(state).keyContext(state, context));
   return keymap.onTextInput || keymap.ignoresUnboundKeys
     ? null
     : `${keyLabel(name)} does nothing here. Press ? for help.`;

@@ -29,8 +29,6 @@ export interface KeyBinding<State, KeyContext> {
   /** A binding that the footer shows together with this one, as in `↑↓`. */
   readonly pairedWith?: KeyBinding<State, KeyContext>;
   readonly disabledReason?: (keyContext: KeyContext) => DisabledReason;
-  /** Disables the binding where there is no shell. */
-  readonly needsShell?: boolean;
   /**
    * Marks a standard movement key. The help lists these last and doesn't explain why one is
    * disabled.
@@ -44,7 +42,6 @@ export interface SharedKeyBinding {
   readonly keys: readonly string[];
   readonly description: string;
   readonly footer?: FooterHint;
-  readonly needsShell?: boolean;
   readonly press: <State>(state: State, context: ScreenContext) => Outcome<State>;
 }
 

@@ -43,19 +43,13 @@ function formatKeys(keys: readonly string[]): string[] {
 export function getDisabledReason<State, KeyContext>(
   key: KeyBinding<State, KeyContext>,
   keyContext: KeyContext,
-  noShellMessage?: string,
 ): string | null {
-  return (key.needsShell && noShellMessage) || key.disabledReason?.(keyContext) || null;
+  return key.disabledReason?.(keyContext) || null;
 }
 
 /** Renders the footer, which lists the currently enabled keys. */
-export function footerLine(
-  mode: Mode,
-  keyContext: object,
-  columns: number,
-  noShellMessage?: string,
-): Line {
-  return renderFooter(footerBindings(mode, keyContext, columns, noShellMessage));
+export function footerLine(mode: Mode, keyContext: object, columns: number): Line {
+  return renderFooter(footerBindings(mode, keyContext, columns));
 }
 
 /** A binding in the footer, with its label. */
@@ -67,15 +61,8 @@ interface FooterEntry {
 /**
  * Returns the enabled bindings for the footer, dropping the least important ones until they fit.
  */
-export function footerBindings(
-  mode: Mode,
-  keyContext: object,
-  columns: number,
-  noShellMessage?: string,
-): FooterEntry[] {
-  let entries = keymaps
-    .get(mode)!
-    .keys.flatMap((key) => toFooterEntries(key, keyContext, noShellMessage));
+export function footerBindings(mode: Mode, keyContext: object, columns: number): FooterEntry[] {
+  let entries = keymaps.get(mode)!.keys.flatMap((key) => toFooterEntries(key, keyContext));
   while (entries.length > 1 && lineWidth(renderFooter(entries)) > columns) {
     const lowestPriorityRank = Math.max(...entries.map(({ footer }) => footer.rank));
     entries = entries.filter(
@@ -89,14 +76,10 @@ export function footerBindings(
  * Returns the binding's footer entry, if any. A pair of keys is shown as long as either one is
  * enabled.
  */
-function toFooterEntries(
-  binding: AnyBinding,
-  keyContext: object,
-  noShellMessage?: string,
-): FooterEntry[] {
+function toFooterEntries(binding: AnyBinding, keyContext: object): FooterEntry[] {
   const { footer, pairedWith } = binding;
   const bindings = pairedWith ? [pairedWith, binding] : [binding];
-  if (bindings.every((key) => getDisabledReason(key, keyContext, noShellMessage))) return [];
+  if (bindings.every((key) => getDisabledReason(key, keyContext))) return [];
   const hint = typeof footer === 'function' ? footer(keyContext) : footer;
   const keys = footerKeys(binding).map(keyLabel).join('');
   return hint ? [{ binding, footer: { ...hint, keys } }] : [];

@@ -51,7 +51,6 @@ export function clusterKey<State>(
   return {
     keys: ['K'],
     description: 'Watch your live cluster',
-    needsShell: true,
     footer: { rank, label: 'cluster' },
     press: (state, context) => leave(state, { to: 'screen', screen: initialClusterState }, context),
   };

@@ -1,6 +1,6 @@
 import type { Line } from '../../../text/index.ts';
 import type { Keymap } from '../input/key-binding.ts';
-import type { Goal, ItemRef, Place, ShownCluster } from '../ports.ts';
+import type { Goal, ItemRef, Place } from '../ports.ts';
 import type { Action } from '../session/action.ts';
 import type { Effect } from '../session/effect.ts';
 import type { Outcome } from '../session/outcome.ts';
@@ -41,8 +41,6 @@ export interface Screen<
   readonly scrollToText?: (state: State, text: string, context: ScreenContext) => State;
   /** Returns the effects to run when the screen opens. */
   readonly initialEffects?: (state: State, context: ScreenContext) => readonly Effect[];
-  /** Returns the cluster to draw next to the screen, if there is space for it. */
-  readonly cluster?: (state: State) => ShownCluster;
   readonly foreground?: (state: State) => ForegroundOptions;
 }
 

@@ -20,7 +20,6 @@ import type { Size } from './screen-context.ts';
 /** An event from outside the screens, such as the terminal, the disk or the grader. */
 export type Action =
   | { readonly type: 'resized'; readonly size: Size }
-  | { readonly type: 'focus-moved'; readonly isTyping: boolean }
   | { readonly type: 'goals-read'; readonly goals: readonly Goal[] }
   | { readonly type: 'lesson-read'; readonly lesson: Lesson }
   | {
@@ -52,7 +51,7 @@ export type Action =
   | {
       readonly type: 'preview-ready';
       readonly exercise: string;
-      readonly moment: Pick<SimulationMoment, 'picture' | 'sentences'> | null;
+      readonly moment: SimulationMoment | null;
     }
   | { readonly type: 'grading-failed'; readonly exercise: string; readonly error: string }
   | {

@@ -24,8 +24,6 @@ function contextReducer(context: ScreenContext, action: Action): ScreenContext {
       return { ...context, goals: action.goals };
     case 'outline-read':
       return { ...context, outline: action.outline };
-    case 'focus-moved':
-      return { ...context, isTyping: action.isTyping };
     case 'resized':
       return { ...context, size: action.size };
     case 'progress-changed': {

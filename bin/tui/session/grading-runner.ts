@@ -50,9 +50,9 @@ export class GradingRunner {
         this.handleStarted(exercise);
       },
       early: (record) => this.handleEarlyFailure(record, shouldFocusVerdict()),
-      graded: (record, isQuiet) =>
+      graded: (record) =>
         this.handleVerdict(record, {
-          focusVerdict: shouldFocusVerdict() && !isQuiet,
+          focusVerdict: shouldFocusVerdict(),
           requested: false,
         }),
       failed: (error) => this.handleError(exercise, error),

@@ -16,7 +16,7 @@ export async function openInEditor(
     const { path, at } = resolveTarget(exercise, place, workspace);
     const open = () => editor.open(path, at);
     await (editor.inTerminal ? terminal.handOver(open) : open());
-    if (!editor.inTerminal && !editor.isEmbedded)
+    if (!editor.inTerminal)
       dispatch({ type: 'show-message', message: `Opened ${path} in ${editor.name}.` });
   } catch (error) {
     const reason = logAndDescribeError(error as Error, log);

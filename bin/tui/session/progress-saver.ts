@@ -8,22 +8,11 @@ const debounceMs = 400;
 export class ProgressSaver {
   private pendingWrite: ((progress: ProgressPort) => void) | null = null;
   private cancelTimer: () => void = () => {};
-  private unwatch: (() => void) | undefined;
 
   constructor(
     private readonly ports: Pick<Ports, 'progress' | 'clock'>,
     private readonly dispatch: (action: Action) => void,
   ) {}
-
-  /** Starts watching for changes that other processes make to the progress. */
-  watch(): void {
-    this.unwatch = this.ports.progress.watch?.(() => this.save(() => {}));
-  }
-
-  close(): void {
-    this.unwatch?.();
-    this.flush();
-  }
 
   /** Saves immediately, after any debounced write. */
   save(write: (progress: ProgressPort) => void): void {

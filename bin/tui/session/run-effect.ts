@@ -135,7 +135,7 @@ const effectHandlers: EffectHandlers = {
     openFirstScreen();
     dispatch({
       type: 'show-message',
-      message: `Your code is in ${ports.workspace.storageName ?? ports.workspace.path}.`,
+      message: `Your code is in ${ports.workspace.path}.`,
     });
   },
   suspend: (_, { terminal, saver }) => {
@@ -148,8 +148,6 @@ const effectHandlers: EffectHandlers = {
 /** Switches the language and reloads the open screens, which stay at the same paragraph. */
 async function switchLanguage(services: SessionServices): Promise<void> {
   const { ports, dispatch, screens } = services;
-  if (!ports.language)
-    return dispatch({ type: 'show-message', message: "Use the page's language setting instead." });
   const message = await ports.language.switchToNext();
   dispatch({ type: 'outline-read', outline: ports.content.outline() });
   for (const { kind, id } of screens()) {

@@ -26,7 +26,9 @@ export class ScenePlayer {
   private cancelBeat: (() => void) | null = null;
 
   constructor(
-    private readonly ports: Pick<Ports, 'cluster' | 'clock' | 'log'>,
+    private readonly ports: Pick<Ports, 'clock' | 'log'> & {
+      readonly cluster: Pick<Ports['cluster'], 'playScene'>;
+    },
     private readonly dispatch: (action: Action) => void,
   ) {}
 

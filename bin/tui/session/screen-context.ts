@@ -62,10 +62,6 @@ export interface ScreenContext {
   readonly conformanceScore: ConformanceScore | undefined;
   /** The absolute path of the workspace. */
   readonly workspace: string;
-  /** Where the workspace is stored if it isn't a directory that the learner can see or choose. */
-  readonly storageName?: string;
-  /** Set when there is no shell. Keys that need one show this message. */
-  readonly noShellMessage?: string;
   /** Returns the command that changes to the workspace in a second terminal. */
   readonly cd: () => string;
   /** Returns the command that opens a goal's shell in a second terminal. */
@@ -74,12 +70,6 @@ export interface ScreenContext {
   readonly hasPanes: boolean;
   /** Returns the editor's name, or null if none was found. The lookup happens on the first call. */
   readonly editor: () => string | null;
-  /** Whether the editor is always visible next to the UI and is the only one available. */
-  readonly isEditorEmbedded?: boolean;
-  /** Returns whether a scene's picture is drawn next to the UI instead of inside it. */
-  readonly isPictureVisible?: () => boolean;
-  /** Whether the embedded editor has focus, so that keys would be typed into the file. */
-  readonly isTyping?: boolean;
   /** The syntax highlighter, once it has loaded. */
   readonly highlight: TypesetOptions['highlight'];
   /** Whether inline code keeps its backticks, because no color sets it apart. */

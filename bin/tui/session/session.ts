@@ -2,18 +2,14 @@ import { handleGesture } from '../app-gestures.ts';
 import {
   type AppState,
   createInitialState,
-  createInitialStateAt,
   frontScreen,
-  openDestination,
   pressKey,
   type Transition,
   tickClock,
 } from '../app-state.ts';
 import type { Gesture } from '../input/gesture.ts';
 import type { Ports } from '../ports.ts';
-import { getScreen } from '../screens.ts';
 import type { Action } from './action.ts';
-import type { Destination } from './addresses.ts';
 import { applyAction } from './apply-action.ts';
 import { ClusterWatcher } from './cluster-watcher.ts';
 import { createScreenContext, type SessionSettings } from './create-screen-context.ts';
@@ -43,12 +39,7 @@ export class Session {
   private readonly deferredEffects: Effect[];
   private stopped = false;
 
-  constructor(
-    ports: Ports,
-    terminal: SessionTerminal,
-    settings: SessionSettings,
-    start?: Destination,
-  ) {
+  constructor(ports: Ports, terminal: SessionTerminal, settings: SessionSettings) {
     const dispatch = (action: Action) => this.dispatch(action);
     const previews = new PreviewRenderer(ports, dispatch);
     const dispatchGradingAction = (action: Action) => {
@@ -75,14 +66,8 @@ export class Session {
       screens: () => this.current().screens,
     };
     const context = createScreenContext(ports, settings);
-    const initial = start
-      ? createInitialStateAt(context, start)
-      : createInitialState(context, ports.workspace.exists());
+    const initial = createInitialState(context, ports.workspace.exists());
     this.store = new Store(initial.state);
-    this.store.subscribe(() => {
-      const screen = frontScreen(this.current());
-      ports.picture?.show(getScreen(screen).cluster?.(screen));
-    });
     this.applyStep({ state: initial.state, effects: initial.effects.filter(loadsContent) });
     this.deferredEffects = [
       ...initial.effects.filter((effect) => !loadsContent(effect)),
@@ -96,7 +81,6 @@ export class Session {
    */
   start(): void {
     this.applyStep({ state: this.current(), effects: this.deferredEffects.splice(0) });
-    this.services.saver.watch();
     const notices = getWorkspaceNotices(this.services.ports.workspace);
     if (notices.length > 0) this.dispatch({ type: 'notices-received', notices });
   }
@@ -113,10 +97,6 @@ export class Session {
     if (!this.stopped) this.applyStep(handleGesture(this.current(), gesture));
   }
 
-  open(destination: Destination): void {
-    if (!this.stopped) this.applyStep(openDestination(this.current(), destination));
-  }
-
   dispatch(action: Action): void {
     if (!this.stopped) this.store.set(applyAction(this.current(), action));
   }
@@ -126,13 +106,12 @@ export class Session {
     if (this.stopped) return;
     for (const effect of savePlaceEffects(frontScreen(this.current())))
       runEffect(effect, this.services);
-    this.services.saver.close();
+    this.services.saver.flush();
     this.services.gradings.stop();
     this.services.simulations.end();
     this.services.scenes.stop();
     this.services.clusterWatcher.leave();
     this.services.goals.follow(null);
-    this.services.ports.picture?.show(undefined);
     this.stopped = true;
   }
 

@@ -2,15 +2,7 @@
 import { expect, it } from 'vitest';
 import { nightly } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
-import type { Visitor } from './visitor.ts';
-
-const solution =
-  'return nodes.filter(n => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null; //';
-
-function expectText({ tab }: Visitor, selector: string) {
-  const text = `[...document.querySelectorAll('${selector}')].map((each) => each.textContent).join('')`;
-  return expect.poll(() => tab.evaluate(text), { timeout: 60_000 });
-}
+import { type Visitor, warmUpSolution } from './visitor.ts';
 
 async function pressKeys({ tab }: Visitor, ...keys: string[]): Promise<void> {
   for (const key of keys) await tab.press(key);
@@ -31,15 +23,15 @@ describeInBrowsers((context) => {
     );
     expect(loaded.join()).toMatch(/suites\/start\/warm-up.*,types\.js/);
     await visitor.writeBeforeReturn('nodes[0].pod.x;');
-    await expectText(visitor, '.cm-typeError').toBe('pod');
-    await expectText(visitor, '.cm-lintRange-error').toContain('nodes[0].pod.x;');
-    await visitor.waitFor(/Type error on line \d+/);
+    await visitor.expectText('.cm-typeError').toBe('pod');
+    await visitor.expectText('.cm-lintRange-error').toContain('nodes[0].pod.x;');
+    await visitor.waitFor(/Type error\s+Line \d+/);
     await visitor.tab.moveMouse(...(await locate(visitor, '.cm-typeError', 'pod')));
-    await expectText(visitor, '.cm-tooltip').toContain("Did you mean 'pods'?");
+    await visitor.expectText('.cm-tooltip').toContain("Did you mean 'pods'?");
     await visitor.tab.moveMouse(1, 1);
-    await expectText(visitor, '.cm-tooltip').toBe('');
+    await visitor.expectText('.cm-tooltip').toBe('');
     await visitor.tab.moveMouse(...(await locate(visitor, '.cm-line span', 'chooseNode')));
-    await expectText(visitor, '.cm-description').toMatch(/^function chooseNode.*Picks the node/);
+    await visitor.expectText('.cm-description').toMatch(/^function chooseNode.*Picks the node/);
     expect(await visitor.listA11yViolations()).toEqual([]);
   });
 
@@ -48,18 +40,18 @@ describeInBrowsers((context) => {
     const completionLabels = '.cm-completionLabel';
     await visitor.waitFor('Type checking is on');
     await visitor.typeBeforeReturn('nodes[0].');
-    await expectText(visitor, completionLabels).toBe('namepodsready');
+    await visitor.expectText(completionLabels).toBe('namepodsready');
     await pressKeys(visitor, 'r', 'Tab', ...';nodes[0].po');
-    await expectText(visitor, completionLabels).toBe('pods');
+    await visitor.expectText(completionLabels).toBe('pods');
     await pressKeys(visitor, 'Enter', ...';nodes[0].');
-    await expectText(visitor, completionLabels).toBe('namepodsready');
+    await visitor.expectText(completionLabels).toBe('namepodsready');
     await pressKeys(visitor, 'ArrowDown', 'Enter', ...';nodes[0].');
-    await expectText(visitor, completionLabels).toBe('namepodsready');
-    await expectText(visitor, '.cm-line').toMatch(/\.ready;nodes\[0\]\.po +;nodes\[0\]\.name;/);
+    await visitor.expectText(completionLabels).toBe('namepodsready');
+    await visitor.expectText('.cm-line').toMatch(/\.ready;nodes\[0\]\.po +;nodes\[0\]\.name;/);
 
     const isInEditor = () => visitor.tab.evaluate("document.activeElement.matches('.cm-content')");
     await pressKeys(visitor, 'Escape');
-    await expectText(visitor, completionLabels).toBe('');
+    await visitor.expectText(completionLabels).toBe('');
     expect(await isInEditor()).toBe(true);
     expect(await visitor.tab.evaluate(listSwallowedSymbols)).toEqual([]);
     await pressKeys(visitor, 'Escape');
@@ -77,7 +69,7 @@ describeInBrowsers((context) => {
         isTypeCheckerAsset(`${content}`) ? '<p>Gone' : content;
       const visitor = await open(file);
       await visitor.waitFor('Type checking is off');
-      await visitor.writeBeforeReturn(solution);
+      await visitor.writeBeforeReturn(warmUpSolution);
       await visitor.waitFor('100 of 100');
     });
 });

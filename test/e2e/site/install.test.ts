@@ -6,10 +6,7 @@ import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { nightly } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
-import { unpack, type Visitor } from './visitor.ts';
-
-const solution =
-  'return nodes.filter(n => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null; //';
+import { unpack, type Visitor, warmUpSolution } from './visitor.ts';
 
 /** Omits the prefix variables that `npm test` sets for this project. */
 const env = {
@@ -37,13 +34,13 @@ describeInBrowsers((context) => {
     async () => {
       const visitor = await context.visit('a&b', 'workbench.html');
       await visitor.openWarmUp();
-      await visitor.writeBeforeReturn(solution);
+      await visitor.writeBeforeReturn(warmUpSolution);
       await visitor.waitFor('100 of 100');
       await visitor.click('button', 'Install');
       await visitor.click('.install button', 'Copy');
       await visitor.waitFor('Copied');
       expect(await visitor.listA11yViolations()).toEqual([]);
-      await visitor.click('dialog button', 'Download workspace');
+      await visitor.click('dialog button', 'Download your work');
 
       // The parent directory is another project, which must not be modified.
       const home = mkdtempSync(join(context.folder, 'home-'));

@@ -7,12 +7,10 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { nightly } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
-import { unpack, type Visitor } from './visitor.ts';
+import { unpack, type Visitor, warmUpSolution } from './visitor.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const scratch = mkdtempSync(join(tmpdir(), 'course-site-'));
-const solution =
-  'return nodes.filter(n => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null; //';
 const passedPattern = /100 of 100|✓ .*passed/i;
 const runNode = (cwd: string, ...args: string[]) =>
   execFileSync(process.execPath, args, { cwd, encoding: 'utf8' });
@@ -36,14 +34,10 @@ describeInBrowsers((context) => {
   it('a pass survives a reload and a second tab, and carries over to the installed course', async () => {
     const first = await visit('course');
     await first.openWarmUp();
-    console.info(
-      `${context.name} loaded ${context.host.gzipBytes} bytes (gzip) before the first verdict`,
-    );
-    expect(context.host.gzipBytes).toBeLessThan(2_500_000);
-    await first.writeBeforeReturn(solution);
+    await first.writeBeforeReturn(warmUpSolution);
     await first.waitFor(passedPattern);
     await first.reload();
-    await first.waitFor('? keys');
+    await first.waitFor('Run tests');
 
     const second = await visit('course');
     await second.waitFor('open in another tab');
@@ -51,7 +45,7 @@ describeInBrowsers((context) => {
     await second.tab.evaluate("void (location.hash = 'etcd/watch')");
     await expect.poll(() => first.tab.evaluate('location.hash')).toBe('#etcd/watch');
     await first.close();
-    await second.waitFor('? keys');
+    await second.waitFor('Run tests');
     expect(await second.readText()).not.toContain('another tab');
 
     const workspace = await download(second);
@@ -63,69 +57,36 @@ describeInBrowsers((context) => {
     expect(existsSync(join(workspace, '.course/types/index.d.ts'))).toBe(true);
   });
 
-  it('the editor autosaves, marks a failure, and reflects a reset and its undo', async () => {
+  it('the editor marks a failure, and reflects a reset and its undo', async () => {
     const visitor = await visit('editor');
-    const { tab } = visitor;
-    const waitForText = (selector: string) =>
-      expect.poll(
-        () =>
-          tab.evaluate(
-            `[...document.querySelectorAll('${selector}')].map((each) => each.textContent).join('')`,
-          ),
-        {
-          timeout: 60_000,
-        },
-      );
     await visitor.openWarmUp();
-    await tab.press('F2');
-    await tab.press('End', 'Control');
-    for (const key of ['ArrowUp', 'ArrowUp', 'Home', ...'null.x;']) await tab.press(key);
-    await waitForText('.cm-lintRange-error').toContain('null.x;');
-    for (const key of ['F2', 'R', 'y']) await tab.press(key);
-    await waitForText('.cm-content').not.toContain('null.x;');
-    await tab.press('u');
-    await waitForText('.cm-lintRange-error').toContain('null.x;');
-    // Wait for the type error, which arrives last and would overwrite the status line.
-    await visitor.waitFor('Type error on line');
-    await tab.press('D');
-    await visitor.waitFor('This key needs the installed course');
+    await visitor.writeBeforeReturn('null.x;');
+    await visitor.expectText('.cm-lintRange-error').toContain('null.x;');
+    await visitor.click('.tools button', 'Reset');
+    await visitor.click('dialog button', 'Reset to the stub');
+    await visitor.expectText('#headline').toBe('Not started');
+    await visitor.expectText('.cm-content').not.toContain('null.x;');
+    await visitor.click('.tools button', 'Reset');
+    await visitor.click('dialog button', 'Undo the last reset');
+    await visitor.expectText('.cm-lintRange-error').toContain('null.x;');
   });
 
-  it('no warm-up screen mentions a feature that the site lacks', async () => {
-    const visitor = await visit('texts');
-    const unavailableFeatures = /\/my-cluster|npx|use any editor|K cluster|real Pods/;
-    const expectAccurateScreen = async (text: string | RegExp) => {
-      await visitor.waitFor(text);
-      expect(await visitor.readText()).not.toMatch(unavailableFeatures);
-    };
-    await visitor.openWarmUp();
-    await expectAccurateScreen('6 Pods, overloaded');
-    await visitor.tab.press('Tab');
-    await expectAccurateScreen('Press e to edit and Esc to come back');
-    await visitor.writeBeforeReturn(solution);
-    await expectAccurateScreen('Your function works');
-  });
-
-  it('an autosave keeps the brief open, and counts as an attempt only if the result changes', async () => {
+  it('unfinished typing is neither shown as a failure nor counted as an attempt', async () => {
     const visitor = await visit('pause');
-    const { tab } = visitor;
     await visitor.openWarmUp();
-    await tab.press('Tab');
-    await visitor.waitFor('[Brief]');
-    await visitor.typeBeforeReturn('null.x;');
-    await visitor.waitFor(/\[Brief\].* 0 of 100/);
-    for (const key of ['F2', 'Tab']) await tab.press(key);
-    await visitor.waitFor(/│ +null\.x;/);
-    await visitor.typeBeforeReturn('null.y;');
-    await visitor.waitFor(/attempt 1 .*│ +null\.y;/s);
-    await tab.press('s', 'Control');
-    await visitor.waitFor('attempt 2 ');
+    await visitor.typeBeforeReturn('nodes.fil ');
+    await visitor.expectText('#headline').toMatch(/^Work in progress/);
+    await visitor.expectText('.failure, .cm-lintRange-error').toBe('');
+    await visitor.click('#run');
+    await visitor.expectText('#headline').toMatch(/can’t run yet.*attempt 1 /);
+    await visitor.typeBeforeReturn(warmUpSolution);
+    await visitor.expectText('#headline').toMatch(/Passed.*attempt 2 /);
   });
 
   it('two sites on the same host have separate workspaces and locks', async () => {
     const one = await visit('one');
     await one.openWarmUp();
-    await one.writeBeforeReturn(solution);
+    await one.writeBeforeReturn(warmUpSolution);
     await one.waitFor(passedPattern);
     await (await visit('one-more')).openWarmUp();
   });
@@ -138,7 +99,7 @@ describeInBrowsers((context) => {
       await visitor.openWarmUp();
       await visitor.writeBeforeReturn('for (;;);');
       await visitor.reload();
-      await visitor.waitFor('✗ 0 of 100');
+      await visitor.expectText('#headline').toMatch(/✗.* 0 of 100/);
       expect(readWarmUp(await download(visitor))).toContain('for (;;);');
     },
   );
@@ -169,7 +130,7 @@ describeInBrowsers((context) => {
   it("merges a newer site's stub into the learner's edits", nightly, async () => {
     const visitor = await visit('newer');
     await visitor.openWarmUp();
-    await visitor.writeBeforeReturn(solution);
+    await visitor.writeBeforeReturn(warmUpSolution);
     await visitor.waitFor(passedPattern);
     context.host.transform = (content) =>
       `${content}`.replace('for a new Pod and returns', 'and returns');
@@ -177,7 +138,7 @@ describeInBrowsers((context) => {
     await visitor.waitFor('A newer stub was merged');
     const text = readWarmUp(await download(visitor));
     expect(text).toContain('Picks the node and returns');
-    expect(text).toContain(solution);
+    expect(text).toContain(warmUpSolution);
   });
 
   it("reports full storage, and saves everything once there's space again", nightly, async () => {
@@ -186,15 +147,15 @@ describeInBrowsers((context) => {
     await visitor.tab.evaluate(
       `void (${stubToThrow('IDBObjectStore.prototype.put', 'UnknownError')})`,
     );
-    await visitor.writeBeforeReturn(solution);
+    await visitor.writeBeforeReturn(warmUpSolution);
     await visitor.waitFor(passedPattern);
     await visitor.waitFor('is probably full');
     await visitor.tab.evaluate('void (IDBObjectStore.prototype.put = window.originalMethod)');
     await visitor.writeBeforeReturn(' ');
     await expect.poll(() => visitor.readText()).not.toContain('is probably full');
     await visitor.reload();
-    await visitor.waitFor('? keys');
-    expect(readWarmUp(await download(visitor))).toContain(solution);
+    await visitor.waitFor('Run tests');
+    expect(readWarmUp(await download(visitor))).toContain(warmUpSolution);
   });
 
   it("works without storage, and the download contains the learner's work", nightly, async () => {
@@ -203,9 +164,9 @@ describeInBrowsers((context) => {
     const visitor = await visit('forbidden');
     await visitor.waitFor('blocks storage for this page');
     await visitor.openWarmUp();
-    await visitor.writeBeforeReturn(solution);
+    await visitor.writeBeforeReturn(warmUpSolution);
     await visitor.waitFor(passedPattern);
-    expect(readWarmUp(await download(visitor))).toContain(solution);
+    expect(readWarmUp(await download(visitor))).toContain(warmUpSolution);
   });
 
   it('the test server detects a request to another host', nightly, async () => {

@@ -10,20 +10,17 @@ import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts
 import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
-import type { Visitor } from './visitor.ts';
+import { type Visitor, warmUpSolution } from './visitor.ts';
 
-const solution =
-  'return nodes.filter(n => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null; //';
 const pollOptions = { timeout: 90_000 };
 
 function waitForPods({ tab }: Visitor, count: number): Promise<void> {
-  const pods = "document.querySelectorAll('#cluster:not(.waits) .node .pod').length";
+  const pods = "document.querySelectorAll(':is(#exercise, #page):not([hidden]) .node .pod').length";
   return expect.poll(() => tab.evaluate(pods), pollOptions).toBe(count);
 }
 
 async function skipToEnd(visitor: Visitor): Promise<void> {
-  await visitor.waitFor('Playing …');
-  await visitor.tab.press('G');
+  await visitor.click('.scene-controls [aria-disabled=false]', 'End');
 }
 
 /**
@@ -45,7 +42,7 @@ function finishCorePath(): [string, string][] {
 }
 
 async function storeWorkspace(visitor: Visitor, files: [string, string][]): Promise<void> {
-  await visitor.waitFor('6 Pods, overloaded');
+  await visitor.openWarmUp();
   await visitor.tab.evaluate(`indexedDB.databases().then(([{ name }]) => new Promise((resolve) => {
     indexedDB.open(name).onsuccess = ({ target }) => {
       const transaction = target.result.transaction('files', 'readwrite');
@@ -61,31 +58,27 @@ describeInBrowsers((context) => {
     const visitor = await context.visit(path, 'workbench.html');
     await visitor.openWarmUp();
     expect([...context.host.loaded.keys()].join()).not.toContain('core.json');
-    await visitor.clickInTerminal('w watch');
+    await visitor.click('#cluster a', 'Watch it run');
     await skipToEnd(visitor);
     return visitor;
   }
 
-  it('a scene plays next to the terminal, both before and after passing', async () => {
+  it('a scene plays next to the code, both before and after passing', async () => {
     const visitor = await watchWarmUp('scene');
     await visitor.waitFor('The scene expected each Pod on the ready node');
     expect(await visitor.listA11yViolations()).toEqual([]);
 
-    await visitor.click('#cluster button', 'Edit your file');
-    await visitor.writeBeforeReturn(solution);
+    await visitor.writeBeforeReturn(warmUpSolution);
     await visitor.waitFor('Your code runs on a simulated cluster');
-    await visitor.tab.press('F2');
     await skipToEnd(visitor);
     await visitor.waitFor('Your function placed six Pods');
     await waitForPods(visitor, 6);
-    expect(await visitor.readText()).not.toContain('K cluster');
-    await visitor.clickInTerminal('r replay');
+    await visitor.click('#cluster button', 'Replay');
     await waitForPods(visitor, 0);
 
-    await visitor.clickInTerminal('Esc back');
-    await expect
-      .poll(() => visitor.tab.evaluate("!document.querySelector('#cluster')"), pollOptions)
-      .toBe(true);
+    await visitor.expectText('#next').toContain('Cluster architecture');
+    await visitor.click('#cluster a', 'Back to the task');
+    await visitor.waitFor('Skip nodes that');
   });
 
   it('a core path exercise passes, plays its scene, and shows its guide', nightly, async () => {
@@ -93,20 +86,12 @@ describeInBrowsers((context) => {
     const visitor = await context.visit('heart');
     await visitor.waitFor('6 replicas');
     await visitor.click(`a[data-id="${exercise.id}"]`);
-    await visitor.click('.cm-line', 'import');
-    await visitor.tab.press('a', 'Control');
-    await visitor.tab.evaluate(`(() => {
-      const clipboardData = new DataTransfer();
-      const event = new ClipboardEvent('paste', { clipboardData, bubbles: true });
-      event.clipboardData.setData('text/plain', ${JSON.stringify(readReferenceSource(exercise))});
-      document.activeElement.dispatchEvent(event);
-    })()`);
+    await visitor.waitFor("You haven't written step 1");
+    await visitor.paste(readReferenceSource(exercise));
     await visitor.waitFor('100 of 100');
-    await visitor.clickInTerminal('w watch');
     await visitor.waitFor('Your code runs on a simulated cluster');
     await waitForPods(visitor, 3);
-    await visitor.clickInTerminal('Esc back');
-    await visitor.clickInTerminal('see the real code');
+    await visitor.click('#verdict button', 'The real code');
     await visitor.waitFor('Upstream names');
   });
 
@@ -116,13 +101,13 @@ describeInBrowsers((context) => {
     async () => {
       const visitor = await context.visit('finale', 'workbench.html');
       await storeWorkspace(visitor, finishCorePath());
-      await visitor.waitFor('? keys');
+      await visitor.waitFor('Next: ');
       await visitor.tab.evaluate("void (location.hash = 'finale')");
       await skipToEnd(visitor);
       await visitor.waitFor('One Pod just passed through eight');
       await waitForPods(visitor, 1);
-      await visitor.clickInTerminal('Enter done');
-      await visitor.waitFor('s save');
+      await visitor.click('#next', 'What you’ve built');
+      await visitor.waitFor(/The core path is complete.*You wrote 8 components/s);
     },
   );
 
@@ -135,10 +120,7 @@ describeInBrowsers((context) => {
     nightly,
     async (code, text) => {
       const visitor = await watchWarmUp(`stops-${code.length}`);
-      await visitor.click('#cluster button', 'Edit your file');
       await visitor.writeBeforeReturn(code);
-      await visitor.tab.press('F2');
-      await visitor.waitFor('Preparing the scene. This takes');
       await skipToEnd(visitor);
       await visitor.waitFor(new RegExp(text.source.replaceAll(' ', '\\s+')));
     },

@@ -7,6 +7,10 @@ import type { Browser, Tab } from './browsers/browser.ts';
 
 const pollOptions = { interval: 200, timeout: 90_000 };
 
+/** Solves the warm-up when it's typed before the stub's last statement. */
+export const warmUpSolution =
+  'return nodes.filter(n=>n.ready).sort((a,b)=>a.pods-b.pods)[0]?.name??null;//';
+
 /** Drives one browser tab as a learner would, by reading the page, clicking and pressing keys. */
 export class Visitor {
   #isClosed = false;
@@ -30,10 +34,10 @@ export class Visitor {
   }
 
   async readText(): Promise<string> {
-    // Drop the workbench's second copy of the screen, which is for screen readers.
-    const visibleText = `['screen-text', 'news'].reduce(
-      (text, id) => text.replace(document.getElementById(id)?.innerText ?? '', ''), document.body?.innerText ?? '')`;
-    return String(await this.tab.evaluate(visibleText)).replace(/\u00a0/g, ' ');
+    return String(await this.tab.evaluate("document.body?.innerText ?? ''")).replace(
+      /\u00a0/g,
+      ' ',
+    );
   }
 
   waitFor(text: string | RegExp): Promise<void> {
@@ -59,21 +63,21 @@ export class Visitor {
     await this.tab.clickAt(x, y);
   }
 
-  /** Clicks this text in the last terminal row that contains it. */
-  async clickInTerminal(text: string): Promise<void> {
-    const find = `(() => {
-      const row = [...document.querySelectorAll('.xterm-rows > div')]
-        .findLast((each) => each.textContent.replaceAll('\\u00a0', ' ').includes(${JSON.stringify(text)}));
-      if (!row) return null;
-      const column = row.textContent.replaceAll('\\u00a0', ' ').indexOf(${JSON.stringify(text)}) + ${text.length / 2};
-      const first = row.firstChild.getBoundingClientRect();
-      return [first.x + (column * first.width) / row.firstChild.textContent.length, first.y + first.height / 2];
-    })()`;
-    const [x, y] = await vi.waitUntil(
-      () => this.tab.evaluate(find) as Promise<[number, number]>,
-      pollOptions,
-    );
-    await this.tab.clickAt(x, y);
+  /** Polls the combined text of all elements that match the selector. */
+  expectText(selector: string) {
+    const text = `[...document.querySelectorAll(${JSON.stringify(selector)})].map((each) => each.textContent).join('')`;
+    return expect.poll(() => this.tab.evaluate(text), pollOptions);
+  }
+
+  /** Replaces the file in the editor, as if with Select All and Paste. */
+  async paste(code: string): Promise<void> {
+    await this.click('.cm-activeLine');
+    await this.tab.press('a', 'Control');
+    await this.tab.evaluate(`(() => {
+      const event = new ClipboardEvent('paste', { clipboardData: new DataTransfer(), bubbles: true });
+      event.clipboardData.setData('text/plain', ${JSON.stringify(code)});
+      document.activeElement.dispatchEvent(event);
+    })()`);
   }
 
   /**
@@ -89,10 +93,10 @@ export class Visitor {
       .flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html.slice(0, 160)}`));
   }
 
-  /** Waits for the warm-up to open and show the stub's verdict. */
+  /** Waits for the warm-up to open and show the stub's overloaded node. */
   async openWarmUp(): Promise<void> {
     await this.waitFor('Schedule your first Pod');
-    await this.waitFor('6 Pods, overloaded');
+    await this.expectText('#cluster').toContain('overloaded');
   }
 
   /** Types at the start of the warm-up's last statement, then saves. */
@@ -115,7 +119,9 @@ export class Visitor {
   }
 
   async clickDownload(): Promise<void> {
+    await this.click('nav [data-open-workspace]');
     await this.click('#download');
+    await this.tab.press('Escape');
   }
 
   async close(): Promise<void> {

@@ -2,60 +2,105 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { readCatalog } from '../../../exercises/catalog.ts';
+import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
-import type { Visitor } from './visitor.ts';
-
-const solution = 'return nodes.filter(n=>n.ready).sort((a,b)=>a.pods-b.pods)[0]?.name??null;//';
+import { type Visitor, warmUpSolution } from './visitor.ts';
 
 const poll = ({ tab }: Visitor, expression: string) =>
   expect.poll(() => tab.evaluate(expression).catch(() => ''), { timeout: 60_000 });
-const textOf = (selector: string) => `document.querySelector('${selector}').textContent`;
 
 describeInBrowsers((context) => {
   const visit = (path: string, hash: string) => context.visit(path, `workbench.html${hash}`);
 
-  it('a pass is announced without taking focus from the editor, and Next opens the next lesson', async () => {
+  it('a pass is announced without taking focus from the editor, and the keyboard reaches Next', async () => {
     const visitor = await visit('pass', '#start/warm-up');
     await visitor.openWarmUp();
-    await poll(visitor, textOf('#screen-text')).toMatch(/Don't modify the array.*6 Pods/);
     await visitor.writeBeforeReturn('null.x;');
-    await poll(visitor, textOf('[role=status]#verdict')).toMatch(/0 of 100.*failure on line 12/);
-    await visitor.typeBeforeReturn(solution);
-    await poll(visitor, textOf('#verdict')).toMatch('Passed: 100 of 100');
-    await visitor.waitFor(/The editor has the keyboard.*Esc, then: .*\] next/s);
-    expect(await visitor.readText()).not.toMatch(/press \]|Press w|(?<!then) s,? to see/);
+    await visitor.expectText('[role=status]#headline').toMatch(/0 of 100.*First failure.*Line 12/);
+    expect(await visitor.listA11yViolations()).toEqual([]);
+    await visitor.typeBeforeReturn(warmUpSolution);
+    await visitor.expectText('#headline').toMatch('Passed 100 of 100');
     expect(await visitor.tab.evaluate('document.activeElement.className')).toMatch('cm-content');
     expect(await visitor.listA11yViolations()).toEqual([]);
 
-    await visitor.clickInTerminal('solution  ');
-    await visitor.waitFor('Reference solution');
-    await visitor.tab.evaluate(`navigation.addEventListener('navigate', (event) => {
-      window.asked = event.destination.url;
-      event.preventDefault();
-    }, { once: true })`);
-    await visitor.click('#next', 'Next: Cluster architecture: from one command to three Pods');
-    await poll(visitor, 'window.asked').toMatch(/\/pass\/lessons\/course\/the-whole\/$/);
-    await visitor.click('nav a', 'Contents');
-    await poll(visitor, 'location.hash').toBe('#contents');
+    for (const key of ['Escape', 'Tab', 'Tab', 'Tab', 'Enter']) await visitor.tab.press(key);
+    await visitor.expectText('dialog[open]').toMatch(/Reference solution.*function chooseNode/s);
+    for (const key of ['Escape', 'F4', 'Enter']) await visitor.tab.press(key);
+    await poll(visitor, 'location.pathname').toBe('/pass/lessons/course/the-whole/');
     await visitor.tab.evaluate('history.back()');
-    await poll(visitor, textOf('#verdict')).toMatch('Passed: 100 of 100');
+    await visitor.expectText('#headline').toMatch('Passed 100 of 100');
+  });
+
+  it('an exercise opens on its current step, with the cursor at its TODO', async () => {
+    const id = 'controllers/replicaset';
+    const stub = readFileSync(join(courseRoot, 'exercises', id, 'stub.ts'), 'utf8');
+    const visitor = await visit('step', `#${id}`);
+    await visitor.expectText('.cm-activeLine').toContain('TODO step 1');
+    await visitor.paste(
+      stub.replace(
+        /throw new NotImplemented.'step 1.*/,
+        "return !pod.metadata?.deletionTimestamp && !/Succeeded|Failed/.test(pod.status?.phase ?? '');",
+      ),
+    );
+    await visitor.expectText('#headline').toContain('1 of 7 steps done');
+    await visitor.click('#hints button', 'Show a hint');
+    await visitor.click('#hints button', 'Next hint');
+    await visitor.waitFor('Hint 2 of 4');
+
+    await visitor.reload();
+    await visitor.expectText('#brief [open] h2').toBe('Claiming');
+    await visitor.expectText('.cm-activeLine').toContain('TODO step 2');
+    await visitor.click('#hints button', 'Show a hint');
+    await visitor.expectText('#hints').toMatch(/Claiming.*Hint 2 of 4/s);
+    expect(await visitor.listA11yViolations()).toEqual([]);
+  });
+
+  it('a failure quotes its rule, and dialogs show its trace, the changes and the kit', async () => {
+    const visitor = await visit('failure', '#start/warm-up');
+    await visitor.openWarmUp();
+    await visitor.writeBeforeReturn('return "<b>";');
+    await visitor.expectText('.failure[open]').toMatch(/<b>.*Rule 1Pick the node/s);
+    for (const [button, text] of [
+      ['Show the trace', 'chooseNode('],
+      ['Changes', '+   return "<b>";'],
+    ] as const) {
+      await visitor.click('#code button', button);
+      await visitor.expectText('dialog[open]').toContain(text);
+      expect(await visitor.listA11yViolations()).toEqual([]);
+      await visitor.click('dialog button', 'Close');
+    }
+    await visitor.click('#code button', 'Types');
+    await visitor.click('dialog input');
+    for (const key of 'raftlog') await visitor.tab.press(key);
+    await visitor.click('dialog summary', 'RaftLog');
+    await visitor.waitFor('termAt(');
+  });
+
+  it('every exercise opens with its brief, its file and a Next link', nightly, async () => {
+    const visitor = await visit('every', '');
+    await visitor.openWarmUp();
+    for (const { id, file } of readCatalog(courseRoot)) {
+      await visitor.tab.evaluate(`location.hash = '${id}'`);
+      await visitor.expectText('#file-name').toBe(file);
+      await visitor.expectText('#next:not([hidden])').toMatch(/^Next: ./);
+      await visitor.expectText('#message, #notice').toBe('');
+    }
   });
 
   it('the URL and the screen stay in sync', async () => {
     const visitor = await visit('address', '#etcd/mvc-store');
     const { tab } = visitor;
     await visitor.waitFor('There is nothing at #etcd/mvc-store.');
-    await visitor.click('#lost a', '#etcd/mvcc-store');
-    await poll(visitor, textOf('#file-name')).toBe('etcd/mvcc-store.ts');
+    await visitor.click('#message a', '#etcd/mvcc-store');
+    await visitor.expectText('#file-name').toBe('etcd/mvcc-store.ts');
     expect(await visitor.readText()).not.toContain('is nothing at');
-    await visitor.clickInTerminal('Verdict');
-    await visitor.waitFor('[Verdict]');
-    await tab.press('p');
-    await poll(visitor, 'location.hash').toMatch('#simulation/etcd/');
+    await tab.evaluate("location.hash = 'simulation/etcd/mvcc-store'");
+    await visitor.click('#page [aria-disabled=false]', 'Step');
     expect(await tab.evaluate('document.title')).toMatch(/^Simulation: .* · Build a small/);
     await tab.evaluate('history.back()');
-    await visitor.waitFor('[Verdict]');
+    await visitor.waitFor('Run tests');
     await tab.evaluate('history.forward()');
     await poll(visitor, 'document.title').toMatch('Simulation: ');
     await tab.evaluate('void (window.isOld = true, location.reload())');
@@ -79,18 +124,16 @@ describeInBrowsers((context) => {
     await earlier.close();
     context.host.transform = (content) => content;
     const visitor = await visit('stored', '');
-    await poll(visitor, 'location.hash').toBe('#lesson/scheduler/resources');
-    await poll(visitor, textOf('#screen-text')).toMatch(/Question 1 of .*Correct\..*Question 2/);
-    await poll(visitor, "document.querySelector('#lesson-page:not([hidden])').pathname").toBe(
-      '/stored/lessons/scheduler/resources/',
-    );
+    await poll(visitor, 'location.hash').toBe('#scheduler/node-resources-fit');
     await visitor.tab.evaluate("location.hash = 'start/warm-up'");
-    await visitor.waitFor('Passed: 100 of 100');
+    await visitor.expectText('#headline').toContain('Passed 100 of 100');
+    await visitor.tab.evaluate("location.hash = 'lesson/scheduler/resources'");
+    await poll(visitor, 'location.pathname').toBe('/stored/lessons/scheduler/resources/');
+    await visitor.waitFor(/Question 1 of .*Correct\..*Question 2/is);
   });
 
   it('reports a script that fails to run', async () => {
-    context.host.transform = (content) =>
-      content.includes('xterm-256color') ? 'let let' : content;
+    context.host.transform = (content) => (content.includes('verdict-held') ? 'let let' : content);
     const visitor = await visit('broken', '');
     await visitor.waitFor(/could not run its script.*SyntaxError.*read the lessons/s);
     expect(await visitor.readText()).not.toContain('Loading the course');
@@ -102,28 +145,6 @@ describeInBrowsers((context) => {
     expect(context.host.unexpectedRequests.splice(0)).toEqual([expect.stringContaining('gone.js')]);
   });
 
-  it(
-    "the mouse opens a map row, scrolls and answers a quiz, and pasted text isn't treated as keys",
-    nightly,
-    async () => {
-      const visitor = await visit('mouse', '#map');
-      const send = (event: string) =>
-        visitor.tab.evaluate(`document.querySelector('.xterm textarea').dispatchEvent(${event})`);
-      await visitor.clickInTerminal('requests and limits');
-      await visitor.waitFor(/Resource requests and limits +\d+%/);
-      const before = await visitor.tab.evaluate(textOf('.xterm-rows'));
-      await send(
-        `new WheelEvent('wheel', { deltaY: 120, clientX: 200, clientY: 200, bubbles: true })`,
-      );
-      await poll(visitor, textOf('.xterm-rows')).not.toBe(before);
-      await send(`Object.assign(new Event('paste'), { clipboardData: { getData: () => 'q' } })`);
-      await visitor.waitFor('Paste ignored');
-      await visitor.tab.press('Tab');
-      await visitor.clickInTerminal("1. The node's Pods");
-      await visitor.waitFor('✓ Correct.');
-    },
-  );
-
   it('the task and the code stay visible in a zoomed window and on a phone', nightly, async () => {
     const visitor = await visit('small', '#start/warm-up');
     const isVisible = (
@@ -132,17 +153,17 @@ describeInBrowsers((context) => {
       !!document.elementFromPoint(x + width / 2, y + height / 2).closest('${id}'))(document.querySelector('${id}').getBoundingClientRect())`;
     await visitor.openWarmUp();
     await visitor.tab.resize(911, 430);
-    for (const id of ['#terminal', '#editor']) await poll(visitor, isVisible(id)).toBe(true);
+    for (const id of ['#brief', '#editor']) await poll(visitor, isVisible(id)).toBe(true);
     for (const [width, height] of [
       [683, 320],
       [390, 750],
     ] as const) {
       await visitor.tab.resize(width, height);
-      await visitor.click('#show-code');
+      await visitor.click('#tabs button', 'Code');
       await poll(visitor, isVisible('#editor')).toBe(true);
-      await visitor.click('#show-task');
-      await poll(visitor, isVisible('#terminal')).toBe(true);
-      await visitor.waitFor('? keys');
+      await visitor.click('#tabs button', 'Task');
+      await poll(visitor, isVisible('#brief')).toBe(true);
+      await poll(visitor, isVisible('#next')).toBe(true);
     }
     expect(await visitor.listA11yViolations()).toEqual([]);
   });

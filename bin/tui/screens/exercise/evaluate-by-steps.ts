@@ -18,7 +18,7 @@ export interface SteppedRecord {
 /** Evaluates each step and masks the failures of later steps. */
 export function evaluateBySteps(
   record: ResultRecord | null,
-  { outline, progress }: ScreenContext,
+  { outline, progress }: Pick<ScreenContext, 'outline' | 'progress'>,
 ): SteppedRecord {
   const exercise = record && lookUpExercise(outline, record.exercise);
   if (!exercise || record.tests.length === 0) return { record, steps: [] };

@@ -143,7 +143,6 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   {
     keys: ['D'],
     description: 'Run the failing test in your debugger, with your breakpoints',
-    needsShell: true,
     footer: { rank: 8, label: 'debug' },
     disabledReason: ({ hasFailingTest }) =>
       !hasFailingTest && "No tests are failing, so there's nothing to debug.",

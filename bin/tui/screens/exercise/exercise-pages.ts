@@ -73,18 +73,10 @@ function splitBrief(text: ExerciseText, title: string | undefined): (readonly Bl
 
 function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
   const { id, text, record, steps, folds, preview } = state;
-  const { size, screenReader, outline, pathOf, noShellMessage, isTyping } = context;
+  const { size, screenReader, outline, pathOf } = context;
   return layOutVerdict(
     ...([id, text, record, steps, folds, preview] as const),
-    ...([
-      size,
-      screenReader,
-      outline,
-      pathOf,
-      getWatchMode(id, context),
-      noShellMessage,
-      isTyping,
-    ] as const),
+    ...([size, screenReader, outline, pathOf, getWatchMode(id, context)] as const),
     announceMilestone(outline, context.progress, id),
   );
 }
@@ -110,8 +102,6 @@ const layOutVerdict = memoizeLast(
     outline: ScreenContext['outline'],
     pathOf: ScreenContext['pathOf'],
     watchMode: WatchMode,
-    noShellMessage: ScreenContext['noShellMessage'],
-    isTyping: ScreenContext['isTyping'],
     milestone: string | undefined,
   ): FoldPage => {
     const layout = exerciseLayout({ size, screenReader });
@@ -132,8 +122,6 @@ const layOutVerdict = memoizeLast(
       steps,
       preview,
       watchMode,
-      noShellMessage,
-      isTyping,
       screenReader,
       pathOf,
     });

@@ -39,7 +39,7 @@ import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
 import { toFileUrl } from './file-url.ts';
-import { getGroupHints } from './overlay-blocks.ts';
+import { getGroupHints } from './hints.ts';
 import { countFailuresBelow, type FoldPage } from './verdict/fold-page.ts';
 import { verdictSymbol } from './verdict/verdict-symbol.ts';
 import { warmUpLines } from './warm-up-lines.ts';
@@ -103,9 +103,7 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
 function editInstructions({ id }: ExerciseState, context: ScreenContext): Line {
   const exercise = lookUpExercise(context.outline, id);
   if (!exercise) return [];
-  const texts = context.isEditorEmbedded
-    ? messages.howToEditEmbedded
-    : messages.howToEdit(exercise.file, context.editor());
+  const texts = messages.howToEdit(exercise.file, context.editor());
   const fitting = texts.find((text) => text.length <= context.size.columns - 2);
   return [span(fitting ?? texts.at(-1)!, 'muted')];
 }
@@ -219,8 +217,7 @@ function scoreBadge(
 
 function ungradedLines(state: ExerciseState, context: ScreenContext, width: number): Line[] {
   const exercise = lookUpExercise(context.outline, state.id);
-  const start = messages.howToStart(exercise?.file ?? 'your file', context.editor());
-  const instructions = messages.keyPrompt(start, context.isTyping);
+  const instructions = messages.howToStart(exercise?.file ?? 'your file', context.editor());
   const assignment = findAssignmentOf(context.outline, state.id);
   const preview = state.preview ? warmUpLines(state.preview, width) : [];
   return [

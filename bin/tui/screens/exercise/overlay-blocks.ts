@@ -13,6 +13,7 @@ import {
 import type { DiffLine, ExerciseText } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Overlay } from './exercise-state.ts';
+import { getGroupHints } from './hints.ts';
 import { messages } from './wording.ts';
 
 /**
@@ -47,11 +48,6 @@ function explainTerm(term: string, { definition }: ScreenContext): string {
   return definition(term) ?? "This term isn't in the glossary.";
 }
 
-/** Returns a group's hints, from the first level to the last. */
-export function getGroupHints(text: ExerciseText | null, group: string): readonly string[] {
-  return text?.hints.find((hints) => hints.group === group)?.levels ?? [];
-}
-
 function hintBlocks(
   overlay: Extract<Overlay, { kind: 'hints' }>,
   text: ExerciseText | null,
@@ -83,16 +79,10 @@ function guideBlocks(
   const typeset = (markdown: string) => typesetAll(parseMarkdown(markdown), setting);
   return [
     withTranslationNotice(typeset(text), setting),
-    ...(context.noShellMessage
-      ? []
-      : [wrapLine(line(messages.guideUrlHint(id), 'muted'), setting.width)]),
+    wrapLine(line(messages.guideUrlHint(id), 'muted'), setting.width),
     isAnswerShown
       ? typeset(answer)
-      : [
-          clickable(line(messages.keyPrompt(messages.answerPrompt, context.isTyping), 'accent'), {
-            key: 'a',
-          }),
-        ],
+      : [clickable(line(messages.answerPrompt, 'accent'), { key: 'a' })],
   ];
 }
 

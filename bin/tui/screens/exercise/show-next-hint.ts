@@ -1,9 +1,8 @@
-import { getAwaitedStep, isFailure } from '../../../../grader/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { exerciseProgress } from '../../session/screen-context.ts';
 import type { ExerciseState } from './exercise-state.ts';
-import { getGroupHints } from './overlay-blocks.ts';
+import { getGroupHints, requestHint, suggestHintGroup } from './hints.ts';
 import { groupFoldId, isSelected } from './verdict/fold-page.ts';
 
 /**
@@ -11,12 +10,11 @@ import { groupFoldId, isSelected } from './verdict/fold-page.ts';
  * further press reveals one more.
  */
 export function showNextHint(state: ExerciseState, context: ScreenContext): Outcome<ExerciseState> {
-  const group = state.overlay?.kind === 'hints' ? state.overlay.group : findHintGroup(state);
+  const open = state.overlay?.kind === 'hints' ? state.overlay : null;
+  const group = open?.group ?? findHintGroup(state);
   if (group === undefined) return { state };
   const alreadyRevealed = exerciseProgress(context.progress, state.id).hints[group] ?? 0;
-  const requested =
-    state.overlay?.kind === 'hints' ? state.overlay.revealed + 1 : Math.max(1, alreadyRevealed);
-  const revealed = Math.min(requested, getGroupHints(state.text, group).length);
+  const { revealed } = requestHint(state.text, { group, revealed: alreadyRevealed }, open);
   const overlay = { kind: 'hints', group, revealed } as const;
   const effects =
     revealed > alreadyRevealed
@@ -28,18 +26,9 @@ export function showNextHint(state: ExerciseState, context: ScreenContext): Outc
   };
 }
 
-/**
- * Returns the group that `h` should help with. The selected group always wins, even if it has no
- * hints. Otherwise, among groups with hints, picks the first failing one, then the next to
- * implement, then the first.
- */
+/** Returns the group that `h` should help with. The selected one wins, even if it has no hints. */
 export function findHintGroup(state: ExerciseState): string | undefined {
-  const { text, record } = state;
-  const selected = selectedGroup(state);
-  if (selected !== undefined) return selected;
-  const tests = (record?.tests ?? []).filter(({ group }) => getGroupHints(text, group).length > 0);
-  const candidate = tests.find(isFailure) ?? tests.find(getAwaitedStep);
-  return candidate?.group ?? text?.hints[0]?.group;
+  return selectedGroup(state) ?? suggestHintGroup(state.text, state.record);
 }
 
 function selectedGroup({ record, folds }: ExerciseState): string | undefined {

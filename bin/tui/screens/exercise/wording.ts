@@ -1,15 +1,10 @@
-import { getTestsState, type Step } from '../../../../grader/index.ts';
+import type { Step } from '../../../../grader/index.ts';
 import { pluralize } from '../../../../text/words.ts';
 import type { ResultRecord } from '../../ports.ts';
+import { classifyVerdict, type VerdictKind } from './verdict/classify-verdict.ts';
 
 /** User-facing text for the exercise screen. */
 export const messages = {
-  /**
-   * Adds "Esc, then" to a key prompt while the embedded editor has focus, since the key would
-   * otherwise be typed into the file.
-   */
-  keyPrompt: (text: string, isTyping = false) =>
-    isTyping ? text.replace(/\b[a-z](?= to )/, 'Esc, then $&,') : text,
   notStarted: 'Not started',
   howToStart: (file: string, editor: string | null) =>
     editor
@@ -39,18 +34,13 @@ export const messages = {
           `Press e to edit in ${editor}. Save to run the tests.`,
         ]
       : [`Open ${file} in your editor. Save to run the tests.`, 'Save your file to run the tests.'],
-  howToEditEmbedded: [
-    'Press e to edit and Esc to come back. Save to run the tests.',
-    'Press e to edit and Esc to come back.',
-  ],
   failuresBelow: (count: number) => `, ${pluralize(count, 'more failure')}`,
   typeError: (error: string, others: number) =>
     `Type error on ${error}${others > 0 ? ` (${others} more: G, Enter)` : ''}`,
   typeErrors: (count: number) => `${pluralize(count, 'type error')} (no effect on the verdict)`,
   printed: (count: number) => `your code printed output in ${pluralize(count, 'test')}`,
   printedBefore: 'Output before the error:',
-  seed: (seed: number, hasShell: boolean) =>
-    hasShell ? `${seed}; reproduce with npx course grade --seed ${seed}` : `${seed}`,
+  seed: (seed: number) => `${seed}; reproduce with npx course grade --seed ${seed}`,
   mustBeMissing: 'nothing (should be absent)',
   isMissing: 'nothing (missing)',
   moreDifferences: (count: number) => `, and ${pluralize(count, 'more place')}`,
@@ -88,26 +78,20 @@ export const messages = {
   next: (title: string) => `Next: ${title} (press ])`,
 } as const;
 
+const headlines: Readonly<Record<VerdictKind, string>> = {
+  passed: 'Passed',
+  partial: 'Passing so far',
+  starting: 'Just getting started',
+  failed: 'Not passing yet',
+  'cannot-run': "Your code can't run yet",
+  'timed-out': 'Timed out',
+  error: "Couldn't be graded: internal error",
+  'not-gradable': "Couldn't be graded",
+};
+
 /** Summarizes a verdict in a few words. */
 export function verdictHeadline(record: ResultRecord): string {
-  switch (record.status) {
-    case 'passed':
-      return 'Passed';
-    case 'failed':
-      if (record.tests.length === 0) return "Your code can't run yet";
-      if (getTestsState(record.tests) !== 'waiting') return 'Not passing yet';
-      return countPassed(record) > 0 ? 'Passing so far' : 'Just getting started';
-    case 'timed-out':
-      return 'Timed out';
-    case 'error':
-      return "Couldn't be graded: internal error";
-    case 'not-gradable':
-      return "Couldn't be graded";
-  }
-}
-
-function countPassed({ tests }: ResultRecord): number {
-  return tests.filter((test) => test.status === 'passed').length;
+  return headlines[classifyVerdict(record)];
 }
 
 /** Explains a problem that stopped the whole grading, and what to do about it. */

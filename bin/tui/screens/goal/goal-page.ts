@@ -74,8 +74,7 @@ function statusLines(
   context: ScreenContext,
   width: number,
 ): Line[] {
-  const defaultText =
-    context.noShellMessage && status === 'absent' ? messages.noShell : messages.statuses[status];
+  const defaultText = messages.statuses[status];
   if (status === 'reached') {
     const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
     const suggestions = [

@@ -49,12 +49,6 @@ it("Enter sets up a goal, and the screen keeps showing what's missing", async ()
   expect(savedGoal()).toEqual({ hints: 0 });
 });
 
-it("doesn't offer to start a cluster without a shell", async () => {
-  const frame = await openGoal({ real: { noShellMessage: 'No shell.' } });
-  expect(frame).toContain("Goals need the installed course's cluster.");
-  expect(frame).not.toContain('starts a cluster');
-});
-
 it('reveals hints one at a time and scrolls to them', async () => {
   await openGoal({}, { columns: 60, rows: 16 });
   const first = await press('enter', 'h');

@@ -13,7 +13,6 @@ export const messages = {
     reached: "✓ You've reached the goal.",
     leaving: 'Removing the goal …',
   },
-  noShell: "Goals need the installed course's cluster. Press Enter to learn more.",
   notYet: (missing: string) => `Not yet: ${missing}`,
   namespace: ({ name }: Goal) => `Add \`-n ${name}\` to your commands.`,
   temporaryCluster:

@@ -31,8 +31,7 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
   const keyContext = screen.keyContext(state, context);
   const width = context.size.columns - panelBorder.columns;
   const isDisabled = (key: AnyBinding) => getDisabledReason(key, keyContext) !== null;
-  const shellOnly = keys.filter((key) => key.needsShell && context.noShellMessage);
-  const others = keys.filter((key) => !isMove(key) && !shellOnly.includes(key));
+  const others = keys.filter((key) => !isMove(key));
   const draw = (key: AnyBinding) => keyLines(key, width);
   const blocks = [
     section(title, others.filter((key) => !isDisabled(key)).flatMap(draw)),
@@ -42,7 +41,6 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
         .filter(isDisabled)
         .flatMap((key) => keyLines(key, width, getDisabledReason(key, keyContext)!)),
     ),
-    section('Only in the installed course', shellOnly.flatMap(draw)),
     section('Navigation', keys.filter(isMove).flatMap(draw)),
     section(
       'Mouse',

@@ -47,7 +47,7 @@ const unreachableEnd = Number.MAX_SAFE_INTEGER;
  * cached, because each key press calls this several times.
  */
 export function lessonPage(state: LessonState, context: ScreenContext): LessonPage {
-  const { size, highlight, showBackticks, screenReader, outline, cd, noShellMessage } = context;
+  const { size, highlight, showBackticks, screenReader, outline, cd } = context;
   const { lesson, quiz } = state;
   return layOutLesson(
     lesson,
@@ -59,7 +59,6 @@ export function lessonPage(state: LessonState, context: ScreenContext): LessonPa
     screenReader,
     outline,
     cd,
-    noShellMessage,
   );
 }
 
@@ -74,7 +73,6 @@ const layOutLesson = memoizeLast(
     screenReader: boolean,
     outline: ScreenContext['outline'],
     cd: ScreenContext['cd'],
-    noShellMessage: ScreenContext['noShellMessage'],
   ): LessonPage => {
     const { textWidth, commandWidth, height } = lessonLayout({ size, screenReader });
     if (!lesson)
@@ -95,7 +93,6 @@ const layOutLesson = memoizeLast(
       showBackticks,
       screenReader,
       cd,
-      noShellMessage,
       wording: lesson.wording,
     };
     const blocks = parts.map((part) =>

@@ -1,4 +1,4 @@
-import { type Line, line, plainText, wrapLine } from '../../../../text/index.ts';
+import { type Line, line, wrapLine } from '../../../../text/index.ts';
 import {
   renderCommand,
   renderSceneEvent,
@@ -7,7 +7,13 @@ import {
 import { bodyRows } from '../../components/layout.ts';
 import type { SceneEvent } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { type SceneState, shownEvents, shownPicture } from './scene-state.ts';
+import {
+  captionEvents,
+  findCastEvent,
+  type SceneState,
+  shownEvents,
+  shownPicture,
+} from './scene-state.ts';
 import { messages } from './wording.ts';
 
 const maxTextWidth = 96;
@@ -31,8 +37,6 @@ export function scenePage(state: SceneState, context: ScreenContext): Line[] {
   const caption = captionEvents(shown).flatMap((event) => renderSceneEvent(event, columns));
   const picture = shownPicture(state);
   if (!picture) return [...head, ...caption];
-  if (context.isPictureVisible?.() && !context.screenReader)
-    return [...head, ...recentEventLines(shown, columns, bodyRows(context.size) - head.length)];
   const available =
     bodyRows(context.size) - head.length - Math.max(captionRows, caption.length) - 1;
   const rows = Math.max(3, Math.min(maxPictureRows, available));
@@ -49,33 +53,9 @@ export function scenePage(state: SceneState, context: ScreenContext): Line[] {
 }
 
 function describeWhoseCode(shown: readonly SceneEvent[]): string {
-  const castEvent = shown
-    .filter((event) => event.kind === 'preparing')
-    .findLast(({ cast }) => cast);
+  const castEvent = findCastEvent(shown);
   if (castEvent) return castEvent.text;
   return shown.some(({ kind }) => kind === 'step') ? messages.liveCluster : '';
-}
-
-/** Returns the events for the caption: the current step and its latest result. */
-function captionEvents(shown: readonly SceneEvent[]): SceneEvent[] {
-  const textEvents = shown.filter(({ kind }) => kind !== 'picture');
-  const step = textEvents.findLast(({ kind }) => kind === 'step');
-  const last = textEvents.at(-1);
-  if (last?.kind === 'preparing' && last.cast) return [];
-  return [...new Set([step, last])].filter((event) => event !== undefined);
-}
-
-/** Renders as many recent events as fit, muting all but the newest. */
-function recentEventLines(shown: readonly SceneEvent[], columns: number, rows: number): Line[] {
-  const textEvents = shown.filter(({ kind }) => kind !== 'picture' && kind !== 'preparing');
-  const blocks = textEvents.map((event, index) => {
-    const lines = [...renderSceneEvent(event, columns), []];
-    return index === textEvents.length - 1
-      ? lines
-      : lines.map((each) => line(plainText(each), 'muted'));
-  });
-  while (blocks.length > 1 && blocks.flat().length > rows) blocks.shift();
-  return blocks.flat();
 }
 
 function listCommands({ events }: SceneState, columns: number): Line[] {

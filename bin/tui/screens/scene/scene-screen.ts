@@ -17,7 +17,7 @@ import {
   listStops,
   receiveEvent,
   type SceneState,
-  shownPicture,
+  stepScene,
 } from './scene-state.ts';
 import { watchLive } from './watch-key.ts';
 import { messages } from './wording.ts';
@@ -39,11 +39,7 @@ const stepBackKey: KeyBinding<SceneState, SceneKeyContext> = {
   description: 'Step back',
   footer: { rank: 2, label: 'step' },
   disabledReason: ({ hasPrevious }) => !hasPrevious && 'This is the start of the scene.',
-  press: (state) =>
-    pauseAt(
-      state,
-      listStops(state).findLast((index) => index < state.index),
-    ),
+  press: (state) => ({ state: stepScene(state, -1) }),
 };
 
 const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
@@ -53,11 +49,7 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
     description: 'Step forward',
     footer: { rank: 2, label: 'next' },
     disabledReason: ({ hasNext }) => !hasNext && 'There are no more steps to show.',
-    press: (state) =>
-      pauseAt(
-        state,
-        listStops(state).find((index) => index > state.index),
-      ),
+    press: (state) => ({ state: stepScene(state, 1) }),
   },
   {
     keys: ['G', 'end'],
@@ -100,7 +92,6 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
   {
     keys: ['K'],
     description: 'Watch your live cluster (only you and your code)',
-    needsShell: true,
     footer: ({ isUnfinished }) => (isUnfinished ? null : { rank: 5, label: 'cluster' }),
     disabledReason: ({ isOver }) =>
       !isOver && "The scene is still playing. Press K when it's over.",
@@ -134,17 +125,12 @@ export const sceneScreen: Screen<SceneState, SceneKeyContext> = {
     'scene-beat': advanceBeat,
     'scene-restarted': (state) => ({ ...state, ...initialPlayback }),
   },
-  cluster: (state) => shownPicture(state) ?? (getEndEvent(state) ? undefined : 'pending'),
   foreground: ({ id }) => ({ playsScene: true, ...(id !== finaleId && { watchedExercise: id }) }),
   view: { header: drawHeader, status: drawStatus, body: drawBody },
 };
 
 function playEffects({ id, reducedMotion }: SceneState): Effect[] {
   return [{ effect: 'play-scene', scene: id, paced: !reducedMotion }];
-}
-
-function pauseAt(state: SceneState, index = state.index): Outcome<SceneState> {
-  return { state: { ...state, index, beats: 0, paused: true, showsCommands: false } };
 }
 
 /**

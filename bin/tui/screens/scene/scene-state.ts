@@ -25,7 +25,7 @@ export const initialPlayback = { events: [], index: 0, beats: 0, paused: false }
 
 export function createSceneState(
   id: string,
-  { screenReader, reducedMotion }: ScreenContext,
+  { screenReader, reducedMotion }: Pick<ScreenContext, 'screenReader' | 'reducedMotion'>,
 ): SceneState {
   return {
     kind: 'scene',
@@ -81,4 +81,28 @@ export function listStops({ events }: SceneState): number[] {
   return events.flatMap(({ kind }, index) =>
     kind === 'picture' || kind === 'preparing' ? [] : [index],
   );
+}
+
+/** Returns the events for the caption: the current step and its latest result. */
+export function captionEvents(shown: readonly SceneEvent[]): SceneEvent[] {
+  const textEvents = shown.filter(({ kind }) => kind !== 'picture');
+  const step = textEvents.findLast(({ kind }) => kind === 'step');
+  const last = textEvents.at(-1);
+  if (last?.kind === 'preparing' && last.cast) return [];
+  return [...new Set([step, last])].filter((event) => event !== undefined);
+}
+
+/** Returns the latest event that says whose code is running. */
+export function findCastEvent(shown: readonly SceneEvent[]): { readonly text: string } | undefined {
+  return shown.filter((event) => event.kind === 'preparing').findLast(({ cast }) => cast);
+}
+
+/** Pauses at the next or previous event that has text, if there is one. */
+export function stepScene(state: SceneState, direction: 1 | -1): SceneState {
+  const stops = listStops(state);
+  const index =
+    direction === 1
+      ? stops.find((stop) => stop > state.index)
+      : stops.findLast((stop) => stop < state.index);
+  return { ...state, index: index ?? state.index, beats: 0, paused: true, showsCommands: false };
 }

@@ -1,4 +1,4 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { createFixtureCluster } from '../../fixture/cluster.ts';
 import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
@@ -161,22 +161,4 @@ it("doesn't suggest watching a file that the cluster doesn't run", async () => {
   app = renderApp(passedAt('scheduler/node-affinity', { real: { simulator } }));
   expect(await app.lastFrame()).toContain('Your code works.');
   expect(await app.lastFrame()).not.toContain('watch');
-});
-
-it("sends the scene's pictures to an external display instead of drawing them", async () => {
-  const show = vi.fn();
-  const picture = { isVisible: () => true, show };
-  app = renderApp(passedAt(store, { real: { picture } }), small);
-  app.press('w');
-  await app.lastFrame();
-  const [, step, call] = createFixtureScene(store);
-  expect(show).toHaveBeenLastCalledWith(step!.picture);
-  app.press('l');
-  const text = await app.lastFrame();
-  expect(show).toHaveBeenLastCalledWith(call!.picture);
-  expect(text).toContain('Your code runs');
-  expect(text).not.toContain('node-1');
-  app.press('esc');
-  await app.lastFrame();
-  expect(show).toHaveBeenLastCalledWith(undefined);
 });

@@ -22,8 +22,6 @@ export interface WatchKeyContext {
   /** Whether the file has ever passed, and whether it passes now. */
   readonly passed: boolean;
   readonly done: boolean;
-  /** The reason why no cluster can run here, if there is no shell. */
-  readonly noShellMessage?: string;
 }
 
 /** Picks the exercise's scene if it has one, or else the live cluster if that runs the file. */
@@ -55,9 +53,8 @@ export function watchKey<State extends { readonly id: string }>(): KeyBinding<
       rank: done ? 1 : canWatchBeforePass(watchMode) ? 4 : 7,
       label: 'watch',
     }),
-    disabledReason: ({ watchMode, passed, noShellMessage }) =>
+    disabledReason: ({ watchMode, passed }) =>
       (watchMode === 'none' && messages.notUsed) ||
-      (watchMode === 'live' && noShellMessage) ||
       (!passed && !canWatchBeforePass(watchMode) && messages.notPassed),
     press: (state, context) =>
       getWatchMode(state.id, context) === 'live'
@@ -80,18 +77,14 @@ export function watchLive<State extends { readonly id: string }>(
 
 /** Renders a framed prompt to press `w`, or nothing if there is nothing to watch. */
 export function watchPromptLines(
-  prompt: string,
   watchMode: WatchMode,
   width: number,
   screenReader: boolean,
-  noShellMessage?: string,
 ): Line[] {
-  const description = noShellMessage
-    ? canWatchBeforePass(watchMode) && messages.simulatedDescription
-    : messages.byWatchMode[watchMode].description;
+  const { description } = messages.byWatchMode[watchMode];
   if (!description) return [];
   const lines = wrapLine(line(description), width - 2 - panelBorder.columns);
-  const title = [span(prompt, 'accent', 'strong')];
+  const title = [span(messages.watchPrompt, 'accent', 'strong')];
   const height = lines.length + panelBorder.rows;
   return indentLines(
     panel({ title, lines, width: width - 2, height, focused: true, screenReader }),

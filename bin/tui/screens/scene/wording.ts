@@ -14,7 +14,6 @@ export const messages = {
   failed: 'The scene stopped. Press r to replay it, or Enter to continue.',
   over: 'The scene is over.',
   watchPrompt: 'Press w to watch your code in action',
-  simulatedDescription: 'A short scene on a simulated cluster shows what your code returns.',
   byWatchMode: {
     warmUp: {
       passMessage: 'Your function works.',

@@ -4,8 +4,8 @@ import { getSimulationKeyContext, type SimulationKeyContext } from './simulation
 import { simulationKeys } from './simulation-keys.ts';
 import { simulationMouse } from './simulation-mouse.ts';
 import { simulationReducers } from './simulation-reducers.ts';
-import { getCurrentMoment, type SimulationState } from './simulation-state.ts';
-import { markedCluster, simulationView } from './simulation-view.ts';
+import type { SimulationState } from './simulation-state.ts';
+import { simulationView } from './simulation-view.ts';
 
 /** Plays a simulation, either step by step or automatically. */
 export const simulationScreen: Screen<SimulationState, SimulationKeyContext> = {
@@ -20,7 +20,6 @@ export const simulationScreen: Screen<SimulationState, SimulationKeyContext> = {
   // Ignore late responses from an earlier run.
   acceptsAction: ({ runId }, action) => 'runId' in action && action.runId === runId,
   reducers: simulationReducers,
-  cluster: (state) => markedCluster(getCurrentMoment(state), state.learnerParts),
   foreground: () => ({ runsSimulation: true }),
   view: simulationView,
   mouse: simulationMouse,

@@ -60,6 +60,5 @@ export function suggestionLines(context: ScreenContext, width: number): Line[] {
     const lines = wrapLine([span(title, 'strong'), span(` ${description}`)], width - 2);
     return [...indentLines(lines, '• '), ...(command ? commandLines(command, width) : [])];
   });
-  const note = context.noShellMessage ? wrapLine(line(messages.noShell, 'muted'), width) : [];
-  return [line(messages.suggestionsHeading, 'heading'), ...note, ...items];
+  return [line(messages.suggestionsHeading, 'heading'), ...items];
 }

@@ -87,7 +87,7 @@ function finalSummaryBlocks(files: StatsByExercise, context: ScreenContext): Lin
   const items = summary.ending === 'course' ? clusterItems(context.outline) : [];
   const notes = [
     ...(items.length > 0 ? [`${formatStats(items, context)}.`] : []),
-    messages.files(context.storageName ?? context.workspace),
+    messages.files(context.workspace),
   ];
   return [
     [titleLine(null, true, context), ...authorshipLines(summary, files, width)],

@@ -15,7 +15,6 @@ export const componentDescriptions: Readonly<Record<string, string>> = {
 export const messages = {
   componentComplete: (title: string) => `${title} is complete`,
   suggestionsHeading: 'Where to go next',
-  noShell: 'The commands below require the installed course.',
   scrollPrompt: 'Press Space for next steps, or s to save this page.',
   save: 'Press s to save this page as Markdown for a README.',
   sceneUnavailable: "This scene plays from the whole cluster's page, after the last ★.",

@@ -87,7 +87,7 @@ export function failureLines(
   ).length;
   const above = [...summary, ...optionalSections.slice(0, fittingSectionCount).flat()];
   const help = messages.helpSources(options.hasLesson, options.groupsWithHints.has(test.group));
-  const seed = test.seed === null ? '' : messages.seed(test.seed, !options.noShellMessage);
+  const seed = test.seed === null ? '' : messages.seed(test.seed);
   const lines = [
     ...above,
     ...labelLines('calls', callRows(test, width, visibleRows - above.length)),

@@ -72,10 +72,7 @@ export function compactGroupSummaries(
     passedStepCount > 0
       ? messages.passedSteps(passedStepCount)
       : messages.passedGroups(passedCount);
-  const text =
-    passedStepCount > 0 && offersScene(options)
-      ? ` ${messages.keyPrompt(sceneMessages.watchHint, options.isTyping)}`
-      : '';
+  const text = passedStepCount > 0 && offersScene(options) ? ` ${sceneMessages.watchHint}` : '';
   return [{ ...summaries[0]!, title, text }, ...summaries.slice(passedCount)];
 }
 

@@ -17,7 +17,7 @@ import {
 } from './label-lines.ts';
 
 /** The maximum number of differences that a failure shows. */
-const maxDifferences = 3;
+export const maxDifferences = 3;
 
 /** One row for the expected value and one for the received value. */
 export const minValueRows = 2;

@@ -69,16 +69,16 @@ export function verdictEntries(
 const blankEntry: Fold = { id: null, lines: [[]] };
 
 function headerLines(record: ResultRecord, options: VerdictOptions): Line[] {
-  const { width, watchMode, isTyping } = options;
+  const { width, watchMode } = options;
   const passed = record.status === 'passed';
   const next = getTestsState(record.tests) === 'waiting' ? nextText(record, options.steps) : null;
   const texts = [
     ...(passed ? [span(sceneMessages.byWatchMode[watchMode].passMessage)] : []),
     ...(passed && options.milestone ? [span(options.milestone, 'pass', 'strong')] : []),
     ...listAdvice(record).map((text) => span(messages.advice(text), 'strong')),
-    ...(next ? [span(messages.keyPrompt(next, isTyping))] : []),
+    ...(next ? [span(next)] : []),
     ...(next && suggestsWatchingEarly(record, options)
-      ? [span(messages.keyPrompt(sceneMessages.watchSoFar, isTyping), 'accent')]
+      ? [span(sceneMessages.watchSoFar, 'accent')]
       : []),
   ];
   return [
@@ -98,12 +98,11 @@ function suggestsWatchingEarly(record: ResultRecord, options: VerdictOptions): b
 }
 
 function afterPassLines(options: VerdictOptions): Line[] {
-  const { width, watchMode, screenReader, preview, noShellMessage, isTyping } = options;
-  const title = messages.keyPrompt(sceneMessages.watchPrompt, isTyping);
-  const watchPrompt = watchPromptLines(title, watchMode, width, screenReader, noShellMessage);
-  const keys = line(messages.keyPrompt(messages.afterPass, isTyping), 'muted');
+  const { width, watchMode, screenReader, preview } = options;
+  const watchPrompt = watchPromptLines(watchMode, width, screenReader);
+  const keys = line(messages.afterPass, 'muted');
   const solution = indentLines(wrapLine(keys, width - 2), '  ');
-  const offer = clickable(line(messages.keyPrompt(messages.guidePrompt, isTyping)), { key: 'o' });
+  const offer = clickable(line(messages.guidePrompt), { key: 'o' });
   const guide = options.hasGuide ? indentLines(wrapLine(offer, width - 2), '  ') : [];
   // There is no space for a blank line below a preview.
   return [

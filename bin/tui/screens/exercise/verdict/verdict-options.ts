@@ -9,10 +9,6 @@ export interface VerdictOptions {
   readonly height: number;
   /** How the learner can watch their code run after a pass. */
   readonly watchMode: WatchMode;
-  /** Set when there is no shell, and therefore no cluster. */
-  readonly noShellMessage?: string;
-  /** Whether the embedded editor has keyboard focus. */
-  readonly isTyping?: boolean;
   /** Whether a screen reader is in use. */
   readonly screenReader: boolean;
   /** The points for each group, in suite order. */

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { readCatalog } from '../../../exercises/index.ts';
+import { courseRoot, getExerciseSteps } from '../../../grader/index.ts';
+import { readCourse } from '../../reading/course.ts';
+import { typesetExercises } from './exercise-text.ts';
+
+const english = await readCourse();
+const chinese = await readCourse('zh-CN', english);
+const texts = new Map([english, chinese].flatMap(typesetExercises));
+
+it.each(['en', 'zh-CN'])('every step has its own section in the %s brief', (language) => {
+  // The warm-up's three steps share one short list of rules.
+  for (const exercise of readCatalog(courseRoot).filter(({ id }) => id !== 'start/warm-up')) {
+    const { brief } = texts.get(`exercises/${exercise.id}.${language}.json`)!;
+    const sections = [...brief.matchAll(/data-step="(\d+)"/g)].map(([, step]) => Number(step));
+    expect
+      .soft([...new Set(sections)], exercise.id)
+      .toEqual(getExerciseSteps(exercise).map(({ number }) => number));
+  }
+});
+
+it('no text tells the reader to press a key of the terminal UI', () => {
+  const matches = JSON.stringify([...texts]).match(/(press|按) ?<code>.<\/code>/gi);
+  expect(matches).toBeNull();
+});
+
+it('marks an untranslated brief as English, and quotes translated rules', () => {
+  expect(texts.get('exercises/etcd/lease.zh-CN.json')!.brief).toMatch(/^<div lang="en">/);
+  expect(texts.get('exercises/start/warm-up.zh-CN.json')!.rules[0]!.translation).toContain('节点');
+});

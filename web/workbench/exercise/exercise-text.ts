@@ -1,0 +1,96 @@
+// Typesets an exercise's brief, hints and guide when the site is built, so that the workbench needs
+// no Markdown parser and loads only the exercise that's open.
+import { type Block, parseMarkdown } from '../../../content/index.ts';
+import { type Exercise, readGuide, readHints, readTextFile } from '../../../exercises/index.ts';
+import { getExerciseSteps, parseRules, type Rule, translateRules } from '../../../grader/index.ts';
+import { itemsOf, listMilestones } from '../../../learner/index.ts';
+import { line, type Markup, markup, originalLanguage, plainText } from '../../../text/index.ts';
+import { lessonAddress } from '../../frame/addresses.ts';
+import type { Course } from '../../reading/course.ts';
+import { definitionPopover } from '../../reading/lesson-page.ts';
+import { typeset } from '../../reading/typeset.ts';
+import type { RenderContext } from '../../reading/typeset-line.ts';
+import { briefMarkup } from './brief-markup.ts';
+
+/** An exercise's texts. Everything but `rules` and `milestone` is HTML. */
+export interface ExerciseHtml {
+  readonly header: string;
+  readonly brief: string;
+  readonly hints: readonly { readonly group: string; readonly levels: readonly string[] }[];
+  readonly guide?: string;
+  /** The popovers for the glossary terms in all of these. */
+  readonly definitions: string;
+  readonly rules: readonly Rule[];
+  /** The translated title of the milestone that the exercise belongs to. */
+  readonly milestone?: string;
+}
+
+/** Typesets every exercise in the course's language, keyed by its file name among the assets. */
+export function typesetExercises(course: Course): [name: string, html: ExerciseHtml][] {
+  return itemsOf(course.outline)
+    .filter((item) => item.kind === 'exercise')
+    .map(({ exercise }) => [
+      `exercises/${exercise.id}.${course.words.language}.json`,
+      typesetExercise(exercise, course),
+    ]);
+}
+
+function typesetExercise(exercise: Exercise, course: Course): ExerciseHtml {
+  const { words } = course;
+  const { language } = words;
+  // The workbench is at the root of its language, so addresses need no prefix.
+  const context: RenderContext = { course, words, link: (address) => address, terms: new Set() };
+  const brief = readTextFile(exercise, 'brief', language);
+  const wrap = (kind: 'brief' | 'hints' | 'guide', content: Markup | Markup[]) =>
+    markup`<div lang="${readTextFile(exercise, kind, language).language}">${content}</div>`.text;
+  const typesetAll = (blocks: readonly Block[]) => blocks.map((block) => typeset(block, context));
+  const [title, ...body] = parse(brief.text, course);
+  const steps = getExerciseSteps(exercise);
+  const rules = parseRules(readTextFile(exercise, 'brief').text, steps);
+  const guide = readGuide(exercise, language);
+  const milestone = listMilestones(course.outline).find(({ items }) =>
+    items.some(({ kind, id }) => kind === 'exercise' && id === exercise.id),
+  );
+  const isTranslated = brief.language !== originalLanguage;
+  return {
+    header: headerMarkup(
+      exercise,
+      title?.kind === 'heading' ? plainText(title.text) : exercise.title,
+      course,
+    ).text,
+    brief: wrap(
+      'brief',
+      markup`${briefMarkup(body, steps, context)}${isTranslated && words.translationNotice}`,
+    ),
+    hints: readHints(exercise, language).map(({ group, levels }) => ({
+      group,
+      levels: levels.map((level) => wrap('hints', typesetAll(parse(level, course)))),
+    })),
+    guide:
+      guide &&
+      wrap(
+        'guide',
+        markup`${typesetAll(parse(guide.text, course))}<details><summary>${words.translate('tools.answer')}</summary>${typesetAll(parse(guide.answer, course).slice(1))}</details>`,
+      ),
+    definitions:
+      markup`${[...context.terms].map((term) => definitionPopover(term, course, context.link))}`
+        .text,
+    rules: isTranslated ? translateRules(rules, brief.text) : rules,
+    milestone: milestone && words.phrase(milestone.title),
+  };
+}
+
+/** Parses Markdown, translating the standard headings, which stay English in a translation's source. */
+function parse(markdown: string, { words }: Course): Block[] {
+  return parseMarkdown(markdown).map((block) =>
+    block.kind === 'heading'
+      ? { ...block, text: line(words.phrase(plainText(block.text))) }
+      : block,
+  );
+}
+
+function headerMarkup(exercise: Exercise, title: string, { outline, words }: Course): Markup {
+  const component = outline.components.find(({ id }) => id === exercise.component)!;
+  return markup`<p class="facts"><span>${component.title}</span> <span>${words.formatDuration(exercise.minutes)}</span> <a href="${lessonAddress(exercise.lesson)}">${words.translate('workbench.lesson')}</a></p>
+<h1>${title}</h1>`;
+}

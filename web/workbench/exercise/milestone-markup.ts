@@ -1,0 +1,44 @@
+import {
+  isDone,
+  isMilestoneReached,
+  listMilestones,
+  type Milestone,
+} from '../../../learner/index.ts';
+import { type Markup, markup } from '../../../text/index.ts';
+import { translate } from '../../frame/translate.ts';
+import type { VerdictOptions } from '../verdict/verdict-options.ts';
+
+/** Renders the progress toward the exercise's milestone. Only the core path has milestones. */
+export function milestoneProgressMarkup(options: VerdictOptions): Markup | null {
+  const milestone = findMilestone(options);
+  if (!milestone) return null;
+  const { progress } = options;
+  const { items } = milestone;
+  const done = isMilestoneReached(milestone, progress)
+    ? items
+    : items.filter((item) => isDone(item, progress));
+  return markup`<label><progress max="${items.length}" value="${done.length}"></progress> ${describe('workbench.milestone', milestone, options)}</label>`;
+}
+
+/**
+ * Renders what follows a pass: the news of a milestone, and an offer to download the workspace.
+ * Beyond the core path, every exercise is worth a backup.
+ */
+export function milestoneReachedMarkup(options: VerdictOptions): Markup | null {
+  const milestone = findMilestone(options);
+  if (milestone && !isMilestoneReached(milestone, options.progress)) return null;
+  return markup`<div class="milestone-reached">
+${milestone ? markup`<h2>${describe('verdict.milestone', milestone, options)}</h2>` : null}
+<p>${options.storageRisk ?? translate('verdict.backUp')}</p>
+<button type="button" data-download>${translate('workbench.downloadWorkspace')}</button></div>`;
+}
+
+function findMilestone({ outline, exercise }: VerdictOptions): Milestone | undefined {
+  return listMilestones(outline).find(({ items }) =>
+    items.some(({ kind, id }) => kind === 'exercise' && id === exercise.id),
+  );
+}
+
+function describe(key: string, { number }: Milestone, { outline, text }: VerdictOptions): string {
+  return translate(key, { number, total: listMilestones(outline).length, title: text.milestone! });
+}

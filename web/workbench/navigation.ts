@@ -1,0 +1,54 @@
+import { hasPassed } from '../../learner/index.ts';
+import { closestId, markup } from '../../text/index.ts';
+import { pageUrl } from '../frame/site-url.ts';
+import { translate } from '../frame/translate.ts';
+import { element, showMessage } from './dom.ts';
+import { findNextRoute, findStartRoute, listRoutes, type Route } from './routes.ts';
+import type { Workbench } from './workbench.ts';
+
+/** Longer hashes are cut off before they're compared or shown. */
+const maxHashLength = 100;
+
+/** Returns the route in the URL. For an unknown one, suggests the closest and resumes instead. */
+export function readRoute({ outline, progress }: Workbench): Route {
+  const requested = decode(location.hash.slice(1)).slice(0, maxHashLength);
+  const routes = new Map(listRoutes(outline).map((route) => [route.hash, route]));
+  if (requested !== '' && !routes.has(requested)) {
+    const closest = routes.get(closestId(requested, [...routes.keys()])!)!;
+    showMessage(
+      markup`${translate('workbench.unknownAddress', { address: requested })} <a href="${routeUrl(closest)}">${routeTitle(closest)} (#${closest.hash})</a>`,
+    );
+  }
+  return routes.get(requested) ?? findStartRoute(outline, progress.read());
+}
+
+/** Points the Next link at whatever follows a route. It stands out once the exercise has passed. */
+export function updateNextLink(from: Route, workbench: Workbench): void {
+  const progress = workbench.progress.read();
+  const next = findNextRoute(from, workbench.outline, progress);
+  const link = element<HTMLAnchorElement>('next');
+  link.hidden = !next;
+  if (!next) return;
+  link.href = routeUrl(next);
+  const label = translate('workbench.next', { title: routeTitle(next) });
+  // WebKit drops a click if the link's text is replaced while the button is down.
+  if (link.textContent !== label) link.textContent = label;
+  const isExercise = from.kind === 'exercise' || from.kind === 'scene';
+  link.classList.toggle('primary', !isExercise || hasPassed(progress, from.id));
+}
+
+export function routeTitle({ kind, title = '' }: Route): string {
+  return kind === 'lesson' || kind === 'exercise' ? title : translate(`routes.${kind}`, { title });
+}
+
+export function routeUrl({ hash, redirect }: Route): string {
+  return redirect ? pageUrl(redirect) : `#${hash}`;
+}
+
+function decode(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}

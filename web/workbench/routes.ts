@@ -1,0 +1,89 @@
+import { isEndingDue } from '../../bin/index.ts';
+import { finaleId, storyId } from '../../cluster/index.ts';
+import {
+  currentExercise,
+  isDone,
+  itemAfter,
+  itemsOf,
+  nextItem,
+  type Outline,
+  type OutlineItem,
+  type Progress,
+  titleOf,
+} from '../../learner/index.ts';
+import { contentsAddress, lessonAddress } from '../frame/addresses.ts';
+
+/** Something that `workbench.html#<hash>` opens. People bookmark these, so they must not change. */
+export interface Route {
+  readonly hash: string;
+  readonly kind:
+    | 'exercise'
+    | 'scene'
+    | 'simulation'
+    | 'story'
+    | 'finale'
+    | 'summary'
+    | 'lesson'
+    | 'map';
+  readonly id: string;
+  /** The title of its lesson or exercise, if it has one. */
+  readonly title?: string;
+  /** The address of another page that shows it. */
+  readonly redirect?: string;
+}
+
+const finale: Route = { hash: 'finale', kind: 'finale', id: finaleId };
+const summary: Route = { hash: 'summary', kind: 'summary', id: '' };
+
+/** Lists everything that has an address in the workbench. */
+export function listRoutes(outline: Outline): Route[] {
+  return [
+    ...itemsOf(outline).flatMap((item) => [toRoute(item), ...listDemoRoutes(item)]),
+    { hash: `simulation/${storyId}`, kind: 'story', id: storyId },
+    { hash: 'map', kind: 'map', id: '', redirect: contentsAddress },
+    finale,
+    summary,
+  ];
+}
+
+/** Picks what opens without a hash: the exercise that was last open, unless it has passed. */
+export function findStartRoute(outline: Outline, progress: Progress): Route {
+  if (isEndingDue(outline, progress)) return summary;
+  const findExercise = (id?: string | null) =>
+    itemsOf(outline).find((item) => item.kind === 'exercise' && item.id === id);
+  const last = progress.place.screen === 'exercise' && findExercise(progress.place.id);
+  const item =
+    last && !isDone(last, progress) ? last : findExercise(currentExercise(outline, progress)?.id);
+  return item ? toRoute(item) : summary;
+}
+
+/** Returns where Next leads. Only the summary of a finished course has nowhere to go. */
+export function findNextRoute(
+  from: Route,
+  outline: Outline,
+  progress: Progress,
+): Route | undefined {
+  if (from.kind === 'finale') return summary;
+  if (from.kind !== 'summary' && isEndingDue(outline, progress)) return finale;
+  const item =
+    from.kind === 'exercise' || from.kind === 'scene'
+      ? itemAfter(outline, progress, { kind: 'exercise', id: from.id })
+      : nextItem(outline, progress);
+  if (item) return toRoute(item);
+  return from.kind === 'summary' ? undefined : summary;
+}
+
+function toRoute(item: OutlineItem): Route {
+  const { kind, id } = item;
+  const route = { kind, id, title: titleOf(item), hash: id };
+  return kind === 'lesson'
+    ? { ...route, hash: `lesson/${id}`, redirect: lessonAddress(id) }
+    : route;
+}
+
+function listDemoRoutes(item: OutlineItem): Route[] {
+  if (item.kind === 'lesson') return [];
+  const { id, title, hasScene, simulation } = item.exercise;
+  const route = (kind: Route['kind']): Route[] => [{ hash: `${kind}/${id}`, kind, id, title }];
+  return [...(hasScene ? route('scene') : []), ...(simulation === id ? route('simulation') : [])];
+}

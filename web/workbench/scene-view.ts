@@ -1,0 +1,148 @@
+import {
+  type Action,
+  advanceBeat,
+  captionEvents,
+  createSceneState,
+  findCastEvent,
+  getEndEvent,
+  listStops,
+  receiveEvent,
+  ScenePlayer,
+  type SceneState,
+  shownEvents,
+  shownPicture,
+  stepScene,
+} from '../../bin/index.ts';
+import type { SceneEvent } from '../../cluster/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
+import { translate } from '../frame/translate.ts';
+import { PictureView } from '../picture/picture-view.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { onAction, render } from './dom.ts';
+import type { Workbench } from './workbench.ts';
+
+/** A player for a scene, which is a scripted demo of the learner's code on a simulated cluster. */
+export interface SceneView {
+  /** Runs the scene with the current files. Unless `passes` is given, they're graded first. */
+  run(options: { readonly autoplay: boolean; readonly passes?: boolean }): void;
+}
+
+/** The outline of a cluster, shown until its first picture is ready. */
+export const placeholderMarkup = markup`<div class="placeholder"><i></i><i></i><i></i><i></i></div>`;
+
+/** Renders a scene's player into `host`. It runs until `signal` is aborted. */
+export function mountScene(
+  host: HTMLElement,
+  id: string,
+  workbench: Workbench,
+  signal: AbortSignal,
+): SceneView {
+  host.innerHTML =
+    markup`<div class="scene-controls"></div><div class="stage">${placeholderMarkup}</div><div class="caption"></div>`.text;
+  const [controls, stage, caption] = [...host.children] as [HTMLElement, HTMLElement, HTMLElement];
+  const view = new PictureView(stage);
+  // With reduced motion the terminal skips to the end. Here, the scene waits at its start instead.
+  const initial = createSceneState(id, { screenReader: false, reducedMotion: false });
+  let state = initial;
+  let passes: boolean | undefined;
+
+  const update = (next: SceneState) => {
+    const previous = findPicture(state);
+    state = next;
+    const picture = findPicture(state);
+    stage.hidden = !picture && !!getEndEvent(state);
+    if (picture && JSON.stringify(picture) !== JSON.stringify(previous)) view.show(picture);
+    caption.ariaLive = state.paused ? 'polite' : 'off';
+    render(controls, controlsMarkup(state));
+    render(caption, captionMarkup(state));
+  };
+  const cluster = {
+    playScene: (_: string, stop: AbortSignal) =>
+      playScene(workbench.workspace.path, id, stop, passes),
+  };
+  const player = new ScenePlayer({ ...workbench, cluster }, (action) =>
+    update(sceneReducer(state, action)),
+  );
+  const actions = {
+    back: () => update(stepScene(state, -1)),
+    step: () => update(stepScene(state, 1)),
+    end: () => update({ ...state, index: state.events.length - 1, paused: true }),
+    play() {
+      update(
+        getEndEvent(state)
+          ? { ...state, index: listStops(state)[0]!, beats: 0, paused: false }
+          : { ...state, paused: !state.paused },
+      );
+      player.resume();
+    },
+  };
+  onAction(controls, actions, signal);
+  signal.addEventListener('abort', () => player.stop());
+  update({ ...initial, paused: true });
+  return {
+    run(options) {
+      passes = options.passes;
+      const paused = !options.autoplay || matchMedia('(prefers-reduced-motion: reduce)').matches;
+      update({ ...initial, paused });
+      player.play(id, true);
+    },
+  };
+}
+
+function sceneReducer(state: SceneState, action: Action): SceneState {
+  if (action.type === 'scene-beat') return advanceBeat(state);
+  if (action.type !== 'scene-event') return state;
+  const next = receiveEvent(state, action.event);
+  // Even a paused scene moves on to its first step.
+  return next.paused && listStops(state).length === 0 ? stepScene(next, 1) : next;
+}
+
+/** Returns the current picture. Until the scene has drawn one, the first one sets the stage. */
+function findPicture(state: SceneState): SceneEvent['picture'] {
+  const first = state.events.find(({ picture }) => picture)?.picture;
+  return shownPicture(state) ?? (first && { ...first, call: undefined });
+}
+
+function controlsMarkup(state: SceneState): Markup {
+  const stops = listStops(state);
+  const position = stops.filter((stop) => stop <= state.index).length;
+  const isComputed = state.events.at(-1)?.kind === 'end';
+  // A disabled button would lose the keyboard focus.
+  const button = (action: string, isEnabled: boolean, label = action) =>
+    markup`<button type="button" data-action="${action}" aria-disabled="${`${!isEnabled}`}">${translate(`scene.${label}`)}</button>`;
+  const playLabel = state.paused ? 'play' : 'pause';
+  return markup`${button('play', stops.length > 0, getEndEvent(state) ? 'replay' : playLabel)}${button('back', position > 1)}${button('step', position < stops.length)}${button('end', isComputed && position < stops.length)}
+<span>${isComputed && `${position}/${stops.length}`}</span>`;
+}
+
+function captionMarkup(state: SceneState): Markup {
+  if (listStops(state).length === 0)
+    return markup`<p class="muted">${translate('scene.preparing')}</p>`;
+  const shown = shownEvents(state);
+  const events = captionEvents(shown);
+  const commands = events.flatMap((event) => (event.kind === 'step' ? event.commands : []));
+  return markup`${events.map(eventMarkup)}<p class="muted" lang="en">${findCastEvent(shown)?.text ?? ''}</p>
+${commands.length > 0 && markup`<details><summary>${translate('scene.commands')}</summary><pre>${commands.join('\n')}</pre></details>`}`;
+}
+
+function eventMarkup(event: SceneEvent): Markup | null {
+  switch (event.kind) {
+    case 'picture':
+      return null;
+    case 'step':
+      return markup`<p lang="en"><b>${event.text}</b></p>`;
+    case 'call': {
+      const { stoodIn, asked, answered, meaning } = event;
+      const label = Array.isArray(stoodIn)
+        ? translate('scene.mixedCode', { steps: stoodIn.join(', ') })
+        : translate(stoodIn ? 'scene.referenceCode' : 'scene.yourCode');
+      return markup`<pre><small>${label}</small>\n${asked}\n<b>→ ${answered}</b></pre><p lang="en">${meaning}</p>`;
+    }
+    case 'end': {
+      const succeeded = event.ok || event.outcome === 'right';
+      return markup`<p class="${succeeded ? 'pass' : 'fail'}" lang="en">${succeeded ? '✓' : '✗'} ${event.text}</p>`;
+    }
+    default:
+      return markup`<p lang="en">${event.text}</p>`;
+  }
+}

@@ -1,0 +1,44 @@
+import { hasPassed } from '../../learner/index.ts';
+import { markup } from '../../text/index.ts';
+import { translate } from '../frame/translate.ts';
+import { mountSimulation } from '../simulation/mount-simulation.ts';
+import { render } from './dom.ts';
+import type { Workbench } from './workbench.ts';
+
+/**
+ * Plays a simulation with the learner's passing files, and lets them switch to the reference
+ * solutions. Returns a function that restarts it with the current files.
+ */
+export function mountLearnerSimulation(
+  host: HTMLElement,
+  id: string,
+  { simulator, progress }: Workbench,
+  signal: AbortSignal,
+): () => void {
+  host.innerHTML = '<p class="whose-code"></p><div></div>';
+  const choice = host.querySelector('p')!;
+  let run = new AbortController();
+  const restart = () => {
+    run.abort();
+    run = new AbortController();
+    const passed = simulator.parts(id).filter((part) => hasPassed(progress.read(), part));
+    render(
+      choice,
+      passed.length > 0
+        ? markup`<label><input type="checkbox" checked> ${translate('workbench.useMyCode', { parts: passed.join(', ') })}</label>`
+        : markup`${translate('workbench.usesReference')}`,
+    );
+    const learnerParts = choice.querySelector('input')?.checked ? passed : [];
+    const player = document.createElement('div');
+    host.lastElementChild!.replaceWith(player);
+    mountSimulation(player, {
+      open: () => simulator.open(id, learnerParts),
+      learnerParts,
+      signal: run.signal,
+    });
+  };
+  choice.onchange = restart;
+  signal.addEventListener('abort', () => run.abort());
+  restart();
+  return restart;
+}

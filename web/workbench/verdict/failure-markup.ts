@@ -1,0 +1,75 @@
+import { getGroupHints } from '../../../bin/index.ts';
+import {
+  addLineNumbers,
+  chooseCalls,
+  findLikelyTypeError,
+  formatCallers,
+  type ResultRecord,
+  type SourceLocation,
+  splitFailure,
+  type TestResult,
+} from '../../../grader/index.ts';
+import { type Markup, markup } from '../../../text/index.ts';
+import { translate } from '../../frame/translate.ts';
+import { inlineCodeMarkup } from '../code-markup.ts';
+import { actionButton } from '../dom.ts';
+import { preRow, row, valuesMarkup } from './values-markup.ts';
+import type { VerdictOptions } from './verdict-options.ts';
+
+type Problem = NonNullable<ResultRecord['problem']>;
+
+/** Renders a failed test: what went wrong, where, the rules that it checks, and its calls. */
+export function failureMarkup(
+  test: TestResult,
+  { typeErrors }: ResultRecord,
+  options: VerdictOptions,
+  isOpen: boolean,
+): Markup {
+  const { name, cause, note, input, mostRelevant } = splitFailure(test, options.text.rules);
+  const typeError = findLikelyTypeError(test, typeErrors);
+  const rules = mostRelevant.map(({ number, text, translation }) =>
+    row(translate('failure.rule', { number }), inlineCodeMarkup(translation ?? text)),
+  );
+  const calls = chooseCalls(test.did).map((call) =>
+    typeof call === 'number' ? translate('failure.omittedCalls', { count: call }) : call,
+  );
+  const hasHints = getGroupHints(options.text, test.group).length > 0;
+  return markup`<details class="failure"${isOpen && markup` open`}><summary lang="en">${inlineCodeMarkup(name)}</summary>
+${[cause, note].map((text) => text && markup`<p lang="en">${inlineCodeMarkup(text)}</p>`)}
+${valuesMarkup(test)}
+${sourceRow(test, options)}
+${typeError ? row(translate('failure.typeError'), markup`${locationMarkup(typeError.at, options)} ${typeError.message}`) : null}
+${rules}
+${preRow('failure.input', input)}${preRow('failure.calls', calls.join('\n'))}${preRow('failure.output', test.output)}
+<div class="actions">${hasHints && actionButton('hint', 'hints.show', test.group)}${actionButton('trace', 'tools.trace', test.id)}</div>
+</details>`;
+}
+
+/** Renders a problem that stopped the tests, such as a syntax error. */
+export function problemMarkup(problem: Problem, options: VerdictOptions): Markup {
+  const { kind, message, output = '' } = problem;
+  const hasAdvice = ['syntax', 'load', 'timed-out', 'engine', 'no-box'].includes(kind);
+  return markup`<div class="failure"><p><b>${translate(hasAdvice ? `failure.${kind}` : 'failure.noTests')}</b></p>
+<p lang="en">${inlineCodeMarkup(message)}</p>${sourceRow(problem, options)}${preRow('failure.output', output)}</div>`;
+}
+
+/** Renders a button that moves the cursor to a location, or just names one in another file. */
+export function locationMarkup(
+  { file, line }: SourceLocation,
+  { exercise }: VerdictOptions,
+): Markup {
+  if (file !== exercise.file) return markup`<code>${file}:${line}</code>`;
+  return markup`<button type="button" class="link" data-action="goToLine" value="${line}">${translate('failure.line', { line })}</button>`;
+}
+
+function sourceRow(
+  { at, code, calledFrom }: Pick<TestResult, 'at' | 'code' | 'calledFrom'>,
+  options: VerdictOptions,
+): Markup | null {
+  if (!at) return null;
+  const quoted = code ? markup`<pre>${addLineNumbers(code, at.line)}</pre>` : null;
+  return row(
+    translate('failure.at'),
+    markup`${locationMarkup(at, options)}${formatCallers(calledFrom)}${quoted}`,
+  );
+}
