@@ -32,7 +32,7 @@ function findMissingLabels(id: string, labels: readonly string[]): string[] {
     const { choices } = result.frames[0]!;
     for (const { label } of choices) missing.delete(label);
     const input: SimulationInput =
-      turn % 2 ? { do: 'step' } : { do: 'choose', id: choices[random.int(choices.length)]!.id };
+      turn % 2 ? { do: 'step' } : { do: 'choose', id: choices[random.intn(choices.length)]!.id };
     result = runner.execute({ inputs: [input] });
   }
   return [...missing];
