@@ -86,7 +86,7 @@ export function formatSimulationJson(
   info: SimulationRunInfo,
   frames: readonly RecordedFrame[],
 ): string {
-  const moments = frames.map(({ step, did, frame }) => ({
+  const moments = frames.map(({ step, did, frame: { panels: _, ...frame } }) => ({
     step,
     did,
     ...frame,

@@ -9,7 +9,7 @@ import { StoryRun } from './story-run.ts';
 export const simulation: Simulation<object, ClusterParts> = {
   title: 'The story of a cluster',
   about:
-    'Every component you build in this course, working together in one cluster. The arrow on the left shows who talks to whom.',
+    'Every component you build in this course, working together in one cluster. The arrow shows who talks to whom.',
   uses: partNames,
   needsSingleSandbox: true,
   begin: (_, seed, parts) => new StoryRun(parts, seed),

@@ -1,4 +1,4 @@
-import { pictureSize, type Tone } from './simulation.ts';
+import { pictureSize, type Tone } from './picture.ts';
 
 /** A run of text in one tone (style). `plain` is the default. */
 interface Segment<Style> {

@@ -10,7 +10,7 @@ export interface ClusterPicture {
   readonly waiting: readonly PodPicture[];
   /** The call in flight, which is drawn as an arrow. */
   readonly call?: CallPicture;
-  /** Omits the Pod names and the legend, for when the nodes' notes are enough. */
+  /** In a terminal, omits the Pod names and the legend, for when the nodes' notes are enough. */
   readonly isBrief?: boolean;
 }
 

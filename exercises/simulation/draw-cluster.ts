@@ -3,8 +3,7 @@ import type { CallPicture, ClusterPicture, PodPicture } from './cluster-picture.
 import { podSymbols } from './draw-pods.ts';
 import { drawNodes, drawPart, drawWaiting } from './draw-rows.ts';
 import { highlight, joinLines, maxWidth, padLine, widthOf } from './line-layout.ts';
-import { span } from './picture.ts';
-import type { Line } from './simulation.ts';
+import { type Line, span } from './picture.ts';
 
 /** The available size, and the state of the animation. */
 export interface DrawOptions {

@@ -1,7 +1,6 @@
 import type { PodPicture } from './cluster-picture.ts';
 import { highlight, joinLines, maxWidth, widthOf } from './line-layout.ts';
-import { span } from './picture.ts';
-import type { Line, Tone } from './simulation.ts';
+import { type Line, span, type Tone } from './picture.ts';
 
 /**
  * The symbol, tone and legend text of each Pod state. The symbols' ASCII fallbacks are distinct

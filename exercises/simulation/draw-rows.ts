@@ -2,8 +2,7 @@ import { pluralize } from '../../text/words.ts';
 import type { ItemPicture, NodePicture, PartPicture, PodPicture } from './cluster-picture.ts';
 import { drawPods } from './draw-pods.ts';
 import { highlight, joinLines, maxWidth, padLine, widthOf } from './line-layout.ts';
-import { span } from './picture.ts';
-import type { Line, Tone } from './simulation.ts';
+import { type Line, span, type Tone } from './picture.ts';
 
 /**
  * Enough for six Pod symbols. Notes start after this width, so that they don't move while a few

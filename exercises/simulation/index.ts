@@ -10,6 +10,7 @@ export { podSymbols, shortName } from './draw-pods.ts';
 export { isOverloaded } from './draw-rows.ts';
 export { maxWidth } from './line-layout.ts';
 export * from './narrate-cluster.ts';
+export type * from './panel.ts';
 export * from './picture.ts';
 export * from './show-cluster.ts';
 export * from './simulation.ts';

@@ -1,5 +1,4 @@
-import { span } from './picture.ts';
-import type { Line } from './simulation.ts';
+import { type Line, span } from './picture.ts';
 
 /** Returns a line's width in columns, assuming that every character is one column wide. */
 export function widthOf(line: Line): number {

@@ -1,4 +1,19 @@
-import type { Line, Span, Tone } from './simulation.ts';
+/** One line of a picture, from left to right. */
+export type Line = readonly Span[];
+
+/** A run of text in one tone. */
+export interface Span {
+  readonly text: string;
+  readonly tone: Tone;
+}
+
+/**
+ * A text style. Never rely on it alone to distinguish states, because some users can't see colors.
+ */
+export type Tone = 'plain' | 'dim' | 'accent' | 'good' | 'bad' | 'warn' | 'strong';
+
+/** The maximum size of a picture, in terminal columns and rows. */
+export const pictureSize = { columns: 76, rows: 15 } as const;
 
 /** Creates a run of text in one tone. */
 export function span(text: string, tone: Tone = 'plain'): Span {

@@ -1,6 +1,7 @@
 import type { ClusterPicture, PodPicture } from './cluster-picture.ts';
 import { drawCluster } from './draw-cluster.ts';
-import { type Frame, pictureSize } from './simulation.ts';
+import { pictureSize } from './picture.ts';
+import type { Frame } from './simulation.ts';
 
 /** Returns the Frame fields that display this cluster picture. */
 export function showCluster(cluster: ClusterPicture): Pick<Frame, 'cluster' | 'picture'> {

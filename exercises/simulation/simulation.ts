@@ -1,4 +1,6 @@
 import type { ClusterPicture } from './cluster-picture.ts';
+import type { Panel } from './panel.ts';
+import type { Line } from './picture.ts';
 
 /**
  * An interactive simulation of one cluster component, which the user can step through and disrupt.
@@ -72,25 +74,10 @@ export interface Frame {
    * this to draw the cluster itself.
    */
   readonly cluster?: ClusterPicture;
+  /** The data behind any other `picture`. The site draws these instead of the text. */
+  readonly panels?: readonly Panel[];
   /** Why the run has ended. Absent while it can continue. */
   readonly over?: string;
   /** Set if the run ended because the parts failed to reach the expected state. */
   readonly broken?: true;
 }
-
-/** One line of a picture, from left to right. */
-export type Line = readonly Span[];
-
-/** A run of text in one tone. */
-export interface Span {
-  readonly text: string;
-  readonly tone: Tone;
-}
-
-/**
- * A text style. Never rely on it alone to distinguish states, because some users can't see colors.
- */
-export type Tone = 'plain' | 'dim' | 'accent' | 'good' | 'bad' | 'warn' | 'strong';
-
-/** The maximum size of a picture, in terminal columns and rows. */
-export const pictureSize = { columns: 76, rows: 15 } as const;

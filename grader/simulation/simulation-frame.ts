@@ -2,6 +2,7 @@ import {
   type Choice,
   type ClusterPicture,
   type Line,
+  type Panel,
   pictureSize,
   type SimulationRun,
 } from '../../exercises/simulation/index.ts';
@@ -26,6 +27,8 @@ export interface SimulationFrame {
   readonly picture: readonly Line[];
   /** The data behind the picture, if it shows the cluster. */
   readonly cluster?: ClusterPicture;
+  /** The data behind any other picture, if the simulation provides it. */
+  readonly panels?: readonly Panel[];
   /** The reason why the run has ended, or null while it can continue. */
   readonly over: string | null;
   readonly choices: readonly Choice[];
@@ -37,13 +40,14 @@ const limits = { sentenceChars: 600, sentences: 60, choices: 60 } as const;
 
 /** Returns a run's current frame, sanitized for display. */
 export function captureFrame(run: SimulationRun): SimulationFrame {
-  const { sentences, chapter, part, picture, cluster, over, broken = false } = run.frame();
+  const { sentences, chapter, part, picture, cluster, panels, over, broken = false } = run.frame();
   return {
     sentences: sentences.slice(0, limits.sentences).map(sanitizeSentence),
     ...(chapter !== undefined && { chapter: sanitizeSentence(chapter) }),
     ...(part !== undefined && { part: sanitizeSentence(part) }),
     picture: picture.slice(0, pictureSize.rows).map(fitLine),
-    ...(cluster && { cluster: sanitizeCluster(cluster) }),
+    ...(cluster && { cluster: sanitizeData(cluster) }),
+    ...(panels && { panels: sanitizeData(panels) }),
     over: over === undefined ? null : sanitizeSentence(over),
     choices: run.choices().slice(0, limits.choices).map(sanitizeChoice),
     failed: broken,
@@ -82,6 +86,7 @@ export function createFailureFrame(
     ...(previous?.chapter !== undefined && { chapter: previous.chapter }),
     picture: previous?.picture ?? [],
     ...(previous?.cluster && { cluster: previous.cluster }),
+    ...(previous?.panels && { panels: previous.panels }),
     choices: [],
     sentences,
     over: sentences[0]!,
@@ -111,10 +116,12 @@ function sanitizeSentence(text: string): string {
   return escapeControlChars(String(text), limits.sentenceChars).replace(/\s+/g, ' ').trim();
 }
 
-function sanitizeCluster(cluster: ClusterPicture): ClusterPicture {
+function sanitizeData<Data>(data: Data): Data {
   const clean = (_: string, value: unknown) =>
-    typeof value === 'string' ? sanitizeSentence(value) : value;
-  return JSON.parse(JSON.stringify(cluster, clean));
+    typeof value === 'string' || typeof value === 'bigint'
+      ? sanitizeSentence(String(value))
+      : value;
+  return JSON.parse(JSON.stringify(data, clean));
 }
 
 function fitLine(line: Line): Line {

@@ -1,11 +1,20 @@
-import { type Line, maxWidth } from '#simulation';
+import type { Line, Span } from '#simulation';
 import { type Markup, markup } from '../../text/index.ts';
 
 /** Renders character art, which shrinks to fit its container and scrolls if that isn't enough. */
-export function artMarkup(lines: readonly Line[]): Markup {
-  const rows = lines.map(
-    (line) =>
-      markup`${line.map(({ text, tone }) => markup`<span class="${tone}">${text}</span>`)}\n`,
-  );
-  return markup`<div class="picture"><pre class="art" tabindex="0" style="--columns: ${maxWidth(lines)}">${rows}</pre></div>`;
+export function artMarkup(lines: readonly Line[], columns: number): Markup {
+  const rows = lines.map((line) => markup`<div>${trimEnd(line).map(cellsMarkup)}</div>`);
+  return markup`<div class="art" tabindex="0" role="group" aria-label="Picture" style="--columns: ${columns}">${rows}</div>`;
+}
+
+/** A symbol may come from a fallback font with another width, so each gets a cell of its own. */
+function cellsMarkup({ text, tone }: Span): Markup {
+  const cells = text
+    .split(/([^ -~])/u)
+    .map((run, i) => (i % 2 === 1 ? markup`<i>${run}</i>` : run));
+  return markup`<span data-tone="${tone}">${cells}</span>`;
+}
+
+function trimEnd(line: Line): Line {
+  return line.slice(0, line.findLastIndex(({ text }) => text.trim() !== '') + 1);
 }

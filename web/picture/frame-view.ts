@@ -1,19 +1,33 @@
 /// <reference lib="dom" />
+import { maxWidth } from '#simulation';
 import { type FramePicture, frameMarkup } from './frame-markup.ts';
-import { PictureView } from './picture-view.ts';
+import { Stage } from './stage.ts';
 
-/** Shows the pictures of a simulation's frames, one after another. */
+/**
+ * Shows the frames of one simulation. To keep the picture from jumping, each of its sections keeps
+ * the greatest height that it has needed, and character art keeps its greatest width.
+ */
 export class FrameView {
-  readonly #host: HTMLElement;
-  readonly #view: PictureView;
+  readonly #stage: Stage;
+  #columns = 0;
+  #width = 0;
+  #heights: number[] = [];
 
   constructor(host: HTMLElement) {
-    this.#host = host;
-    this.#view = new PictureView(host);
+    this.#stage = new Stage(host, (picture) => this.#holdHeights(picture));
   }
 
   show(frame: FramePicture): void {
-    if (frame.cluster) this.#view.show(frame.cluster);
-    else this.#host.innerHTML = frameMarkup(frame).text;
+    this.#columns = Math.max(this.#columns, maxWidth(frame.picture));
+    this.#stage.show(frameMarkup(frame, this.#columns));
+  }
+
+  #holdHeights(picture: Element): void {
+    if (picture.clientWidth !== this.#width) this.#heights = [];
+    this.#width = picture.clientWidth;
+    const sections = [...picture.children].filter((child) => child instanceof HTMLElement);
+    for (const [i, { style }] of sections.entries())
+      style.minHeight = this.#heights[i] ? `${this.#heights[i]}px` : '';
+    this.#heights = sections.map((section) => section.getBoundingClientRect().height);
   }
 }

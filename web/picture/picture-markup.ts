@@ -20,33 +20,47 @@ export interface PictureControls {
   readonly off: readonly string[];
 }
 
+interface Context {
+  readonly call: CallPicture | undefined;
+  readonly controls: PictureControls | undefined;
+  /** The request count that fills a Pod's meter. */
+  readonly maxRequests: number;
+}
+
 /**
  * Renders a cluster picture as HTML, like `drawCluster` does for a terminal. It shows the
  * components (`parts`), the unscheduled Pods (`waiting`), the nodes, and an arrow for the current
- * `call`. `mine` marks the learner's code. Everything that the arrow can point at has its name in
- * `data-name`.
+ * `call`, which `drawArrow` routes once the boxes are laid out. `mine` marks the learner's code.
  */
 export function pictureMarkup(picture: ClusterPicture, controls?: PictureControls): Markup {
-  const { parts, nodes, waiting, call, isBrief } = picture;
+  const { parts, nodes, waiting, call } = picture;
   const allPods = [...nodes.flatMap(({ pods }) => pods), ...waiting];
   const maxRequests = Math.max(1, ...allPods.map(({ requests = 0 }) => requests));
-  const podsMarkup = (pods: readonly PodPicture[]) =>
-    markup`<ul class="pods">${pods.map((pod) => podMarkup(pod, maxRequests, controls))}</ul>`;
-  const isInRows = parts.length > 4 || parts.some(({ items }) => items);
-  const unscheduledRow = markup`<div class="lane"><span>${waiting.length > 0 && 'no node yet'}</span>${podsMarkup(waiting)}</div>`;
-  return markup`<div class="${classes('picture', isBrief && 'brief', isInRows && 'in-rows')}">
-<ul class="parts">${parts.map(partMarkup)}</ul>
-<p class="call">${call ? callMarkup(call) : null}</p>
-${(nodes.length > 0 || waiting.length > 0) && unscheduledRow}
-<ul class="nodes">${nodes.map((node) => nodeMarkup(node, podsMarkup(node.pods), controls))}</ul>
-<svg class="wire" aria-hidden="true"><path pathLength="1"/><circle r="4"/></svg>
+  const context = { call, controls, maxRequests };
+  const isInRows = parts.length > 4 || (nodes.length === 0 && parts.some(({ items }) => items));
+  const label = call?.label ? labelMarkup(call, [...parts, ...nodes, ...allPods]) : null;
+  // Rows leave no room for a label between them, so it goes in the row at one end of the arrow.
+  const findPart = (name?: string) => parts.find((part) => part.name === name);
+  const labeledPart = isInRows && (findPart(call?.from) ?? findPart(call?.to));
+  const hasLabelRow = label ? !labeledPart : parts.length > 0 && !isInRows;
+  const unscheduledRow =
+    (nodes.length > 0 || waiting.length > 0) &&
+    markup`<div class="lane"><span>${waiting.length > 0 && 'no node yet'}</span>${podsMarkup(waiting, context)}</div>`;
+  const nodesRow = markup`<ul class="nodes">${nodes.map((node) => nodeMarkup(node, context))}</ul>`;
+  // An interactive picture has no labels, so its unscheduled Pods can take the label's place.
+  return markup`<div class="${classes('picture', isInRows ? 'in-rows' : 'in-columns')}">
+<ul class="parts" style="--count: ${parts.length}">${parts.map((part) => partMarkup(part, part === labeledPart ? label : null, context))}</ul>
+${hasLabelRow && markup`<p class="call">${label}</p>`}
+${controls ? [unscheduledRow, nodesRow] : [nodesRow, unscheduledRow]}
+<svg class="wire" aria-hidden="true"><path pathLength="1"/><path/></svg>
 </div>`;
 }
 
-function partMarkup({ name, items = [], note = '', isWrong, mine }: PartPicture): Markup {
-  return markup`<li class="${classes('part', mine && 'mine')}" data-name="${name}">
-<b>${name}${mine === true && markup` <small>your code</small>`}</b>
-<span>${items.map(itemMarkup)}${noteMarkup(note, isWrong)}</span>
+function partMarkup(part: PartPicture, label: Markup | null, { call }: Context): Markup {
+  const { name, items = [], note, isWrong, mine } = part;
+  return markup`<li class="${classes('part', mine && 'mine', getCallRole(name, call))}">
+<b>${name}${mine === true && !name.startsWith('your ') && markup` <small>your code</small>`}</b>
+<span>${label}${items.map(itemMarkup)}${note ? noteMarkup(note, isWrong) : null}</span>
 </li>`;
 }
 
@@ -54,30 +68,44 @@ function itemMarkup({ text, state, mine }: ItemPicture): Markup {
   return markup`<code class="${classes('item', state, mine && 'mine')}">${text}${state !== undefined && markup` <small>${state}</small>`}</code> `;
 }
 
-function callMarkup({ from, to, label, mine }: CallPicture): Markup {
-  return markup`${from} → ${to} <code class="${classes('item', mine && 'mine')}">${label}</code>`;
+/** The label spells out the call's ends unless the picture shows both of them. */
+function labelMarkup(
+  { from, to, label, mine }: CallPicture,
+  shown: readonly { readonly name: string }[],
+): Markup {
+  const showsEnds = [from, to].every((end) => shown.some(({ name }) => name === end));
+  return markup`<span class="${classes('call-label', mine && 'mine')}"><span class="${showsEnds && 'visually-hidden'}">${from} → ${to}: </span>${label}</span>`;
 }
 
-function nodeMarkup(node: NodePicture, pods: Markup, controls?: PictureControls): Markup {
+function getCallRole(name: string, call: CallPicture | undefined): string {
+  return classes(name === call?.from && 'sender', name === call?.to && 'receiver');
+}
+
+function nodeMarkup(node: NodePicture, context: Context): Markup {
+  const { call, controls } = context;
   const { name, isReady, load } = node;
   const isOn = !controls?.off.includes(name);
   const problems = [!isReady && 'not ready', isOverloaded(node) && 'overloaded'].filter(Boolean);
   const note = [...problems, node.note].filter(Boolean).join(', ');
   const isWrong = node.isWrong || problems.length > 0;
-  return markup`<li class="${classes('node', isWrong && 'wrong', !isOn && 'off')}" data-name="${name}">
+  return markup`<li class="${classes('node', isWrong && 'wrong', !isOn && 'off', getCallRole(name, call))}">
 <p><b>${name}</b>${controls ? markup`<button type="button" role="switch" aria-checked="${String(isOn)}" aria-label="${name}" data-node="${name}"></button>` : null}</p>
 ${load ? markup`<p class="load">${barMarkup(load.used / load.capacity)}${load.used}/${load.capacity} ${load.unit}</p>` : null}
-${pods}
+${podsMarkup(node.pods, context)}
 ${noteMarkup(note, isWrong)}
 </li>`;
 }
 
-function podMarkup(pod: PodPicture, maxRequests: number, controls?: PictureControls): Markup {
+function podsMarkup(pods: readonly PodPicture[], context: Context): Markup {
+  return markup`<ul class="pods">${pods.map((pod) => podMarkup(pod, context))}</ul>`;
+}
+
+function podMarkup(pod: PodPicture, { call, controls, maxRequests }: Context): Markup {
   const { name, state, requests, note, mine } = pod;
   const { symbol, label } = podSymbols[state];
   const [, prefix = '', suffix = ''] = /^(.*-)?(.*)$/.exec(shortName(name)) ?? [];
   const content = markup`<i aria-hidden="true">${symbol}</i><span class="name"><span>${prefix}</span>${suffix}</span><span class="visually-hidden"> ${label}</span>`;
-  return markup`<li class="${classes('pod', state, mine && 'mine')}" id="pod-${name}" data-name="${name}">
+  return markup`<li class="${classes('pod', state, mine && 'mine', getCallRole(name, call))}" data-key="pod-${name}">
 ${controls ? markup`<button type="button" data-pod="${name}" title="Delete ${shortName(name)}"><span class="visually-hidden">Delete: </span>${content}</button>` : markup`<span>${content}</span>`}
 ${note ? markup`<small>${note}</small>` : null}
 ${requests !== undefined && markup`<small class="load">${barMarkup(requests / maxRequests)}${requests}<span class="visually-hidden"> requests</span></small>`}

@@ -1,4 +1,4 @@
-import { Canvas, type Line, type Tone } from '#simulation';
+import { Canvas, type Card, type Line, type Panel, type Step, span, type Tone } from '#simulation';
 import type { ApiView } from './choices.ts';
 import { formatSpec } from './deployment-strategy.ts';
 import { formatContent, formatSubject, names, tokenLabels } from './request.ts';
@@ -19,23 +19,12 @@ const outcomeStyles: Readonly<
 /** Draws the request, each stage's result, the response, the watchers and the stored objects. */
 export function drawApi(view: ApiView): Line[] {
   const canvas = new Canvas();
-  const { request, number, response } = view;
-  drawRow(
-    canvas,
-    0,
-    `request ${number}`,
-    `${formatSubject(request)}, with ${tokenLabels[request.token]}`,
-    'strong',
-  );
-  putTruncated(
-    canvas,
-    noteColumn,
-    1,
-    [formatContent(request), request.rival && 'another client writes first']
-      .filter(Boolean)
-      .join('; '),
-  );
-  for (const [i, stage] of stages.entries()) drawStageRow(canvas, 2 + i, stage, view.stageResults);
+  const { number, response } = view;
+  const [subject, content] = summarizeRequest(view);
+  drawRow(canvas, 0, `request ${number}`, subject, 'strong');
+  putTruncated(canvas, noteColumn, 1, content);
+  for (const [i, stage] of stages.entries())
+    drawStep(canvas, 2 + i, toStep(stage, view.stageResults));
   drawRow(canvas, 9, 'answer', response ?? '', 'strong');
   for (const [i, { number, selector, received }] of view.watchers.entries())
     drawRow(
@@ -50,30 +39,65 @@ export function drawApi(view: ApiView): Line[] {
   return canvas.lines();
 }
 
-/** Draws a stage's latest result. The registry's stages show only results since the last retry. */
-function drawStageRow(
-  canvas: Canvas,
-  rowIndex: number,
-  stage: RequestStage,
-  results: readonly StageResult[],
-): void {
+/** Describes what `drawApi` draws. */
+export function buildApiPanels(view: ApiView): Panel[] {
+  const [subject, content] = summarizeRequest(view);
+  const request: Card = {
+    name: `request ${view.number}`,
+    facts: [span(subject), span(content, 'dim')],
+    tone: 'accent',
+  };
+  const response: Step = {
+    name: 'response',
+    facts: [span(view.response ?? '', 'strong')],
+    ...(view.response && { mark: span('←', 'accent') }),
+  };
+  const stored = names.map(
+    (name): Card => ({ name: `stored ${name}`, facts: [span(describeStored(view, name))] }),
+  );
+  const watchers = view.watchers.map(
+    ({ number, selector, received }): Card => ({
+      name: `watcher ${number}`,
+      facts: [span(selector || 'all', 'dim'), ...received.map((event) => span(event, 'accent'))],
+      ...(received.length > 0 && { tone: 'accent' }),
+    }),
+  );
+  return [
+    { kind: 'cards', cards: [request] },
+    {
+      kind: 'steps',
+      steps: [...stages.map((stage) => toStep(stage, view.stageResults)), response],
+    },
+    { kind: 'cards', cards: [...stored, ...watchers] },
+  ];
+}
+
+function summarizeRequest({ request }: ApiView): [subject: string, content: string] {
+  return [
+    `${formatSubject(request)}, with ${tokenLabels[request.token]}`,
+    [formatContent(request), request.rival && 'another client writes first']
+      .filter(Boolean)
+      .join('; '),
+  ];
+}
+
+/** Describes a stage's latest result. The registry's stages start over after a retry. */
+function toStep(stage: RequestStage, results: readonly StageResult[]): Step {
   const lastRetry = results.findLastIndex(({ outcome }) => outcome === 'retried');
   const current = results.filter(
     (each, index) => index >= lastRetry || isBeforeRegistry(each.stage),
   );
   const result = current.findLast((each) => each.stage === stage);
-  const { symbol, tone } = result
-    ? outcomeStyles[result.outcome]
-    : ({ symbol: '·', tone: 'dim' } as const);
-  canvas.put(1, rowIndex, symbol, tone);
-  canvas.put(3, rowIndex, stage, result ? 'plain' : 'dim');
-  putTruncated(
-    canvas,
-    noteColumn,
-    rowIndex,
-    result?.note ?? '',
-    result?.outcome === 'passed' ? 'plain' : tone,
-  );
+  if (!result) return { name: stage, facts: [] };
+  const { symbol, tone } = outcomeStyles[result.outcome];
+  const note = span(result.note, result.outcome === 'passed' ? 'plain' : tone);
+  return { name: stage, mark: span(symbol, tone), facts: [note] };
+}
+
+function drawStep(canvas: Canvas, rowIndex: number, { name, mark, facts: [note] }: Step): void {
+  canvas.put(1, rowIndex, mark?.text ?? '·', mark?.tone ?? 'dim');
+  canvas.put(3, rowIndex, name, mark ? 'plain' : 'dim');
+  if (note) putTruncated(canvas, noteColumn, rowIndex, note.text, note.tone);
 }
 
 function isBeforeRegistry(stage: RequestStage): boolean {

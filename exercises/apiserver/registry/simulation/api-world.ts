@@ -1,6 +1,6 @@
 import { type KeyValueStore, manualClock, type Random, seededRandom, type User } from 'course/kit';
 import type { Choice, Frame, SimulationRun } from '#simulation';
-import { drawApi } from './api-picture.ts';
+import { buildApiPanels, drawApi } from './api-picture.ts';
 import { AuthStages, requireApiError, userByToken } from './auth-stages.ts';
 import { Bindings } from './bindings.ts';
 import { type ApiView, changeRequest, listChoices, nextRole } from './choices.ts';
@@ -77,7 +77,7 @@ export class ApiWorld implements SimulationRun, ApiView {
   }
 
   frame(): Frame {
-    return { sentences: this.narration, picture: drawApi(this) };
+    return { sentences: this.narration, picture: drawApi(this), panels: buildApiPanels(this) };
   }
 
   get hasResponse(): boolean {

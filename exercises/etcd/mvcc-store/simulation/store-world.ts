@@ -7,7 +7,8 @@ import {
   pluralize,
   type SimulationRun,
 } from '#simulation';
-import { drawTimeline, type RevisionRead } from './timeline.ts';
+import { buildHistoryPanels, type RevisionRead, readHistory } from './store-history.ts';
+import { drawTimeline } from './timeline.ts';
 import { tryStoreCall } from './try-store-call.ts';
 import { Watcher } from './watcher.ts';
 
@@ -90,12 +91,14 @@ export class StoreWorld implements SimulationRun {
   }
 
   frame(): Frame {
+    const history = readHistory(this.store, this.watchers, this.lastRead, {
+      keys,
+      focusRevision: this.isReading ? this.lastRead!.revision : this.store.revision,
+    });
     return {
       sentences: this.narration,
-      picture: drawTimeline(this.store, this.watchers, this.lastRead, {
-        keys,
-        focusRevision: this.isReading ? this.lastRead!.revision : this.store.revision,
-      }),
+      picture: drawTimeline(history),
+      panels: buildHistoryPanels(history),
     };
   }
 

@@ -7,6 +7,7 @@ import { ElectionTimers } from './election-timers.ts';
 import { narrateTrace } from './narrate-trace.ts';
 import { type PeerView, type RaftClasses, timing } from './peer.ts';
 import { delayTicks, findLeaders, RaftCluster, splitForPartition } from './raft-cluster.ts';
+import { buildRaftPanel } from './raft-panel.ts';
 import { SafetyMonitor } from './safety-monitor.ts';
 
 /** The odds of each random event per tick, as one in N. */
@@ -62,10 +63,8 @@ export class RaftWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    return {
-      sentences: this.narration,
-      picture: drawRaftCluster(this.cluster.nodes, this.views, this.electionTimers),
-    };
+    const panel = buildRaftPanel(this.cluster.nodes, this.views, this.electionTimers);
+    return { sentences: this.narration, picture: drawRaftCluster(panel), panels: [panel] };
   }
 
   /**

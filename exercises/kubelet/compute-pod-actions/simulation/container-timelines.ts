@@ -1,5 +1,5 @@
 import type { ContainerStatus, Pod } from 'course/kit';
-import { type Span, span, type Tone } from '#simulation';
+import { type Marker, type Span, span, type Tone, type Track } from '#simulation';
 import type { containerNames } from './web-pod.ts';
 
 /** The symbols for a container's state in one second, from lowest to highest priority. */
@@ -24,6 +24,11 @@ export class ContainerTimelines {
   #seconds: Readonly<Record<string, Mark>>[] = [];
   #previous: readonly ContainerStatus[] = [];
 
+  /** The number of seconds recorded so far. */
+  get length(): number {
+    return this.#seconds.length;
+  }
+
   /** Records the second that just ended. */
   record({ status }: Pod): void {
     const statuses = [
@@ -42,6 +47,20 @@ export class ContainerTimelines {
       ),
     );
     this.#previous = statuses;
+  }
+
+  /** Returns a container's history since a given second: a bar per state and an event per exit. */
+  track(name: string, since: number): Track {
+    const bars: { from: number; to: number; tone: Tone }[] = [];
+    const events: Marker[] = [];
+    for (let at = since; at < this.length; at++) {
+      const mark = this.#seconds[at]![name] ?? ' ';
+      const [tone, last] = [tones[mark], bars.at(-1)];
+      if (mark === '✓' || mark === '✗') events.push({ at, text: mark, tone });
+      else if (last?.to === at && last.tone === tone) last.to += 1;
+      else if (mark !== ' ') bars.push({ from: at, to: at + 1, tone });
+    }
+    return { label: span(name), bars, events };
   }
 
   /**

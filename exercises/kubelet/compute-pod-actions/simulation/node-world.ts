@@ -11,6 +11,7 @@ import { ContainerTimelines } from './container-timelines.ts';
 import { describeStatusChanges, isReady } from './describe-status-changes.ts';
 import { drawPod } from './draw-pod.ts';
 import { FaultInjector } from './fault-injector.ts';
+import { buildPodPanels } from './pod-panels.ts';
 import { createWebPod, FakeProcesses } from './web-pod.ts';
 
 /** A step ends after this many seconds if nothing happens sooner. */
@@ -74,10 +75,8 @@ export class NodeWorld implements SimulationRun {
   frame(): Frame {
     const { pod, boundAt, processes, timelines, startsAt } = this;
     const now = this.cluster.clock.now();
-    return {
-      sentences: this.narration,
-      picture: drawPod({ pod, now, boundAt, processes, timelines, startsAt }),
-    };
+    const view = { pod, now, boundAt, processes, timelines, startsAt };
+    return { sentences: this.narration, picture: drawPod(view), panels: buildPodPanels(view) };
   }
 
   private get pod(): Stored<Pod> | undefined {

@@ -1,7 +1,16 @@
-import { Canvas, type Line, type Tone } from '#simulation';
+import {
+  Canvas,
+  type Card,
+  type Line,
+  type Panel,
+  type Span,
+  type Step,
+  span,
+  type Tone,
+} from '#simulation';
 import type { Cluster } from './cluster/cluster.ts';
 import { type Connection, destinations, formatDestination, senders } from './cluster/connection.ts';
-import { endpointOf } from './cluster/web-pods.ts';
+import { endpointOf, type WebPod } from './cluster/web-pods.ts';
 import { modes, type SearchCost } from './search-cost.ts';
 import type { Tally } from './tally.ts';
 import type { TraceEntry } from './trace/trace-entry.ts';
@@ -32,15 +41,63 @@ const costColumn = 46;
  */
 export function drawPacket(view: PacketView): Line[] {
   const canvas = new Canvas();
-  const { sender, destination, number } = view.connection;
-  canvas.put(1, connectionRow, `connection ${number}`, 'dim');
-  const target = `web, ${destinations[destination].label} ${formatDestination(destination)}`;
-  canvas.put(21, connectionRow, `${sender} ${senders[sender].address} → ${target}`, 'strong');
+  canvas.put(1, connectionRow, `connection ${view.connection.number}`, 'dim');
+  canvas.put(21, connectionRow, formatRoute(view.connection), 'strong');
   for (const [index, entry] of view.trace.slice(-traceRows).entries())
     drawTraceEntry(canvas, connectionRow + 1 + index, entry);
   drawPodTable(canvas, view);
   if (view.costs.size > 0) drawCostTable(canvas, view);
   return canvas.lines();
+}
+
+/** Describes what `drawPacket` draws, in the order that the packet travels. */
+export function buildPacketPanels(view: PacketView): Panel[] {
+  const { connection, trace, cluster, tally, costs } = view;
+  const facts = [span(formatRoute(connection)), span(formatWarnings(view), 'warn')];
+  const panels: Panel[] = [
+    { kind: 'cards', cards: [{ name: `connection ${connection.number}`, facts, tone: 'accent' }] },
+    { kind: 'steps', steps: trace.slice(-traceRows).map(toStep), capacity: traceRows },
+    { kind: 'cards', cards: cluster.pods.map((pod) => toCard(pod, tally)) },
+  ];
+  return costs.size > 0
+    ? [...panels, { kind: 'table', rows: transpose(buildCostRows(view)) }]
+    : panels;
+}
+
+function transpose(rows: readonly Span[][]): Span[][] {
+  return rows[0]!.map((_, column) => rows.map((row) => row[column]!));
+}
+
+function toStep({ outcome, location, rule = '', condition, effect }: TraceEntry): Step {
+  const isSkipped = outcome === 'passed by';
+  return {
+    name: shortenChainName(location),
+    mark: span(...marks[outcome]),
+    facts: [
+      span(rule, 'dim'),
+      span(condition, isSkipped ? 'dim' : 'plain'),
+      span(`→ ${shortenChainName(effect)}`, isSkipped ? 'dim' : 'accent'),
+    ],
+  };
+}
+
+function toCard(pod: WebPod, tally: Tally): Card {
+  const { iptables, ipvs } = tally.of(endpointOf(pod));
+  return {
+    name: `Pod ${pod.name}, ${pod.state}`,
+    facts: [span(endpointOf(pod), 'dim'), span(`iptables: ${iptables}`), span(`IPVS: ${ipvs}`)],
+    tone: pod.state === 'ready' ? 'good' : 'warn',
+  };
+}
+
+function formatRoute({ sender, destination }: Connection): string {
+  const target = `web, ${destinations[destination].label} ${formatDestination(destination)}`;
+  return `${sender} ${senders[sender].address} → ${target}`;
+}
+
+function formatWarnings({ cluster, isProxyRunning }: PacketView): string {
+  const local = cluster.externalPolicy === 'Local' && 'external policy Local';
+  return [local, !isProxyRunning && 'kube-proxy stopped'].filter(Boolean).join(', ');
 }
 
 function drawTraceEntry(canvas: Canvas, y: number, entry: TraceEntry): void {
@@ -63,7 +120,8 @@ function shortenChainName(text: string): string {
   return text.replace(/(KUBE-[A-Z]{3}-[A-Z0-9]{4})[A-Z0-9]{12}/, '$1…');
 }
 
-function drawPodTable(canvas: Canvas, { cluster, tally, isProxyRunning }: PacketView): void {
+function drawPodTable(canvas: Canvas, view: PacketView): void {
+  const { cluster, tally } = view;
   canvas.put(1, 0, 'web Pods            state    iptables  IPVS', 'dim');
   for (const [index, pod] of cluster.pods.entries()) {
     const y = 1 + index;
@@ -74,19 +132,24 @@ function drawPodTable(canvas: Canvas, { cluster, tally, isProxyRunning }: Packet
     canvas.put(30, y, String(iptables).padStart(8));
     canvas.put(38, y, String(ipvs).padStart(6));
   }
-  const local = cluster.externalPolicy === 'Local' && 'external policy Local';
-  const notes = [local, !isProxyRunning && 'kube-proxy stopped'].filter(Boolean);
-  canvas.put(1, 4, notes.join(', '), 'warn');
+  canvas.put(1, 4, formatWarnings(view), 'warn');
 }
 
-function drawCostTable(canvas: Canvas, { costs, cluster }: PacketView): void {
-  const columns = [...costs].sort(([a], [b]) => a - b);
-  canvas.put(costColumn, 0, 'Services', 'dim');
-  for (const [row, { label }] of modes.entries()) canvas.put(costColumn, 1 + row, label, 'dim');
-  for (const [index, [size, cost]] of columns.entries()) {
-    const tone = size === cluster.services ? 'strong' : 'plain';
-    const cells = [size, ...modes.map(({ mode }) => cost[mode])];
-    for (const [row, cell] of cells.entries())
-      canvas.put(costColumn + 17 + 4 * index, row, String(cell).padStart(4), tone);
+function drawCostTable(canvas: Canvas, view: PacketView): void {
+  for (const [row, [label, ...cells]] of buildCostRows(view).entries()) {
+    canvas.put(costColumn, row, label.text, label.tone);
+    for (const [index, { text, tone }] of cells.entries())
+      canvas.put(costColumn + 17 + 4 * index, row, text.padStart(4), tone);
   }
+}
+
+/** Builds a row for each proxy mode, with a column for each number of Services measured so far. */
+function buildCostRows({ costs, cluster }: PacketView): [label: Span, ...cells: Span[]][] {
+  const columns = [...costs].sort(([a], [b]) => a - b);
+  return [{ label: 'Services', mode: null }, ...modes].map(({ label, mode }) => [
+    span(label, 'dim'),
+    ...columns.map(([size, cost]) =>
+      span(String(mode ? cost[mode] : size), size === cluster.services ? 'strong' : 'plain'),
+    ),
+  ]);
 }

@@ -17,7 +17,7 @@ import {
   type Route,
   randomRoute,
 } from './cluster/connection.ts';
-import { drawPacket } from './draw-packet.ts';
+import { buildPacketPanels, drawPacket } from './draw-packet.ts';
 import { getEndpoint, KubeProxy } from './kube-proxy.ts';
 import type { IpvsPart, ProxyPart } from './parts.ts';
 import { SearchCosts } from './search-cost.ts';
@@ -81,7 +81,11 @@ export class PacketWorld implements SimulationRun {
     const costs = this.costs.of(connection.destination);
     const { isRunning: isProxyRunning } = this.proxy;
     const view = { connection, cluster, isProxyRunning, trace, tally, costs };
-    return { sentences: this.narration, picture: drawPacket(view) };
+    return {
+      sentences: this.narration,
+      picture: drawPacket(view),
+      panels: buildPacketPanels(view),
+    };
   }
 
   private get view(): ChoiceState {

@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest';
+import { type Frame, type Panel, span } from '#simulation';
+import { captureFrame, createFailureFrame } from '../../grader/simulation/simulation-frame.ts';
+import { frameMarkup } from './frame-markup.ts';
+
+const text = '<img>\u001b';
+const range = { from: 0, to: 1 };
+const marker = { at: 0, ...span(text) };
+const panels: Panel[] = [
+  { kind: 'cards', cards: [{ name: text, facts: [span(text)] }] },
+  { kind: 'steps', steps: [{ name: text, facts: [span(text)] }] },
+  { kind: 'table', rows: [[span(text)]] },
+  {
+    kind: 'timeline',
+    range,
+    axis: '',
+    ticks: [],
+    tracks: [{ label: span(text), events: [marker], cursor: marker }],
+    legend: { bars: [], note: '' },
+  },
+  {
+    kind: 'raft',
+    members: [
+      {
+        id: 1,
+        role: 'leader',
+        term: 1,
+        vote: 1,
+        elapsed: null,
+        commit: 1,
+        log: [{ index: 1, text }],
+      },
+    ],
+    links: [],
+    // Addressed to a member that doesn't exist.
+    messages: [{ id: 1, from: 1, to: 9, isCut: false, type: 'vote', label: text, progress: 0 }],
+    indexes: [1],
+    electionTimeout: range,
+  },
+];
+
+function capture(frame: Partial<Frame>) {
+  return captureFrame({
+    step() {},
+    choose() {},
+    choices: () => [],
+    frame: () => ({ sentences: [], picture: [], ...frame }),
+  });
+}
+
+it.each(panels)("sanitizes and escapes the learner's text in a $kind panel", (panel) => {
+  const frame = capture({ panels: [panel] });
+  expect(frame.panels).not.toEqual([panel]);
+  expect(frameMarkup(frame).text).toContain('&lt;img&gt;');
+  expect(frameMarkup(frame).text).not.toContain('<img');
+});
+
+it("keeps the drawing when the learner's code fails", () => {
+  const frame = capture({ panels });
+  expect(frameMarkup(createFailureFrame(frame, ['It threw.']))).toEqual(frameMarkup(frame));
+});
+
+it('sizes character art by its widest line, and gives each symbol a cell', () => {
+  const { text: html } = frameMarkup({ picture: [[span('a')], [span('✓ <b>', 'good')]] });
+  expect(html).toContain('--columns: 5');
+  expect(html).toContain('<i>✓</i> &lt;b&gt;');
+});
