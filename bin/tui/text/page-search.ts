@@ -53,13 +53,13 @@ export function searchReducer<R extends ReadingState>(
 }
 
 /**
- * Scrolls to the first line that contains the whole phrase, or else to the first of its words that
+ * Scrolls to the first line that contains the whole phrase, or else to the rarest of its words that
  * occurs.
  */
 export function scrollToPhrase<R extends ReadingState>(reading: R, phrase: string, page: Page): R {
-  const query = [phrase.trim(), ...phrase.trim().split(/\s+/)].find(
-    (candidate) => findMatchingLines(page.lines, candidate).length > 0,
-  );
+  const countLines = (text: string) => findMatchingLines(page.lines, text).length;
+  const rarestFirst = phrase.split(/\s+/).sort((a, b) => countLines(a) - countLines(b));
+  const query = [phrase.trim(), ...rarestFirst].find((candidate) => countLines(candidate) > 0);
   if (!query) return reading;
   const position = positionWithContext(findMatchingLines(page.lines, query)[0]!, page);
   return { ...reading, position, search: { query, typing: false, match: 0, isPrefilled: true } };

@@ -36,14 +36,21 @@ function search(passages: readonly Passage[]): void {
   const results = searchDocuments(passages, query);
   const rows = results.slice(0, maxResults).map(resultRow);
   document.querySelector('.results')!.innerHTML = markup`${rows}`.text;
-  const count = results.length;
-  const key = ['none', 'one'][count] ?? (count > maxResults ? 'some' : 'all');
-  status.textContent = translate(`results.${query ? key : 'about'}`, {
-    count,
-    shown: maxResults,
-    query,
-  });
+  status.textContent = query ? describeResults(results, query) : translate('results.about');
   history.replaceState(null, '', query ? `?${new URLSearchParams({ q: query })}` : './');
+}
+
+function describeResults(results: readonly SearchResult[], query: string): string {
+  const count = results.length;
+  if (count === 0) return translate('results.none', { query });
+  const { correctedQuery } = results[0]!;
+  const countKey = count > maxResults ? 'results.some' : 'results.all';
+  const sentences = [
+    correctedQuery && translate('results.corrected', { query: correctedQuery }),
+    results.every(({ isPartial }) => isPartial) && translate('results.partial'),
+    translate(count === 1 ? 'results.one' : countKey, { count, shown: maxResults }),
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
 function resultRow({ doc, excerpt, words }: SearchResult) {
@@ -54,5 +61,5 @@ function resultRow({ doc, excerpt, words }: SearchResult) {
     highlightWords([{ text: plain }], words).map((span) =>
       span.as ? markup`<mark>${span.text}</mark>` : span.text,
     );
-  return markup`<li><small>${translate(`results.${kind}`)}${within ? markup` · <span lang="${language}">${within}</span>` : ''}</small> <a href="${pageUrl(address)}" lang="${titleLanguage}">${mark(title)}</a><p lang="${language}">${mark(excerptAround(excerpt, words[0]!))}</p></li>`;
+  return markup`<li><small>${translate(`results.${kind}`)}${within ? markup` · <span lang="${language}">${within}</span>` : ''}</small> <a href="${pageUrl(address)}" lang="${titleLanguage}">${mark(title)}</a><p lang="${language}">${mark(excerptAround(excerpt, words[0] ?? ''))}</p></li>`;
 }

@@ -5,8 +5,10 @@ results:
   lesson: Lesson
   exercise: Exercise
   term: Term
-  one: 1 result
-  all: '{count} results'
+  one: 1 result.
+  all: '{count} results.'
   some: 'Showing the first {shown} of {count} results. Add a word to narrow the search.'
-  none: No paragraph contains every word of “{query}”. Try fewer words.
+  none: No results for “{query}”. Try other words.
+  corrected: Searched for “{query}” instead.
+  partial: Nothing matches every word, so these are the closest matches.
   noIndex: Couldn’t load the search index ({reason}). Reload the page.

@@ -1,3 +1,4 @@
+import { foldForSearch } from '../../../../text/index.ts';
 import { backKey, suspendKey, textInputQuitKey } from '../../input/app-keys.ts';
 import { ifAtEnd, ifAtTop } from '../../input/disabled-reasons.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
@@ -7,7 +8,7 @@ import type { ScreenContext } from '../../session/screen-context.ts';
 import type { RelativeMovement } from '../../text/page.ts';
 import { findLayout } from './find-layout.ts';
 import { type FindState, initialFindState, moveInResults } from './find-state.ts';
-import { type SearchResult, searchDocuments, splitQuery } from './search-documents.ts';
+import { type SearchResult, searchDocuments } from './search-documents.ts';
 
 /** The values that the find screen's key bindings depend on. */
 export interface FindKeyContext extends MoveKeyContext, SearchKeyContext {
@@ -72,9 +73,10 @@ function ifNoResults({ matches }: FindKeyContext): DisabledReason {
 }
 
 function openSelected(state: FindState, context: ScreenContext): Outcome<FindState> {
-  const { opens, name, words } = getResults(state, context)[state.selected]!;
-  const typed = words.length === splitQuery(state.query).length ? state.query : words.join(' ');
-  return { state, navigation: { to: 'item', item: opens!, scrollTo: name ?? typed } };
+  const { opens, name, words, excerpt } = getResults(state, context)[state.selected]!;
+  const isVerbatim = foldForSearch(excerpt).includes(foldForSearch(state.query));
+  const phrase = isVerbatim ? state.query : words.join(' ');
+  return { state, navigation: { to: 'item', item: opens!, scrollTo: name ?? phrase } };
 }
 
 /** Returns the results for the current query. */

@@ -41,11 +41,10 @@ function drawHeader(state: FindState, context: ScreenContext): readonly [Line, L
 function drawBody(state: FindState, context: ScreenContext): Line[] {
   const { width, results: rows, excerpt } = findLayout(context);
   const results = getResults(state, context);
-  const words = results[0]?.words ?? [];
   const visible = results.slice(state.top, state.top + rows);
   const lines = visible.map((result, index) =>
     pickable(
-      resultLine(result, state.top + index === state.selected, words, context, width - 2),
+      resultLine(result, state.top + index === state.selected, context, width - 2),
       'row',
       state.top + index,
       'enter',
@@ -53,10 +52,10 @@ function drawBody(state: FindState, context: ScreenContext): Line[] {
   );
   const selectedResult = results[state.selected];
   return [
-    ...fitBlock([queryLine(state), []], width, 2),
+    ...fitBlock([queryLine(state), noticeLine(results)], width, 2),
     ...fitBlock(indentLines(results.length > 0 ? lines : emptyStateLines(state), ' '), width, rows),
     ...(selectedResult
-      ? excerptPanel(selectedResult, words, context, width, excerpt)
+      ? excerptPanel(selectedResult, context, width, excerpt)
       : fitBlock([], width, excerpt)),
   ];
 }
@@ -65,12 +64,22 @@ function queryLine({ query }: FindState): Line {
   return [span(' › ', 'accent'), span(query, 'strong'), span('▏', 'accent')];
 }
 
+/** Says so if the results aren't for exactly what was typed. */
+function noticeLine(results: readonly SearchResult[]): Line {
+  if (results.length === 0) return [];
+  const { correctedQuery } = results[0]!;
+  const notices = [
+    correctedQuery && `Searched for “${correctedQuery}” instead.`,
+    results.every(({ isPartial }) => isPartial) && 'Nothing matches every word.',
+  ];
+  return [span(`   ${notices.filter(Boolean).join(' ')}`, 'muted')];
+}
+
 function emptyStateLines({ query }: FindState): Line[] {
-  if (query.trim() === '')
-    return [[span('Type to search. Results contain all of the words you type.', 'muted')]];
+  if (query.trim() === '') return [[span('Type a few words or a question to search.', 'muted')]];
   return [
     [span(`No results for “${query.trim()}”.`)],
-    [span('Try fewer words, or just the start of a word.', 'muted')],
+    [span('Try other words, or just the start of a word.', 'muted')],
   ];
 }
 
@@ -78,9 +87,8 @@ const kindLabels = { lesson: 'lesson', exercise: 'exercise', term: 'glossary' } 
 
 /** Renders a result's symbol and title, and as much text around the match as fits. */
 function resultLine(
-  { doc, excerpt }: SearchResult,
+  { doc, words, excerpt }: SearchResult,
   selected: boolean,
-  words: readonly string[],
   context: ScreenContext,
   width: number,
 ): Line {
@@ -124,8 +132,7 @@ function startNearWord(text: string, word: string, available: number): string {
 }
 
 function excerptPanel(
-  { doc, excerpt, matchCount }: SearchResult,
-  words: readonly string[],
+  { doc, words, excerpt, matchCount }: SearchResult,
   context: ScreenContext,
   width: number,
   height: number,

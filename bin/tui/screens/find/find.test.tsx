@@ -43,12 +43,22 @@ it('Enter opens the lesson at the match, and Esc returns to the results', async 
   expect(await app.lastFrame()).toContain('MVCC store');
 });
 
+it('says what it searched for after a typo, and opens the lesson at that word', async () => {
+  openFind();
+  app.press(...'tombstoen zq');
+  expect(await app.lastFrame()).toContain(
+    'Searched for “tombstone zq” instead. Nothing matches every word.',
+  );
+  app.press('down', 'enter');
+  expectGolden(folder, 'opened-80x24', await app.lastFrame());
+});
+
 it('treats shortcut keys as text, and Ctrl+U clears the query', async () => {
   openFind();
   app.press('q', '?', 'j');
   expect(await app.lastFrame()).toContain('› q?j');
   app.press('ctrl+u');
-  expect(await app.lastFrame()).toContain('Type to search');
+  expect(await app.lastFrame()).toContain('Type a few words');
   app.press('enter');
   expect(await app.lastFrame()).toContain('Type something to search for first.');
 });

@@ -22,7 +22,7 @@ const documents = [
 const titles = (query: string) =>
   searchDocuments(documents, query).map((result) => result.doc.title);
 
-it('lists title matches first, then text matches in course order', () => {
+it('lists title matches first, then lessons, then exercises', () => {
   expect(titles('lease')).toEqual(['lease', 'Watching', 'Lessor']);
 });
 
@@ -34,9 +34,19 @@ it('full-width letters, digits, spaces and punctuation match their ASCII forms, 
     expect(searchDocuments(chinese, query)).toHaveLength(1);
 });
 
-it('requires all words in one paragraph, ignoring order and case', () => {
+it('ignores order, case, inflections and the words that phrase a question', () => {
   expect(titles('Change WATCHER')).toEqual(['Watching']);
-  expect(titles('watcher revision')).toEqual([]);
+  expect(searchDocuments(documents, 'Why is my watcher missing changes?')).toMatchObject([
+    { words: ['watcher', 'misses', 'change'], isPartial: false, correctedQuery: undefined },
+  ]);
+});
+
+it('falls back to documents that have only some of the words', () => {
+  expect(searchDocuments(documents, 'watcher banana')).toMatchObject([{ isPartial: true }]);
+});
+
+it.each(['(', '[a-', '\\', '.*', '???', '🙂'])('takes %s literally', (query) => {
+  expect(() => titles(query)).not.toThrow();
 });
 
 it('strips Markdown from the excerpt', () => {
