@@ -155,7 +155,7 @@ function quizLines(state: LessonState): Line[] {
   const correct = countCorrectAnswers(allQuestions, state.quiz);
   return [
     [],
-    [span('Quiz', 'muted')],
+    [span('Quiz (first try)', 'muted')],
     [],
     [span(`  ${correct} of ${allQuestions.length} correct`)],
   ];

@@ -6,6 +6,7 @@ import {
   type QuizAction,
   type QuizState,
   quizReducer,
+  resumeQuiz,
   wasTried,
 } from './quiz-state.ts';
 
@@ -81,6 +82,25 @@ it('remembers every submitted choice across retries', () => {
     true,
     false,
   ]);
+});
+
+it.each([
+  { first: 0, last: 1, score: 0 },
+  { first: 1, last: 0, score: 1 },
+])('scores only the first try, also after a restart: %j', ({ first, last, score }) => {
+  const live = stateAfter(
+    { type: 'enter-question', at: 0 },
+    { type: 'choose', choice: first },
+    { type: 'answer' },
+    { type: 'try-again' },
+    { type: 'choose', choice: last },
+    { type: 'answer' },
+  );
+  const resumed = resumeQuiz({
+    position: { block: 0, line: 0 },
+    answers: { first: { first, last } },
+  });
+  for (const quiz of [live, resumed]) expect(countCorrectAnswers(questions, quiz)).toBe(score);
 });
 
 it('ignores a saved answer whose choice no longer exists', () => {

@@ -16,8 +16,8 @@ export interface QuizState {
   /** The index of the submitted choice, by question id. */
   readonly answers: Readonly<Record<string, number>>;
   /**
-   * Every choice known to have been submitted, by question id. Saved progress only has the first
-   * and the last.
+   * Every choice known to have been submitted, in order, by question id. Saved progress only has
+   * the first and the last.
    */
   readonly tried: Readonly<Record<string, readonly number[]>>;
 }
@@ -110,6 +110,7 @@ export function isExplained(question: AnswerKey, choice: number, quiz: QuizState
   return choice === getAnswer(question, quiz) || isAnsweredCorrectly(question, quiz);
 }
 
+/** Returns the quiz's score, which counts only the first try at each question. */
 export function countCorrectAnswers(questions: readonly AnswerKey[], quiz: QuizState): number {
-  return questions.filter((question) => isAnsweredCorrectly(question, quiz)).length;
+  return questions.filter(({ id, choices }) => choices[quiz.tried[id]?.[0] ?? -1]?.correct).length;
 }
