@@ -6,7 +6,7 @@ import {
   type OutlineItem,
 } from '../../learner/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
-import { glossaryAddress } from '../frame/addresses.ts';
+import { contentsAddress, glossaryAddress } from '../frame/addresses.ts';
 import type { Link } from '../frame/layout.ts';
 import type { SiteMessages } from '../frame/site-messages.ts';
 import { itemAttributes, itemLink, itemTitle } from './contents.ts';
@@ -47,7 +47,7 @@ function partList(
 ): Markup {
   const rows = items.map((item) => {
     const isCurrent = item === current?.item;
-    return markup`<li>${itemLink(item, words, link, isCurrent)}${isCurrent && sectionList(current, words)}</li>`;
+    return markup`<li data-caption="${formatNextCaption(item, words)}">${itemLink(item, words, link, isCurrent)}${isCurrent && sectionList(current, words)}</li>`;
   });
   const isOpen = items.some((item) => item === current?.item);
   return markup`<details${isOpen && markup` open`}><summary>${title}</summary><ul class="course-items">${rows}</ul></details>\n`;
@@ -62,8 +62,8 @@ function sectionList({ sections, language }: CurrentLesson, words: SiteMessages)
 
 /**
  * Renders the previous and next links, along the core path if the lesson is on it and otherwise
- * along the whole course. If the next item is an exercise, readers on a phone also get a link to
- * the next lesson.
+ * along the whole course. `show-next.ts` then adapts Next to the reader's progress. Unless Next is
+ * the following lesson, those who only want to read also get a link to that.
  */
 export function neighborsMarkup(item: OutlineItem, { outline, words }: Course, link: Link): Markup {
   const sequence = item.heart ? getCorePath(outline) : itemsOf(outline);
@@ -72,10 +72,27 @@ export function neighborsMarkup(item: OutlineItem, { outline, words }: Course, l
   const nextLesson = sequence.slice(index + 1).find(({ kind }) => kind === 'lesson');
   const card = (target: OutlineItem | undefined, className: string, key: string) =>
     target !== undefined &&
-    markup`<a class="${className}" href="${link(itemAddress(target))}" ${itemAttributes(target)}><small>${words.translate(key, { kind: words.translate(`neighbors.${target.kind}`) })} · ${words.formatDuration(minutesOf(target))}</small> ${itemTitle(target, words)}</a>`;
-  return markup`<nav class="neighbors" aria-label="${words.translate('neighbors.label')}">
-${card(next, 'next', item.heart ? 'neighbors.nextOnShortWay' : 'neighbors.next')}
+    markup`<a class="${className}"${target === next && markup` hidden`} href="${link(itemAddress(target))}" ${itemAttributes(target)}><small>${words.translate(key, { kind: words.translate(`neighbors.${target.kind}`) })} · ${words.formatDuration(minutesOf(target))}</small> ${itemTitle(target, words)}</a>`;
+  return markup`${nextBarMarkup(next, words, link)}
+<nav class="neighbors" aria-label="${words.translate('neighbors.label')}">
 ${card(sequence[index - 1], 'previous', 'neighbors.previous')}
-${nextLesson !== next && card(nextLesson, 'later', 'neighbors.nextLesson')}
+${card(nextLesson, 'later', 'neighbors.nextLesson')}
 </nav>`;
+}
+
+/** Renders the Next link that stays in view. After the last item, it leads to the contents. */
+function nextBarMarkup(next: OutlineItem | undefined, words: SiteMessages, link: Link): Markup {
+  const caption = next ? formatNextCaption(next, words) : words.translate('neighbors.end');
+  const title = next
+    ? itemTitle(next, words)
+    : markup`<span class="item-title">${words.translate('frame.contents')}</span>`;
+  const label = words.translate('neighbors.next');
+  return markup`<nav class="next-bar" aria-label="${label}"><a class="next" href="${link(next ? itemAddress(next) : contentsAddress)}"><small>${caption}</small> ${title} <span class="button primary">${label}</span></a></nav>`;
+}
+
+function formatNextCaption(item: OutlineItem, words: SiteMessages): string {
+  return words.translate(item.heart ? 'neighbors.corePathCaption' : 'neighbors.caption', {
+    kind: words.translate(`neighbors.${item.kind}`),
+    time: words.formatDuration(minutesOf(item)),
+  });
 }

@@ -7,6 +7,7 @@ import { watchProgress } from '../storage/page-progress.ts';
 import { applyReadingEvents, queueEvent, type ReadingEvent } from '../storage/reading-events.ts';
 import { markCompletedItems } from './mark-completed-items.ts';
 import { Quiz } from './quiz.ts';
+import { showNext } from './show-next.ts';
 
 /**
  * Records the reader's progress on a lesson page (quiz answers and reaching the end), and displays
@@ -32,6 +33,8 @@ export function trackLessonProgress(lesson: string): void {
     progress = updated;
     quiz.show(resumeQuiz(lessonProgress(progress, lesson)));
     markCompletedItems(progress);
+    // Clicking Next changes the progress, and that click must still lead where the link said.
+    setTimeout(() => showNext(lesson, progress));
   }
 }
 
@@ -47,7 +50,7 @@ function watchEnd(onReached: () => void): void {
     isFirst = false;
   });
   for (const end of ends) observer.observe(end);
-  for (const nextLink of document.querySelectorAll('.neighbors :is(.next, .later)'))
+  for (const nextLink of document.querySelectorAll('.next-bar a, .neighbors .later'))
     nextLink.addEventListener('click', onReached);
 }
 

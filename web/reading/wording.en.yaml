@@ -10,13 +10,15 @@ contents:
   skip: Skip to content
   sideList: Lessons and sections
 neighbors:
-  label: Previous and next
+  label: Nearby in the course
   lesson: lesson
   exercise: exercise
   previous: 'Previous: {kind}'
-  next: 'Next: {kind}'
-  nextOnShortWay: 'Next on the core path: {kind}'
-  nextLesson: Next lesson
+  next: Next
+  caption: 'Next {kind} · {time}'
+  corePathCaption: 'Core path {kind} · {time}'
+  end: This is the last lesson
+  nextLesson: Keep reading
 lesson:
   toRead: '{minutes} min read'
   notTranslated: This lesson hasn’t been translated yet, so it’s shown in English.
@@ -43,5 +45,5 @@ progress:
   exercise: passed
   milestone: '{done} of {total} done'
   reached: Reached
-  score: '{right} of {total} correct'
+  score: '{right} of {total} correct on the first try'
   notKept: This browser doesn’t allow the page to save your progress.

@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml ed3d89eee646
+# translated by a model from wording.en.yaml 588730c7de5a
 contents:
   shortWay: 核心路线
   aboutShortWay: 从这里开始。跟着一个 Pod 走遍集群，大约需要 {time}，第一个里程碑一个晚上就能完成。
@@ -11,13 +11,15 @@ contents:
   skip: 跳到正文
   sideList: 课程与小节
 neighbors:
-  label: 上一项和下一项
+  label: 相邻的内容
   lesson: 课
   exercise: 个练习
   previous: 上一{kind}
-  next: 下一{kind}
-  nextOnShortWay: 核心路线的下一{kind}
-  nextLesson: 下一课
+  next: 继续
+  caption: 下一{kind} · {time}
+  corePathCaption: 核心路线的下一{kind} · {time}
+  end: 这是最后一课
+  nextLesson: 接着读
 lesson:
   toRead: 阅读约 {minutes} 分钟
   notTranslated: 这一课还没有翻译，下面是英文原文。
@@ -43,5 +45,5 @@ progress:
   exercise: 已通过
   milestone: 已完成 {done}/{total}
   reached: 已达成
-  score: 共 {total} 题，答对 {right} 题
+  score: 共 {total} 题，答对 {right} 题（以首次作答为准）
   notKept: 这个浏览器不允许页面保存你的进度。

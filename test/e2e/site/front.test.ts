@@ -25,10 +25,48 @@ describeInBrowsers((context) => {
     await expectRunningPods(visitor).toBe('0 0 5');
     await visitor.click('.cm-line', 'const index');
     for (const key of ['End', ...'null.x']) await visitor.tab.press(key);
-    await visitor.waitFor('Your function failed');
+    await visitor.waitFor(/Your function failed.*✗ failed/s);
     expect(await visitor.listA11yViolations()).toEqual([]);
     await visitor.click('#start');
     await visitor.waitFor('Schedule your first Pod');
+  });
+
+  it('praises an even spread, keeps the nodes in view on a phone, and survives a reload', async () => {
+    const visitor = await context.visit('praise');
+    await visitor.tab.resize(390, 700);
+    await visitor.waitFor(/6 replicas.*Can you spread/s);
+    await visitor.click('button', 'the first');
+    await visitor.click('.cm-line', 'const index');
+    for (const key of ['End', ...'ready.sort((a, b) => a.pods - b.pods);'])
+      await visitor.tab.press(key);
+    await visitor.waitFor('Well done!');
+    await visitor.tab.evaluate("document.querySelector('#code').scrollIntoView()");
+    const [nodesTop, gap] = (await visitor.tab.evaluate(`(() => {
+      const [nodes, code] = ['.nodes', '#code'].map((each) => document.querySelector(each).getBoundingClientRect());
+      return [nodes.top, code.top - nodes.bottom];
+    })()`)) as number[];
+    expect(nodesTop).toBeGreaterThan(0);
+    expect(gap).toBeGreaterThan(0);
+    await visitor.reload();
+    await visitor.waitFor(/ready\.sort.*Well done!/s);
+    await expectRunningPods(visitor).toBe('2 2 2');
+    expect(await visitor.listA11yViolations()).toEqual([]);
+    await visitor.click('#praise a');
+    await expect.poll(() => visitor.tab.evaluate('location.hash')).toBe('#start/warm-up');
+  });
+
+  it('the narration can be paused, stepped and reread', async () => {
+    const visitor = await context.visit('narration');
+    await visitor.waitFor('6 replicas');
+    await visitor.click('#pause');
+    await visitor.click('button', '+');
+    await visitor.waitFor('now asks for 7 Pods');
+    await visitor.click('#step');
+    await visitor.waitFor('The Deployment controller scales its ReplicaSet to 7');
+    await visitor.click('#back');
+    await visitor.waitFor('now asks for 7 Pods');
+    await visitor.click('#pause', 'Play');
+    await visitor.waitFor('All is well');
   });
 
   it('replaces a deleted Pod and the Pods of a powered-off node', nightly, async () => {

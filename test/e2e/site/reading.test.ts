@@ -70,7 +70,7 @@ describeInBrowsers((context) => {
     const two = await openLesson('both');
     await two.click(`${firstQuestion} summary`, '4');
     await two.waitFor('The second put counts too');
-    await one.waitFor('1 of 4 correct');
+    await one.waitFor(/The store starts at 1.*0 of 4 correct on the first try/s);
 
     const workbench = await context.visit('both', 'workbench.html');
     await workbench.openWarmUp();
@@ -80,11 +80,11 @@ describeInBrowsers((context) => {
     );
     await workbench.waitFor(/100 of 100|✓ .*passed/i);
 
-    const three = await openLesson('both', '1 of 4 correct');
+    const three = await openLesson('both');
     await waitForDoneMark(three, 'start/warm-up');
     await three.tab.evaluate(`document.querySelector('${secondQuestion} .right summary').focus()`);
     await three.tab.press('Enter');
-    await three.waitFor('2 of 4 correct');
+    await three.waitFor('1 of 4 correct');
     await three.tab.evaluate("document.querySelector('.more').scrollIntoView()");
     await waitForDoneMark(three, 'etcd/revisions');
     await waitForProgressSync(three);
@@ -107,7 +107,13 @@ describeInBrowsers((context) => {
       format: 'course/progress/v1',
       current: { kind: 'lesson', id: 'etcd/revisions' },
       lessons: {
-        'etcd/revisions': { readAt: 1, answers: { 'three-revisions': { first: 0, last: 2 } } },
+        'etcd/revisions': {
+          readAt: 1,
+          answers: {
+            'three-revisions': { first: 0, last: 2 },
+            'compact-old-key': { first: 2, last: 2 },
+          },
+        },
       },
     });
     await waitUntil(visitor, "document.querySelector('dl')");
@@ -125,7 +131,7 @@ describeInBrowsers((context) => {
 
   it("without storage, the quiz works and the page warns that progress isn't saved", async () => {
     context.host.transform = (content) =>
-      content.includes('.neighbors :is(')
+      content.includes('.neighbors .later')
         ? `for (const name of ['localStorage', 'indexedDB']) Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError') } });${content}`
         : content;
     const visitor = await openLesson('forbidden');
@@ -140,11 +146,48 @@ describeInBrowsers((context) => {
     await visitor.click('input');
     await visitor.tab.press('End');
     for (const key of ' zq') await visitor.tab.press(key);
-    await visitor.waitFor('No paragraph contains every word of “defrag zq”');
+    await visitor.waitFor('Nothing matches every word');
     expect(await visitor.tab.evaluate('location.search')).toBe('?q=defrag+zq');
     await visitor.reload();
     await visitor.click('.results a', "Compaction doesn't shrink the file");
     await visitor.waitFor('After a compaction, etcd can reuse the freed space');
+  });
+
+  it('search says what it searched for after a typo', async () => {
+    const visitor = await context.visit('search', 'search/?q=replcaset');
+    await visitor.waitFor(
+      /Searched for “replicaset” instead\. \d+ results\.\s+Lesson\s+ReplicaSets/,
+    );
+  });
+
+  it('Next is in view from the top, leads where it says, and then follows the progress', async () => {
+    const visitor = await context.visit('next', 'lessons/etcd/overview/');
+    await visitor.tab.resize(390, 800);
+    const next = "document.querySelector('.next')";
+    await waitUntil(visitor, `${next}.href.endsWith('/etcd/transactions/')`);
+    await waitUntil(
+      visitor,
+      `scrollY === 0 && ${next}.getBoundingClientRect().bottom <= innerHeight`,
+    );
+    await visitor.tab.clickAt(100, Number(await visitor.tab.evaluate('innerHeight - 20')));
+    await waitUntil(visitor, "document.title.startsWith('Transactions')");
+    await visitor.reload();
+    await waitForDoneMark(visitor, 'etcd/overview');
+    await waitUntil(visitor, `${next}.hash === '#start/warm-up'`);
+    await visitor.click('.later');
+    await waitUntil(visitor, "document.title.startsWith('MVCC')");
+  });
+
+  it("Continue on the front page opens the next lesson's page", async () => {
+    const visitor = await context.visit('continue', 'lessons/course/the-whole/');
+    await visitor.waitFor('on the first try');
+    await visitor.click('.more h2');
+    await waitForDoneMark(visitor, 'course/the-whole');
+    const next = await visitor.tab.evaluate("document.querySelector('.next').pathname");
+    expect(next).toContain('/lessons/');
+    await visitor.click('.site-name');
+    await visitor.click('#start', 'Continue');
+    await waitUntil(visitor, `location.pathname === '${next}'`);
   });
 
   it('search finds and highlights a query in full-width characters', async () => {
