@@ -22,13 +22,6 @@ neighbors:
 lesson:
   toRead: '{minutes} min read'
   notTranslated: This lesson hasn’t been translated yet, so it’s shown in English.
-  simulation: 'Simulation: {title}'
-  aboutSimulation: Opens in the workbench, in a new tab. Use the keys from this lesson there.
-  # Regular expressions for the words around `p` in "Press `p` to open". They become one of the two links below.
-  press: 'Press '
-  toOpen: ' to open'
-  open: Open
-  openSimulation: Open the simulation
   onlyShown: What you’d run and see in <a href="{install}">the installed course</a>
   commandsNeed: (These commands need <a href="{install}">the installed course</a>.)
   question: Question {number} of {total}

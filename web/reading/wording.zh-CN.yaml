@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml 588730c7de5a
+# translated by a model from wording.en.yaml cc48953283e9
 contents:
   shortWay: 核心路线
   aboutShortWay: 从这里开始。跟着一个 Pod 走遍集群，大约需要 {time}，第一个里程碑一个晚上就能完成。
@@ -23,12 +23,6 @@ neighbors:
 lesson:
   toRead: 阅读约 {minutes} 分钟
   notTranslated: 这一课还没有翻译，下面是英文原文。
-  simulation: 模拟：{title}
-  aboutSimulation: 模拟会在另一个标签页的工作台里打开。文中提到的按键在那里使用。
-  press: '按下? ?'
-  toOpen: ' ?键?(?:可以|会)?打开'
-  open: 打开
-  openSimulation: 打开模拟
   onlyShown: 在<a href="{install}">安装版</a>里输入的命令和看到的输出
   commandsNeed: （命令需要<a href="{install}">安装版</a>。）
   question: 第 {number} 题，共 {total} 题

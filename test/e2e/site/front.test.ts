@@ -52,7 +52,7 @@ describeInBrowsers((context) => {
     await expectRunningPods(visitor).toBe('2 2 2');
     expect(await visitor.listA11yViolations()).toEqual([]);
     await visitor.click('#praise a');
-    await expect.poll(() => visitor.tab.evaluate('location.hash')).toBe('#start/warm-up');
+    await visitor.waitFor('100 of 100');
   });
 
   it('the narration can be paused, stepped and reread', async () => {
