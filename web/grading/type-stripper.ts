@@ -3,16 +3,16 @@
 import type { TransformOptions } from 'esbuild';
 import { transform } from 'sucrase';
 import type { MappedCode } from '../../grader/browser.ts';
-import { guardLoops } from './guard-loops.ts';
+import { instrument } from './instrument.ts';
 
 /** Exported only to match the original module. It's never thrown here. */
 export class ParseTimeoutError extends Error {}
 
 /**
- * Compiles TypeScript to CommonJS with loop guards. Syntax errors are thrown in esbuild's format.
+ * Compiles TypeScript to instrumented CommonJS. Syntax errors are thrown in esbuild's format.
  */
 export async function stripTypes(text: string, options: TransformOptions): Promise<MappedCode> {
-  return guardLoops(strip(text, options.sourcefile ?? ''));
+  return instrument(strip(text, options.sourcefile ?? ''));
 }
 
 /** Leaves the first line empty for the header of the function that will wrap the code. */

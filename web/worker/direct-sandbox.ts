@@ -1,4 +1,3 @@
-import { compileFunction } from 'node:vm';
 import type {
   CompiledFunction,
   Reply,
@@ -18,6 +17,7 @@ import {
   type SessionChannel,
 } from '../../grader/browser.ts';
 import { withBuiltinMethods } from './builtin-methods.ts';
+import { compileScript, restoreFileNames } from './compile-script.ts';
 import { formatConsoleOutput, learnerGlobals } from './learner-globals.ts';
 import { charge, type LearnerTime } from './learner-time.ts';
 import type { Imports } from './protocol.ts';
@@ -67,13 +67,14 @@ class DirectSandbox implements SessionChannel {
   request(message: string, host: QueryHost): ReceivedFrame<Reply> {
     this.host = host;
     this.checkTime();
-    const text = charge(this.time, () =>
+    const reply = charge(this.time, () =>
       this.serve(parse(message), !message.includes(escapedTagMarker)),
     );
     const { failure } = this;
     this.failure = undefined;
     this.checkTime();
     if (failure) throw failure;
+    const text = restoreFileNames(reply);
     return { frame: { ...parse(text), printed: this.takePrinted() }, text };
   }
 
@@ -102,6 +103,6 @@ class DirectSandbox implements SessionChannel {
  */
 export function compile(code: string, file: string, names: readonly string[]): CompiledFunction {
   const body = `return function (${names}) {${code}\n}`;
-  const wrapper = compileFunction(body, Object.keys(learnerGlobals), { filename: file });
+  const wrapper = compileScript(body, Object.keys(learnerGlobals), file);
   return wrapper(...Object.values(learnerGlobals));
 }

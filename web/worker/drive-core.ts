@@ -1,5 +1,6 @@
 import type { Stage } from '../../cluster/browser.ts';
 import { captureOutput, createModuleLoader } from '../../grader/browser.ts';
+import { restoreFileNames } from './compile-script.ts';
 import { compile, createDirectSandboxProvider } from './direct-sandbox.ts';
 import { charge, LearnerTime } from './learner-time.ts';
 import type { CoreCommand, WorkerResult } from './protocol.ts';
@@ -18,7 +19,7 @@ export function driveCore({ command, text, load }: CoreCommand): WorkerResult {
       for (let chunk: string; remaining > 0; result += chunk) [chunk, remaining] = core.goOn();
       return result;
     });
-    return { type: 'answer', text: time.loss ? null : output };
+    return { type: 'answer', text: time.loss ? null : restoreFileNames(output) };
   } catch (error) {
     if (time.loss) return { type: 'answer', text: null };
     throw error;

@@ -1,4 +1,5 @@
 import type { SandboxLoss } from '../../grader/browser.ts';
+import { restoreFileNames } from './compile-script.ts';
 import { postToPage } from './post-to-page.ts';
 
 const now = performance.now.bind(performance);
@@ -37,7 +38,7 @@ export class LearnerTime {
     this.totalMs += ms;
     if (this.testMs < this.limits.testMs && !this.isUsedUp) return;
     const detail = this.isUsedUp ? 'all tests together' : '';
-    this.loss ??= { reason: 'timed-out', detail, stack: new Error().stack ?? '' };
+    this.loss ??= { reason: 'timed-out', detail, stack: restoreFileNames(new Error().stack ?? '') };
   }
 }
 

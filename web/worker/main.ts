@@ -3,6 +3,7 @@
 // lesson's interactive scene (`driveCore`). The page then terminates it, discarding any changes
 // that learner code made to globals.
 import { installPolyfills } from '../../grader/browser.ts';
+import { restoreFileNames } from './compile-script.ts';
 import { driveCore } from './drive-core.ts';
 import { grade } from './grade.ts';
 import { guardLoop } from './learner-time.ts';
@@ -21,7 +22,7 @@ addEventListener('message', async ({ data: request }: MessageEvent<WorkerCommand
     if ('command' in request) postToPage(driveCore(request));
     else postToPage('grade' in request ? await grade(request) : play(request));
   } catch (error) {
-    postToPage({ type: 'error', message: `${error}\n${(error as Error).stack}` });
+    postToPage({ type: 'error', message: restoreFileNames(`${error}\n${(error as Error).stack}`) });
   }
 });
 postToPage({ type: 'alive' });

@@ -28,6 +28,7 @@ import { nightly } from '../../support/nightly.ts';
 import { type Browser, findBrowserBinary, type Tab } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
 import { firefox } from './browsers/firefox.ts';
+import { webkit } from './browsers/webkit.ts';
 import { SiteServer } from './site-server.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -39,7 +40,7 @@ const findExercise = (id: string) => catalog.find((each) => each.id === id)!;
 const story = getStoryOwner(courseRoot);
 const warmUp = findExercise('start/warm-up');
 const needsInstall = findExercise('apiserver/authentication');
-/** These exercises are tested in every run, and they're the only ones tested in Firefox. */
+/** These exercises are tested in every run, and they're the only ones in Firefox and WebKit. */
 const smokeTestIds = [warmUp.id, 'etcd/mvcc-store', 'controllers/replicaset'];
 const steps: SimulationInput[] = Array(5).fill({ do: 'step' });
 /**
@@ -90,9 +91,13 @@ function warmUpWith(...body: string[]): Files {
   return { [warmUp.file]: [head, ...body, '}'].join('\n') };
 }
 
+/** A last line for `warmUpWith`. */
+const importKit = "} import { parseQuantity } from 'course/kit'; {";
+
 for (const [kind, options, ids] of [
   [chromium, {}, [...catalog.map(({ id }) => id), story.id]],
   [firefox, nightly, smokeTestIds],
+  [webkit, nightly, smokeTestIds],
 ] as const) {
   const binary = findBrowserBinary(kind);
   const tierOf = (id: string) => (smokeTestIds.includes(id) ? {} : nightly);
@@ -224,11 +229,36 @@ for (const [kind, options, ids] of [
         warmUpWith("console.log('a', 1);", 'for (const n of [1]) (null as any).x(n);'),
         3,
       ],
+      ['a thrown error', warmUpWith('', "throw new Error('no');"), 3],
+      ['an error in a chain', warmUpWith('return nodes', '.filter(() => true)', '.first();'), 4],
+      ['an error while the file loads', warmUpWith('}', '(null as any).x; {'), 3],
+      ['a tail call into the kit', warmUpWith('', "return parseQuantity('?');", importKit), 3],
+      [
+        'a tail call in a callback',
+        warmUpWith('nodes.map(', '(n) => n && parseQuantity(n.name));', importKit),
+        3,
+      ],
+      ['an assignment to a constant', warmUpWith('const n = nodes.length;', 'n++;'), 3],
+      ['a stack overflow', warmUpWith('const f = (): never => f();', 'return f();'), 2],
       ['a syntax error', warmUpWith('', '', 'return (;'), 4],
       ['a missing file', warmUpWith('return x;', "} import { x } from './x.ts'; {"), 3],
     ])('reports the line of %s', async (_, files, line) => {
       const { problem, tests } = await gradeInBoth(warmUp.id, files);
       expect((problem ?? tests[0]!).at?.line).toBe(line);
+    });
+
+    it.each([
+      "return parseQuantity('?');",
+      'return nodes[99]!.name;',
+      'for (;;);',
+      "} throw new Error('no'); {",
+    ])('reports the line on which `%s` stops a scene', async (code) => {
+      const events = (await call(
+        'watch',
+        warmUp.id,
+        warmUpWith('', code, importKit),
+      )) as SceneEvent[];
+      expect(Object(events.at(-1)).text).toContain(`line 3 of ${warmUp.file}`);
     });
 
     it('follows imports', async () => {
