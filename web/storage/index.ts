@@ -5,7 +5,6 @@ import { LoadError } from './load/load-error.ts';
 import { Saver } from './saver.ts';
 import { readWorkspace, watchDisk, writeWorkspace } from './workspace-files.ts';
 
-export { downloadWorkspace } from './download.ts';
 export { workspacePath } from './workspace-files.ts';
 
 /** Shows a storage problem to the learner, or clears it if null. */

@@ -10,7 +10,7 @@ export function workspaceDialogMarkup(words: SiteMessages): Markup {
 </header>
 <div id="workspace-overview">
   <p>${words.translate('storage.location')}</p>
-  <p id="storage-risk"></p>
+  <p id="workspace-risk"></p>
   <div class="workspace-actions">
     <button type="button" class="primary" id="download" data-download autofocus>${words.translate('storage.download')}</button>
     <p>${words.html('storage.aboutDownload')}</p>

@@ -34,8 +34,8 @@ export function connectWorkspaceDialog(): void {
 
 async function openDialog(): Promise<void> {
   const risk = await describeStorageRisk();
-  element('storage-risk').textContent = risk ?? translate('storage.persistent');
-  element('storage-risk').classList.toggle('workspace-warning', risk !== null);
+  element('workspace-risk').textContent = risk ?? translate('storage.persistent');
+  element('workspace-risk').classList.toggle('workspace-warning', risk !== null);
   await showReplacedWorkspaces();
   showView('overview');
   element<HTMLDialogElement>('workspace-dialog').showModal();
