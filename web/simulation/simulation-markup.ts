@@ -87,7 +87,7 @@ export function controlsMarkup(state: SimulationState, t: Translate): Markup {
     hasChoices &&
       markup`<button type="button" name="newRun" title="${t('simulation.aboutNewRun')}" aria-disabled="${String(state.isStarting)}">${t('simulation.newRun')}</button>`,
   ]}</div>
-<div class="simulation-choices" lang="en">${choices.map((choice) => choiceMarkup(choice, canAdvance))}</div>`;
+<div class="simulation-choices" lang="en" tabindex="-1">${choices.map((choice) => choiceMarkup(choice, canAdvance))}</div>`;
 }
 
 function speedMarkup({ pace }: SimulationState, t: Translate): Markup {
