@@ -45,7 +45,7 @@ export function raftRingMarkup({ members, links, messages, electionTimeout }: Ra
   return markup`<svg class="ring" viewBox="0 0 ${width} ${height}" aria-hidden="true">
 <g>${links.map((link) => linkMarkup(link, locate))}</g>
 <g>${members.map((member) => memberMarkup(member, centers.get(member.id)!, electionTimeout))}</g>
-<g>${onLinks.map((message) => messageMarkup(message, locate))}</g>
+<g>${onLinks.map((message, i) => messageMarkup(message, onLinks.slice(0, i), locate))}</g>
 </svg>`;
 }
 
@@ -85,12 +85,20 @@ function memberMarkup(
 }
 
 /** A message keeps to the right of its link, and points the way that it's going. */
-function messageMarkup(message: RaftMessage, locate: Locate): Markup {
+function messageMarkup(
+  message: RaftMessage,
+  earlier: readonly RaftMessage[],
+  locate: Locate,
+): Markup {
   const { id, from, to, type, isCut, progress } = message;
   const { text, tone } = messageSymbols[type];
   const [start, end] = [locate(message, 0), locate(message, 1)];
+  const alongside = earlier.filter(
+    (other) => other.from === from && other.to === to && other.progress === progress,
+  );
+  const offset = radii.message * (1 + 1.5 * alongside.length);
   // It stays clear of the members at both ends, and never gets past a cut.
-  const { x, y } = locate(message, 0.15 + progress * (isCut ? 0.25 : 0.65), radii.message);
+  const { x, y } = locate(message, 0.15 + progress * (isCut ? 0.25 : 0.65), offset);
   return markup`<g class="packet" data-key="message-${id}-${from}-${to}" data-tone="${isCut ? 'dim' : tone}" style="transform: translate(${x}px, ${y}px)">
 <path d="M4,-7 14,0 4,7" style="transform: rotate(${Math.atan2(end.y - start.y, end.x - start.x)}rad)"/>
 <circle r="${radii.message}"/><text y="4">${text}</text>

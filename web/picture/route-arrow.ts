@@ -32,7 +32,7 @@ interface Route {
 const laneOffsets = { narrow: 4, wide: 13 } as const;
 const minClearance = 1.5;
 /** Each cost is the detour, in pixels, that it's worth taking to avoid it. */
-const costs = { bend: 30, shortStub: 90, offCenterPerPixel: 1.1, narrowPerPixel: 1.2 } as const;
+const costs = { bend: 30, shortStub: 300, offCenterPerPixel: 1.1, narrowPerPixel: 1.2 } as const;
 
 /**
  * Finds a short path of horizontal and vertical segments between two boxes, with few bends. Returns

@@ -19,12 +19,12 @@ export function buildPodPanels(view: PodView): Panel[] {
   const { title, phase, ready, address, policy, age } = summarizePod(view.pod, view);
   const pod: Card = {
     name: title.text,
-    facts: [phase, ready, address, policy, age],
+    facts: [phase, ready, address, policy],
     tone: ready.tone,
   };
   return [
     { kind: 'cards', cards: [pod] },
-    buildTimeline(view.timelines),
+    buildTimeline(view.timelines, age.text),
     { kind: 'cards', cards: containerNames.map((name) => buildContainerCard(name, view)) },
   ];
 }
@@ -41,14 +41,14 @@ function buildContainerCard(name: string, view: PodView): Card {
   };
 }
 
-function buildTimeline(timelines: ContainerTimelines): TimelinePanel {
+function buildTimeline(timelines: ContainerTimelines, now: string): TimelinePanel {
   const seconds = zoomLevels.find((level) => level >= timelines.length) ?? zoomLevels.at(-1)!;
   const from = Math.max(0, timelines.length - seconds);
   const interval = seconds / tickCount;
   return {
     kind: 'timeline',
     range: { from, to: from + seconds },
-    axis: 'time',
+    axis: `now ${now}`,
     ticks: Array.from({ length: tickCount }, (_, i) => {
       const at = (Math.ceil(from / interval) + i) * interval;
       return { at, ...span(formatElapsed(at * 1000), 'dim') };
