@@ -65,6 +65,12 @@ async function stepThrough({ tab }: Visitor, steps: number): Promise<void> {
     expect(await tab.evaluate(batch)).toBe('ready');
 }
 
+// Reaching the length limit is slow in a browser, so only one simulation does it there.
+for (const id of course.simulations.keys())
+  it(`${id} runs to its end in Node`, nightly, () => {
+    expect(narrate(id, maxSteps)).not.toContain('');
+  });
+
 describeInBrowsers((context) => {
   async function openLesson(address: string): Promise<Visitor> {
     const visitor = await context.visit('simulations', address);
@@ -88,8 +94,10 @@ describeInBrowsers((context) => {
     expect(await readNarration(visitor)).toEqual(narrate(simulation, lessonSteps));
   });
 
-  for (const [simulation, id] of new Map(lessons.map((each) => [each.simulation, each.id]))) {
-    const options = simulation === 'course/story' ? {} : { ...nightly, timeout: 600_000 };
+  for (const [id, simulation, options] of [
+    ['course/the-whole', 'course/story', {}],
+    ['apiserver/requests', 'apiserver/request-info', nightly],
+  ] as const) {
     it(`steps ${simulation} to its end`, options, async () => {
       const visitor = await openSimulation(`lessons/${id}/`);
       await stepThrough(visitor, maxSteps);
