@@ -14,7 +14,7 @@ storage:
   confirm: Replace the work in this browser with “{name}”? Your current work will be kept, and you can restore it here.
   replace: Replace
   cancel: Cancel
-  noProgress: Only your code will be loaded, because the hidden .course folder with your progress is missing or damaged. Some browsers skip hidden folders, so try zipping the whole workspace and loading the zip file.
+  noProgress: Only your code will be loaded, because no progress was found. It's kept in the hidden .course folder, which some browsers skip. If you chose a folder, zip it and load the zip file instead.
   downloadedProgress: Your progress will be as it was when you downloaded this workspace. If you've used it with the installed course since then, zip the folder and load the zip file instead.
   skipped: "These files will be left out because they're too large or aren't text: {files}"
   replacedHeading: Earlier work

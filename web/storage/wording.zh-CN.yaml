@@ -1,6 +1,6 @@
-# translated by a model from wording.en.yaml fa2754dd93ba
+# translated by a model from wording.en.yaml ec05c8423ba6
 storage:
-  heading: 你的代码和进度
+  heading: 我的工作区
   location: 你的代码和进度只保存在这台设备的这个浏览器里，不会上传。清除本站数据或关闭无痕窗口，它们就会被删除。
   persistent: 这个浏览器已同意不会自行删除你的代码和进度。
   mayEvict: 磁盘空间不足时，这个浏览器可能会删除你的代码和进度。保险起见，请下载一份副本。
@@ -15,7 +15,7 @@ storage:
   confirm: 要用“{name}”替换这个浏览器里的代码和进度吗？当前的内容会保留下来，以后可以在这里恢复。
   replace: 替换
   cancel: 取消
-  noProgress: 保存进度的隐藏文件夹 .course 缺失或已损坏，所以只会导入代码。有些浏览器会跳过隐藏文件夹，可以试试把整个工作区压缩成 zip 文件再导入。
+  noProgress: 没有找到进度，所以只会导入代码。进度保存在隐藏文件夹 .course 里，有些浏览器会跳过它。如果你选择的是文件夹，请把它压缩成 zip 文件再导入。
   downloadedProgress: 进度会恢复到下载这个工作区时的状态。如果之后在安装版里用过它，请把文件夹压缩成 zip 文件再导入。
   skipped: 以下文件太大或不是文本，不会导入：{files}
   replacedHeading: 以前的工作区

@@ -13,13 +13,15 @@ const maxZipBytes = 256 * 2 ** 20;
 
 /** Lists the files of an `<input webkitdirectory>`. */
 export function listFolder(files: readonly File[]): Source {
+  // A browser that can't pick folders picks plain files, which have no relative path.
+  const getPath = (file: File) => file.webkitRelativePath || file.name;
   return {
-    sizes: new Map(files.map((file) => [file.webkitRelativePath, file.size])),
+    sizes: new Map(files.map((file) => [getPath(file), file.size])),
     read: (paths) =>
       Promise.all(
         files
-          .filter((file) => paths.has(file.webkitRelativePath))
-          .map(async (file) => [file.webkitRelativePath, await readBytes(file)]),
+          .filter((file) => paths.has(getPath(file)))
+          .map(async (file) => [getPath(file), await readBytes(file)]),
       ),
   };
 }

@@ -13,7 +13,7 @@ export interface Tab {
   /** Moves the mouse to a position in the viewport. */
   moveMouse(x: number, y: number): Promise<void>;
   clickAt(x: number, y: number): Promise<void>;
-  /** Picks a file or a directory in the file input that matches the selector. */
+  /** Picks a file in the input that matches the selector. Only Chromium can pick a directory. */
   chooseFile(selector: string, path: string): Promise<void>;
   resize(width: number, height: number): Promise<void>;
   /** Emulates media features such as `prefers-color-scheme`. Chromium only. */
