@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml 58e1235f4576
+# translated by a model from wording.en.yaml c12078bf447b
 frame:
   name: 动手写一个小型 Kubernetes
   fonts: '"PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", "Source Han Sans SC", sans-serif'
@@ -13,13 +13,6 @@ time:
   h: '{amount} 小时'
   both: '{amount} 小时 {rest} 分钟'
 controls:
-  goOn: 继续
-  next: 下一项：{title}
-  key: 按 {key} 键
   copy: 复制
   copied: 已复制
   selected: 已选中
-  replica: 1 个副本
-  replicas: '{count} 个副本'
-  function: 函数 chooseNode
-  noCluster: 集群无法运行。请刷新页面再试。

@@ -34,6 +34,10 @@ describeInBrowsers((context) => {
   it('a pass survives a reload and a second tab, and carries over to the installed course', async () => {
     const first = await visit('course');
     await first.openWarmUp();
+    console.info(
+      `${context.name} loaded ${context.host.gzipBytes} bytes (gzip) before the first verdict`,
+    );
+    expect(context.host.gzipBytes).toBeLessThan(1_300_000);
     await first.writeBeforeReturn(warmUpSolution);
     await first.waitFor(passedPattern);
     await first.reload();

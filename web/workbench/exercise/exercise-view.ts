@@ -222,9 +222,9 @@ export class ExerciseView {
 
 /** Starts the warm-up from the function that the visitor wrote on the front page, if any. */
 function carryOverFunction({ id }: Exercise, { workspace }: Workbench): void {
-  if (!workspace.isUntouched(id)) return;
+  // Take it either way, or it would come back after a reset.
   const source = takeCarriedSource(readFileSync(workspace.fileOf(id), 'utf8'));
-  if (!source) return;
+  if (!source || !workspace.isUntouched(id)) return;
   writeFileSync(workspace.fileOf(id), source);
   showMessage(markup`${translate('workbench.carriedOver')}`);
 }
