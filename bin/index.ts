@@ -17,10 +17,8 @@ export type {
   GraderPort,
   Ports,
   ProgressPort,
-  ResultRecord,
   SearchDocument,
   SimulationPlayer,
-  SimulatorPort,
 } from './tui/ports.ts';
 export { evaluateBySteps, type SteppedRecord } from './tui/screens/exercise/evaluate-by-steps.ts';
 export { getFocusedStep } from './tui/screens/exercise/focused-step.ts';

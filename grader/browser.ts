@@ -38,6 +38,7 @@ export type { RawRun } from './engine/thread/raw-run.ts';
 export { runGrading } from './engine/thread/run-grading.ts';
 export { totalLimitFactor } from './engine/time/time-budget.ts';
 export type { SimulationCode } from './simulation/built-simulation.ts';
+export { readBuiltSimulation } from './simulation/built-simulation.ts';
 export { loadTrusted } from './simulation/load-simulation.ts';
 export type { Part } from './simulation/part.ts';
 export { listPartExercises, type PartPlacement, placeParts } from './simulation/part-placement.ts';

@@ -4,7 +4,8 @@ import type { Course } from './reading/course.ts';
 
 /** The files that the workbench reads, as a pattern per directory. */
 const filePatterns: Readonly<Record<string, RegExp>> = {
-  exercises: /^[^/]+\/[^/]+\/(exercise\.json|stub\.ts)$/,
+  // The grader consults the English brief when it explains a failure.
+  exercises: /^[^/]+\/[^/]+\/(exercise\.json|brief\.md|stub\.ts)$/,
   'grader/answer-keys': /^[^/]+\/[^/]+\/reference\.ts$/,
   dist: /^kit-types\/.*\.d\.ts$/,
 };

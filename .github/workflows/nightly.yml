@@ -25,8 +25,8 @@ jobs:
       # Ubuntu lets only programs with a profile make a box of their own.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || true
       - run: sudo bash scripts/install-programs.sh --nightly
-      # Without it, the site's tests in Firefox would be skipped, and the run would look complete.
-      - run: firefox --version
+      # Without these, the site's tests in Firefox and WebKit would be skipped, and the run would look complete.
+      - run: firefox --version && command -v WebKitWebDriver Xvfb
       - run: npm ci
       # As root, because some tests try what the sandbox does for root.
       - run: sudo --preserve-env=CI env "PATH=$PATH" npm run test:all -- --shard=${{ matrix.shard }}/4

@@ -87,7 +87,7 @@ function nextBarMarkup(next: OutlineItem | undefined, words: SiteMessages, link:
     ? itemTitle(next, words)
     : markup`<span class="item-title">${words.translate('frame.contents')}</span>`;
   const label = words.translate('neighbors.next');
-  return markup`<nav class="next-bar" aria-label="${label}"><a class="next" href="${link(next ? itemAddress(next) : contentsAddress)}"><small>${caption}</small> ${title} <span class="button primary">${label}</span></a></nav>`;
+  return markup`<nav class="next-bar" aria-label="${label}"><a class="next" href="${link(next ? itemAddress(next) : contentsAddress)}"><small>${caption}</small> ${title} <span class="button">${label}</span></a></nav>`;
 }
 
 function formatNextCaption(item: OutlineItem, words: SiteMessages): string {

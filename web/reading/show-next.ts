@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-import { itemAfter, type Progress } from '../../learner/index.ts';
+import { isRead, itemAfter, type Progress } from '../../learner/index.ts';
 import { readItem } from './mark-completed-items.ts';
 
 /**
@@ -7,6 +7,10 @@ import { readItem } from './mark-completed-items.ts';
  * knowing the reader's progress, so the link is copied from the sidebar.
  */
 export function showNext(lesson: string, progress: Progress): void {
+  // Until the lesson is read, Next shouldn't compete with a simulation's Step button.
+  document
+    .querySelector('.next-bar .button')!
+    .classList.toggle('primary', isRead(progress, lesson));
   const links = [...document.querySelectorAll<HTMLAnchorElement>('.side a[data-kind]')];
   const items = links.map(readItem);
   const outline = { components: [{ id: '', title: '', items }] };

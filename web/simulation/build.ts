@@ -5,7 +5,7 @@ import { transform } from 'esbuild';
 import { createSimulationState, type SimulationState } from '../../bin/index.ts';
 import type { Lesson } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
-import { loadReferenceCode, readBuilt, type SimulationCode } from '../../grader/browser.ts';
+import { loadReferenceCode, readBuiltSimulation } from '../../grader/browser.ts';
 import { listSimulationParts } from '../../grader/index.ts';
 import { type ReferenceSimulation, referenceSimulationAsset } from './reference-simulation.ts';
 import { createReferenceRunner } from './worker/reference-runner.ts';
@@ -32,7 +32,7 @@ async function prepareSimulation(
   id: string,
   catalog: readonly Exercise[],
 ): Promise<PreparedSimulation> {
-  const built = readBuilt<SimulationCode>(`dist/simulations/${id}.json.gz`);
+  const built = readBuiltSimulation(id);
   if (!built) throw new Error(`The simulation ${id} hasn't been built. Run npm run build.`);
   const { title, about, code } = built;
   const parts = await Promise.all(
