@@ -1,4 +1,4 @@
-import { pictureSize, type Tone } from './picture.ts';
+import { type Cell, pictureSize, type Tone, toSpans } from './picture.ts';
 
 /** A run of text in one tone (style). `plain` is the default. */
 interface Segment<Style> {
@@ -28,6 +28,24 @@ export class Canvas<Style = Tone> {
       const x = column + offset;
       if (x >= 0 && x < this.columns) cells[x] = { text: character, tone };
     }
+  }
+
+  /** Writes a table from row `top` down, with `gap` columns between the phrases of a cell. */
+  putRows(
+    this: Canvas,
+    columns: readonly number[],
+    top: number,
+    rows: readonly (readonly Cell[])[],
+    gap = 1,
+  ): void {
+    for (const [y, cells] of rows.entries())
+      for (const [i, cell] of cells.entries()) {
+        let x = columns[i]!;
+        for (const { text, tone } of toSpans(cell)) {
+          this.put(x, top + y, text, tone);
+          x += text.length + gap;
+        }
+      }
   }
 
   /**

@@ -1,4 +1,4 @@
-import { type Line, span } from './picture.ts';
+import { type Line, type Span, span } from './picture.ts';
 
 /** Returns a line's width in columns, assuming that every character is one column wide. */
 export function widthOf(line: Line): number {
@@ -20,6 +20,16 @@ export function joinLines(lines: readonly Line[], gap: number): Line {
 /** Pads a line with spaces to at least `columns` wide. */
 export function padLine(line: Line, columns: number): Line {
   return [...line, span(' '.repeat(Math.max(0, columns - widthOf(line))))];
+}
+
+/** Pads a span with spaces to at least `columns` wide. */
+export function padSpan({ text, tone }: Span, columns: number): Span {
+  return span(text.padEnd(columns), tone);
+}
+
+/** Joins texts with padding, so that each starts at its column, counting from the first. */
+export function alignText(columns: readonly number[], texts: readonly string[]): string {
+  return texts.reduce((joined, text, i) => joined.padEnd(columns[i]! - columns[0]!) + text, '');
 }
 
 /** Wraps a line in brackets if it shows the learner's code or one of its decisions. */

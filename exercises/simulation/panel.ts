@@ -1,10 +1,21 @@
-import type { Span, Tone } from './picture.ts';
+import { type Cell, type Line, line, type Span, type Tone } from './picture.ts';
 
 /**
  * One section of a picture, as plain data for a player that can draw more than text. Each `Span` in
  * a panel is a phrase of its own, so it needs no padding or separators.
  */
 export type Panel = CardsPanel | StepsPanel | TablePanel | TimelinePanel | RaftPanel;
+
+/** One picture in both forms: as text for the terminal, and as panels for the site. */
+export interface Drawing {
+  readonly picture: readonly Line[];
+  readonly panels: readonly Panel[];
+}
+
+/** Creates a panel with a single, full-width card. */
+export function banner(name: string, ...facts: readonly (string | Span)[]): CardsPanel {
+  return { kind: 'cards', cards: [{ name, facts: line(...facts) }] };
+}
 
 /** A row of boxes, such as the containers of a Pod. */
 export interface CardsPanel {
@@ -34,10 +45,15 @@ export interface Step {
   readonly facts: readonly Span[];
 }
 
-/** A table of numbers. The first row and the first column are headers. */
+/** A table whose first column names the rows. */
 export interface TablePanel {
   readonly kind: 'table';
-  readonly rows: readonly (readonly Span[])[];
+  /** Each column's preferred share of the width, so that it stays put when its contents change. */
+  readonly widths: readonly number[];
+  readonly header?: readonly Cell[];
+  /** The last cell of a short row spans the remaining columns. */
+  readonly rows: readonly (readonly Cell[])[];
+  readonly legend?: readonly string[];
 }
 
 /** Tracks along a shared axis, such as time or revisions. Anything out of range is clipped. */

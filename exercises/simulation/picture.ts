@@ -7,6 +7,9 @@ export interface Span {
   readonly tone: Tone;
 }
 
+/** The contents of a table cell: one phrase or several. */
+export type Cell = string | Span | readonly Span[];
+
 /**
  * A text style. Never rely on it alone to distinguish states, because some users can't see colors.
  */
@@ -18,6 +21,11 @@ export const pictureSize = { columns: 76, rows: 15 } as const;
 /** Creates a run of text in one tone. */
 export function span(text: string, tone: Tone = 'plain'): Span {
   return { text, tone };
+}
+
+/** Lists the phrases in a cell. */
+export function toSpans(cell: Cell): readonly Span[] {
+  return line(...[cell].flat());
 }
 
 /** Creates a line from spans and strings. Strings get the plain tone. */

@@ -9,7 +9,7 @@ const marker = { at: 0, ...span(text) };
 const panels: Panel[] = [
   { kind: 'cards', cards: [{ name: text, facts: [span(text)] }] },
   { kind: 'steps', steps: [{ name: text, facts: [span(text)] }] },
-  { kind: 'table', rows: [[span(text)]] },
+  { kind: 'table', widths: [1], header: [text], rows: [[span(text)]], legend: [text] },
   {
     kind: 'timeline',
     range,

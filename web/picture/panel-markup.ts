@@ -1,4 +1,13 @@
-import type { Card, Panel, Span, Step, StepsPanel, TablePanel } from '#simulation';
+import {
+  type Card,
+  type Cell,
+  type Panel,
+  type Span,
+  type Step,
+  type StepsPanel,
+  type TablePanel,
+  toSpans,
+} from '#simulation';
 import { type Markup, markup } from '../../text/index.ts';
 import { raftMarkup } from './raft-markup.ts';
 import { timelineMarkup } from './timeline-markup.ts';
@@ -35,13 +44,24 @@ function stepMarkup({ name, mark, facts }: Step, isCurrent: boolean): Markup {
 </li>`;
 }
 
-function tableMarkup({ rows }: TablePanel): Markup {
-  const cellMarkup = (cell: Span, isHeader: boolean) =>
-    isHeader ? markup`<th>${factMarkup(cell)}</th>` : markup`<td>${factMarkup(cell)}</td>`;
-  const body = rows.map(
-    (row, y) => markup`<tr>${row.map((cell, x) => cellMarkup(cell, x === 0 || y === 0))}</tr>`,
-  );
-  return markup`<table class="figures">${body}</table>`;
+function tableMarkup({ widths, header, rows, legend }: TablePanel): Markup {
+  const total = widths.reduce((sum, width) => sum + width, 0);
+  return markup`<div class="figures"><table>
+<colgroup>${widths.map((width) => markup`<col style="width: ${(100 * width) / total}%">`)}</colgroup>
+${header ? markup`<thead>${rowMarkup(header, widths.length, 'col')}</thead>` : null}
+<tbody>${rows.map((row) => rowMarkup(row, widths.length, 'row'))}</tbody>
+</table>${legend ? markup`<p class="legend">${legend.map((text) => markup`<span>${text}</span> `)}</p>` : null}</div>`;
+}
+
+function rowMarkup(row: readonly Cell[], columns: number, scope: 'col' | 'row'): Markup {
+  const cells = row.map((cell, i) => {
+    const facts = toSpans(cell).map(factMarkup);
+    const colspan = i === row.length - 1 ? columns - i : 1;
+    return (scope === 'col' || i === 0) && facts.some(Boolean)
+      ? markup`<th scope="${scope}" colspan="${colspan}">${facts}</th>`
+      : markup`<td colspan="${colspan}">${facts}</td>`;
+  });
+  return markup`<tr>${cells}</tr>`;
 }
 
 function factMarkup({ text, tone }: Span): Markup | null {

@@ -19,6 +19,21 @@ const simulations = [
   ['apiserver/registry', 40],
   ['kubelet/compute-pod-actions', 40],
   ['proxy/service-proxy', 40],
+  ['addons/cluster-dns', 40],
+  ['addons/horizontal-pod-autoscaler', 40],
+  ['addons/log-collector', 40],
+  ['apiserver/flow-control', 40],
+  ['apiserver/request-info', 40],
+  ['controllers/deployment-rollout', 40],
+  ['controllers/garbage-collector', 40],
+  ['controllers/job', 40],
+  ['controllers/node-lifecycle', 40],
+  ['controllers/operator', 40],
+  ['controllers/pv-binder', 40],
+  ['controllers/statefulset', 40],
+  ['kubelet/image-store', 40],
+  ['proxy/network-policy', 40],
+  ['scheduler/taints-tolerations', 40],
 ] as const;
 let inspector: string;
 

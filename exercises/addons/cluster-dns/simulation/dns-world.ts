@@ -1,5 +1,15 @@
 import type { Random } from 'course/kit';
-import { Canvas, type Choice, type Frame, formatList, type SimulationRun } from '#simulation';
+import {
+  banner,
+  Canvas,
+  type Choice,
+  type Drawing,
+  type Frame,
+  formatList,
+  line,
+  type SimulationRun,
+  span,
+} from '#simulation';
 import { ClusterObjects, type DbPod } from './cluster-objects.ts';
 import type { DnsServer, DnsServerPart } from './dns-server-part.ts';
 
@@ -56,7 +66,7 @@ export class DnsWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    return { sentences: this.#narration, picture: this.#draw() };
+    return { sentences: this.#narration, ...this.#draw() };
   }
 
   #lookUp(name: string): void {
@@ -96,21 +106,36 @@ export class DnsWorld implements SimulationRun {
     return this.#lastHostNumber;
   }
 
-  #draw() {
+  #draw(): Drawing {
     const { webClusterIP, dbPods } = this.#objects;
+    const web = span(webClusterIP ?? 'deleted', webClusterIP ? 'plain' : 'bad');
+    const pods = dbPods.map(({ name, address, isReady }) => ({
+      name: `Pod ${name}`,
+      facts: line(address, isReady ? span('ready', 'good') : span('not ready', 'bad')),
+    }));
+    const header = [span('Answers, newest first', 'strong')];
+    const rows = this.#answers.map(({ name, text }, age) =>
+      [name, text].map((cell) => span(cell, age === 0 ? 'accent' : 'dim')),
+    );
+
     const canvas = new Canvas();
     canvas.put(0, 0, 'Objects', 'strong');
-    canvas.put(0, 2, `Service web   ${webClusterIP ?? 'deleted'}`, webClusterIP ? 'plain' : 'bad');
+    canvas.put(0, 2, `Service web   ${web.text}`, web.tone);
     canvas.put(0, 4, 'Service db    headless');
-    for (const [row, { name, address, isReady }] of dbPods.entries()) {
-      canvas.put(2, 5 + row, `Pod ${name}  ${address}`);
-      canvas.put(24, 5 + row, isReady ? 'ready' : 'not ready', isReady ? 'good' : 'bad');
-    }
-    canvas.put(36, 0, 'Answers, newest first', 'strong');
-    for (const [row, { name, text }] of this.#answers.entries()) {
-      canvas.put(36, 2 + row, name, row === 0 ? 'accent' : 'dim');
-      canvas.put(45, 2 + row, text, row === 0 ? 'accent' : 'dim');
-    }
-    return canvas.lines();
+    canvas.putRows(
+      [2, 12, 24],
+      5,
+      pods.map(({ name, facts }) => [name, ...facts]),
+    );
+    canvas.putRows([36, 45], 0, [header, [], ...rows]);
+    return {
+      picture: canvas.lines(),
+      panels: [
+        banner('Service web', web),
+        banner('Service db', 'headless'),
+        { kind: 'cards', cards: pods },
+        { kind: 'table', widths: [1, 4], header, rows },
+      ],
+    };
   }
 }

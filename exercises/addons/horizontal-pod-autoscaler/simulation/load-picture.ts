@@ -1,4 +1,13 @@
-import { Canvas, type Line, pluralize } from '#simulation';
+import {
+  banner,
+  Canvas,
+  type Drawing,
+  type Interval,
+  type Panel,
+  pluralize,
+  span,
+  type Tone,
+} from '#simulation';
 
 export const maxPods = 10;
 
@@ -10,33 +19,66 @@ export interface Sample {
 }
 
 const [left, maxShownSamples, samplesPerWindow] = [5, 60, 5];
+const minAxisSamples = 20;
+const states = {
+  needed: { symbol: '█', ...span('needed', 'good') },
+  spare: { symbol: '░', ...span('not needed', 'dim') },
+  missing: { symbol: 'o', ...span('missing', 'bad') },
+};
+const levels = Array.from({ length: maxPods }, (_, i) => i + 1);
 
 /**
- * Draws the replica count over time and the number of Pods needed now. The chart grows downward,
- * because a short terminal cuts off the bottom of the picture while the choices are open.
+ * Draws the replica count over time and the number of Pods needed now. The text chart grows
+ * downward, because a short terminal cuts off the bottom of the picture while the choices are open.
  */
-export function drawLoad(samples: readonly Sample[], load: number, needed: number): Line[] {
-  const canvas = new Canvas();
+export function drawLoad(samples: readonly Sample[], load: number, needed: number): Drawing {
   const shown = samples.slice(-maxShownSamples);
-  const { replicas = 0 } = shown.at(-1) ?? {};
-  canvas.put(1, 0, `load ${load}m`, 'strong');
-  canvas.put(16, 0, `needs ${pluralize(needed, 'Pod')}`);
-  canvas.put(32, 0, `has ${replicas}`);
-  canvas.put(1, 1, '─ the last minute', 'accent');
-  canvas.put(22, 1, '█ needed', 'good');
-  canvas.put(34, 1, '░ not needed', 'dim');
-  canvas.put(50, 1, 'o missing', 'bad');
-  const windowWidth = Math.min(samplesPerWindow, shown.length);
-  canvas.put(left + shown.length - windowWidth, 2, '─'.repeat(windowWidth), 'accent');
-  for (let level = 1; level <= maxPods; level++) {
-    const row = 2 + level;
-    canvas.put(1, row, String(level).padStart(2), 'dim');
-    for (const [column, sample] of shown.entries()) {
-      const isNeeded = sample.needed >= level;
-      const exists = sample.replicas >= level;
-      if (exists) canvas.put(left + column, row, isNeeded ? '█' : '░', isNeeded ? 'good' : 'dim');
-      else if (isNeeded) canvas.put(left + column, row, 'o', 'bad');
-    }
+  const title = `load ${load}m`;
+  const facts = [`needs ${pluralize(needed, 'Pod')}`, `has ${shown.at(-1)?.replicas ?? 0}`];
+  const windowStart = Math.max(0, shown.length - samplesPerWindow);
+
+  const canvas = new Canvas();
+  canvas.putRows([1, 16, 32], 0, [[span(title, 'strong'), ...facts]]);
+  const legend = Object.values(states).map(({ symbol, text, tone }) =>
+    span(`${symbol} ${text}`, tone),
+  );
+  canvas.putRows([1, 22, 34, 50], 1, [[span('─ the last minute', 'accent'), ...legend]]);
+  canvas.put(left + windowStart, 2, '─'.repeat(shown.length - windowStart), 'accent');
+  for (const level of levels) {
+    canvas.put(1, 2 + level, String(level).padStart(2), 'dim');
+    for (const { from, symbol, tone } of listBars(shown, level))
+      canvas.put(left + from, 2 + level, symbol, tone);
   }
-  return canvas.lines();
+  return {
+    picture: canvas.lines(),
+    panels: [banner(title, ...facts), buildChart(shown, windowStart)],
+  };
+}
+
+function buildChart(samples: readonly Sample[], windowStart: number): Panel {
+  return {
+    kind: 'timeline',
+    range: { from: 0, to: Math.max(minAxisSamples, samples.length + 1) },
+    axis: 'time',
+    ticks: [{ at: samples.length - 0.5, ...span('now', 'dim') }],
+    tracks: levels.toReversed().map((level) => ({
+      label: span(pluralize(level, 'Pod'), 'dim'),
+      bars: listBars(samples, level),
+    })),
+    shadedUntil: windowStart,
+    legend: { bars: Object.values(states), note: 'shaded: over a minute ago' },
+  };
+}
+
+/** Returns a bar for each sample that has or needs at least `level` Pods. */
+function listBars(
+  samples: readonly Sample[],
+  level: number,
+): (Interval & { symbol: string; tone: Tone })[] {
+  return samples.flatMap(({ replicas, needed }, from) => {
+    if (level > Math.max(replicas, needed)) return [];
+    const { symbol, tone } =
+      states[level > replicas ? 'missing' : level > needed ? 'spare' : 'needed'];
+    return { from, to: from + 1, symbol, tone };
+  });
 }

@@ -87,7 +87,7 @@ export class LoadWorld implements SimulationRun {
   frame(): Frame {
     return {
       sentences: this.#narration,
-      picture: drawLoad(this.#samples, this.#load, this.#needed),
+      ...drawLoad(this.#samples, this.#load, this.#needed),
     };
   }
 

@@ -1,12 +1,15 @@
 import type { Random } from 'course/kit';
 import type { CollectorParts, LogCollector } from '#exercise/addons/log-collector';
 import {
+  banner,
   Canvas,
   type Choice,
   createChoice,
+  type Drawing,
   type Frame,
   formatList,
   type SimulationRun,
+  span,
 } from '#simulation';
 import { Checkpoints, Disk, parseLineNumbers, Store } from './fakes.ts';
 
@@ -91,7 +94,7 @@ export class CollectorWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    return { sentences: this.#narration, picture: this.#draw() };
+    return { sentences: this.#narration, ...this.#draw() };
   }
 
   #start(): Collector {
@@ -149,29 +152,33 @@ export class CollectorWorld implements SimulationRun {
     this.#narration.push(`The oldest file is deleted.${loss}`);
   }
 
-  #draw() {
-    const canvas = new Canvas();
+  #draw(): Drawing {
     const checkpoint = this.#checkpoints.saved;
-    for (const [row, { id, text }] of this.#disk.files.entries()) {
-      canvas.put(1, row, `file ${id}`, 'dim');
+    const files = this.#disk.files.map(({ id, text }) => {
       const readLines =
         id === checkpoint?.file ? parseLineNumbers(text.slice(0, checkpoint.position)) : undefined;
       const lines = parseLineNumbers(text).map((line) =>
         line === readLines?.at(-1) ? `${line}◀` : String(line),
       );
-      canvas.put(12, row, lines.join(' '));
-    }
-    canvas.put(1, maxFiles + 1, 'store', 'dim');
-    canvas.put(12, maxFiles + 1, this.#store.lines.slice(-maxShownLines).join(' '), 'strong');
+      return [span(`file ${id}`, 'dim'), lines.join(' ')];
+    });
+    const stored = this.#store.lines.slice(-maxShownLines).join(' ');
     const { missing, twice } = this.#countProblems();
-    canvas.put(
-      1,
-      maxFiles + 3,
-      `lost: ${missing}   twice: ${twice}`,
-      missing > 0 ? 'bad' : 'plain',
-    );
-    canvas.put(30, maxFiles + 3, '◀ checkpoint: read up to here', 'dim');
-    return canvas.lines();
+    const problems = span(`lost: ${missing}   twice: ${twice}`, missing > 0 ? 'bad' : 'plain');
+    const legend = '◀ checkpoint: read up to here';
+
+    const canvas = new Canvas();
+    canvas.putRows([1, 12], 0, files);
+    canvas.putRows([1, 12], maxFiles + 1, [[span('store', 'dim'), span(stored, 'strong')]]);
+    canvas.putRows([1, 30], maxFiles + 3, [[problems, span(legend, 'dim')]]);
+    return {
+      picture: canvas.lines(),
+      panels: [
+        { kind: 'table', widths: [1, 5], rows: files, legend: [legend] },
+        banner('store', stored),
+        banner('lines', span(`lost: ${missing}`, problems.tone), `twice: ${twice}`),
+      ],
+    };
   }
 
   /**

@@ -78,13 +78,13 @@ export class FloodWorld implements SimulationRun {
 
   frame(): Frame {
     const running = [...this.#running.values()];
-    const picture = drawQueues({
+    const drawing = drawQueues({
       clients: this.#clients,
       seats: Array.from({ length: limits.seats }, (_, seat) => running[seat]),
       waiting: [...this.#waiting.values()].map(({ client }) => client),
       isFirstCome: this.#isFirstCome,
     });
-    return { sentences: this.#narration, picture };
+    return { sentences: this.#narration, ...drawing };
   }
 
   #toggleFlood(): string {

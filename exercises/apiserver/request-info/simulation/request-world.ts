@@ -5,7 +5,17 @@ import {
   type RequestInfo,
   seededRandom,
 } from 'course/kit';
-import { type Choice, type Frame, type Line, line, type SimulationRun, span } from '#simulation';
+import {
+  alignText,
+  type Choice,
+  type Frame,
+  type Line,
+  line,
+  type Panel,
+  type SimulationRun,
+  type Span,
+  span,
+} from '#simulation';
 import { type Command, commands } from './commands.ts';
 import { resourceLists } from './resource-lists.ts';
 
@@ -65,6 +75,7 @@ export class RequestWorld implements SimulationRun {
     return {
       sentences: [this.#narration],
       picture: this.#progress ? drawProgress(this.#progress) : [],
+      panels: buildPanels(this.#progress ?? {}),
     };
   }
 
@@ -134,20 +145,37 @@ function drawProgress({ command, url, info, result }: CommandProgress): Line[] {
     lines.push(line('kubectl      ', span(`${command.method} ${path}`, 'accent')));
     if (query) lines.push(line('             ', span(`?${query}`, 'accent')));
   }
-  if (info) {
-    lines.push(line('apiserver    verb       ', span(info.verb, 'strong')));
-    if (info.isResourceRequest) lines.push(...drawInfo(info));
-  }
+  for (const [i, [field, value]] of listFields(info).entries())
+    lines.push(line(alignText([0, 13, 24], [i === 0 ? 'apiserver' : '', field, '']), value));
   if (result !== undefined) lines.push(line('result       ', span(result, 'strong')));
   return lines;
 }
 
-function drawInfo(info: RequestInfo): Line[] {
-  const fields = { group: info.apiGroup, namespace: info.namespace, name: info.name };
-  return [
-    line('             resource   ', span(formatResource(info), 'strong')),
-    ...Object.entries(fields).map(([field, text]) =>
-      line(`             ${field.padEnd(11)}`, text === '' ? span('none', 'dim') : text),
-    ),
-  ];
+function buildPanels({ command, url, info, result }: Partial<CommandProgress>): Panel[] {
+  const fields = listFields(info).map(([field, { text, tone }]) => span(`${field}: ${text}`, tone));
+  const steps = Object.entries({
+    'you run': command ? [span(`kubectl ${command.text}`, 'strong')] : [],
+    kubectl: command && url ? [span(`${command.method} ${url}`, 'accent')] : [],
+    apiserver: fields,
+    result: result ? [span(result, 'strong')] : [],
+  }).map(([name, facts], i) => ({
+    name,
+    facts,
+    ...(facts.length > 0 && { mark: span(String(i + 1), 'accent') }),
+  }));
+  return [{ kind: 'steps', steps }];
+}
+
+function listFields(info: RequestInfo | undefined): [field: string, value: Span][] {
+  if (!info) return [];
+  const optional = (text: string) => (text === '' ? span('none', 'dim') : span(text));
+  return Object.entries({
+    verb: span(info.verb, 'strong'),
+    ...(info.isResourceRequest && {
+      resource: span(formatResource(info), 'strong'),
+      group: optional(info.apiGroup),
+      namespace: optional(info.namespace),
+      name: optional(info.name),
+    }),
+  });
 }

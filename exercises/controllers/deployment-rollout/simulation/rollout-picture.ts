@@ -1,5 +1,5 @@
 import { type Deployment, parseTime, type ReplicaSet, revisionOf, type Stored } from 'course/kit';
-import { Canvas, type Line, type Tone } from '#simulation';
+import { alignText, banner, Canvas, type Cell, type Drawing, type Span, span } from '#simulation';
 import { sizeOf, versionOf } from './part.ts';
 import type { PodSimulator } from './pod-simulator.ts';
 
@@ -21,92 +21,92 @@ const tones = {
   failing: 'bad',
   terminating: 'dim',
 } as const;
-const barColumn = 12;
-const textColumn = 46;
+const setColumns = [1, 14, 24, 30];
+const header = ['ReplicaSet', 'revision', 'size', 'Pods'];
+const legend = ['● available', '○ starting', '✗ unavailable', '◌ terminating'];
 
 /**
  * Draws the Deployment, its ReplicaSets and their Pods, the surge and availability limits, and the
  * conditions.
  */
-export function drawRollout(snapshot: RolloutSnapshot): Line[] {
-  const canvas = new Canvas();
-  drawHeading(canvas, snapshot.deployment);
-  canvas.put(1, 4, 'ReplicaSet   revision  size  Pods', 'dim');
-  for (const [index, set] of snapshot.sets.entries())
-    drawReplicaSet(canvas, 5 + index, set, snapshot);
-  const requested = snapshot.sets.reduce((sum, set) => sum + sizeOf(set), 0);
-  const available = snapshot.podSimulator.listAvailable().length;
-  drawBar(canvas, 1, 'requested', requested, snapshot.maxPods);
-  canvas.put(textColumn, 1, `${requested}, at most ${snapshot.maxPods}`);
-  drawBar(canvas, 2, 'available', available, snapshot.minAvailable);
-  canvas.put(textColumn, 2, `${available}, at least ${snapshot.minAvailable}`);
-  drawConditions(canvas, snapshot);
-  canvas.put(1, 14, '● available  ○ starting  ✗ unavailable  ◌ terminating', 'dim');
-  return canvas.lines();
-}
-
-function drawHeading(canvas: Canvas, deployment: Stored<Deployment>): void {
+export function drawRollout(snapshot: RolloutSnapshot): Drawing {
+  const { deployment, sets, podSimulator, maxPods, minAvailable } = snapshot;
   const { maxSurge, maxUnavailable } = deployment.spec?.strategy?.rollingUpdate ?? {};
-  const title = `Deployment ${versionOf(deployment)}  replicas ${sizeOf(deployment)}  maxSurge ${maxSurge}  maxUnavailable ${maxUnavailable}`;
-  canvas.put(1, 0, title, 'strong');
-  if (deployment.spec?.paused) canvas.put(title.length + 3, 0, 'PAUSED', 'warn');
+  const title = `Deployment ${versionOf(deployment)}`;
+  const settings = [
+    `replicas ${sizeOf(deployment)}`,
+    `maxSurge ${maxSurge}`,
+    `maxUnavailable ${maxUnavailable}`,
+  ];
+  const paused = span(deployment.spec?.paused ? 'PAUSED' : '', 'warn');
+  const requested = sets.reduce((sum, set) => sum + sizeOf(set), 0);
+  const available = podSimulator.listAvailable().length;
+  const limits = [
+    [span('requested', 'dim'), drawBar(requested, maxPods), `${requested}, at most ${maxPods}`],
+    [
+      span('available', 'dim'),
+      drawBar(available, minAvailable),
+      `${available}, at least ${minAvailable}`,
+    ],
+  ];
+  const rows = sets.map((set) => buildSetRow(set, snapshot));
+  const conditions = ['Available', 'Progressing'].map((type) => buildConditionRow(type, snapshot));
+
+  const canvas = new Canvas();
+  const heading = [span([title, ...settings].join('  '), 'strong'), paused];
+  canvas.putRows([1], 0, [[heading]], 2);
+  canvas.putRows([1, 12, 46], 1, limits);
+  canvas.put(1, 4, alignText(setColumns, header), 'dim');
+  canvas.putRows(setColumns, 5, rows, 0);
+  canvas.putRows([1, 13, 48], 11, conditions);
+  canvas.put(1, 14, legend.join('  '), 'dim');
+  return {
+    picture: canvas.lines(),
+    panels: [
+      banner(title, ...settings, paused),
+      { kind: 'table', widths: [4, 9, 5], rows: limits },
+      { kind: 'table', widths: [4, 3, 2, 9], header, rows, legend },
+      { kind: 'table', widths: [4, 9, 5], rows: conditions },
+    ],
+  };
 }
 
-function drawReplicaSet(
-  canvas: Canvas,
-  rowIndex: number,
+function buildSetRow(
   set: Stored<ReplicaSet>,
-  snapshot: RolloutSnapshot,
-): void {
+  { deployment, podSimulator }: RolloutSnapshot,
+): Cell[] {
   const version = versionOf(set);
-  const isNew = version === versionOf(snapshot.deployment);
-  canvas.put(1, rowIndex, isNew ? `${version} ◂ new` : version, isNew ? 'strong' : 'plain');
-  canvas.put(14, rowIndex, String(revisionOf(set)));
-  canvas.put(24, rowIndex, String(sizeOf(set)));
-  const owned = snapshot.podSimulator.pods.filter(({ set: name }) => name === set.metadata.name);
-  let column = 30;
-  for (const state of ['available', 'starting', 'failing', 'terminating'] as const)
-    for (const pod of owned) {
-      if (pod.state !== state) continue;
-      canvas.put(column, rowIndex, symbols[state], tones[state]);
-      column += 1;
-    }
+  const owned = podSimulator.pods.filter(({ set: name }) => name === set.metadata.name);
+  return [
+    version === versionOf(deployment) ? span(`${version} ◂ new`, 'strong') : version,
+    String(revisionOf(set)),
+    String(sizeOf(set)),
+    (['available', 'starting', 'failing', 'terminating'] as const).flatMap((state) =>
+      owned.filter((pod) => pod.state === state).map(() => span(symbols[state], tones[state])),
+    ),
+  ];
 }
 
 /**
  * Draws a block for each Pod and a vertical line at the limit. Dots fill the gap up to the limit.
  */
-function drawBar(
-  canvas: Canvas,
-  rowIndex: number,
-  label: string,
-  count: number,
-  limit: number,
-): void {
-  canvas.put(1, rowIndex, label, 'dim');
-  for (let index = 0; index < Math.max(count, limit); index++) {
-    const column = barColumn + 2 * index + (index >= limit ? 2 : 0);
-    canvas.put(column, rowIndex, index < count ? '■' : '·', index < count ? 'plain' : 'dim');
-  }
-  canvas.put(barColumn + 2 * limit, rowIndex, '│', 'strong');
+function drawBar(count: number, limit: number): Span[] {
+  const blocks = Array.from({ length: Math.max(count, limit) }, (_, i) =>
+    i < count ? span('■') : span('·', 'dim'),
+  );
+  return blocks.toSpliced(limit, 0, span('│', 'strong'));
 }
 
-function drawConditions(canvas: Canvas, { deployment, now }: RolloutSnapshot): void {
-  const { status, spec } = deployment;
-  for (const [index, type] of ['Available', 'Progressing'].entries()) {
-    const condition = status?.conditions?.find((each) => each.type === type);
-    if (!condition) continue;
-    const tone: Tone = condition.status === 'False' ? 'bad' : 'plain';
-    canvas.put(1, 11 + index, type, 'dim');
-    canvas.put(barColumn + 1, 11 + index, `${condition.status}  ${condition.reason}`, tone);
-    if (type !== 'Progressing' || condition.reason === 'NewReplicaSetAvailable' || spec?.paused)
-      continue;
-    const elapsedSeconds = Math.round((now - parseTime(condition.lastUpdateTime ?? '')) / 1000);
-    canvas.put(
-      textColumn + 2,
-      11 + index,
-      `${elapsedSeconds} s of ${spec?.progressDeadlineSeconds} s elapsed`,
-      'dim',
-    );
-  }
+function buildConditionRow(type: string, { deployment, now }: RolloutSnapshot): Cell[] {
+  const condition = deployment.status?.conditions?.find((each) => each.type === type);
+  if (!condition) return [];
+  const { status, reason, lastUpdateTime } = condition;
+  const { paused, progressDeadlineSeconds } = deployment.spec ?? {};
+  const row = [
+    span(type, 'dim'),
+    span(`${status}  ${reason}`, status === 'False' ? 'bad' : 'plain'),
+  ];
+  if (type !== 'Progressing' || reason === 'NewReplicaSetAvailable' || paused) return row;
+  const elapsedSeconds = Math.round((now - parseTime(lastUpdateTime ?? '')) / 1000);
+  return [...row, span(`${elapsedSeconds} s of ${progressDeadlineSeconds} s elapsed`, 'dim')];
 }

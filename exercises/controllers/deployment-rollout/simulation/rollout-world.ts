@@ -97,7 +97,7 @@ export class RolloutWorld implements SimulationRun {
       now: this.cluster.clock.now(),
       ...this.limits,
     };
-    return { sentences: this.narration, picture: drawRollout(snapshot) };
+    return { sentences: this.narration, ...drawRollout(snapshot) };
   }
 
   private get deployment(): Stored<Deployment> {

@@ -1,5 +1,5 @@
 import type { KubernetesObject, Stored } from 'course/kit';
-import { Canvas, type Line, type Tone } from '#simulation';
+import { banner, Canvas, type Drawing, span, type Tone } from '#simulation';
 import type { GraphObject } from './owner-graph.ts';
 
 /** One row of the picture. */
@@ -8,23 +8,32 @@ export interface ObjectRow extends GraphObject {
   readonly object: Stored<KubernetesObject> | undefined;
 }
 
-const columns = { kind: 15, owners: 28, state: 50 };
+const columns = [15, 28, 50];
+const header = ['object', 'kind', 'owners', 'state'].map((text) => span(text, 'dim'));
 
 /** Draws all objects with their owners, followed by the garbage collector's queue. */
-export function drawOwnerGraph(rows: readonly ObjectRow[], queued: readonly string[]): Line[] {
+export function drawOwnerGraph(objects: readonly ObjectRow[], queued: readonly string[]): Drawing {
+  const uids = new Set(objects.map(({ object }) => object?.metadata.uid));
+  const rows = objects.map(({ name, kind, object }) => [
+    span(name, object ? 'strong' : 'dim'),
+    span(kind, object ? 'plain' : 'dim'),
+    formatOwners(object, uids),
+    span(...formatState(object)),
+  ]);
+  const next = queued.join(', ') || 'nothing';
+
   const canvas = new Canvas();
-  canvas.put(1, 0, 'object', 'dim');
-  for (const [name, column] of Object.entries(columns)) canvas.put(column, 0, name, 'dim');
-  const uids = new Set(rows.map(({ object }) => object?.metadata.uid));
-  for (const [index, { name, kind, depth, object }] of rows.entries()) {
-    const row = index + 2;
-    canvas.put(1 + 2 * depth, row, name, object ? 'strong' : 'dim');
-    canvas.put(columns.kind, row, kind, object ? 'plain' : 'dim');
-    canvas.put(columns.owners, row, formatOwners(object, uids));
-    canvas.put(columns.state, row, ...formatState(object));
-  }
-  canvas.put(1, rows.length + 3, `next: ${queued.join(', ') || 'nothing'}`, 'accent');
-  return canvas.lines();
+  canvas.putRows([1, ...columns], 0, [header]);
+  for (const [y, { depth }] of objects.entries())
+    canvas.putRows([1 + 2 * depth, ...columns], 2 + y, [rows[y]!]);
+  canvas.put(1, rows.length + 3, `next: ${next}`, 'accent');
+  return {
+    picture: canvas.lines(),
+    panels: [
+      { kind: 'table', widths: [4, 5, 5, 7], header, rows },
+      banner('next', span(next, 'accent')),
+    ],
+  };
 }
 
 function formatOwners(

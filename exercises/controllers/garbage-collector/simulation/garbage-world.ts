@@ -100,7 +100,7 @@ export class GarbageWorld implements SimulationRun {
 
   frame(): Frame {
     const rows = ownerGraph.map((each) => ({ ...each, object: findStored(this.#cluster, each) }));
-    return { sentences: this.#narration, picture: drawOwnerGraph(rows, this.#peekQueue()) };
+    return { sentences: this.#narration, ...drawOwnerGraph(rows, this.#peekQueue()) };
   }
 
   /** Processes queued objects until something happens that is worth narrating. */

@@ -1,5 +1,5 @@
 import type { Job, Pod } from 'course/kit';
-import { Canvas, type Line, type Tone } from '#simulation';
+import { alignText, banner, Canvas, type Cell, type Drawing, span, type Tone } from '#simulation';
 
 /** The state that the picture shows. */
 export interface JobSnapshot {
@@ -9,31 +9,45 @@ export interface JobSnapshot {
 }
 
 const podRows = 9;
+const columns = [1, 14, 26, 34];
+const header = ['Pod', 'phase', 'finalizer'];
 
 /** Draws the Job's counters, its lists of uncounted Pods, and the Pods themselves. */
-export function drawJob({ job, pods, nameOf }: JobSnapshot): Line[] {
-  const canvas = new Canvas();
-  const { completions, parallelism, backoffLimit } = job.spec!;
-  const { status = {} } = job;
-  const specText = `completions ${completions}  parallelism ${parallelism}  backoffLimit ${backoffLimit}`;
-  canvas.put(1, 0, `Job sum  ${specText}`, 'strong');
-  canvas.put(1, 1, 'counted', 'dim');
-  canvas.put(10, 1, `succeeded ${status.succeeded ?? 0}`, 'good');
-  canvas.put(34, 1, `failed ${status.failed ?? 0}`, 'bad');
-  canvas.put(1, 2, 'listed', 'dim');
-  const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {};
-  canvas.put(10, 2, succeeded.map(nameOf).join(' ') || '-');
-  canvas.put(34, 2, failed.map(nameOf).join(' ') || '-');
-  const condition = status.conditions?.findLast(
-    ({ status: conditionStatus }) => conditionStatus === 'True',
+export function drawJob({ job, pods, nameOf }: JobSnapshot): Drawing {
+  const { spec, status = {} } = job;
+  const settings = (['completions', 'parallelism', 'backoffLimit'] as const).map(
+    (field) => `${field} ${spec![field]}`,
   );
-  if (condition) canvas.put(1, 3, `${condition.type}: ${condition.reason}`, 'warn');
-  canvas.put(1, 4, 'Pod          phase       finalizer', 'dim');
-  const shown = pods.slice(-podRows);
-  for (const [row, pod] of shown.entries()) drawPod(canvas, 5 + row, pod);
-  const hiddenCount = pods.length - shown.length;
-  if (hiddenCount > 0) canvas.put(1, 5 + podRows, `and ${hiddenCount} older`, 'dim');
-  return canvas.lines();
+  const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {};
+  const counters = [
+    [
+      span('counted', 'dim'),
+      span(`succeeded ${status.succeeded ?? 0}`, 'good'),
+      span(`failed ${status.failed ?? 0}`, 'bad'),
+    ],
+    [
+      span('listed', 'dim'),
+      ...[succeeded, failed].map((uids) => uids.map(nameOf).join(' ') || '-'),
+    ],
+  ];
+  const condition = status.conditions?.findLast((each) => each.status === 'True');
+  if (condition) counters.push([span(`${condition.type}: ${condition.reason}`, 'warn')]);
+  const rows = pods.slice(-podRows).map(buildPodRow);
+  if (pods.length > podRows) rows.push([span(`and ${pods.length - podRows} older`, 'dim')]);
+
+  const canvas = new Canvas();
+  canvas.put(1, 0, ['Job sum', ...settings].join('  '), 'strong');
+  canvas.putRows([1, 10, 34], 1, counters);
+  canvas.put(1, 4, alignText(columns, header), 'dim');
+  canvas.putRows(columns, 5, rows);
+  return {
+    picture: canvas.lines(),
+    panels: [
+      banner('Job sum', ...settings),
+      { kind: 'table', widths: [4, 6, 5], rows: counters },
+      { kind: 'table', widths: [4, 4, 2, 5], header, rows },
+    ],
+  };
 }
 
 const tones: Readonly<Record<string, Tone>> = {
@@ -42,10 +56,12 @@ const tones: Readonly<Record<string, Tone>> = {
   Running: 'accent',
 };
 
-function drawPod(canvas: Canvas, row: number, { metadata, status }: Pod): void {
+function buildPodRow({ metadata, status }: Pod): Cell[] {
   const phase = status?.phase ?? 'Pending';
-  canvas.put(1, row, metadata?.name ?? '');
-  canvas.put(14, row, phase, tones[phase] ?? 'dim');
-  canvas.put(26, row, metadata?.finalizers?.length ? 'yes' : 'no');
-  if (metadata?.deletionTimestamp) canvas.put(34, row, 'being deleted', 'warn');
+  return [
+    metadata?.name ?? '',
+    span(phase, tones[phase] ?? 'dim'),
+    metadata?.finalizers?.length ? 'yes' : 'no',
+    span(metadata?.deletionTimestamp ? 'being deleted' : '', 'warn'),
+  ];
 }

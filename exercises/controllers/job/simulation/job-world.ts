@@ -78,7 +78,7 @@ export class JobWorld implements SimulationRun {
 
   frame(): Frame {
     const snapshot = { job: this.#job, pods: this.#pods, nameOf: this.#nameOf };
-    return { sentences: this.#narration, picture: drawJob(snapshot) };
+    return { sentences: this.#narration, ...drawJob(snapshot) };
   }
 
   get #job(): Stored<Job> {

@@ -1,5 +1,15 @@
 import type { Node, Pod, Stored } from 'course/kit';
-import { Canvas, type Line, type Tone } from '#simulation';
+import {
+  alignText,
+  banner,
+  Canvas,
+  type Card,
+  type Cell,
+  type Drawing,
+  line,
+  type Span,
+  span,
+} from '#simulation';
 import { getReadyStatus, isTerminating, zoneOf } from './parts.ts';
 
 /** A zone's health, as computed by the exercise's code. */
@@ -23,36 +33,52 @@ export interface NodeSnapshot {
   secondsUntilEviction(pod: string): number | undefined;
 }
 
-const columns = { zone: 1, node: 6, heard: 11, ready: 21, taints: 30, pods: 52 } as const;
+const podColumn = 52;
+const columns = [1, 6, 11, 21, 30, podColumn];
+const header = ['zone', 'node', 'heard', 'Ready', 'taints', 'Pods'].map((text) =>
+  span(text, 'dim'),
+);
+const kindLegend = ['w web', 'd db', 'a agent'];
+const stateLegend = ['w1? not ready', 'w1·20 evicted in 20 s', '2† terminating'];
 const shortEffects: Readonly<Record<string, string>> = {
   NoSchedule: 'NoSched',
   NoExecute: 'NoExec',
 };
 
 /** Draws a row for each node, then the zones, then the readiness of the web and db workloads. */
-export function drawNodes(snapshot: NodeSnapshot): Line[] {
+export function drawNodes(snapshot: NodeSnapshot): Drawing {
+  const rows = snapshot.nodes.map((node) => buildNodeRow(node, snapshot));
+  const zones = snapshot.zones.map(toCard);
+
   const canvas = new Canvas();
-  const headings = { zone: 'zone', node: 'node', heard: 'heard', ready: 'Ready' };
-  for (const [name, text] of Object.entries({ ...headings, taints: 'taints', pods: 'Pods' }))
-    canvas.put(columns[name as keyof typeof columns], 0, text, 'dim');
-  for (const [index, node] of snapshot.nodes.entries()) drawNode(canvas, 1 + index, node, snapshot);
-  for (const [index, { name, state, rate }] of snapshot.zones.entries()) {
-    const tone: Tone = state === 'Normal' ? 'plain' : 'warn';
-    canvas.put(
-      1,
-      7 + index,
-      `zone ${name}  ${state.padEnd(18)} NoExecute: ${formatRate(rate)}`,
-      tone,
-    );
+  canvas.putRows(columns, 0, [header, ...rows]);
+  for (const [y, node] of snapshot.nodes.entries()) {
+    const pods = listPods(node, snapshot).live.map(({ text }) => text);
+    if (podColumn + pods.join(' ').length > 76) canvas.put(75, 1 + y, '…', 'dim');
   }
+  for (const [y, { name, facts, tone }] of zones.entries())
+    canvas.put(1, 7 + y, alignText([1, 9, 28], [name, ...facts.map(({ text }) => text)]), tone);
   canvas.put(1, 10, `ready: ${snapshot.workloads}`, 'strong');
-  canvas.put(
-    1,
-    12,
-    'w web  d db  a agent   w1? not ready  w1·20 evicted in 20 s  2† terminating',
-    'dim',
-  );
-  return canvas.lines();
+  canvas.put(1, 12, `${kindLegend.join('  ')}   ${stateLegend.join('  ')}`, 'dim');
+  return {
+    picture: canvas.lines(),
+    panels: [
+      {
+        kind: 'table',
+        widths: [3, 3, 6, 6, 6, 8],
+        header,
+        rows,
+        legend: [...kindLegend, ...stateLegend],
+      },
+      { kind: 'cards', cards: zones },
+      banner('ready', snapshot.workloads),
+    ],
+  };
+}
+
+function toCard({ name, state, rate }: ZoneView): Card {
+  const facts = line(state, `NoExecute: ${formatRate(rate)}`);
+  return { name: `zone ${name}`, facts, tone: state === 'Normal' ? 'plain' : 'warn' };
 }
 
 /** Formats a tainting rate as `one node per 10 s`. */
@@ -60,46 +86,37 @@ export function formatRate(rate: number): string {
   return rate === 0 ? 'no node' : `one node per ${Math.round(1 / rate)} s`;
 }
 
-function drawNode(
-  canvas: Canvas,
-  rowIndex: number,
-  node: Stored<Node>,
-  snapshot: NodeSnapshot,
-): void {
+function buildNodeRow(node: Stored<Node>, snapshot: NodeSnapshot): Cell[] {
   const { name } = node.metadata;
   const seconds = snapshot.secondsSinceHeartbeat(name);
   const ready = getReadyStatus(node) ?? 'none';
-  canvas.put(columns.zone, rowIndex, zoneOf(node));
-  canvas.put(columns.node, rowIndex, name, 'strong');
-  canvas.put(
-    columns.heard,
-    rowIndex,
-    seconds === 0 ? 'now' : `${seconds} s ago`,
-    seconds > 50 ? 'bad' : seconds > 0 ? 'warn' : 'plain',
-  );
-  canvas.put(columns.ready, rowIndex, ready, ready === 'True' ? 'good' : 'bad');
   const taints = (node.spec?.taints ?? []).map(({ key, effect }) =>
     key === 'repair' ? key : (shortEffects[effect] ?? effect),
   );
-  canvas.put(columns.taints, rowIndex, taints.join(' '), 'warn');
-  drawPods(canvas, rowIndex, name, snapshot);
+  const { live, terminating } = listPods(node, snapshot);
+  return [
+    zoneOf(node),
+    span(name, 'strong'),
+    span(
+      seconds === 0 ? 'now' : `${seconds} s ago`,
+      seconds > 50 ? 'bad' : seconds > 0 ? 'warn' : 'plain',
+    ),
+    span(ready, ready === 'True' ? 'good' : 'bad'),
+    span(taints.join(' '), 'warn'),
+    terminating > 0 ? [...live, span(`${terminating}†`, 'dim')] : live,
+  ];
 }
 
-/**
- * Draws a node's Pods. Terminating Pods are only counted, because they pile up on an unreachable
- * node.
- */
-function drawPods(canvas: Canvas, rowIndex: number, node: string, snapshot: NodeSnapshot): void {
-  let column: number = columns.pods;
-  const nodePods = snapshot.pods.filter(({ spec }) => spec?.nodeName === node);
-  const terminatingCount = nodePods.filter(isTerminating).length;
-  for (const pod of nodePods.filter((each) => !isTerminating(each))) {
-    const text = formatPod(pod, snapshot);
-    canvas.put(column, rowIndex, text, getReadyStatus(pod) === 'True' ? 'good' : 'bad');
-    column += text.length + 1;
-  }
-  if (terminatingCount > 0) canvas.put(column, rowIndex, `${terminatingCount}†`, 'dim');
-  if (column > 77) canvas.put(75, rowIndex, '…', 'dim');
+/** Terminating Pods are only counted, because they pile up on an unreachable node. */
+function listPods(
+  node: Stored<Node>,
+  snapshot: NodeSnapshot,
+): { live: Span[]; terminating: number } {
+  const pods = snapshot.pods.filter(({ spec }) => spec?.nodeName === node.metadata.name);
+  const live = pods
+    .filter((pod) => !isTerminating(pod))
+    .map((pod) => span(formatPod(pod, snapshot), getReadyStatus(pod) === 'True' ? 'good' : 'bad'));
+  return { live, terminating: pods.length - live.length };
 }
 
 /** Formats a Pod as `w3`, with a suffix if it's not ready or about to be evicted. */

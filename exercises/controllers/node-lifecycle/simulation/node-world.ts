@@ -95,7 +95,7 @@ export class NodeWorld implements SimulationRun {
 
   frame(): Frame {
     const { zones } = this;
-    const picture = drawNodes({
+    const drawing = drawNodes({
       zones,
       workloads: this.readiness,
       nodes: this.cluster.server.list('nodes').items,
@@ -103,7 +103,7 @@ export class NodeWorld implements SimulationRun {
       secondsSinceHeartbeat: (node) => this.secondsSinceHeartbeat(node),
       secondsUntilEviction: (pod) => this.controllers.secondsUntilEviction(pod),
     });
-    return { sentences: this.narration, picture };
+    return { sentences: this.narration, ...drawing };
   }
 
   private secondsSinceHeartbeat(name: string): number {

@@ -73,7 +73,7 @@ export class WebsiteWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    return { sentences: this.#narration, picture: drawWebsite(this.#cluster, !!this.#process) };
+    return { sentences: this.#narration, ...drawWebsite(this.#cluster, !!this.#process) };
   }
 
   #toggleOperator(): void {

@@ -1,46 +1,67 @@
-import { Canvas, type Line, type Tone } from '#simulation';
+import { Canvas, type Drawing, line, type Span, span, type Tone } from '#simulation';
 import { type Claim, refersToClaim, type Volume } from './part.ts';
 
-const [phaseColumn, arrowColumn, claimColumn] = [15, 27, 37];
+const columns = [1, 9, 15, 27, 37, 47, 59];
+const header = ['volume', '', '', '', 'claim'].map((text) => span(text, 'dim'));
 
 /** Draws a row for each volume and its claim, followed by the claims that have no volume. */
-export function drawVolumes(volumes: readonly Volume[], claims: readonly Claim[]): Line[] {
-  const canvas = new Canvas();
-  canvas.put(1, 0, 'volume', 'dim');
-  canvas.put(claimColumn, 0, 'claim', 'dim');
-  for (const [index, volume] of volumes.entries()) {
-    const { name } = volume.metadata;
-    const boundClaim =
-      claims.find((claim) => refersToClaim(volume, claim)) ??
-      claims.find(({ spec }) => spec?.volumeName === name);
-    canvas.put(1, index + 1, name, 'strong');
-    canvas.put(9, index + 1, volume.spec?.capacity?.storage ?? '');
-    canvas.put(phaseColumn, index + 1, volume.status?.phase ?? '', toneOf(volume));
-    if (boundClaim) drawBinding(canvas, index + 1, volume, boundClaim);
-    else if (volume.spec?.claimRef)
-      canvas.put(arrowColumn, index + 1, `─────▶    ${volume.spec.claimRef.name}, deleted`, 'dim');
-  }
+export function drawVolumes(volumes: readonly Volume[], claims: readonly Claim[]): Drawing {
   const unbound = claims.filter(
     (claim) => !claim.spec?.volumeName && !volumes.some((volume) => refersToClaim(volume, claim)),
   );
-  for (const [index, claim] of unbound.entries())
-    drawClaim(canvas, volumes.length + 1 + index, claim);
-  return canvas.lines();
+  const rows = [
+    ...volumes.map((volume) => [...drawVolume(volume), ...drawBinding(volume, claims)]),
+    ...unbound.map((claim) => ['', '', '', '', ...drawClaim(claim)]),
+  ];
+  const canvas = new Canvas();
+  canvas.putRows(columns, 0, [header, ...rows]);
+  return {
+    picture: canvas.lines(),
+    panels: [
+      {
+        kind: 'table',
+        widths: [15, 7, 16, 8, 18, 19, 14],
+        header,
+        rows: rows.map((row) => line(...row).map(shortenArrow)),
+      },
+    ],
+  };
 }
 
-function drawBinding(canvas: Canvas, row: number, volume: Volume, claim: Claim): void {
+function shortenArrow({ text, tone }: Span): Span {
+  // These arrowheads, unlike ◀ and ▶, never turn into emoji on a phone.
+  return span(text.replace(/─+/, '─').replace('◀', '◂').replace('▶', '▸'), tone);
+}
+
+function drawVolume(volume: Volume): Span[] {
+  const { metadata, spec, status } = volume;
+  return [
+    span(metadata.name, 'strong'),
+    span(spec?.capacity?.storage ?? ''),
+    span(status?.phase ?? '', toneOf(volume)),
+  ];
+}
+
+function drawBinding(volume: Volume, claims: readonly Claim[]): Span[] {
+  const claim =
+    claims.find((each) => refersToClaim(volume, each)) ??
+    claims.find(({ spec }) => spec?.volumeName === volume.metadata.name);
+  const { claimRef } = volume.spec ?? {};
+  if (!claim)
+    return claimRef ? [span('─────▶    ', 'dim'), span(`${claimRef.name}, deleted`, 'dim')] : [];
   const refersToVolume = claim.spec?.volumeName === volume.metadata.name;
   const isFullyBound = refersToVolume && refersToClaim(volume, claim);
   const arrow = isFullyBound ? '◀─────▶' : refersToVolume ? '◀──────' : '──────▶';
-  canvas.put(arrowColumn, row, arrow, isFullyBound ? 'good' : 'warn');
-  drawClaim(canvas, row, claim);
+  return [span(arrow, isFullyBound ? 'good' : 'warn'), ...drawClaim(claim)];
 }
 
-function drawClaim(canvas: Canvas, row: number, { metadata, spec, status }: Claim): void {
-  canvas.put(claimColumn, row, metadata.name, 'strong');
-  canvas.put(claimColumn + 10, row, `wants ${spec?.resources?.requests?.storage}`);
+function drawClaim({ metadata, spec, status }: Claim): Span[] {
   const phase = status?.phase ?? 'Pending';
-  canvas.put(claimColumn + 22, row, phase, phase === 'Bound' ? 'good' : 'dim');
+  return [
+    span(metadata.name, 'strong'),
+    span(`wants ${spec?.resources?.requests?.storage}`),
+    span(phase, phase === 'Bound' ? 'good' : 'dim'),
+  ];
 }
 
 function toneOf({ status }: Volume): Tone {

@@ -67,7 +67,7 @@ export class VolumeWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    return { sentences: this.narration, picture: drawVolumes(this.volumes, this.claims) };
+    return { sentences: this.narration, ...drawVolumes(this.volumes, this.claims) };
   }
 
   private get volumes(): Volume[] {

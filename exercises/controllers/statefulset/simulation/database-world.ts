@@ -77,8 +77,8 @@ export class DatabaseWorld implements SimulationRun {
     const claims = this.#cluster.server.list('persistentvolumeclaims').items;
     const disks = claims.map(({ metadata }) => Number(metadata.name.replace('disk-db-', '')));
     const rows = new Map(disks.sort().map((ordinal) => [ordinal, this.#nodes.countRows(ordinal)]));
-    const picture = drawDatabase({ pods, set, rows, isDisconnected: this.#nodes.isDisconnected });
-    return { sentences: this.#narration, picture };
+    const drawing = drawDatabase({ pods, set, rows, isDisconnected: this.#nodes.isDisconnected });
+    return { sentences: this.#narration, ...drawing };
   }
 
   get #view(): { readonly pods: readonly Stored<Pod>[]; readonly set: Stored<StatefulSet> } {

@@ -6,7 +6,7 @@ import type {
   ResolveImage,
   StoredImage,
 } from 'course/kit';
-import { formatList, type Line, line, span } from '#simulation';
+import { banner, type Drawing, formatList, line, padSpan, type Span, span } from '#simulation';
 
 /** The exports of the exercise's module that this simulation uses. */
 export interface ImagePart {
@@ -75,24 +75,33 @@ export class ImageNode {
   }
 
   /** Draws the disk usage, followed by the images, most recently used first. */
-  draw(): Line[] {
-    const isFull = this.#percent >= disk.highPercent;
+  draw(): Drawing {
+    const tone = this.#percent >= disk.highPercent ? 'warn' : 'plain';
     const usage = `${this.#used} of ${disk.capacity} MB, ${this.#percent}%`;
     const images = [...this.#images].sort((a, b) => b.lastUsed - a.lastUsed);
-    return [
-      line(span(this.name, 'strong'), '  disk: ', span(usage, isFull ? 'warn' : 'plain')),
-      ...images.map((image) => this.#drawImage(image)),
-    ];
+    const rows = images.map((image) => this.#buildRow(image));
+    const heading = line(span(this.name, 'strong'), '  disk: ', span(usage, tone));
+    const lines = rows.map(([tag, digest, state, layers]) =>
+      line(
+        `  ${tag.padEnd(10)}${digest.padEnd(9)}`,
+        padSpan(state, 8),
+        layers.map(({ text }) => text).join(' '),
+      ),
+    );
+    return {
+      picture: [heading, ...lines],
+      panels: [
+        banner(this.name, span(`disk: ${usage}`, tone)),
+        { kind: 'table', widths: [4, 3, 3, 10], rows },
+      ],
+    };
   }
 
-  #drawImage({ digest, names, layers }: StoredImage): Line {
+  #buildRow({ digest, names, layers }: StoredImage): [string, string, Span, Span[]] {
     const tag = names.find((name) => !name.includes('@'))?.replace(/.*\//, '') ?? '(no tag)';
     const inUse = [...this.#running.values()].includes(digest);
-    return line(
-      `  ${tag.padEnd(10)}${digest.padEnd(9)}`,
-      span(inUse ? 'in use  ' : 'unused  ', inUse ? 'good' : 'dim'),
-      layers.map((layer) => `[${layer.digest} ${layer.size}]`).join(' '),
-    );
+    const state = inUse ? span('in use', 'good') : span('unused', 'dim');
+    return [tag, digest, state, layers.map((layer) => span(`[${layer.digest} ${layer.size}]`))];
   }
 
   #remove(digest: string): string {

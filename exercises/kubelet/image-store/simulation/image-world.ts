@@ -1,5 +1,13 @@
 import type { ImagePullPolicy, Random } from 'course/kit';
-import { type Choice, type Frame, formatList, line, type SimulationRun, span } from '#simulation';
+import {
+  banner,
+  type Choice,
+  type Frame,
+  formatList,
+  line,
+  type SimulationRun,
+  span,
+} from '#simulation';
 import { ImageNode, type ImagePart } from './image-node.ts';
 import { findManifest, getLayerFiles, jobs } from './registry.ts';
 
@@ -44,14 +52,21 @@ export class ImageWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    const registry = line(
-      span('registry', 'strong'),
+    const facts = [
       `  shop:1 is build-${this.#build}`,
       span(this.#isReachable ? '' : ' (down)', 'bad'),
       `    shop's pull policy: ${this.#policy}`,
-    );
-    const nodes = this.#nodes.flatMap((node) => node.draw());
-    return { sentences: this.#narration, picture: [registry, line(''), ...nodes] };
+    ];
+    const nodes = this.#nodes.map((node) => node.draw());
+    return {
+      sentences: this.#narration,
+      picture: [
+        line(span('registry', 'strong'), ...facts),
+        line(''),
+        ...nodes.flatMap(({ picture }) => picture),
+      ],
+      panels: [banner('registry', ...facts), ...nodes.flatMap(({ panels }) => panels)],
+    };
   }
 
   #actions(): Action[] {

@@ -1,35 +1,61 @@
 import type { Verdict } from '#exercise/proxy/network-policy';
-import { type Line, line, type Span, span } from '#simulation';
-import { type Host, type HostPair, hosts } from './hosts.ts';
+import { type Drawing, line, padSpan, type Span, span } from '#simulation';
+import { type HostPair, hosts } from './hosts.ts';
 import type { SamplePolicy } from './sample-policies.ts';
 
 const nameWidth = 17;
 const cellWidth = 9;
+const corner = 'from \\ to';
+const legend = ['EGRESS: blocked at the client.', 'INGRESS: blocked at the server.'];
 
 /** Draws the verdict for every client and server as a table, followed by the active policies. */
 export function drawTable(
   getVerdict: (pair: HostPair) => Verdict,
   added: readonly SamplePolicy[],
-): Line[] {
-  const headers = hosts.map(({ name }) => name.split('/').at(-1)!.padEnd(cellWidth));
-  const row = (from: Host) =>
-    line(
-      from.name.padEnd(nameWidth),
-      ...hosts.map((to) => (from === to ? cell('-', 'dim') : verdictCell(getVerdict([from, to])))),
-    );
-  return [
-    line(span('from \\ to'.padEnd(nameWidth), 'dim'), span(headers.join(''), 'strong')),
-    ...hosts.map(row),
-    line(span('EGRESS: blocked at the client. INGRESS: blocked at the server.', 'dim')),
-    line(span(added.length > 0 ? 'Policies in shop' : 'There are no policies.', 'strong')),
-    ...added.map(({ name, summary }) => line(span(name.padEnd(nameWidth), 'accent'), summary)),
-  ];
+): Drawing {
+  const servers = hosts.map(({ name }) => name.split('/').at(-1)!);
+  const clients = hosts.map((from) => ({
+    name: from.name,
+    cells: hosts.map((to) =>
+      from === to ? span('-', 'dim') : drawVerdict(getVerdict([from, to])),
+    ),
+  }));
+  const heading = line(
+    span(added.length > 0 ? 'Policies in shop' : 'There are no policies.', 'strong'),
+  );
+  const policies = added.map(({ name, summary }) =>
+    line(span(name.padEnd(nameWidth), 'accent'), summary),
+  );
+  return {
+    picture: [
+      line(
+        span(corner.padEnd(nameWidth), 'dim'),
+        span(servers.map((name) => name.padEnd(cellWidth)).join(''), 'strong'),
+      ),
+      ...clients.map(({ name, cells }) =>
+        line(name.padEnd(nameWidth), ...cells.map((cell) => padSpan(cell, cellWidth))),
+      ),
+      line(span(legend.join(' '), 'dim')),
+      heading,
+      ...policies,
+    ],
+    panels: [
+      {
+        kind: 'table',
+        widths: [5, ...servers.map(() => 3)],
+        header: [corner, ...servers],
+        // Six columns of capitals are too wide for a phone.
+        rows: clients.map(({ name, cells }) => [
+          name,
+          ...cells.map(({ text, tone }) => span(text.toLowerCase(), tone)),
+        ]),
+        legend: legend.map((text) => text.toLowerCase()),
+      },
+      { kind: 'table', widths: [1, 2], header: heading, rows: policies },
+    ],
+  };
 }
 
-function verdictCell(verdict: Verdict): Span {
-  return verdict.allowed ? cell('yes', 'good') : cell(verdict.direction.toUpperCase(), 'bad');
-}
-
-function cell(text: string, tone: Span['tone']): Span {
-  return span(text.padEnd(cellWidth), tone);
+function drawVerdict(verdict: Verdict): Span {
+  return verdict.allowed ? span('yes', 'good') : span(verdict.direction.toUpperCase(), 'bad');
 }

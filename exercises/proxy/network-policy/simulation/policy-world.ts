@@ -78,7 +78,7 @@ export class PolicyWorld implements SimulationRun {
   frame(): Frame {
     return {
       sentences: this.sentences,
-      picture: drawTable((pair) => this.getVerdict(pair), this.added),
+      ...drawTable((pair) => this.getVerdict(pair), this.added),
     };
   }
 

@@ -59,9 +59,9 @@ export function buildPacketPanels(view: PacketView): Panel[] {
     { kind: 'steps', steps: trace.slice(-traceRows).map(toStep), capacity: traceRows },
     { kind: 'cards', cards: cluster.pods.map((pod) => toCard(pod, tally)) },
   ];
-  return costs.size > 0
-    ? [...panels, { kind: 'table', rows: transpose(buildCostRows(view)) }]
-    : panels;
+  if (costs.size === 0) return panels;
+  const [header = [], ...rows] = transpose(buildCostRows(view));
+  return [...panels, { kind: 'table', widths: header.map(() => 1), header, rows }];
 }
 
 function transpose(rows: readonly Span[][]): Span[][] {

@@ -1,4 +1,14 @@
-import { Canvas, type Line } from '#simulation';
+import {
+  alignText,
+  banner,
+  Canvas,
+  type Cell,
+  type Drawing,
+  line,
+  type Span,
+  span,
+  toSpans,
+} from '#simulation';
 import type { Machine } from './machine.ts';
 import { pluginNames, type ScorerName, scorerNames, type Verdict } from './plugins.ts';
 import type { Workload } from './workload.ts';
@@ -16,88 +26,91 @@ export interface ClusterView {
   used(machine: Machine): { readonly cpu: number; readonly memory: number };
 }
 
-/** The table's column positions: the filters, then the scorers. */
-const filterColumn = { cordon: 7, taints: 15, affinity: 23, room: 33 } as const;
-const scoreColumn = { taints: 40, affinity: 50, room: 61 } as const;
-const totalColumn = 69;
+/** The column positions of the node, the filters, the scorers and the total. */
+const verdictColumns = [1, 7, 15, 23, 33, 40, 50, 61, 69];
+const nodeColumns = [1, 7, 13, 33, 52, 57];
+const nodeHeader = ['zone', 'node', 'cpu requested', 'memory requested', 'disk', 'taints'];
 const barWidth = 8;
 
 /**
  * Draws the queue, each plugin's result (verdict) on each node for the last Pod, and the nodes'
  * resource usage. The `room` plugin checks free CPU and memory, and the `aside` row lists
- * unschedulable Pods. `canvas.put` takes a column, then a row.
+ * unschedulable Pods.
  */
-export function drawScheduler(view: ClusterView): Line[] {
-  const canvas = new Canvas();
-  const formatNames = (pods: ClusterView['queue']) =>
-    pods.map(({ name }) => name).join('  ') || 'none';
-  canvas.put(1, 0, 'queue', 'dim');
-  canvas.put(7, 0, truncate(formatNames(view.queue)));
-  canvas.put(1, 1, 'aside', 'dim');
-  canvas.put(
-    7,
-    1,
-    truncate(formatNames(view.unschedulable)),
-    view.unschedulable.length > 0 ? 'warn' : 'dim',
+export function drawScheduler(view: ClusterView): Drawing {
+  const { queue, unschedulable, lastAttempt, weights } = view;
+  const queues = [
+    [span('queue', 'dim'), formatNames(queue)],
+    [
+      span('aside', 'dim'),
+      span(formatNames(unschedulable), unschedulable.length > 0 ? 'warn' : 'dim'),
+    ],
+  ];
+  const title = lastAttempt ? `Pod ${lastAttempt.workload.name}` : 'No Pod has been tried yet.';
+  const needs = lastAttempt ? `${lastAttempt.size}; ${lastAttempt.workload.constraintText}` : '';
+  const scorers = scorerNames.map((name) => [name, `×${weights[name]}`]);
+  const header = ['node', ...pluginNames, ...scorers, 'total'].map((words) =>
+    [words].flat().map((word) => span(word, 'dim')),
   );
-  drawHeading(canvas, view);
-  for (const [i, verdict] of view.verdicts.entries()) drawVerdictRow(canvas, 5 + i, verdict, view);
-  canvas.put(1, 10, 'zone  node  cpu requested       memory requested   disk taints', 'dim');
-  for (const [i, machine] of view.machines.entries()) drawNodeRow(canvas, 11 + i, machine, view);
-  return canvas.lines();
-}
+  const verdicts = view.verdicts.map((verdict) => buildVerdictRow(verdict, view));
+  const nodes = view.machines.map((machine) => buildNodeRow(machine, view));
 
-function drawHeading(canvas: Canvas, { lastAttempt, weights }: ClusterView): void {
-  if (!lastAttempt) {
-    canvas.put(1, 3, 'No Pod has been tried yet.', 'dim');
-    return;
+  const canvas = new Canvas();
+  canvas.putRows([1, 7], 0, queues);
+  if (lastAttempt)
+    canvas.putRows(verdictColumns, 3, [[span(`${title}: ${needs}`, 'strong')], header], 0);
+  else canvas.put(1, 3, title, 'dim');
+  for (const [y, row] of verdicts.entries()) {
+    // Shift left if needed, because the longest reason doesn't fit to the right of its column.
+    const columns = row.map(({ text }, i) => Math.min(verdictColumns[i]!, 76 - text.length));
+    canvas.putRows(columns, 5 + y, [row]);
   }
-  const { workload, size } = lastAttempt;
-  canvas.put(1, 3, `Pod ${workload.name}: ${size}; ${workload.constraintText}`, 'strong');
-  canvas.put(1, 4, 'node', 'dim');
-  for (const name of pluginNames) canvas.put(filterColumn[name], 4, name, 'dim');
-  for (const name of scorerNames)
-    canvas.put(scoreColumn[name], 4, `${name}×${weights[name]}`, 'dim');
-  canvas.put(totalColumn, 4, 'total', 'dim');
+  canvas.put(1, 10, alignText(nodeColumns, nodeHeader), 'dim');
+  canvas.putRows(nodeColumns, 11, nodes);
+  return {
+    picture: canvas.lines(),
+    panels: [
+      { kind: 'table', widths: [1, 7], rows: queues },
+      banner(title, needs),
+      { kind: 'table', widths: [4, 5, 5, 5, 4, 5, 6, 5, 4], header, rows: verdicts },
+      { kind: 'table', widths: [3, 3, 8, 6, 3, 8], header: nodeHeader, rows: nodes.map(omitBars) },
+    ],
+  };
 }
 
-/**
- * Draws one node's results. A rejection ends the row with its reason, because later plugins don't
- * run.
- */
-function drawVerdictRow(
-  canvas: Canvas,
-  row: number,
-  verdict: Verdict,
+/** A rejection ends the row with its reason, because later plugins don't run. */
+function buildVerdictRow(
+  { node, rejectedBy, reasons, points, total }: Verdict,
   { chosen }: ClusterView,
-): void {
-  const { node, rejectedBy, reasons, points, total } = verdict;
-  const isChosen = node === chosen;
-  canvas.put(1, row, isChosen ? `${node} ◂` : node, isChosen ? 'strong' : 'plain');
+): Span[] {
+  const tone = node === chosen ? 'strong' : 'plain';
+  const row = [span(node === chosen ? `${node} ◂` : node, tone)];
   for (const name of pluginNames) {
-    if (name === rejectedBy) {
-      const text = `no: ${reasons.join(', ')}`;
-      // Shift left if needed, because the longest reason doesn't fit to the right of its column.
-      canvas.put(Math.min(filterColumn[name], 76 - text.length), row, text, 'bad');
-      return;
-    }
-    canvas.put(filterColumn[name], row, '✓', 'good');
+    if (name === rejectedBy) return [...row, span(`no: ${reasons.join(', ')}`, 'bad')];
+    row.push(span('✓', 'good'));
   }
-  const put = (name: ScorerName) => canvas.put(scoreColumn[name], row, String(points![name]));
-  scorerNames.forEach(put);
-  canvas.put(totalColumn, row, String(total), isChosen ? 'strong' : 'plain');
+  const scores = scorerNames.map((name) => span(String(points![name])));
+  return [...row, ...scores, span(String(total), tone)];
 }
 
-function drawNodeRow(canvas: Canvas, row: number, machine: Machine, view: ClusterView): void {
+function buildNodeRow(machine: Machine, view: ClusterView): Cell[] {
   const { name, zone, cpu, memory, ssd, gpu, old, cordoned } = machine;
   const used = view.used(machine);
   const gib = used.memory / 2 ** 30;
-  canvas.put(1, row, `${zone}  ${name}`);
-  canvas.put(13, row, `${formatUsageBar(used.cpu / cpu)} ${used.cpu}/${cpu}m`);
-  canvas.put(33, row, `${formatUsageBar(gib / memory)} ${Number(gib.toFixed(1))}/${memory}Gi`);
-  canvas.put(52, row, ssd ? 'ssd' : 'hdd');
   const marks = [gpu && '!gpu', old && '~old', cordoned && 'cordoned'].filter(Boolean);
-  canvas.put(57, row, marks.join(' '), 'warn');
+  return [
+    zone,
+    name,
+    line(formatUsageBar(used.cpu / cpu), `${used.cpu}/${cpu}m`),
+    line(formatUsageBar(gib / memory), `${Number(gib.toFixed(1))}/${memory}Gi`),
+    ssd ? 'ssd' : 'hdd',
+    span(marks.join(' '), 'warn'),
+  ];
+}
+
+/** On a phone, the usage bars would double the height of each row. */
+function omitBars(row: readonly Cell[]): Cell[] {
+  return row.map((cell) => toSpans(cell).slice(-1));
 }
 
 function formatUsageBar(share: number): string {
@@ -105,7 +118,8 @@ function formatUsageBar(share: number): string {
   return '█'.repeat(filled) + '░'.repeat(barWidth - filled);
 }
 
-/** Truncates text with an ellipsis so that it fits next to its label. */
-function truncate(text: string): string {
+/** Lists as many names as fit next to the row's label. */
+function formatNames(pods: readonly Workload[]): string {
+  const text = pods.map(({ name }) => name).join('  ') || 'none';
   return text.length <= 68 ? text : `${text.slice(0, 66)} …`;
 }

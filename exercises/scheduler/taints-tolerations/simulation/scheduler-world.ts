@@ -77,7 +77,7 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
   }
 
   frame(): Frame {
-    return { sentences: this.narration, picture: drawScheduler(this) };
+    return { sentences: this.narration, ...drawScheduler(this) };
   }
 
   used(machine: Machine) {
