@@ -1,6 +1,8 @@
 /// <reference lib="dom" />
+
 import { narrateCluster } from '#simulation';
 import { originalLanguage } from '../../text/index.ts';
+import { element } from '../frame/element.ts';
 import { assetUrl } from '../frame/site-url.ts';
 import { translate } from '../frame/translate.ts';
 import { PictureView } from '../picture/picture-view.ts';
@@ -8,8 +10,6 @@ import { openFunctionEditor } from './function-editor.ts';
 import { type Playback, Player } from './player.ts';
 import { formatChooseNode, indexLines, isOwnCode } from './playground/frame.ts';
 import { readSavedFunction, saveFunction } from './saved-function.ts';
-
-const element = (id: string) => document.getElementById(id)!;
 
 /** Makes the front page's cluster diagram interactive. */
 export function connectPlayground(): void {

@@ -6,7 +6,7 @@ front:
   read: Read
   aboutRead: Each short lesson explains one idea behind Kubernetes. <a href="{first}">Read the first one</a>.
   write: Write
-  aboutWrite: Fill in one file, a step at a time. Every save runs the tests and shows you the first thing to fix.
+  aboutWrite: Fill in one file, a step at a time. The tests check off each step and show you the first thing to fix.
   watch: Watch
   aboutWatch: Your code runs in a cluster from the very first step, so you can see what it decides and what a bug does.
   footer: Nothing is uploaded. Your work is saved only in this browser, which may delete it, so download a copy from the workbench now and then. The course is MIT licensed. <a href="{licenses}">Third-party licenses</a>

@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml 3b4dc115b010
+# translated by a model from wording.en.yaml 54e59eae90a9
 front:
   heading: 亲手写一遍，弄懂 Kubernetes
   promise: 用 TypeScript 一小步一小步地写出调度器、控制器、kubelet、apiserver 和 etcd，再看着自己的代码把集群跑起来。
@@ -7,7 +7,7 @@ front:
   read: 读
   aboutRead: 每节课都很短：提出一个关于 Kubernetes 的问题，再把它讲清楚。<a href="{first}">读第一课</a>。
   write: 写
-  aboutWrite: 分几个步骤补全一个文件。每次保存都有评测结果，告诉你先改哪里。
+  aboutWrite: 分几个步骤补全一个文件。测试会逐步检查，并指出最先要修的问题。
   watch: 看
   aboutWatch: 从第一个步骤起，你的文件就在集群里运行。它做了什么决定，写错了有什么后果，你都看得见。
   footer: 你写的内容不会上传，只保存在这个浏览器里。浏览器可能会清除它，所以请不时在工作台下载一份备份。本课程采用 MIT 许可证。<a href="{licenses}">所用库的许可证</a>

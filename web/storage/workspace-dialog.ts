@@ -1,5 +1,7 @@
 /// <reference lib="dom" />
+
 import { markup } from '../../text/index.ts';
+import { element } from '../frame/element.ts';
 import { translate } from '../frame/translate.ts';
 import { downloadWorkspace } from './download.ts';
 import { listReplacedWorkspaces, replaceWorkspace } from './index.ts';
@@ -99,8 +101,4 @@ function showError(error: Error): void {
   const reason = translate(`storage.${code}`, { detail });
   element('load-error').textContent = translate('storage.loadFailed', { reason });
   element('load-error').scrollIntoView({ block: 'nearest' });
-}
-
-function element<T extends HTMLElement>(id: string): T {
-  return document.getElementById(id) as T;
 }

@@ -1,12 +1,9 @@
 /// <reference lib="dom" />
+
 import morphdom from 'morphdom';
 import { type Markup, markup } from '../../text/index.ts';
+import { element } from '../frame/element.ts';
 import { translate } from '../frame/translate.ts';
-
-/** Returns an element defined in page.ts. */
-export function element<T extends HTMLElement>(id: string): T {
-  return document.getElementById(id) as T;
-}
 
 const rendered = new WeakMap<Element, string>();
 

@@ -1,8 +1,9 @@
 import { markup } from '../../text/index.ts';
+import { element } from '../frame/element.ts';
 import { translate } from '../frame/translate.ts';
 import { watchQueuedEvents } from '../storage/reading-events.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
-import { element, showMessage } from './dom.ts';
+import { showMessage } from './dom.ts';
 import { ExerciseView } from './exercise/exercise-view.ts';
 import { readRoute, routeTitle, routeUrl, updateNextLink } from './navigation.ts';
 import { connectPanes } from './panes.ts';

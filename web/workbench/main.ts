@@ -1,9 +1,9 @@
+import { element } from '../frame/element.ts';
 import { translate } from '../frame/translate.ts';
 import { connectInstall } from '../install/connect-install.ts';
 import { openStorage } from '../storage/index.ts';
 import { connectWorkspaceDialog } from '../storage/workspace-dialog.ts';
 import { loadCourseFolder } from './course-folder.ts';
-import { element } from './dom.ts';
 
 /** A startup failure. Unlike a storage problem, it isn't cleared by a successful save. */
 let failure: string | null = null;

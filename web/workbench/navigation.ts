@@ -1,8 +1,9 @@
 import { hasPassed } from '../../learner/index.ts';
 import { closestId, markup } from '../../text/index.ts';
+import { element } from '../frame/element.ts';
 import { pageUrl } from '../frame/site-url.ts';
 import { translate } from '../frame/translate.ts';
-import { element, showMessage } from './dom.ts';
+import { showMessage } from './dom.ts';
 import { findNextRoute, findStartRoute, listRoutes, type Route } from './routes.ts';
 import type { Workbench } from './workbench.ts';
 

@@ -1,4 +1,4 @@
-import { element } from './dom.ts';
+import { element } from '../frame/element.ts';
 import type { Editor } from './editor.ts';
 
 /** The parts of an exercise. A narrow window shows one at a time. */

@@ -11,11 +11,11 @@ import {
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { buildOutline, type Outline } from '../../learner/index.ts';
+import { element } from '../frame/element.ts';
 import { CrashMarker } from '../storage/crash-marker.ts';
 import { updateStubs } from '../storage/update-stubs.ts';
 import { withReadingEvents } from '../storage/with-reading-events.ts';
 import { pauseGradingAfterCrash } from './after-crash.ts';
-import { element } from './dom.ts';
 import { Editor } from './editor.ts';
 
 /** What the workbench's views share. The ports are the ones that the terminal UI uses. */

@@ -19,19 +19,24 @@ describeInBrowsers((context) => {
     const showPane = (name: string) => width < 860 && visitor.click('#tabs button', name);
     const inspect = async (stop: string) => {
       expect(await visitor.listA11yViolations(), stop).toEqual([]);
-      expect(await tab.evaluate('document.documentElement.scrollWidth'), stop).toBeLessThanOrEqual(width);
+      expect(await tab.evaluate('document.documentElement.scrollWidth'), stop).toBeLessThanOrEqual(
+        width,
+      );
       const folder = process.env.SCREENSHOTS;
-      if (folder) writeFileSync(join(folder, `${context.name}-${width}-${stop}.png`), await tab.screenshot());
+      if (folder)
+        writeFileSync(join(folder, `${context.name}-${width}-${stop}.png`), await tab.screenshot());
     };
     const readLesson = async (title: string, stop: string) => {
       await visitor.expectText('article h1').toContain(title);
-      await tab.evaluate("document.querySelector('.simulation').scrollIntoView({ behavior: 'instant' })");
+      await visitor.click('.more > summary');
+      await tab.evaluate(
+        "document.querySelector('.simulation').scrollIntoView({ behavior: 'instant' })",
+      );
       for (const step of ['1', '2', '3']) {
         await visitor.click('[name=step][aria-disabled=false]');
         await visitor.expectText('.simulation-now .simulation-entry > span').toBe(step);
       }
       await inspect(stop);
-      await visitor.click('.more > summary');
       await visitor.click('a.next');
     };
 

@@ -17,11 +17,12 @@ import {
   type Progress,
 } from '../../../learner/index.ts';
 import { markup } from '../../../text/index.ts';
+import { element } from '../../frame/element.ts';
 import { translate } from '../../frame/translate.ts';
 import { takeCarriedSource } from '../../front/carry-over.ts';
 import { fetchJsonAsset } from '../../grading/fetch-json-asset.ts';
 import { describeStorageRisk, requestPersistence } from '../../storage/persistence.ts';
-import { element, onAction, render, showMessage } from '../dom.ts';
+import { onAction, render, showMessage } from '../dom.ts';
 import { listFailures } from '../failures.ts';
 import { showPane } from '../panes.ts';
 import type { Route } from '../routes.ts';
@@ -129,7 +130,11 @@ export class ExerciseView {
     const watch: GraderPort['watch'] = (id, listener) =>
       grader.watch(id, {
         ...listener,
-        early: (record) => editor.wasAutosaved || listener.early(record),
+        early: (record) => {
+          if (editor.wasAutosaved) return;
+          listener.early(record);
+          this.cluster.update(record);
+        },
         graded: (record) => {
           const isDraft = editor.wasAutosaved && !workspace.isUntouched(id);
           if (isDraft && shouldHoldVerdict(evaluateBySteps(record, this.course), this.state))

@@ -1,8 +1,9 @@
 import { getGroupHints, type OpenHints } from '../../../bin/index.ts';
 import type { EvaluatedStep, Step } from '../../../grader/index.ts';
 import { Markup, markup } from '../../../text/index.ts';
+import { element } from '../../frame/element.ts';
 import { translate } from '../../frame/translate.ts';
-import { actionButton, element } from '../dom.ts';
+import { actionButton } from '../dom.ts';
 import type { ExerciseHtml } from './exercise-text.ts';
 
 const listSections = () => [
