@@ -65,11 +65,11 @@ export class Editor {
     if (!this.save(false) && this.path) this.write(false);
   }
 
-  /** Shows a file without moving the focus. */
-  show(path: string): void {
+  /** Shows a file without moving the focus. Returns false if the editor keeps its current file. */
+  show(path: string): boolean {
     this.save();
     this.wasAutosaved = false;
-    if (path === this.path || !existsSync(path)) return;
+    if (path === this.path || !existsSync(path)) return false;
     if (this.path) this.states.set(this.path, this.view.state);
     const doc = readFileSync(path, 'utf8');
     this.path = path;
@@ -82,6 +82,7 @@ export class Editor {
     element('file-state').textContent = translate('editor.saved');
     this.moveTo(this.view.state.selection.main.head);
     this.checkTypes();
+    return true;
   }
 
   /** Moves the cursor, by default to the start of the line's text, and scrolls it into view. */

@@ -111,7 +111,7 @@ function controlsMarkup(state: SceneState): Markup {
   const button = (action: string, isEnabled: boolean, label = action) =>
     markup`<button type="button" data-action="${action}" aria-disabled="${`${!isEnabled}`}">${translate(`scene.${label}`)}</button>`;
   const playLabel = state.paused ? 'play' : 'pause';
-  return markup`${button('play', stops.length > 0, getEndEvent(state) ? 'replay' : playLabel)}${button('back', position > 1)}${button('step', position < stops.length)}${button('end', isComputed && position < stops.length)}
+  return markup`${button('back', position > 1)}${button('play', stops.length > 0, getEndEvent(state) ? 'replay' : playLabel)}${button('step', position < stops.length)}${button('end', isComputed && position < stops.length)}
 <span>${isComputed && `${position}/${stops.length}`}</span>`;
 }
 

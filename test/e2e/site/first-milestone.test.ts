@@ -1,5 +1,5 @@
 // Follows a new visitor from the front page to the first milestone. The keyboard only enters code.
-// Set SCREENSHOTS to a directory to save a picture of every stop.
+// Set SCREENSHOTS to a directory to save a picture of every stop, and DARK=1 for dark mode.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

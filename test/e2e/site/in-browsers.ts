@@ -48,7 +48,11 @@ export function describeInBrowsers(declare: (context: SiteTestContext) => void):
 
       beforeAll(async () => {
         host = await SiteServer.start(site);
-        browser = await kind.start(binary!, { folder, proxyPort: host.port });
+        browser = await kind.start(binary!, {
+          folder,
+          proxyPort: host.port,
+          isDark: !!process.env.DARK,
+        });
       });
       afterEach(async () => {
         for (const visitor of visitors.splice(0)) await visitor.close();

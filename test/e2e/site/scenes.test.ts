@@ -66,6 +66,9 @@ describeInBrowsers((context) => {
   it('a scene plays next to the code, both before and after passing', async () => {
     const visitor = await watchWarmUp('scene');
     await visitor.waitFor('The scene expected each Pod on the ready node');
+    expect(
+      await visitor.tab.evaluate("document.querySelector('#cluster').offsetWidth"),
+    ).toBeGreaterThan(600);
     expect(await visitor.listA11yViolations()).toEqual([]);
 
     await visitor.writeBeforeReturn(warmUpSolution);

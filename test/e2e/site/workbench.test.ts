@@ -78,6 +78,32 @@ describeInBrowsers((context) => {
     await visitor.waitFor('termAt(');
   });
 
+  it("a simulation runs the learner's passing file, or the reference solution on request", async () => {
+    const visitor = await visit('simulation', '#start/warm-up');
+    await visitor.openWarmUp();
+    await visitor.writeBeforeReturn(warmUpSolution);
+    await visitor.expectText('#headline').toContain('Passed');
+    await visitor.writeBeforeReturn("return 'node-2';");
+    await visitor.tab.evaluate("location.hash = 'simulation/start/warm-up'");
+    await visitor.expectText('#page .simulation-now').toContain('All 6 Pods run on node-2');
+    expect(await visitor.listA11yViolations()).toEqual([]);
+    await visitor.click('#page input');
+    await visitor.expectText('#page .simulation-now').toContain('3 on node-1 and 3 on node-2');
+  });
+
+  it("a term's definition opens while a scene plays, and doesn't freeze navigation", async () => {
+    const visitor = await visit('terms', '#controllers/replicaset');
+    await visitor.click('.scene-controls [aria-disabled=false]', 'Play');
+    await visitor.click('#brief summary', 'Claiming');
+    await visitor.click('#brief .term', 'namespace');
+    await visitor.expectText(':popover-open').toContain('Glossary');
+    await visitor.expectText('.caption pre').toContain('The reference solution');
+    await visitor.tab.resize(1000, 700);
+    await visitor.tab.evaluate("location.hash = 'scene/controllers/replicaset'");
+    await visitor.click('#cluster a', 'Back to the task');
+    await visitor.waitFor('There are seven steps');
+  });
+
   it('every exercise opens with its brief, its file and a Next link', nightly, async () => {
     const visitor = await visit('every', '');
     await visitor.openWarmUp();

@@ -58,8 +58,9 @@ export class ExerciseView {
     const text = await fetchJsonAsset<ExerciseHtml>(`exercises/${route.id}.${lang}.json`);
     if (signal.aborted) return;
     const exercise = workbench.context.exercise(route.id);
-    if (exercise.component === warmUpId) carryOverFunction(exercise, workbench);
+    const isCarried = exercise.component === warmUpId && carryOverFunction(exercise, workbench);
     new ExerciseView(exercise, text, route.kind === 'scene', workbench, signal).start();
+    if (isCarried) showPane('code');
   }
 
   private constructor(
@@ -83,11 +84,11 @@ export class ExerciseView {
     const { exercise, workbench, signal } = this;
     const { id } = exercise;
     workbench.progress.savePlace({ screen: 'exercise', id, pane: 'brief' });
-    workbench.editor.show(workbench.workspace.fileOf(id));
+    const isNewFile = workbench.editor.show(workbench.workspace.fileOf(id));
     element('exercise').hidden = false;
     showTask(this.text);
     this.render();
-    this.moveCursorToStep();
+    if (isNewFile) this.moveCursorToStep();
     // Don't focus the editor if it's behind another pane, or if that would bring up a keyboard.
     if (matchMedia('(width > 860px) and (not (pointer: coarse))').matches) workbench.editor.focus();
     showPane(this.isWatching ? 'cluster' : 'task');
@@ -226,10 +227,11 @@ export class ExerciseView {
 }
 
 /** Starts the warm-up from the function that the visitor wrote on the front page, if any. */
-function carryOverFunction({ id }: Exercise, { workspace }: Workbench): void {
+function carryOverFunction({ id }: Exercise, { workspace }: Workbench): boolean {
   // Take it either way, or it would come back after a reset.
   const source = takeCarriedSource(readFileSync(workspace.fileOf(id), 'utf8'));
-  if (!source || !workspace.isUntouched(id)) return;
+  if (!source || !workspace.isUntouched(id)) return false;
   writeFileSync(workspace.fileOf(id), source);
   showMessage(markup`${translate('workbench.carriedOver')}`);
+  return true;
 }
