@@ -28,7 +28,7 @@ it("formats a duration in the language's units", () => {
     [40, 205, 1260].map((minutes) =>
       new SiteMessages(courseRoot, language).formatDuration(minutes),
     );
-  expect(formatDurations('en')).toEqual(['40 min', '3 h 20', '21 h']);
+  expect(formatDurations('en')).toEqual(['40 min', '3 h 20 min', '21 h']);
   expect(formatDurations('zh-CN')).toEqual(['40 分钟', '3 小时 20 分钟', '21 小时']);
 });
 

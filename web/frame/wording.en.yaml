@@ -11,7 +11,7 @@ frame:
 time:
   min: '{amount} min'
   h: '{amount} h'
-  both: '{amount} h {rest}'
+  both: '{amount} h {rest} min'
 controls:
   copy: Copy
   copied: Copied

@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml c12078bf447b
+# translated by a model from wording.en.yaml fd5a008540eb
 frame:
   name: 动手写一个小型 Kubernetes
   fonts: '"PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", "Source Han Sans SC", sans-serif'

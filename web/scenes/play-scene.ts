@@ -20,7 +20,7 @@ export async function* playScene(
   const exercises = readCatalog(courseRoot).filter((exercise) => exercise.id in scene.listens);
   const failing = passes === undefined && (await findFirstFailing(root, exercises, signal));
   if (failing && exercises.length > 1) {
-    const text = `The scene needs your file ${failing.file}, which doesn't pass at the moment. Open the exercise "${failing.title}" to see what fails.`;
+    const text = `This scene runs your own code, so "${failing.title}" (${failing.file}) has to pass first.`;
     yield { kind: 'end', ok: false, text };
     return;
   }

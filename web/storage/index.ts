@@ -81,8 +81,13 @@ export async function replaceWorkspace(next: Replacement): Promise<void> {
   }
   discardCrashMarker();
   // Without a hash, the workbench opens where the new workspace left off.
-  history.replaceState(null, '', location.pathname + location.search);
+  history.replaceState('replaced', '', location.pathname + location.search);
   location.reload();
+}
+
+/** Returns whether `replaceWorkspace` caused this page load. Call it before changing the URL. */
+export function wasWorkspaceReplaced(): boolean {
+  return history.state === 'replaced';
 }
 
 /** Waits until no other tab holds the workspace, then copies it into memory. */

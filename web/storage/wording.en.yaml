@@ -17,6 +17,7 @@ storage:
   noProgress: Only your code will be loaded, because no progress was found. It's kept in the hidden .course folder, which some browsers skip. If you chose a folder, zip it and load the zip file instead.
   downloadedProgress: Your progress will be as it was when you downloaded this workspace. If you've used it with the installed course since then, zip the folder and load the zip file instead.
   skipped: "These files will be left out because they're too large or aren't text: {files}"
+  loaded: Your workspace has been loaded. This is where you left off.
   replacedHeading: Earlier work
   replacedAt: Replaced on {date}
   restore: Restore

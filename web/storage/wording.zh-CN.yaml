@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml ec05c8423ba6
+# translated by a model from wording.en.yaml 874eef7ac81b
 storage:
   heading: 我的工作区
   location: 你的代码和进度只保存在这台设备的这个浏览器里，不会上传。清除本站数据或关闭无痕窗口，它们就会被删除。
@@ -18,6 +18,7 @@ storage:
   noProgress: 没有找到进度，所以只会导入代码。进度保存在隐藏文件夹 .course 里，有些浏览器会跳过它。如果你选择的是文件夹，请把它压缩成 zip 文件再导入。
   downloadedProgress: 进度会恢复到下载这个工作区时的状态。如果之后在安装版里用过它，请把文件夹压缩成 zip 文件再导入。
   skipped: 以下文件太大或不是文本，不会导入：{files}
+  loaded: 工作区已载入，可以从这里继续。
   replacedHeading: 以前的工作区
   replacedAt: 替换于 {date}
   restore: 恢复

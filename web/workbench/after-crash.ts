@@ -27,7 +27,7 @@ export function pauseGradingAfterCrash(
     resume?.();
   };
   watchDisk(
-    () => fingerprintFile(file) !== crashedFingerprint && !editor.wasAutosaved && release(),
+    () => fingerprintFile(file) !== crashedFingerprint && editor.lastSave !== 'auto' && release(),
   );
   return {
     ...grader,

@@ -35,7 +35,11 @@ const baseTheme = EditorView.theme({
   '.cm-lintRange': { backgroundImage: 'none !important', paddingBottom: '0' },
   '.cm-lintRange-error': { backgroundColor: 'color-mix(in srgb, var(--fail) 7%, transparent)' },
   '.cm-typeError': {
-    textDecoration: 'underline wavy var(--mine) 1px',
+    // Safari doesn't support the shorthand.
+    textDecorationLine: 'underline',
+    textDecorationStyle: 'wavy',
+    textDecorationColor: 'var(--mine)',
+    textDecorationThickness: '1px',
     textDecorationSkipInk: 'none',
     textUnderlineOffset: '3px',
   },

@@ -18,6 +18,8 @@ import { editorTheme } from './editor-theme.ts';
 import { languageFeatures, markTypeErrors } from './editor-types.ts';
 import type { Failure } from './failures.ts';
 
+type SaveKind = 'auto' | 'manual';
+
 /** Every save triggers grading, so wait for a pause in typing. */
 const autosaveDelayMs = 1000;
 const typeCheckDelayMs = 400;
@@ -36,8 +38,8 @@ export class Editor {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private typesTimer: ReturnType<typeof setTimeout> | undefined;
 
-  /** Whether the last save was automatic rather than requested by the learner. */
-  wasAutosaved = false;
+  /** How the learner last saved this file, or null if it was just opened or replaced. */
+  lastSave: SaveKind | null = null;
 
   /** Calls `leave` on Esc, and `saveDraft` on every edit. */
   constructor(
@@ -62,13 +64,13 @@ export class Editor {
 
   /** Saves at the learner's request. Writes even if nothing changed, so that the tests run. */
   saveNow(): void {
-    if (!this.save(false) && this.path) this.write(false);
+    if (!this.save('manual') && this.path) this.write('manual');
   }
 
   /** Shows a file without moving the focus. Returns false if the editor keeps its current file. */
   show(path: string): boolean {
     this.save();
-    this.wasAutosaved = false;
+    this.lastSave = null;
     if (path === this.path || !existsSync(path)) return false;
     if (this.path) this.states.set(this.path, this.view.state);
     const doc = readFileSync(path, 'utf8');
@@ -118,18 +120,19 @@ export class Editor {
   }
 
   /** Returns false if there was nothing to save. */
-  private save(isAutosave = true): boolean {
+  private save(kind: SaveKind = 'auto'): boolean {
     clearTimeout(this.timer);
     element('file-state').textContent = translate('editor.saved');
     if (!this.path || !this.isChanged()) return false;
-    this.write(isAutosave);
+    this.write(kind);
     return true;
   }
 
-  private write(isAutosave: boolean): void {
-    this.wasAutosaved = isAutosave;
+  private write(kind: SaveKind): void {
+    this.lastSave = kind;
     this.saved = this.view.state.doc.toString();
     writeFileSync(this.path!, this.saved);
+    setMarks(this.view, 'failure', []);
   }
 
   private scheduleAutosave(): void {
@@ -146,7 +149,7 @@ export class Editor {
     const text = readFileSync(this.path, 'utf8');
     if (text === this.saved) return;
     this.saved = text;
-    this.wasAutosaved = false;
+    this.lastSave = null;
     this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: text } });
     setMarks(this.view, 'failure', []);
   }

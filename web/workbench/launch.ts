@@ -1,6 +1,7 @@
-import { markup } from '../../text/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { element } from '../frame/element.ts';
 import { translate } from '../frame/translate.ts';
+import { wasWorkspaceReplaced } from '../storage/index.ts';
 import { watchQueuedEvents } from '../storage/reading-events.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import { showMessage } from './dom.ts';
@@ -43,7 +44,8 @@ export async function launch(): Promise<void> {
   connectPanes(workbench.editor);
   watchDisk(() => updateNextLink(route, workbench));
   watchQueuedEvents(() => updateNextLink(route, workbench));
-  if (workbench.notice) showMessage(markup`${workbench.notice}`);
+  const notices = [wasWorkspaceReplaced() && translate('storage.loaded'), workbench.notice];
+  showMessage(markup`${notices.filter(Boolean).join(' ')}`);
   await navigate();
 }
 
@@ -51,7 +53,8 @@ async function openView(route: Route, workbench: Workbench, signal: AbortSignal)
   const { kind, id } = route;
   if (kind === 'exercise' || kind === 'scene') return ExerciseView.open(route, workbench, signal);
   const page = element('page');
-  page.innerHTML = markup`<h1 tabindex="-1">${routeTitle(route)}</h1><div></div>`.text;
+  page.innerHTML =
+    markup`${kind === 'simulation' && backLink(id, workbench)}<h1 tabindex="-1">${routeTitle(route)}</h1><div></div>`.text;
   page.hidden = false;
   element('exercise').hidden = true;
   signal.addEventListener('abort', () => page.toggleAttribute('hidden', true));
@@ -60,4 +63,11 @@ async function openView(route: Route, workbench: Workbench, signal: AbortSignal)
   if (kind === 'summary') mountSummary(host, workbench, signal);
   else if (kind === 'finale') mountScene(host, id, workbench, signal).run({ autoplay: true });
   else mountLearnerSimulation(host, id, workbench, signal);
+}
+
+/** Links to a simulation's exercise. If several share it, prefers the one that was last open. */
+function backLink(simulation: string, { context, progress }: Workbench): Markup {
+  const last = context.course.catalog.find(({ id }) => id === progress.read().place.id);
+  const { id, title } = last?.simulation === simulation ? last : context.exercise(simulation);
+  return markup`<a href="#${id}">← ${translate('workbench.toExercise', { title })}</a>`;
 }

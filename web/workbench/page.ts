@@ -78,7 +78,7 @@ function exerciseMarkup(words: SiteMessages): Markup {
   <section class="pane" id="code" aria-label="${label('code')}">
     <div class="bar"><b id="file-name"></b><span class="tools">${['types', 'changes', 'reset'].map(button)}<button type="button" id="widen" aria-pressed="false">${words.translate('tools.widen')}</button></span></div>
     <div id="editor"></div>
-    <p class="editor-status"><span><span id="file-state"></span> <button type="button" id="storage-risk" data-open-workspace hidden>${words.translate('editor.atRisk')}</button></span><span id="types-state"></span></p>
+    <p class="editor-status"><span><span id="file-state"></span> <button type="button" id="storage-risk" data-open-workspace hidden>${words.translate('editor.atRisk')}</button></span><span class="running">${words.translate('editor.running')}</span><span class="escape">${words.translate('editor.escape')}</span><span id="types-state"></span></p>
     <div class="bar">
       <p id="headline" role="status"></p>
       <button type="button" id="run" aria-keyshortcuts="Control+S Meta+S" title="Ctrl+S / ⌘S">${words.translate('verdict.run')}</button>

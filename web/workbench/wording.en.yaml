@@ -11,6 +11,7 @@ workbench:
   milestone: 'Milestone {number} of {total}: {title}'
   useMyCode: Use my code for {parts}
   carriedOver: The function that you wrote on the front page is already in the editor.
+  toExercise: 'Exercise: {title}'
   usesReference: This runs the reference solution until your code passes.
   loads: Loading the course …
   needsScripts: The workbench runs your code in the browser, so it requires JavaScript. Enable it for this site and reload the page.
@@ -31,6 +32,8 @@ editor:
   label: Your code, {file}. Escape leaves the editor.
   saved: Saved
   editing: Editing
+  running: Running the tests …
+  escape: Esc leaves the editor
   atRisk: Your browser may delete this work
 types:
   loading: Loading types
@@ -57,6 +60,8 @@ headline:
 verdict:
   label: Test results
   run: Run tests
+  needsInstall: You can write this exercise here, but its tests need Node, so only the installed course can grade it.
+  install: Install the course
   howToStart: Your file is saved as you type, and a step is checked off as soon as it passes. To see what’s failing, click Run tests or press Ctrl+S.
   outdated: Run the tests when you’re ready.
   points: '{earned} of {worth} points'
@@ -68,17 +73,18 @@ verdict:
   regressed: Step {number} used to pass, but it fails now.
   firstFailure: 'First failure: {name}.'
   otherFailures: Other failures ({count})
-  output: Tests in which your code printed something ({count})
+  output: Console output ({count})
   typeErrors: Type errors, which don’t affect your points ({count})
   advice: 'Tip (no points lost): {text}'
   watch: Watch it run
   milestone: 'Milestone {number} of {total} reached: {title}'
+  works: Your code works.
   backUp: This browser has the only copy of your work, so now is a good time for a backup.
   pausedAfterCrash: The page crashed. Is a loop using up memory? Click Run tests when you want to try again.
 failure:
   expected: Expected
   received: Received
-  differs: Differs at
+  differs: Differs in
   absent: nothing (should be absent)
   missing: nothing (missing)
   fullValues: Both values in full
@@ -94,7 +100,6 @@ failure:
   load: Your file failed to load, so no tests ran.
   timed-out: Your file timed out while loading, so no tests ran.
   engine: This is a bug in the course, not in your code. Your points are unchanged. Please report it.
-  no-box: Only the installed course can grade this exercise. See Install at the top of the page.
   noTests: No tests ran.
 tools:
   types: Types
@@ -107,6 +112,7 @@ tools:
   changesTitle: Your changes to the stub
   compare: Compare
   compareTitle: Your file compared with the solution
+  diffLegend: Lines marked + are only in your file. Lines marked − are only in the other one.
   identical: There are no differences.
   solution: Solution
   solutionTitle: Reference solution

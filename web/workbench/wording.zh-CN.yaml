@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml eaff54b5250d
+# translated by a model from wording.en.yaml 6174ff709e5c
 workbench:
   about: 在浏览器里编写 Kubernetes 的各个组件，边写边运行测试。
   yourWork: 我的工作区
@@ -12,6 +12,7 @@ workbench:
   milestone: 里程碑 {number}/{total}：{title}
   useMyCode: 使用我的代码：{parts}
   carriedOver: 你在首页写的函数已经放进编辑器了。
+  toExercise: 练习：{title}
   usesReference: 在你的代码通过之前，这里运行的是参考答案。
   loads: 正在加载课程……
   needsScripts: 工作台要在浏览器里运行你的代码，所以需要 JavaScript。请允许本站使用 JavaScript，然后刷新页面。
@@ -32,6 +33,8 @@ editor:
   label: 你的代码，{file}。按 Esc 离开编辑器。
   saved: 已保存
   editing: 正在编辑
+  running: 正在运行测试……
+  escape: 按 Esc 离开编辑器
   atRisk: 浏览器可能会删除这些代码
 types:
   loading: 正在加载类型
@@ -58,6 +61,8 @@ headline:
 verdict:
   label: 测试结果
   run: 运行测试
+  needsInstall: 你可以在这里写这个练习，但它的测试需要 Node，只能在安装版里评测。
+  install: 安装课程
   howToStart: 文件会自动保存，每个步骤一通过就会打勾。想知道哪里没通过，请点击“运行测试”或按 Ctrl+S。
   outdated: 写好后请运行测试。
   points: '{earned}/{worth} 分'
@@ -69,11 +74,12 @@ verdict:
   regressed: 第 {number} 步之前通过了，现在却失败了。
   firstFailure: 第一个失败：{name}。
   otherFailures: 其他失败（{count}）
-  output: 有打印输出的测试（{count}）
+  output: 控制台输出（{count}）
   typeErrors: 类型错误，不影响得分（{count}）
   advice: 建议（不扣分）：{text}
   watch: 观看运行
   milestone: 已达成里程碑 {number}/{total}：{title}
+  works: 你的代码可以正常工作了。
   backUp: 你的代码只保存在这个浏览器里，现在正好备份一下。
   pausedAfterCrash: 页面刚才崩溃了，是不是有循环耗尽了内存？想重试时请点击“运行测试”。
 failure:
@@ -95,7 +101,6 @@ failure:
   load: 文件加载失败，测试没有运行。
   timed-out: 文件加载超时，测试没有运行。
   engine: 这是课程的 bug，与你的代码无关，得分不变。欢迎向我们报告。
-  no-box: 这个练习只能在安装版里评测，请查看页面顶部的“安装”。
   noTests: 测试没有运行。
 tools:
   types: 类型
@@ -108,6 +113,7 @@ tools:
   changesTitle: 你对初始代码的改动
   compare: 对比
   compareTitle: 你的文件与参考答案的对比
+  diffLegend: 标有 + 的行只在你的文件里，标有 − 的行只在另一个文件里。
   identical: 没有差异。
   solution: 参考答案
   solutionTitle: 参考答案

@@ -24,6 +24,9 @@ describeInBrowsers((context) => {
     expect(loaded.join()).toMatch(/suites\/start\/warm-up.*,types\.js/);
     await visitor.writeBeforeReturn('nodes[0].pod.x;');
     await visitor.expectText('.cm-typeError').toBe('pod');
+    const underline =
+      "getComputedStyle(document.querySelector('.cm-typeError')).textDecorationStyle";
+    await expect.poll(() => visitor.tab.evaluate(underline)).toBe('wavy');
     await visitor.expectText('.cm-lintRange-error').toContain('nodes[0].pod.x;');
     await visitor.waitFor(/Type error\s+Line \d+/);
     await visitor.tab.moveMouse(...(await locate(visitor, '.cm-typeError', 'pod')));

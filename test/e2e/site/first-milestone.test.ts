@@ -1,6 +1,6 @@
 // Follows a new visitor from the front page to the first milestone. The keyboard only enters code.
 // Set SCREENSHOTS to a directory to save a picture of every stop, and DARK=1 for dark mode.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { courseRoot } from '../../../grader/index.ts';
@@ -65,10 +65,15 @@ describeInBrowsers((context) => {
     await visitor.expectText('#cluster').toContain('Your code runs');
     await inspect('6-milestone');
     await visitor.click('.milestone-reached button', 'Download');
-    await expect.poll(() => existsSync(join(context.folder, 'my-cluster.zip'))).toBe(true);
+    const zip = join(context.folder, 'my-cluster.zip');
+    await expect.poll(() => existsSync(zip) && statSync(zip).size > 0).toBe(true);
+    rmSync(zip);
+    // WebKit's download bar takes some of the viewport.
+    await tab.resize(width, 768);
 
     await visitor.click('#verdict a', 'Watch it run');
-    await visitor.click('.watching .scene-controls [aria-disabled=false]', 'End');
+    await visitor.waitFor('Back to the task');
+    await visitor.skipScene();
     await visitor.expectText('.caption .pass').toContain('✓');
     await inspect('7-scene');
     await visitor.click('#next');

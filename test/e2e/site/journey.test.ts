@@ -87,6 +87,20 @@ describeInBrowsers((context) => {
     await visitor.expectText('#headline').toMatch(/Passed.*attempt 2 /);
   });
 
+  it("Run tests shows the stub's failure, and a step that passes leads to the next TODO", async () => {
+    const visitor = await visit('advance');
+    await visitor.openWarmUp();
+    await visitor.click('#run');
+    await visitor.expectText('.failure[open]').toContain('Rule 1');
+    await visitor.writeBeforeReturn('return nodes.toSorted((a,b)=>a.pods-b.pods)[0].name;');
+    await visitor.expectText('#headline').toContain('1 of 3 steps done');
+    await visitor.click('.next-step button');
+    await visitor.expectText('.cm-activeLine').toContain('TODO step 2');
+    await visitor.expectText('.failure').toBe('');
+    await visitor.click('#run');
+    await visitor.expectText('.failure[open]').toContain('Rule 2');
+  });
+
   it('two sites on the same host have separate workspaces and locks', async () => {
     const one = await visit('one');
     await one.openWarmUp();

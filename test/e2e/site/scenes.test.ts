@@ -19,10 +19,6 @@ function waitForPods({ tab }: Visitor, count: number): Promise<void> {
   return expect.poll(() => tab.evaluate(pods), pollOptions).toBe(count);
 }
 
-async function skipToEnd(visitor: Visitor): Promise<void> {
-  await visitor.click('.scene-controls [aria-disabled=false]', 'End');
-}
-
 /**
  * Passes every core path (★) exercise in a new workspace, and returns its files as [path, text]
  * pairs.
@@ -59,7 +55,7 @@ describeInBrowsers((context) => {
     await visitor.openWarmUp();
     expect([...context.host.loaded.keys()].join()).not.toContain('core.json');
     await visitor.click('#cluster a', 'Watch it run');
-    await skipToEnd(visitor);
+    await visitor.skipScene();
     return visitor;
   }
 
@@ -73,7 +69,7 @@ describeInBrowsers((context) => {
 
     await visitor.writeBeforeReturn(warmUpSolution);
     await visitor.waitFor('Your code runs on a simulated cluster');
-    await skipToEnd(visitor);
+    await visitor.skipScene();
     await visitor.waitFor('Your function placed six Pods');
     await waitForPods(visitor, 6);
     await visitor.click('#cluster button', 'Replay');
@@ -106,7 +102,7 @@ describeInBrowsers((context) => {
       await storeWorkspace(visitor, finishCorePath());
       await visitor.waitFor('Next: ');
       await visitor.tab.evaluate("void (location.hash = 'finale')");
-      await skipToEnd(visitor);
+      await visitor.skipScene();
       await visitor.waitFor('One Pod just passed through eight');
       await waitForPods(visitor, 1);
       await visitor.click('#next', 'What you’ve built');
@@ -124,7 +120,7 @@ describeInBrowsers((context) => {
     async (code, text) => {
       const visitor = await watchWarmUp(`stops-${code.length}`);
       await visitor.writeBeforeReturn(code);
-      await skipToEnd(visitor);
+      await visitor.skipScene();
       await visitor.waitFor(new RegExp(text.source.replaceAll(' ', '\\s+')));
     },
   );

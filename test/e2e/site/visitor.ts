@@ -118,6 +118,12 @@ export class Visitor {
     for (const key of ['ArrowUp', 'ArrowUp', 'Home', ...code]) await this.tab.press(key);
   }
 
+  /** Waits until the scene has been computed, then jumps to its end. */
+  async skipScene(): Promise<void> {
+    await this.expectText('main > :not([hidden]) .scene-controls span').toContain('/');
+    await this.click('.scene-controls button', 'End');
+  }
+
   async clickDownload(): Promise<void> {
     await this.click('nav [data-open-workspace]');
     await this.click('#download');

@@ -10,9 +10,13 @@ import type { Outline, Progress } from '../../../learner/index.ts';
 
 /** What the workbench shows for an exercise. `record` is null while the file is still the stub. */
 export interface ExerciseState extends SteppedRecord {
+  /** The step to work on, or Infinity once all pass. A file that can't run doesn't change it. */
+  readonly stepNumber: number;
   readonly isGrading: boolean;
   /** Whether the file has changed since `record`, and its verdict is being held back. */
   readonly isOutdated: boolean;
+  /** Whether a step has just passed, so the learner hasn't started on the one that's failing. */
+  readonly hasAdvanced: boolean;
   /** Why the file couldn't be graded. It's never the learner's fault. */
   readonly error: string | null;
   readonly hints: OpenHints | null;
@@ -20,13 +24,15 @@ export interface ExerciseState extends SteppedRecord {
 
 export type ExerciseAction =
   | Action
-  | { readonly type: 'verdict-held' }
+  | { readonly type: 'run-requested' | 'verdict-held' }
   | { readonly type: 'hints-changed'; readonly hints: OpenHints | null };
 
 const idle = { isGrading: false, isOutdated: false, error: null } as const;
 
-export function createExerciseState(verdict: SteppedRecord): ExerciseState {
-  return { ...verdict, ...idle, hints: null };
+/** `openStep` is the first step that has never passed. */
+export function createExerciseState(verdict: SteppedRecord, openStep = 1): ExerciseState {
+  const stepNumber = verdict.record ? (stepOf(verdict) ?? openStep) : 1;
+  return { ...verdict, ...idle, stepNumber, hasAdvanced: false, hints: null };
 }
 
 export function exerciseReducer(
@@ -35,6 +41,8 @@ export function exerciseReducer(
   course: { readonly outline: Outline; readonly progress: Progress },
 ): ExerciseState {
   switch (action.type) {
+    case 'run-requested':
+      return { ...state, isGrading: true, hasAdvanced: false };
     case 'grading-started':
       return { ...state, isGrading: true };
     case 'graded': {
@@ -42,10 +50,13 @@ export function exerciseReducer(
       const groupTests = action.record.tests.filter(({ group }) => group === state.hints?.group);
       const isSolved =
         groupTests.length > 0 && groupTests.every(({ status }) => status === 'passed');
-      return { ...verdict, ...idle, hints: isSolved ? null : state.hints };
+      const hasAdvanced =
+        advances(verdict, state) || (state.hasAdvanced && isSameFile(verdict, state));
+      const stepNumber = stepOf(verdict) ?? state.stepNumber;
+      return { ...verdict, ...idle, stepNumber, hasAdvanced, hints: isSolved ? null : state.hints };
     }
     case 'stub-graded':
-      return { ...state, ...idle, record: null, steps: [] };
+      return { ...state, ...idle, record: null, steps: [], stepNumber: 1 };
     case 'verdict-held':
       return { ...state, ...idle, isOutdated: true };
     case 'grading-failed':
@@ -61,11 +72,21 @@ export function exerciseReducer(
  * Decides whether to hold back the verdict for an autosave. The learner may be in the middle of a
  * thought, so only good news is shown without being asked for.
  */
-export function shouldHoldVerdict(next: SteppedRecord, shown: SteppedRecord): boolean {
-  const { status, problem, tests, submission } = next.record!;
-  if (status === 'passed' || submission.hash === shown.record?.submission.hash) return false;
-  const stepOf = (verdict: SteppedRecord) =>
-    verdict.record?.status === 'passed' ? Infinity : (getFocusedStep(verdict)?.number ?? 1);
-  if (stepOf(next) > stepOf(shown)) return false;
+export function shouldHoldVerdict(next: SteppedRecord, shown: ExerciseState): boolean {
+  const { problem, tests } = next.record!;
+  if (isSameFile(next, shown) || advances(next, shown)) return false;
   return problem !== null || tests.some(isFailure);
+}
+
+/** Returns the number of the step that a verdict is about, or undefined if no tests ran. */
+function stepOf(verdict: SteppedRecord): number | undefined {
+  return verdict.record?.status === 'passed' ? Infinity : getFocusedStep(verdict)?.number;
+}
+
+function advances(next: SteppedRecord, { stepNumber }: ExerciseState): boolean {
+  return (stepOf(next) ?? 0) > stepNumber;
+}
+
+function isSameFile(a: SteppedRecord, b: SteppedRecord): boolean {
+  return a.record?.submission.hash === b.record?.submission.hash;
 }

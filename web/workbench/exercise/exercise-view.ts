@@ -3,7 +3,6 @@ import {
   evaluateBySteps,
   type GraderPort,
   GradingRunner,
-  getFocusedStep,
   requestHint,
   suggestHintGroup,
 } from '../../../bin/index.ts';
@@ -72,7 +71,8 @@ export class ExerciseView {
   ) {
     const { workspace, progress } = workbench;
     const saved = workspace.isUntouched(exercise.id) ? null : progress.lastVerdict(exercise.id);
-    this.state = createExerciseState(evaluateBySteps(saved, this.course));
+    const unsolved = findOpenStep(progress.read(), exercise.id, getExerciseSteps(exercise));
+    this.state = createExerciseState(evaluateBySteps(saved, this.course), unsolved?.number);
     this.cluster = mountClusterPane(exercise, isWatching, workbench, signal);
   }
 
@@ -131,13 +131,17 @@ export class ExerciseView {
     const watch: GraderPort['watch'] = (id, listener) =>
       grader.watch(id, {
         ...listener,
+        started: () => {
+          if (editor.lastSave === 'manual') this.dispatch({ type: 'run-requested' });
+          listener.started();
+        },
         early: (record) => {
-          if (editor.wasAutosaved) return;
+          if (editor.lastSave === 'auto') return;
           listener.early(record);
           this.cluster.update(record);
         },
         graded: (record) => {
-          const isDraft = editor.wasAutosaved && !workspace.isUntouched(id);
+          const isDraft = editor.lastSave === 'auto' && !workspace.isUntouched(id);
           if (isDraft && shouldHoldVerdict(evaluateBySteps(record, this.course), this.state))
             this.dispatch({ type: 'verdict-held' });
           else {
@@ -145,6 +149,9 @@ export class ExerciseView {
             this.cluster.update(record);
           }
           if (!workspace.isUntouched(id)) void this.protectWork();
+          // The stub counts as not started, unless the learner asks for its results.
+          else if (editor.lastSave === 'manual')
+            this.dispatch({ type: 'graded', exercise: id, record, focusVerdict: true });
         },
       });
     return { ...grader, watch };
@@ -156,15 +163,16 @@ export class ExerciseView {
     this.state = exerciseReducer(before, action, this.course);
     if (this.state === before) return;
     this.render();
-    const { record, isOutdated, isGrading } = this.state;
-    if (!isGrading) this.workbench.editor.mark(record && !isOutdated ? listFailures(record) : []);
+    const { record, isOutdated, isGrading, hasAdvanced } = this.state;
+    if (!isGrading)
+      this.workbench.editor.mark(record && !isOutdated && !hasAdvanced ? listFailures(record) : []);
     if (record?.submission.hash !== before.record?.submission.hash)
       element('verdict').scrollTop = 0;
   }
 
   private render(): void {
     const { state, exercise, text, storageRisk } = this;
-    const step = this.findStep();
+    const step = getExerciseSteps(exercise)[state.stepNumber - 1];
     const options = { ...this.course, exercise, text, storageRisk, step };
     render(element('headline'), headlineMarkup(state, options));
     render(element('verdict'), verdictMarkup(state, options));
@@ -179,19 +187,6 @@ export class ExerciseView {
     markPassingSteps(state.steps);
     if (step?.number !== this.step?.number) openStep(step);
     this.step = step;
-  }
-
-  /** Returns the step to work on. If the file can't run, that comes from the saved progress. */
-  private findStep(): Step | undefined {
-    const { record } = this.state;
-    const steps = getExerciseSteps(this.exercise);
-    if (!record) return steps[0];
-    if (record.status === 'passed') return undefined;
-    return (
-      getFocusedStep(this.state) ??
-      this.step ??
-      findOpenStep(this.course.progress, record.exercise, steps)
-    );
   }
 
   private findHintGroup(step: Step | undefined): string | undefined {

@@ -37,6 +37,7 @@ export function showKitTypes({ dir }: Exercise): void {
     );
   };
   input.oninput = update;
+  input.focus();
   update();
 }
 

@@ -6,6 +6,7 @@ import {
 } from '../../../learner/index.ts';
 import { type Markup, markup } from '../../../text/index.ts';
 import { translate } from '../../frame/translate.ts';
+import { inlineCodeMarkup } from '../code-markup.ts';
 import type { VerdictOptions } from '../verdict/verdict-options.ts';
 
 /** Renders the progress toward the exercise's milestone. Only the core path has milestones. */
@@ -29,7 +30,8 @@ export function milestoneReachedMarkup(options: VerdictOptions): Markup | null {
   if (milestone && !isMilestoneReached(milestone, options.progress)) return null;
   return markup`<div class="milestone-reached">
 ${milestone ? markup`<h2>${describe('verdict.milestone', milestone, options)}</h2>` : null}
-<p>${options.storageRisk ?? translate('verdict.backUp')}</p>
+${options.exercise.does ? markup`<p>${translate('verdict.works')} <span lang="en">${inlineCodeMarkup(options.exercise.does)}</span></p>` : null}
+<p class="muted">${options.storageRisk ?? translate('verdict.backUp')}</p>
 <button type="button" data-download>${translate('workbench.downloadWorkspace')}</button></div>`;
 }
 

@@ -59,5 +59,5 @@ function diffMarkup(lines: readonly DiffLine[]): Markup {
   const rows = lines.map(
     ({ kind, text }) => markup`<span class="${kind}">${diffPrefixes[kind]}${text}\n</span>`,
   );
-  return markup`<pre class="diff">${rows}</pre>`;
+  return markup`<p class="muted">${translate('tools.diffLegend')}</p><pre class="diff">${rows}</pre>`;
 }

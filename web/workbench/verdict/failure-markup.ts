@@ -48,9 +48,10 @@ ${preRow('failure.input', input)}${preRow('failure.calls', calls.join('\n'))}${p
 /** Renders a problem that stopped the tests, such as a syntax error. */
 export function problemMarkup(problem: Problem, options: VerdictOptions): Markup {
   const { kind, message, output = '' } = problem;
-  const hasAdvice = ['syntax', 'load', 'timed-out', 'engine', 'no-box'].includes(kind);
+  const [summary, ...excerpt] = message.split('\n');
+  const hasAdvice = ['syntax', 'load', 'timed-out', 'engine'].includes(kind);
   return markup`<div class="failure"><p><b>${translate(hasAdvice ? `failure.${kind}` : 'failure.noTests')}</b></p>
-<p lang="en">${inlineCodeMarkup(message)}</p>${sourceRow(problem, options)}${preRow('failure.output', output)}</div>`;
+<p lang="en">${inlineCodeMarkup(summary!)}</p>${excerpt.length > 0 && markup`<pre>${excerpt.join('\n')}</pre>`}${sourceRow(problem, options)}${preRow('failure.output', output)}</div>`;
 }
 
 /** Renders a button that moves the cursor to a location, or just names one in another file. */

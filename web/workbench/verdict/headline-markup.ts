@@ -9,7 +9,8 @@ import type { VerdictOptions } from './verdict-options.ts';
 /** Renders a verdict's one-line summary, which screen readers announce whenever it changes. */
 export function headlineMarkup(state: ExerciseState, { progress }: VerdictOptions): Markup {
   const { record, steps, isOutdated, error } = state;
-  if (error) return markup`<b>${translate('headline.not-gradable')}</b>`;
+  if (error || record?.problem?.kind === 'no-box')
+    return markup`<b>${translate('headline.not-gradable')}</b>`;
   if (isOutdated)
     return markup`<b>${translate('headline.outdated')}</b> <span>${translate('verdict.outdated')}</span>`;
   if (!record) return markup`<b>${translate('headline.notStarted')}</b>`;
@@ -25,7 +26,7 @@ export function headlineMarkup(state: ExerciseState, { progress }: VerdictOption
       translate('verdict.points', { earned: record.points, worth: record.maxPoints }),
     attempts > 0 && translate('verdict.attempt', { attempts }),
   ];
-  return markup`<b class="${tone}"><span aria-hidden="true">${symbol}</span> ${title}</b> <span>${facts.filter(Boolean).join(' · ')}</span> <span class="visually-hidden">${describeFirstFailure(record)}</span>`;
+  return markup`<b class="${tone}"><span aria-hidden="true">${symbol}</span> ${title}</b> <span>${facts.filter(Boolean).join(' · ')}</span> <span class="visually-hidden">${!state.hasAdvanced && describeFirstFailure(record)}</span>`;
 }
 
 function describeFirstFailure({ problem, tests }: ResultRecord): string {

@@ -8,6 +8,7 @@ import {
 } from '../../../grader/index.ts';
 import { hasPassed } from '../../../learner/index.ts';
 import { type Markup, markup } from '../../../text/index.ts';
+import { installAddress } from '../../frame/addresses.ts';
 import { translate } from '../../frame/translate.ts';
 import { inlineCodeMarkup } from '../code-markup.ts';
 import { actionButton } from '../dom.ts';
@@ -20,6 +21,10 @@ import type { VerdictOptions } from './verdict-options.ts';
 export function verdictMarkup(state: ExerciseState, options: VerdictOptions): Markup {
   const { record, error } = state;
   if (error) return markup`<p>${error}</p>`;
+  if (record?.problem?.kind === 'no-box')
+    return markup`<p>${translate('verdict.needsInstall')} <a href="${installAddress}">${translate('verdict.install')}</a></p>`;
+  // An earlier failure is still worth reading, but an earlier pass would be misleading.
+  if (state.isOutdated && record?.status === 'passed') return unlockedMarkup(options);
   const unlocked = hasPassed(options.progress, options.exercise.id) && unlockedMarkup(options);
   if (!record)
     return markup`${nextStepMarkup(options)}<p class="muted">${translate('verdict.howToStart')}</p>${unlocked}`;
@@ -42,11 +47,11 @@ function nextStepMarkup({ step, exercise }: VerdictOptions): Markup | null {
 /** Renders the first failure in full, and the others collapsed. */
 function failuresMarkup(
   record: ResultRecord,
-  { steps }: ExerciseState,
+  { steps, hasAdvanced }: ExerciseState,
   options: VerdictOptions,
 ): Markup | null {
   const [first, ...others] = record.tests.filter(isFailure);
-  if (!first) return record.problem ? null : nextStepMarkup(options);
+  if (!first || hasAdvanced) return record.problem ? null : nextStepMarkup(options);
   const regressed = steps.find(({ state }) => state === 'broken');
   return markup`${regressed ? markup`<p class="muted">${translate('verdict.regressed', { number: regressed.number })}</p>` : null}
 ${failureMarkup(first, record, options, true)}
