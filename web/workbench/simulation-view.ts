@@ -32,7 +32,7 @@ export function mountLearnerSimulation(
     const player = document.createElement('div');
     host.lastElementChild!.replaceWith(player);
     mountSimulation(player, {
-      open: () => simulator.open(id, learnerParts),
+      open: () => simulator.open(id, learnerParts).catch(rethrowWithoutCommand),
       learnerParts,
       signal: run.signal,
     });
@@ -41,4 +41,9 @@ export function mountLearnerSimulation(
   signal.addEventListener('abort', () => run.abort());
   restart();
   return restart;
+}
+
+/** Drops the advice to run a command, because the browser has none. */
+function rethrowWithoutCommand(cause: Error): never {
+  throw new Error(cause.message.replace(/, or run "npx course[^.]*/, ''), { cause });
 }

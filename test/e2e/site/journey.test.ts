@@ -92,7 +92,7 @@ describeInBrowsers((context) => {
     await visitor.openWarmUp();
     await visitor.click('#run');
     await visitor.expectText('.failure[open]').toContain('Rule 1');
-    await visitor.writeBeforeReturn('return nodes.toSorted((a,b)=>a.pods-b.pods)[0].name;');
+    await visitor.typeBeforeReturn('return nodes.toSorted((a,b)=>a.pods-b.pods)[0].name;');
     await visitor.expectText('#headline').toContain('1 of 3 steps done');
     await visitor.click('.next-step button');
     await visitor.expectText('.cm-activeLine').toContain('TODO step 2');

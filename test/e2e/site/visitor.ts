@@ -85,9 +85,13 @@ export class Visitor {
    */
   async listA11yViolations(): Promise<string[]> {
     await this.tab.evaluate(`(() => { ${axe.source}; return null })()`);
-    const { violations } = (await this.tab.evaluate(
-      "axe.run({ resultTypes: ['violations'] })",
-    )) as axe.AxeResults;
+    // Suspend animations, because text that's fading in has too little contrast.
+    const { violations } = (await this.tab.evaluate(`(() => {
+      const { animate } = Element.prototype;
+      Element.prototype.animate = () => {};
+      for (const animation of document.getAnimations()) animation.cancel();
+      return axe.run({ resultTypes: ['violations'] }).finally(() => { Element.prototype.animate = animate; });
+    })()`)) as axe.AxeResults;
     return violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html.slice(0, 160)}`));

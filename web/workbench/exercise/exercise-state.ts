@@ -5,7 +5,6 @@ import {
   type OpenHints,
   type SteppedRecord,
 } from '../../../bin/index.ts';
-import { isFailure } from '../../../grader/index.ts';
 import type { Outline, Progress } from '../../../learner/index.ts';
 
 /** What the workbench shows for an exercise. `record` is null while the file is still the stub. */
@@ -70,12 +69,10 @@ export function exerciseReducer(
 
 /**
  * Decides whether to hold back the verdict for an autosave. The learner may be in the middle of a
- * thought, so only good news is shown without being asked for.
+ * thought, so only progress is shown without being asked for.
  */
 export function shouldHoldVerdict(next: SteppedRecord, shown: ExerciseState): boolean {
-  const { problem, tests } = next.record!;
-  if (isSameFile(next, shown) || advances(next, shown)) return false;
-  return problem !== null || tests.some(isFailure);
+  return next.record?.status !== 'passed' && !advances(next, shown) && !isSameFile(next, shown);
 }
 
 /** Returns the number of the step that a verdict is about, or undefined if no tests ran. */

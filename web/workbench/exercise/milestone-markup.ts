@@ -22,7 +22,7 @@ export function milestoneProgressMarkup(options: VerdictOptions): Markup | null 
 }
 
 /**
- * Renders what follows a pass: the news of a milestone, and an offer to download the workspace.
+ * Renders what follows a pass: the milestone, if it's reached, and an offer to download the workspace.
  * Beyond the core path, every exercise is worth a backup.
  */
 export function milestoneReachedMarkup(options: VerdictOptions): Markup | null {
