@@ -3,7 +3,7 @@ import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { EditorView, keymap } from '@codemirror/view';
 import { translate } from '../frame/translate.ts';
-import { editorTheme } from '../workbench/editor-theme.ts';
+import { editorTheme } from '../workbench/editor/editor-theme.ts';
 
 const debounceMs = 900;
 

@@ -3,7 +3,7 @@ import { fingerprintFile } from '../../learner/index.ts';
 import { translate } from '../frame/translate.ts';
 import type { CrashMarker } from '../storage/crash-marker.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
-import type { Editor } from './editor.ts';
+import type { Editor } from './editor/editor.ts';
 
 /**
  * Pauses grading of the exercise that was open when the page crashed, until the learner asks for

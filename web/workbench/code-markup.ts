@@ -1,7 +1,7 @@
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { highlightCode as walkTokens } from '@lezer/highlight';
 import { type Markup, markup } from '../../text/index.ts';
-import { highlightStyle } from './editor-theme.ts';
+import { highlightStyle } from './editor/editor-theme.ts';
 
 /** Renders a block of TypeScript in the editor's colors. */
 export function highlightCode(code: string): Markup {

@@ -1,5 +1,5 @@
 import { element } from '../frame/element.ts';
-import type { Editor } from './editor.ts';
+import type { Editor } from './editor/editor.ts';
 
 /** The parts of an exercise. A narrow window shows one at a time. */
 export type Pane = 'task' | 'code' | 'cluster';

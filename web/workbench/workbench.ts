@@ -16,7 +16,7 @@ import { CrashMarker } from '../storage/crash-marker.ts';
 import { updateStubs } from '../storage/update-stubs.ts';
 import { withReadingEvents } from '../storage/with-reading-events.ts';
 import { pauseGradingAfterCrash } from './after-crash.ts';
-import { Editor } from './editor.ts';
+import { Editor } from './editor/editor.ts';
 
 /** What the workbench's views share. The ports are the ones that the terminal UI uses. */
 export interface Workbench

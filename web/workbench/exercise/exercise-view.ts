@@ -22,7 +22,7 @@ import { takeCarriedSource } from '../../front/carry-over.ts';
 import { fetchJsonAsset } from '../../grading/fetch-json-asset.ts';
 import { describeStorageRisk, requestPersistence } from '../../storage/persistence.ts';
 import { onAction, render, showMessage } from '../dom.ts';
-import { listFailures } from '../failures.ts';
+import { listFailures } from '../editor/failures.ts';
 import { showPane } from '../panes.ts';
 import type { Route } from '../routes.ts';
 import { headlineMarkup } from '../verdict/headline-markup.ts';

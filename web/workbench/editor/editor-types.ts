@@ -8,8 +8,8 @@ import {
 import { localCompletionSource } from '@codemirror/lang-javascript';
 import type { EditorState, Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip, type Tooltip } from '@codemirror/view';
-import type { Description, Suggestion } from '../types/type-service.ts';
-import { type OpenFile, typeWorker } from '../types/type-worker.ts';
+import type { Description, Suggestion } from '../../types/type-service.ts';
+import { type OpenFile, typeWorker } from '../../types/type-worker.ts';
 import { setMarks } from './editor-marks.ts';
 
 /**

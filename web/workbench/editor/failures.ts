@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { isFailure, type ResultRecord } from '../../grader/index.ts';
-import { workspacePath } from '../storage/index.ts';
+import { isFailure, type ResultRecord } from '../../../grader/index.ts';
+import { workspacePath } from '../../storage/index.ts';
 
 /** A test failure or load error at a line of a file. */
 export interface Failure {
