@@ -4,7 +4,7 @@ import { collectTests } from './runner/collect-tests.ts';
 import { runCoroutine } from './runner/coroutine.ts';
 import { flattenTests, type Group } from './runner/group.ts';
 import { rejectUnsupportedFeatures } from './runner/unsupported-features.ts';
-import { createSuiteRequire, vitest } from './suite-require.ts';
+import { createSuiteRequire, getSuiteVitest } from './suite-require.ts';
 
 /**
  * Returns the ids of a suite's tests in order, without running them. Throws if the suite is
@@ -16,7 +16,7 @@ export async function collectTestIds({
 }: Pick<SuiteCode, 'code' | 'externals'>): Promise<string[]> {
   const require = await createSuiteRequire(placeholderModule, { externals }, 1);
   const suite = await collectSuite(() => {
-    rejectUnsupportedFeatures(code, vitest);
+    rejectUnsupportedFeatures(code, getSuiteVitest());
     runSuiteCode(code, require);
   });
   return flattenTests(suite).map(({ id }) => id);

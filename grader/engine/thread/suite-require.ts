@@ -9,17 +9,17 @@ import { type Replay, recordProperty, replayOnly } from './replay.ts';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, it } from './runner/define-tests.ts';
 import { reportSmallestInput, type TestLog } from './smallest-input.ts';
 
-/** The subset of vitest that suites may use. */
-export const vitest = {
-  describe,
-  it,
-  test: it,
-  expect: createSuiteExpect(),
-  beforeAll,
-  beforeEach,
-  afterEach,
-  afterAll,
-};
+let vitest: Record<string, unknown> | undefined;
+
+/**
+ * Returns the subset of vitest that suites may use. It's created on first use, because its `expect`
+ * replaces the global one, which would break any test that merely imports this module.
+ */
+export function getSuiteVitest(): Record<string, unknown> {
+  const hooks = { beforeAll, beforeEach, afterEach, afterAll };
+  vitest ??= { describe, it, test: it, expect: createSuiteExpect(), ...hooks };
+  return vitest;
+}
 
 // Copied because a module exposes its exports through getters, and a plain object is faster.
 const plainKit = Object.freeze({ ...kit });
@@ -44,7 +44,7 @@ export async function createSuiteRequire(
   if (fc && testLog) reportSmallestInput(fc, testLog);
   suiteTools.setSeed(seed);
   return (name) => {
-    if (name === 'vitest') return vitest;
+    if (name === 'vitest') return getSuiteVitest();
     if (name === 'fast-check' && fc) return toEsModule(fc);
     if (name === 'course/kit') return plainKit;
     if (name === '#suite') return plainTools;

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
-import { vitest } from '../suite-require.ts';
+import { getSuiteVitest } from '../suite-require.ts';
 import { rejectUnsupportedFeatures } from './unsupported-features.ts';
+
+const vitest = getSuiteVitest();
 
 it.each([
   ['it.only', 'a suite may not use it.only: every test counts, so remove it'],
