@@ -253,7 +253,8 @@ it('announces a verdict that arrives while an overlay is open, and Esc shows it'
 
 it('highlights the query in a brief that was opened from the global search', async () => {
   app = renderApp(inExercise, small);
-  app.press('esc', 'f', ...'deleting', 'down', 'enter');
+  // A lesson and a glossary term rank above the brief.
+  app.press('esc', 'f', ...'deleting', 'down', 'down', 'enter');
   expect(await app.lastFrame()).toContain('/deleting  match 1 of');
 });
 

@@ -47,7 +47,9 @@ function toResult(
   documents: readonly SearchDocument[],
 ): SearchResult {
   const { doc, names, paragraphs, excerpts } = entry;
-  const [best = 0] = bestParagraphs;
+  // Among equally good paragraphs, prefer the words as typed to their inflections.
+  const best =
+    bestParagraphs.find((at) => paragraphs[at]!.includes(text)) ?? bestParagraphs[0] ?? 0;
   const words = [paragraphs[best], names[0]].flatMap((shown) =>
     keywords.flatMap(({ anywhere }) => shown?.match(anywhere)?.[0] ?? []),
   );
