@@ -43,7 +43,7 @@ export function drawWebsite(cluster: WebsiteCluster, isRunning: boolean): Drawin
 
 /** A table has no indentation, so an arrow marks the Website's fields. */
 function toCells(row: Row): Row {
-  return row.length === 2 ? [row[0].replace(/^ {4}/, '↳ '), row[1]] : row;
+  return row.length === 2 ? [row[0].replace(/^ {4}/, '↪ '), row[1]] : row;
 }
 
 function toLine(row: Row): Line {
