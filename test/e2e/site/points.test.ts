@@ -133,9 +133,8 @@ for (const [kind, options, ids] of [
       return frames;
     }
 
-    /** Skips the page's first two events, which are only status messages. */
     async function watchSceneInBoth(id: string, files: Files): Promise<SceneEvent[]> {
-      const events = ((await call('watch', id, files)) as SceneEvent[]).slice(2);
+      const events = (await call('watch', id, files)) as SceneEvent[];
       const play = /^Your code runs/.test(Object(events[0]).text) ? playPassed : playUnfinished;
       const installed = await play(await loadScene(id), writeWorkspace(files));
       expect(events).toEqual(installed.map(sanitizeSceneEvent));

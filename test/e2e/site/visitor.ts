@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import axe from 'axe-core';
 import { unzipSync } from 'fflate';
 import { expect, vi } from 'vitest';
@@ -46,20 +47,23 @@ export class Visitor {
 
   /**
    * Waits for a visible element that matches the selector and contains the text, then clicks the
-   * first one with the mouse.
+   * first one with the mouse once the page has loaded and the element has stopped moving.
    */
   async click(selector: string, text = ''): Promise<void> {
     const find = `(() => {
+      if (document.readyState !== 'complete') return;
       const found = [...document.querySelectorAll(${JSON.stringify(selector)})]
         .find((each) => each.textContent.includes(${JSON.stringify(text)}) && each.getClientRects().length && !each.disabled);
       found?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
       const box = found?.getClientRects()[0];
       return box && [box.x + box.width / 2, box.y + box.height / 2];
     })()`;
-    const [x, y] = await vi.waitUntil(
-      () => this.tab.evaluate(find) as Promise<[number, number]>,
-      pollOptions,
-    );
+    const locate = () => this.tab.evaluate(find) as Promise<[number, number] | undefined>;
+    const [x, y] = await vi.waitUntil(async () => {
+      const point = await locate();
+      await setTimeout(50);
+      return String(await locate()) === String(point) && point;
+    }, pollOptions);
     await this.tab.clickAt(x, y);
   }
 

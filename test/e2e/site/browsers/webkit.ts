@@ -89,12 +89,15 @@ async function openTab(session: WebDriverSession, opener: string): Promise<Tab> 
       const element = await post<object>('/element', { using: 'css selector', value: selector });
       await post(`/element/${Object.values(element)[0]}/value`, { text: path });
     },
-    resize: (width, height) =>
-      waitUntil(async () => {
+    async resize(width, height) {
+      await waitUntil(async () => {
         const toolbarHeight = Number(await tab.evaluate('outerHeight - innerHeight'));
         await post('/window/rect', { width, height: height + toolbarHeight });
         return tab.evaluate(`innerWidth === ${width} && innerHeight === ${height}`);
-      }, `a viewport of ${width}×${height}`),
+      }, `a viewport of ${width}×${height}`);
+      // On a page with size containers, WebKitGTK can keep the old media queries until it scrolls.
+      await tab.evaluate('void (scrollBy(0, 1), scrollBy(0, -1))');
+    },
     screenshot: async () =>
       Buffer.from(await session.sendTo<string>(handle, 'GET', '/screenshot'), 'base64'),
     close: () => session.sendTo(handle, 'DELETE', '/window'),
