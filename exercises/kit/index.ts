@@ -60,6 +60,7 @@ export * from './crypto/certificate.ts';
 export * from './crypto/digest.ts';
 export * from './crypto/signature.ts';
 export { targetNode } from './daemonset/target-node.ts';
+export type * from './devices.ts';
 export { type AddressType, addressTypes } from './endpointslice/address-type.ts';
 export * from './endpointslice/endpoint-ports.ts';
 export * from './endpointslice/pod-endpoint.ts';
