@@ -134,7 +134,6 @@ export class KubeApiserver {
       `${privateKey.export({ type: 'pkcs1', format: 'pem' })}`,
     );
     return {
-      'emulated-version': '1.32',
       'etcd-servers': etcd,
       'bind-address': '127.0.0.1',
       'advertise-address': '127.0.0.1',

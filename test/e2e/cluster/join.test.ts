@@ -113,7 +113,6 @@ describe.skipIf(skipReason)('cluster join', () => {
       `--kubeconfig=${kubeconfig}`,
       '--secure-port=0',
       '--leader-elect=false',
-      '--emulated-version=1.32',
     ];
     children.push(spawn(kubeScheduler!, flags, { env: {}, stdio: 'ignore' }));
     course(folder, ['init']);
