@@ -115,16 +115,30 @@ describe('the schema compared with the kubernetes-types package', () => {
     });
     expect(shared.length).toBeGreaterThan(300);
     expect(Object.fromEntries(differences)).toEqual({
-      // New in 1.31 and 1.32.
+      // New in 1.31 to 1.34.
       'meta/v1.DeleteOptions': '+ignoreStoreReadErrorWithClusterBreakingPotential',
       'v1.NodeStatus': '+features',
       'v1.NodeRuntimeHandlerFeatures': '+userNamespaces',
-      'v1.PodSpec': '+resources',
+      'v1.PodSpec': '+resources +hostnameOverride',
       'v1.PodResourceClaim': '+resourceClaimName +resourceClaimTemplateName -source',
       'v1.PodSecurityContext': '+supplementalGroupsPolicy +seLinuxChangePolicy',
       'v1.ResourceClaim': '+request',
-      'v1.ContainerStatus': '+user +allocatedResourcesStatus',
+      'v1.ContainerStatus': '+user +allocatedResourcesStatus +stopSignal',
       'v1.Volume': '+image',
+      'v1.Container': '+restartPolicyRules',
+      'v1.EphemeralContainer': '+restartPolicyRules',
+      'v1.EnvVarSource': '+fileKeyRef',
+      'v1.Lifecycle': '+stopSignal',
+      'v1.NodeSystemInfo': '+swap',
+      'v1.PodCondition': '+observedGeneration',
+      'v1.PodStatus': '+observedGeneration +extendedResourceClaimStatus',
+      'v1.VolumeProjection': '+podCertificate',
+      'apps/v1.DeploymentStatus': '+terminatingReplicas',
+      'apps/v1.ReplicaSetStatus': '+terminatingReplicas',
+      'autoscaling/v2.HPAScalingRules': '+tolerance',
+      'discovery.k8s.io/v1.EndpointHints': '+forNodes',
+      'storage.k8s.io/v1.CSIDriverSpec': '+nodeAllocatableUpdatePeriodSeconds',
+      'storage.k8s.io/v1.VolumeError': '+errorCode',
       'admissionregistration.k8s.io/v1.RuleWithOperations': '+resources +scope',
       'admissionregistration.k8s.io/v1.NamedRuleWithOperations': '+resources +scope',
       'authorization.k8s.io/v1.ResourceAttributes': '+fieldSelector +labelSelector',

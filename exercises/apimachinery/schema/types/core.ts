@@ -61,7 +61,8 @@ NodeAddress: type+^:~NodeAddressType address+^
 NodeDaemonEndpoints: kubeletEndpoint+:DaemonEndpoint
 DaemonEndpoint: Port+^:int32
 NodeSystemInfo: machineID+^ systemUUID+^ bootID+^ kernelVersion+^ osImage+^ containerRuntimeVersion+^ kubeletVersion+^
-  kubeProxyVersion+^ operatingSystem+^ architecture+^
+  kubeProxyVersion+^ operatingSystem+^ architecture+^ swap:NodeSwapStatus
+NodeSwapStatus: capacity*:int64
 NodeConfigSource: 2=configMap:ConfigMapNodeConfigSource
 NodeConfigStatus: assigned:NodeConfigSource active:NodeConfigSource lastKnownGood:NodeConfigSource error
 ConfigMapNodeConfigSource: namespace+^ name+^ uid:~types.UID resourceVersion kubeletConfigKey+^
@@ -97,11 +98,14 @@ PodSpec: volumes:Volume[name]!retainKeys containers+^:Container[name] restartPol
   topologySpreadConstraints:TopologySpreadConstraint[topologyKey/topologyKey,whenUnsatisfiable]
   ephemeralContainers:EphemeralContainer[name] setHostnameAsFQDN*:bool os:PodOS hostUsers*:bool
   schedulingGates:PodSchedulingGate[name] resourceClaims:PodResourceClaim[name]!retainKeys resources:ResourceRequirements
+  hostnameOverride*
 PodStatus: phase:~PodPhase conditions:PodCondition[type] message reason hostIP podIP startTime:Time
   containerStatuses:ContainerStatus[] qosClass:~PodQOSClass initContainerStatuses:ContainerStatus[] nominatedNodeName
   podIPs:PodIP[ip] ephemeralContainerStatuses:ContainerStatus[] resize:~PodResizeStatus
-  resourceClaimStatuses:PodResourceClaimStatus[name]!retainKeys hostIPs:HostIP[ip/]
+  resourceClaimStatuses:PodResourceClaimStatus[name]!retainKeys hostIPs:HostIP[ip/] observedGeneration:int64
+  extendedResourceClaimStatus:PodExtendedResourceClaimStatus
 PodCondition: type+^:~PodConditionType status+^:~ConditionStatus lastProbeTime+:Time lastTransitionTime+:Time reason message
+  observedGeneration:int64
 PodIP: ip+^
 HostIP: ip+^
 HostAlias: ip+^ hostnames[]
@@ -110,6 +114,8 @@ PodSchedulingGate: name+^
 PodReadinessGate: conditionType+^:~PodConditionType
 PodResourceClaim: name+^ 3=resourceClaimName* resourceClaimTemplateName*
 PodResourceClaimStatus: name+^ resourceClaimName*
+PodExtendedResourceClaimStatus: requestMappings+^:ContainerExtendedResourceRequest[] resourceClaimName+^
+ContainerExtendedResourceRequest: containerName+^ resourceName+^ requestName+^
 PodDNSConfig: nameservers[] searches[] options:PodDNSConfigOption[]
 PodDNSConfigOption: name value*
 PodSecurityContext: seLinuxOptions:SELinuxOptions runAsUser*:int64 runAsNonRoot*:bool supplementalGroups:int64[]
@@ -146,18 +152,20 @@ Container: name+^ image command[] args[] workingDir ports:ContainerPort[containe
   readinessProbe:Probe lifecycle:Lifecycle terminationMessagePath imagePullPolicy:~PullPolicy
   securityContext:SecurityContext stdin:bool stdinOnce:bool tty:bool envFrom:EnvFromSource[]
   terminationMessagePolicy:~TerminationMessagePolicy volumeDevices:VolumeDevice[devicePath] startupProbe:Probe
-  resizePolicy:ContainerResizePolicy[] restartPolicy*:~ContainerRestartPolicy
+  resizePolicy:ContainerResizePolicy[] restartPolicy*:~ContainerRestartPolicy restartPolicyRules:ContainerRestartRule[]
 EphemeralContainer: ...EphemeralContainerCommon targetContainerName
 EphemeralContainerCommon: name+ image command[] args[] workingDir ports:ContainerPort[containerPort/containerPort,protocol]
   env:EnvVar[name] resources+:ResourceRequirements volumeMounts:VolumeMount[mountPath] livenessProbe:Probe
   readinessProbe:Probe lifecycle:Lifecycle terminationMessagePath imagePullPolicy:~PullPolicy
   securityContext:SecurityContext stdin:bool stdinOnce:bool tty:bool envFrom:EnvFromSource[]
   terminationMessagePolicy:~TerminationMessagePolicy volumeDevices:VolumeDevice[devicePath] startupProbe:Probe
-  resizePolicy:ContainerResizePolicy[] restartPolicy*:~ContainerRestartPolicy
+  resizePolicy:ContainerResizePolicy[] restartPolicy*:~ContainerRestartPolicy restartPolicyRules:ContainerRestartRule[]
+ContainerRestartRule: action^:~ContainerRestartRuleAction exitCodes:ContainerRestartRuleOnExitCodes
+ContainerRestartRuleOnExitCodes: operator^:~ContainerRestartRuleOnExitCodesOperator values:int32[/set]
 ContainerPort: name hostPort:int32 containerPort+^:int32 protocol:~Protocol hostIP
 EnvVar: name+^ value valueFrom:EnvVarSource
 EnvVarSource: fieldRef:ObjectFieldSelector resourceFieldRef:ResourceFieldSelector configMapKeyRef:ConfigMapKeySelector
-  secretKeyRef:SecretKeySelector
+  secretKeyRef:SecretKeySelector fileKeyRef:FileKeySelector
 EnvFromSource: prefix configMapRef:ConfigMapEnvSource secretRef:SecretEnvSource
 ConfigMapEnvSource: ...LocalObjectReference optional*:bool
 SecretEnvSource: ...LocalObjectReference optional*:bool
@@ -165,6 +173,7 @@ atomic ObjectFieldSelector: apiVersion fieldPath+^
 atomic ResourceFieldSelector: containerName resource+^ divisor+:Quantity
 atomic ConfigMapKeySelector: ...LocalObjectReference key+^ optional*:bool
 atomic SecretKeySelector: ...LocalObjectReference key+^ optional*:bool
+atomic FileKeySelector: volumeName+^ path+^ key+^ optional*:bool
 ResourceRequirements: limits:Quantity{} requests:Quantity{} claims:ResourceClaim[/name]
 ResourceClaim: name+^ request
 VolumeResourceRequirements: limits:Quantity{} requests:Quantity{}
@@ -175,7 +184,7 @@ VolumeDevice: name+^ devicePath+^
 Probe: ...ProbeHandler initialDelaySeconds:int32 timeoutSeconds:int32 periodSeconds:int32 successThreshold:int32
   failureThreshold:int32 terminationGracePeriodSeconds*:int64
 ProbeHandler: exec:ExecAction httpGet:HTTPGetAction tcpSocket:TCPSocketAction grpc:GRPCAction
-Lifecycle: postStart:LifecycleHandler preStop:LifecycleHandler
+Lifecycle: postStart:LifecycleHandler preStop:LifecycleHandler stopSignal*:~Signal
 LifecycleHandler: exec:ExecAction httpGet:HTTPGetAction tcpSocket:TCPSocketAction sleep:SleepAction
 ExecAction: command[]
 HTTPGetAction: path port+^:IntOrString host scheme:~URIScheme httpHeaders:HTTPHeader[]
@@ -191,6 +200,7 @@ Capabilities: add:~Capability[] drop:~Capability[]
 ContainerStatus: name+^ state+:ContainerState lastState+:ContainerState ready+^:bool restartCount+^:int32 image+^ imageID+^
   containerID started*:bool allocatedResources:Quantity{} resources:ResourceRequirements
   volumeMounts:VolumeMountStatus[mountPath] user:ContainerUser allocatedResourcesStatus:ResourceStatus[name]
+  stopSignal*:~Signal
 ContainerState: waiting:ContainerStateWaiting running:ContainerStateRunning terminated:ContainerStateTerminated
 ContainerStateWaiting: reason message
 ContainerStateRunning: startedAt+:Time
@@ -252,11 +262,13 @@ DownwardAPIVolumeFile: path+^ fieldRef:ObjectFieldSelector resourceFieldRef:Reso
 ProjectedVolumeSource: sources+:VolumeProjection[] defaultMode*:int32
 VolumeProjection: secret:SecretProjection downwardAPI:DownwardAPIProjection configMap:ConfigMapProjection
   serviceAccountToken:ServiceAccountTokenProjection clusterTrustBundle:ClusterTrustBundleProjection
+  podCertificate:PodCertificateProjection
 SecretProjection: ...LocalObjectReference items:KeyToPath[] 4=optional*:bool
 DownwardAPIProjection: items:DownwardAPIVolumeFile[]
 ConfigMapProjection: ...LocalObjectReference items:KeyToPath[] 4=optional*:bool
 ServiceAccountTokenProjection: audience expirationSeconds*:int64 path+^
 ClusterTrustBundleProjection: name* signerName* labelSelector:LabelSelector path+^ optional*:bool
+PodCertificateProjection: signerName^ keyType^ maxExpirationSeconds*:int32 credentialBundlePath keyPath certificateChainPath
 LocalVolumeSource: path+^ fsType*
 NFSVolumeSource: server+^ path+^ readOnly:bool
 CSIVolumeSource: driver+^ readOnly*:bool fsType* volumeAttributes{} nodePublishSecretRef:LocalObjectReference

@@ -34,8 +34,9 @@ kind EndpointSlice: metadata+:ObjectMeta endpoints+^:Endpoint[] ports+:EndpointP
 Endpoint: addresses+^[/set] conditions+:EndpointConditions hostname* targetRef:ObjectReference deprecatedTopology{}
   nodeName* zone* hints:EndpointHints
 EndpointConditions: ready*:bool serving*:bool terminating*:bool
-EndpointHints: forZones:ForZone[]
+EndpointHints: forZones:ForZone[] forNodes:ForNode[]
 ForZone: name+^
+ForNode: name+^
 atomic EndpointPort: name* protocol*:~Protocol port*:int32 appProtocol*
 `,
 };

@@ -13,7 +13,7 @@ kind StorageClass: metadata+:ObjectMeta provisioner+^ parameters{} reclaimPolicy
 kind VolumeAttachment: metadata+:ObjectMeta spec+^:VolumeAttachmentSpec status+:VolumeAttachmentStatus
 CSIDriverSpec: attachRequired*:bool podInfoOnMount*:bool volumeLifecycleModes:~VolumeLifecycleMode[/set]
   storageCapacity*:bool fsGroupPolicy*:~FSGroupPolicy tokenRequests:TokenRequest[] requiresRepublish*:bool
-  seLinuxMount*:bool
+  seLinuxMount*:bool nodeAllocatableUpdatePeriodSeconds*:int64
 TokenRequest: audience+^ expirationSeconds*:int64
 CSINodeSpec: drivers+^:CSINodeDriver[name]
 CSINodeDriver: name+^ nodeID+^ topologyKeys+[] allocatable:VolumeNodeResources
@@ -21,7 +21,7 @@ VolumeNodeResources: count*:int32
 VolumeAttachmentSpec: attacher+^ source+^:VolumeAttachmentSource nodeName+^
 VolumeAttachmentSource: persistentVolumeName* inlineVolumeSpec:PersistentVolumeSpec
 VolumeAttachmentStatus: attached+^:bool attachmentMetadata{} attachError:VolumeError detachError:VolumeError
-VolumeError: time+:Time message
+VolumeError: time+:Time message errorCode*:int32
 `,
   'node.k8s.io/v1': `
 kind RuntimeClass: metadata+:ObjectMeta handler+^ overhead:Overhead scheduling:Scheduling

@@ -25,12 +25,13 @@ DeploymentStrategy: type:~DeploymentStrategyType rollingUpdate:RollingUpdateDepl
 RollingUpdateDeployment: maxUnavailable*:IntOrString maxSurge*:IntOrString
 DeploymentStatus: observedGeneration:int64 replicas:int32 updatedReplicas:int32 availableReplicas:int32
   unavailableReplicas:int32 conditions:DeploymentCondition[type] readyReplicas:int32 collisionCount*:int32
+  terminatingReplicas*:int32
 DeploymentCondition: type+^:~DeploymentConditionType status+^:~ConditionStatus 4=reason message lastUpdateTime+:Time
   lastTransitionTime+:Time
 
 ReplicaSetSpec: replicas*:int32 selector*+^:LabelSelector template+:PodTemplateSpec minReadySeconds:int32
 ReplicaSetStatus: replicas+^:int32 fullyLabeledReplicas:int32 observedGeneration:int64 readyReplicas:int32
-  availableReplicas:int32 conditions:ReplicaSetCondition[type]
+  availableReplicas:int32 conditions:ReplicaSetCondition[type] terminatingReplicas*:int32
 ReplicaSetCondition: type+^:~ReplicaSetConditionType status+^:~ConditionStatus lastTransitionTime+:Time reason message
 
 StatefulSetSpec: replicas*:int32 selector*+^:LabelSelector template+^:PodTemplateSpec
@@ -88,6 +89,7 @@ HorizontalPodAutoscalerSpec: scaleTargetRef+^:CrossVersionObjectReference minRep
 CrossVersionObjectReference: kind+^ name+^ apiVersion
 HorizontalPodAutoscalerBehavior: scaleUp:HPAScalingRules scaleDown:HPAScalingRules
 HPAScalingRules: selectPolicy*:~v2.ScalingPolicySelect policies:HPAScalingPolicy[] stabilizationWindowSeconds*:int32
+  tolerance:Quantity
 HPAScalingPolicy: type+^:~v2.HPAScalingPolicyType value+^:int32 periodSeconds+^:int32
 MetricSpec: type+^:~v2.MetricSourceType object:ObjectMetricSource pods:PodsMetricSource resource:ResourceMetricSource
   external:ExternalMetricSource 7=containerResource:ContainerResourceMetricSource

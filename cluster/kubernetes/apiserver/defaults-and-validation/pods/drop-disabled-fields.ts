@@ -6,20 +6,17 @@ type Replacer = (value: unknown) => unknown;
 
 const remove: Replacer = () => undefined;
 
-/** The Pod spec fields whose feature gates are off in 1.32. */
+/** The Pod spec fields whose feature gates are off in 1.34. */
 const disabledFields: readonly (readonly [path: string, rest: Replacer])[] = [
-  ['hostUsers', remove],
-  ['resourceClaims', remove],
-  ['resources', remove],
-  ['securityContext.seLinuxChangePolicy', remove],
-  ['securityContext.supplementalGroupsPolicy', remove],
+  ['hostnameOverride', remove],
+  ['volumes.projected.sources.podCertificate', remove],
   ['containers.restartPolicy', remove],
   ['initContainers.restartPolicy', (policy) => (policy === 'Always' ? policy : undefined)],
   ...['containers', 'initContainers', 'ephemeralContainers'].flatMap(
     (list): typeof disabledFields => [
-      [`${list}.resizePolicy`, remove],
-      [`${list}.resources.claims`, remove],
-      [`${list}.securityContext.procMount`, () => 'Default'],
+      [`${list}.restartPolicyRules`, remove],
+      [`${list}.lifecycle.stopSignal`, remove],
+      [`${list}.env.valueFrom.fileKeyRef`, remove],
     ],
   ),
 ];
