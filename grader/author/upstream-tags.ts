@@ -27,6 +27,7 @@ export const upstreamTags: Readonly<Record<string, string>> = {
   'helm/helm': 'v4.2.0',
   'kubernetes-sigs/controller-runtime': 'v0.20.0',
   'kubernetes-sigs/gateway-api': 'v1.6.1',
+  'kubernetes/dynamic-resource-allocation': 'v0.34.3',
   'kubernetes/ingress-nginx': 'controller-v1.15.1',
   'kubernetes/kubernetes': 'v1.32.0',
   'torvalds/linux': 'v6.6',
