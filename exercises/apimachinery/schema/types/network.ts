@@ -3,7 +3,9 @@ export const networkTypes = {
   'networking.k8s.io/v1': `
 kind Ingress: metadata+:ObjectMeta spec+:IngressSpec status+:IngressStatus
 kind IngressClass: metadata+:ObjectMeta spec+:IngressClassSpec
+kind IPAddress: metadata+:ObjectMeta spec+:IPAddressSpec
 kind NetworkPolicy: metadata+:ObjectMeta spec+:NetworkPolicySpec
+kind ServiceCIDR: metadata+:ObjectMeta spec+:ServiceCIDRSpec status+:ServiceCIDRStatus
 
 IngressSpec: defaultBackend:IngressBackend tls:IngressTLS[] rules:IngressRule[] ingressClassName*
 IngressTLS: hosts[] secretName
@@ -28,6 +30,11 @@ NetworkPolicyEgressRule: ports:NetworkPolicyPort[] to:NetworkPolicyPeer[]
 NetworkPolicyPort: protocol*:~Protocol port*:IntOrString endPort*:int32
 NetworkPolicyPeer: podSelector:LabelSelector namespaceSelector:LabelSelector ipBlock:IPBlock
 IPBlock: cidr+^ except[]
+
+IPAddressSpec: parentRef^:ParentReference
+ParentReference: group resource^ namespace name^
+ServiceCIDRSpec: cidrs[]
+ServiceCIDRStatus: conditions:Condition[type]
 `,
   'discovery.k8s.io/v1': `
 kind EndpointSlice: metadata+:ObjectMeta endpoints+^:Endpoint[] ports+:EndpointPort[] addressType+^:~AddressType

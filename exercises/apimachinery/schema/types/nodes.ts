@@ -11,6 +11,7 @@ kind CSIStorageCapacity: metadata+:ObjectMeta nodeTopology:LabelSelector storage
 kind StorageClass: metadata+:ObjectMeta provisioner+^ parameters{} reclaimPolicy*:~PersistentVolumeReclaimPolicy
   mountOptions[] allowVolumeExpansion*:bool volumeBindingMode*:~VolumeBindingMode allowedTopologies:TopologySelectorTerm[]
 kind VolumeAttachment: metadata+:ObjectMeta spec+^:VolumeAttachmentSpec status+:VolumeAttachmentStatus
+kind VolumeAttributesClass: metadata+:ObjectMeta driverName+^ parameters{}
 CSIDriverSpec: attachRequired*:bool podInfoOnMount*:bool volumeLifecycleModes:~VolumeLifecycleMode[/set]
   storageCapacity*:bool fsGroupPolicy*:~FSGroupPolicy tokenRequests:TokenRequest[] requiresRepublish*:bool
   seLinuxMount*:bool nodeAllocatableUpdatePeriodSeconds*:int64
