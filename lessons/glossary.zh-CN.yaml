@@ -1,4 +1,4 @@
-# translated by a model from glossary.en.yaml 9304fcfefb94
+# translated by a model from glossary.en.yaml e17c98c443ee
 add-on: { term: 附加组件, definition: "安装到集群里的程序，提供集群自己不具备的功能，比如域名、网页或日志。它只是 apiserver 的普通客户端。" }
 admission: { term: 准入, also: [准入控制], definition: "apiserver 中位于鉴权和存储之间的阶段。变更性准入可以修改对象，随后验证性准入可以拒绝它。" }
 assumed Pod: { term: 假定的 Pod, also: [假定 Pod], definition: "apiserver 还没接受绑定，调度器就已经算在某个节点上的 Pod。" }
@@ -29,9 +29,12 @@ CustomResourceDefinition: { term: CustomResourceDefinition, also: [CRD], definit
 CSI: { term: CSI, also: [容器存储接口], definition: "容器存储接口（Container Storage Interface）。Kubernetes 通过它让存储驱动创建、挂接和挂载卷。" }
 Deployment: { term: Deployment, definition: "一种对象，说明你要什么样的 Pod、要多少个，以及怎样换成新版本。它的控制器为每个版本创建一个 ReplicaSet。" }
 desired state: { term: 期望状态, definition: "应该存在的东西，也就是你写在对象的 spec 里的内容。真正存在的东西叫实际状态。" }
+device plugin: { term: 设备插件, definition: "节点上的程序，向 kubelet 报告 GPU 等设备。调度器只能看到设备的数量。" }
+DeviceClass: { term: DeviceClass, definition: "有名字的一类设备，比如某个厂商的 GPU，由选择器定义。" }
 digest: { term: 摘要, definition: "镜像或镜像层内容的哈希值。内容不同，摘要就不同，所以同一个摘要永远指同样的内容。" }
 discovery: { term: 发现, also: [API 发现], definition: "API 中描述 API 自身的部分：有哪些组、版本、资源和动词。" }
 DNAT: { term: DNAT, also: [目的地址转换], definition: "目的网络地址转换。内核替换数据包的目的地址，比如把集群 IP 换成 Pod 的地址。" }
+Dynamic Resource Allocation: { term: 动态资源分配, also: [DRA], definition: "一套 API，让 Pod 按属性申请设备，并由调度器选定具体的设备。也叫 DRA。" }
 election timeout: { term: 选举超时, definition: "Raft 组的服务器在开始拉票之前等待领导者的时长。这个时间是随机的，免得所有服务器同时拉票。" }
 EndpointSlice: { term: EndpointSlice, definition: "一种对象，列出 Service 背后各 Pod 的地址，默认最多 100 个。它还说明每个 Pod 是否就绪（ready）、在提供服务（serving）或正在终止（terminating）。" }
 etcd: { term: etcd, definition: "Kubernetes 用来保存所有对象的键值存储。多台服务器保存同样的数据，每次写入都要多数同意。" }
@@ -41,6 +44,7 @@ feasible node: { term: 可调度节点, also: [可行节点], definition: "对�
 fencing token: { term: 隔离令牌, also: [防护令牌], definition: "一个数字，锁每换一个持有者就增大。持有者每次写入都带上它，接收方就能拒绝旧的持有者。" }
 finalizer: { term: Finalizer, also: [终结器], definition: "对象里的一个名字，会推迟对象的删除。等每个程序都移除了自己加上的名字，对象才消失。" }
 follower: { term: 跟随者, also: [追随者], definition: "Raft 组中从领导者那里接收日志的服务器。" }
+gang scheduling: { term: 成组调度, definition: "把一组 Pod 一起调度：除非放得下的 Pod 足够多，否则一个也不绑定。" }
 Gateway API: { term: Gateway API, definition: "Ingress 的后继者。负责路由的程序、它的端口和每个应用的规则，各有单独的对象。" }
 generation: { term: 代, also: [代数], definition: "对象里的一个数字。内容（比如 spec）变化时它会增大，只有 status 变化时通常不会。" }
 GitOps: { term: GitOps, definition: "把你想要的东西写在 Git 里的文件中。程序反复比较这些文件和集群，并修改集群，直到两者一致。" }
@@ -101,6 +105,8 @@ reconcile: { term: 调谐, also: [协调], definition: "比较对象的期望状
 release: { term: Release, definition: "Helm 以某个名字安装好的 Chart。每次升级都会给它一个新的修订版本。" }
 replicated log: { term: 复制日志, definition: "一份条目列表，组内所有服务器都以相同的顺序保存它。只要按相同的顺序应用相同的条目，它们最终的数据就相同。" }
 resource version: { term: 资源版本, definition: "对象最后一次写入的修订版本。更新时如果带上它，那么只有它仍是最新的，更新才会成功。" }
+ResourceClaim: { term: ResourceClaim, definition: "对设备的申请。它的 status 记录调度器分配了哪些设备。" }
+ResourceSlice: { term: ResourceSlice, definition: "一种对象，驱动程序在其中列出设备及其属性。" }
 resync: { term: 重新同步, definition: "虽然什么都没变，Informer 仍对缓存里的每个对象再调用一遍处理函数。它不会询问 apiserver。" }
 revision: { term: 修订版本, definition: "etcd 给变更的编号，按整个存储的变更计数。一个请求修改多个键时，这些键共用一个修订版本。" }
 role: { term: 角色, definition: "一组规则，说明能做什么。Role 属于某个命名空间，ClusterRole 则不属于。角色只有通过绑定才生效。" }
