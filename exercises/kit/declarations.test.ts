@@ -127,11 +127,11 @@ describe("the kit's declaration files", () => {
     expect(imports.filter((path) => !/^\.\.?\/.*\.js$/.test(path))).toEqual([]);
   });
 
-  it('take less than 700 KiB in a workspace', () => {
+  it('take less than 720 KiB in a workspace', () => {
     const bytes = typeFiles().reduce((sum, file) => {
       const stat = statSync(file);
       return stat.isFile() ? sum + stat.size : sum;
     }, 0);
-    expect(bytes).toBeLessThan(700 * 1024);
+    expect(bytes).toBeLessThan(720 * 1024);
   });
 });

@@ -58,7 +58,7 @@ function listDeclarationFiles(dir: string): string[] {
     .map((file) => join(dir, file));
 }
 
-const upstreamImport = /(?<=from ['"])kubernetes-types\/([\w/]+)(?=['"])/g;
+const upstreamImport = /(?<=(?:from|module) ['"])kubernetes-types\/([\w/]+)(?=['"])/g;
 const kitImport = /(from ['"]\.[^'"]*)\.ts(?=['"])/g;
 
 /** Makes the imports in one of the kit's own files relative, and returns the upstream modules it imports. */

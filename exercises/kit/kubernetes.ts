@@ -1,5 +1,5 @@
 // The Kubernetes API types, under their upstream names. Nothing here exists at runtime. They come from the
-// `kubernetes-types` package, whose latest version is 1.30, so fields added in 1.31 and 1.32 are missing.
+// `kubernetes-types` package, whose latest version is 1.30. The newer fields that the course uses are added below.
 import type * as authorization from 'kubernetes-types/authorization/v1';
 import type { ListMeta, ObjectMeta } from 'kubernetes-types/meta/v1';
 
@@ -77,6 +77,37 @@ export type {
   StorageClassList,
   VolumeAttachment,
 } from 'kubernetes-types/storage/v1';
+
+declare module 'kubernetes-types/core/v1' {
+  interface PodSpec {
+    /** Requests and limits that all of the Pod's containers share. */
+    resources?: ResourceRequirements;
+  }
+  interface PodStatus {
+    /** The Pod's `metadata.generation` when this status was computed. */
+    observedGeneration?: number;
+  }
+  interface PodCondition {
+    /** The Pod's `metadata.generation` when this condition was set. */
+    observedGeneration?: number;
+  }
+  interface PodResourceClaim {
+    /** An existing ResourceClaim. Either this or `resourceClaimTemplateName` is set. */
+    resourceClaimName?: string;
+    /** The template for a ResourceClaim that belongs to this Pod. */
+    resourceClaimTemplateName?: string;
+  }
+  interface ResourceClaim {
+    /** Limits the container to the devices of one of the claim's requests. */
+    request?: string;
+  }
+  interface PodSecurityContext {
+    /** `Merge` adds the groups that the image defines for the user, and `Strict` doesn't. */
+    supplementalGroupsPolicy?: string;
+    /** How volumes get their SELinux label: `MountOption` or `Recursive`. */
+    seLinuxChangePolicy?: string;
+  }
+}
 
 /** What a user may do with resources. The package's own type lacks `verbs` and `resources`. */
 export interface ResourceRule extends authorization.ResourceRule {

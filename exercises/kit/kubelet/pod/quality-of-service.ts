@@ -26,16 +26,18 @@ function withRequests(container: Container): Container {
 
 /**
  * Returns the class shared by all of the Pod's containers, or Burstable if they differ. Only CPU and memory count.
+ * If the Pod has Pod-level resources, they alone decide.
  * Upstream: kubernetes pkg/apis/core/v1/helper/qos/qos.go, ComputePodQOS.
  */
 export function qosClass({ spec }: Pod): QosClass {
+  if (spec!.resources) return resourceClass(spec!);
   const all = [...(spec!.initContainers ?? []), ...spec!.containers];
-  const classes = new Set(all.map(containerClass));
+  const classes = new Set(all.map(resourceClass));
   const [only] = classes;
   return classes.size === 1 && only ? only : 'Burstable';
 }
 
-function containerClass({ resources = {} }: Container): QosClass {
+function resourceClass({ resources = {} }: Pick<Container, 'resources'>): QosClass {
   const amounts = ['cpu', 'memory'].map((name) => ({
     request: resources.requests?.[name] ?? '0',
     limit: resources.limits?.[name] ?? '0',
