@@ -4,6 +4,12 @@ import type {
   MutatingWebhookConfiguration,
   ValidatingWebhookConfiguration,
 } from './apiserver/webhook-configuration.ts';
+import type {
+  DeviceClass,
+  ResourceClaimObject,
+  ResourceClaimTemplate,
+  ResourceSlice,
+} from './devices.ts';
 import type * as k8s from './kubernetes.ts';
 
 /** Maps each resource name, as it appears in URLs (lowercase plural), to the type of its objects. */
@@ -50,6 +56,10 @@ export interface ResourceTypes {
   validatingadmissionpolicies: k8s.ValidatingAdmissionPolicy;
   validatingadmissionpolicybindings: k8s.ValidatingAdmissionPolicyBinding;
   validatingwebhookconfigurations: ValidatingWebhookConfiguration;
+  deviceclasses: DeviceClass;
+  resourceclaims: ResourceClaimObject;
+  resourceclaimtemplates: ResourceClaimTemplate;
+  resourceslices: ResourceSlice;
   priorityclasses: k8s.PriorityClass;
   csidrivers: k8s.CSIDriver;
   csinodes: k8s.CSINode;
@@ -72,7 +82,7 @@ export interface ApiResource<R extends string = string> {
   readonly namespaced: boolean;
 }
 
-/** All built-in resources that the course uses, with their group, version and kind in Kubernetes 1.32. */
+/** All built-in resources that the course uses, with their group, version and kind in Kubernetes 1.34. */
 export const apiResources: { readonly [R in ResourceName]: ApiResource<R> } = {
   configmaps: namespaced('', 'v1', 'configmaps', 'ConfigMap'),
   endpoints: namespaced('', 'v1', 'endpoints', 'Endpoints'),
@@ -156,6 +166,15 @@ export const apiResources: { readonly [R in ResourceName]: ApiResource<R> } = {
     'validatingwebhookconfigurations',
     'ValidatingWebhookConfiguration',
   ),
+  deviceclasses: clusterWide('resource.k8s.io', 'v1', 'deviceclasses', 'DeviceClass'),
+  resourceclaims: namespaced('resource.k8s.io', 'v1', 'resourceclaims', 'ResourceClaim'),
+  resourceclaimtemplates: namespaced(
+    'resource.k8s.io',
+    'v1',
+    'resourceclaimtemplates',
+    'ResourceClaimTemplate',
+  ),
+  resourceslices: clusterWide('resource.k8s.io', 'v1', 'resourceslices', 'ResourceSlice'),
   priorityclasses: clusterWide('scheduling.k8s.io', 'v1', 'priorityclasses', 'PriorityClass'),
   csidrivers: clusterWide('storage.k8s.io', 'v1', 'csidrivers', 'CSIDriver'),
   csinodes: clusterWide('storage.k8s.io', 'v1', 'csinodes', 'CSINode'),

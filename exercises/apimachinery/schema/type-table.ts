@@ -3,13 +3,14 @@ import { parseTypes } from './parse-types.ts';
 import { accessTypes } from './types/access.ts';
 import { coreTypes } from './types/core.ts';
 import { crdTypes } from './types/crds.ts';
+import { deviceTypes } from './types/devices.ts';
 import { metaTypes } from './types/meta.ts';
 import { networkTypes } from './types/network.ts';
 import { nodeTypes } from './types/nodes.ts';
 import { workloadTypes } from './types/workloads.ts';
 
 /**
- * Returns every API type that the course uses, by name (`v1.Pod`), as of Kubernetes 1.32.
+ * Returns every API type that the course uses, by name (`v1.Pod`), as of Kubernetes 1.34.
  *
  * The data comes from the Kubernetes API (github.com/kubernetes/api, apimachinery and metrics,
  * Copyright The Kubernetes Authors, Apache License 2.0). `node scripts/compare-types.mjs FOLDER`
@@ -49,6 +50,7 @@ export function getTypeTable(): ReadonlyMap<string, ApiType> {
     ...networkTypes,
     ...accessTypes,
     ...nodeTypes,
+    ...deviceTypes,
     ...crdTypes,
   });
   return table;

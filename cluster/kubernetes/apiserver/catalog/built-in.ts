@@ -17,7 +17,7 @@ const withStatus = { subresources: [statusSubresource] };
 const withScale = { subresources: [scaleSubresource, statusSubresource] };
 const inAllCategory = { categories: ['all'] };
 
-/** Discovery information for the built-in resources, as in Kubernetes 1.32. */
+/** Discovery information for the built-in resources, as in Kubernetes 1.34. */
 const discoveryInfo: Readonly<Record<ResourceName, DiscoveryInfo>> = {
   configmaps: withShortNames('cm'),
   endpoints: withShortNames('ep'),
@@ -68,6 +68,10 @@ const discoveryInfo: Readonly<Record<ResourceName, DiscoveryInfo>> = {
   validatingadmissionpolicies: { categories: ['api-extensions'], ...withStatus },
   validatingadmissionpolicybindings: { categories: ['api-extensions'] },
   validatingwebhookconfigurations: { categories: ['api-extensions'] },
+  deviceclasses: {},
+  resourceclaims: withStatus,
+  resourceclaimtemplates: {},
+  resourceslices: {},
   priorityclasses: withShortNames('pc'),
   csidrivers: {},
   csinodes: {},

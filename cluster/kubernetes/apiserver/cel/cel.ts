@@ -54,7 +54,7 @@ export interface Expression {
   readonly unsupported?: string;
   /** The result type, such as `list(string)`. */
   readonly type: string;
-  /** The estimated worst-case cost. Only set for CRD validation rules. */
+  /** The estimated worst-case cost. Only set for CRD validation rules and device selectors. */
   readonly cost?: number;
   /** Returns true if the result can be of this type. */
   canReturn(type: string): boolean;
@@ -80,4 +80,6 @@ export interface CelEngine {
   compile(source: string, variables: VariableTypes): Expression;
   /** Compiles a CRD validation rule, in which `self` and `oldSelf` are values of this schema. */
   compileRule(source: string, schema: Schema, isOldOptional: boolean): Expression;
+  /** Compiles a device selector, in which `device` is a Device with an extra `driver` field. */
+  compileDeviceSelector(source: string): Expression;
 }

@@ -1,7 +1,7 @@
-import type { Schema } from '../crd/schema.ts';
 import { withEvaluation } from './budget.ts';
 import type { AccessCheck, CelEngine, Expression, VariableTypes } from './cel.ts';
-import { estimateCost } from './estimate-cost.ts';
+import { deviceSchema, deviceType, requireSelectorResult, toDeviceValue } from './device-values.ts';
+import { estimateCost, type SchemasByName } from './estimate-cost.ts';
 import { evaluate } from './evaluate.ts';
 import { createAuthorizer } from './functions/authorizer.ts';
 import { inferType, type Scope } from './infer-type.ts';
@@ -22,6 +22,13 @@ import { LazyMap, optional, toValue, type Value } from './values.ts';
 /** Converts a variable from JSON to a CEL value. */
 type Convert = (json: unknown, name: string) => Value | undefined;
 
+interface CompileOptions {
+  /** The variables' schemas. Without them, the cost isn't estimated. */
+  readonly schemas?: SchemasByName;
+  /** Whether `cel.bind` is available. */
+  readonly canBind?: boolean;
+}
+
 /** The CEL implementation, which the cluster's core loads on demand with `require`. */
 export const expressions: CelEngine = {
   compile(source, variables) {
@@ -41,7 +48,20 @@ export const expressions: CelEngine = {
       const value = json === undefined ? undefined : toSchemaValue(json, schema);
       return name === 'oldSelf' && isOldOptional ? optional(value) : value;
     };
-    return compile(source, scope, convert, schema);
+    return compile(source, scope, convert, {
+      schemas: new Map([
+        ['self', schema],
+        ['oldSelf', schema],
+      ]),
+    });
+  },
+  compileDeviceSelector(source) {
+    const options = { schemas: new Map([['device', deviceSchema]]), canBind: true };
+    const expression = compile(source, new Map([['device', deviceType]]), toDeviceValue, options);
+    return {
+      ...expression,
+      evaluate: (values) => requireSelectorResult(expression.evaluate(values) as Value),
+    };
   },
 };
 
@@ -62,14 +82,19 @@ function toCelType(type: VariableTypes[string]): Type {
     : objectOf((name) => (type.includes(name) ? dyn : undefined));
 }
 
-function compile(source: string, scope: Scope, convert: Convert, self?: Schema): Expression {
+function compile(
+  source: string,
+  scope: Scope,
+  convert: Convert,
+  { schemas, canBind }: CompileOptions = {},
+): Expression {
   try {
-    const root = parseExpression(source);
+    const root = parseExpression(source, canBind);
     const { type, errors, used } = inferType(root, scope);
     return {
       errors: errors.map((each) => each.format(source)),
       type: formatType(type),
-      ...(self && errors.length === 0 && { cost: estimateCost(root, self) }),
+      ...(schemas && errors.length === 0 && { cost: estimateCost(root, schemas) }),
       canReturn: (name) => isAssignable(type, { name }),
       uses: (name) => used.has(name),
       evaluate: (values) =>

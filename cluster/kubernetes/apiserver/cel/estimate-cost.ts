@@ -1,6 +1,6 @@
-// Statically estimates the cost of a CRD's CEL validation rule. It walks the syntax tree, taking
-// the maximum size of each value from the schema. Operators are calls with names like `_==_`, and
-// the constants are upstream's cost units.
+// Statically estimates the cost of a CRD validation rule or a device selector. It walks the syntax
+// tree, taking the maximum size of each value from the schema. Operators are calls with names like
+// `_==_`, and the constants are upstream's cost units.
 import { estimateMaxEntries, estimateMaxStringBytes } from '../crd/rules/sizes.ts';
 import type { Schema } from '../crd/schema.ts';
 import type { Expr } from './parser.ts';
@@ -17,7 +17,7 @@ interface Estimate {
   readonly size?: number;
 }
 
-type SchemasByName = ReadonlyMap<string, Schema | undefined>;
+export type SchemasByName = ReadonlyMap<string, Schema | undefined>;
 
 const traversalCost = (size: number) => Math.ceil(size * 0.1);
 const withCost = (names: string, cost: (a: number, b: number) => number) =>
@@ -55,14 +55,8 @@ const loopCosts = new Map<string, readonly [number, number]>([
  * the real apiserver's, so no valid rule is rejected.
  * Upstream: cel-go checker/cost.go and apiserver pkg/cel/library/cost.go.
  */
-export function estimateCost(root: Expr, schema: Schema): number {
-  return estimate(
-    root,
-    new Map([
-      ['self', schema],
-      ['oldSelf', schema],
-    ]),
-  ).cost;
+export function estimateCost(root: Expr, schemas: SchemasByName): number {
+  return estimate(root, schemas).cost;
 }
 
 function estimate(expr: Expr, names: SchemasByName): Estimate {
@@ -81,6 +75,11 @@ function estimate(expr: Expr, names: SchemasByName): Estimate {
         expr.name,
         expr.args.map((arg) => estimate(arg, names)),
       );
+    case 'bind': {
+      const { cost, schema } = estimate(expr.value, names);
+      const body = estimate(expr.body, new Map([...names, [expr.name, schema]]));
+      return { ...body, cost: cost + body.cost };
+    }
     case 'macro':
       return estimateLoop(expr, names);
     default: {

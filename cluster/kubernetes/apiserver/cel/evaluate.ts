@@ -66,9 +66,21 @@ export function evaluate(expr: Expr, lookup: Lookup): Value {
           evaluateEntry(entry, get).map((value) => [get(entry.key!), value] as const),
         ),
       );
+    case 'bind':
+      return evaluate(expr.body, bind(expr, lookup));
     case 'macro':
       return macros.get(expr.name)!.collect(iterate(expr, get(expr.range), lookup));
   }
+}
+
+/** Adds a variable that's evaluated on first use, so an unused one can't cause an error. */
+function bind(expr: Expr<'bind'>, outer: Lookup): Lookup {
+  let value: Value | undefined;
+  return (name) => {
+    if (name !== expr.name) return outer(name);
+    value = orElse(value, () => evaluate(expr.value, outer));
+    return value;
+  };
 }
 
 /** Like `??`, except that null counts as a value. */

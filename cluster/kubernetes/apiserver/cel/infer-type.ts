@@ -83,6 +83,11 @@ class Checker {
         return this.#select(expr, this.infer(expr.operand, locals));
       case 'call':
         return this.#call(expr, locals);
+      case 'bind':
+        return this.infer(
+          expr.body,
+          new Map([...locals, [expr.name, this.infer(expr.value, locals)]]),
+        );
       case 'macro':
         return this.#macro(expr, locals);
       default:

@@ -24,6 +24,8 @@ interface ExprFields {
   map: { entries: readonly Entry[] };
   /** `range.all(names, body)`, `range.map(names, filter, body)`. */
   macro: { name: string; range: Expr; names: readonly string[]; filter?: Expr; body: Expr };
+  /** `cel.bind(name, value, body)`. */
+  bind: { name: string; value: Expr; body: Expr };
 }
 
 /** A syntax tree node. `at` is its offset in the source. */
@@ -52,10 +54,10 @@ const expressionStartTokens =
  * Parses an expression. Throws CompileError on invalid syntax.
  * Upstream: cel-spec doc/langdef.md, Syntax.
  */
-export function parseExpression(source: string): Expr {
+export function parseExpression(source: string, canBind = false): Expr {
   if (source.length > maxSourceLength)
     throw new CompileError(0, `expression code point size exceeds limit: ${maxSourceLength}`);
-  const parser = new Parser(tokenize(source));
+  const parser = new Parser(tokenize(source), canBind);
   const root = parser.expression();
   parser.expect('');
   return root;
@@ -63,11 +65,13 @@ export function parseExpression(source: string): Expr {
 
 class Parser {
   readonly #tokens: readonly Token[];
+  readonly #canBind: boolean;
   #next = 0;
   #depth = 0;
 
-  constructor(tokens: readonly Token[]) {
+  constructor(tokens: readonly Token[], canBind: boolean) {
     this.#tokens = tokens;
+    this.#canBind = canBind;
   }
 
   expression(): Expr {
@@ -142,6 +146,8 @@ class Parser {
     if (!open)
       return { kind: 'select', operand, field, mode: isOptional ? 'optional' : 'value', at };
     const args = this.#listUntil(')', () => this.expression());
+    if (this.#canBind && qualifiedName === 'cel.bind' && args.length === 3)
+      return createBinding(open, args);
     if (findOverloads(qualifiedName).length > 0) return createCall(open, qualifiedName, ...args);
     const call = { ...createCall(open, field, operand, ...args), isMethod: true };
     return expandMacro(call) ?? call;
@@ -230,6 +236,12 @@ class Parser {
 
 function createCall({ at }: Token, name: string, ...args: Expr[]): Expr<'call'> {
   return { kind: 'call', name, isMethod: false, args, at };
+}
+
+function createBinding({ at }: Token, args: readonly Expr[]): Expr<'bind'> {
+  const [variable, value, body] = args as [Expr, Expr, Expr];
+  if (variable.kind === 'name') return { kind: 'bind', name: variable.name, value, body, at };
+  throw new CompileError(variable.at, 'cel.bind() variable names must be simple identifiers');
 }
 
 /** Returns the dotted name, such as `a.b`, if the expression is only that. */

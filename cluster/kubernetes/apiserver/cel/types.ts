@@ -6,6 +6,8 @@ import { durationType, timestampType } from './values.ts';
  */
 export interface Type {
   readonly name: string;
+  /** What messages call the type, if not by its name. */
+  readonly label?: string;
   /** The type arguments, such as `string` and `int` in `map(string, int)`. */
   readonly typeArgs?: readonly Type[];
   /** Set only for object types. Returns a field's type, or undefined if there is no such field. */
@@ -48,7 +50,7 @@ function typeOfApiField(field: ApiField): Type {
 
 /** Returns the common type of `a` and `b`, or undefined if they're incompatible. */
 export function joinTypes(a: Type, b: Type): Type | undefined {
-  if (a.name === 'dyn' || b.name === 'dyn') return dyn;
+  if (a.name === 'dyn' || b.name === 'dyn') return a.name === 'dyn' ? a : b;
   if (a.name === 'null_type' && canBeNull(b)) return b;
   if (b.name === 'null_type' && canBeNull(a)) return a;
   if (a.name !== b.name) return undefined;
@@ -105,7 +107,7 @@ export const typeAliases: Readonly<Record<string, string>> = {
 };
 
 /** Formats a type as cel-go does: `list(string)`, `map(string, string)`. */
-export function formatType({ name, typeArgs }: Type): string {
-  const alias = Object.keys(typeAliases).find((each) => typeAliases[each] === name) ?? name;
+export function formatType({ name, label = name, typeArgs }: Type): string {
+  const alias = Object.keys(typeAliases).find((each) => typeAliases[each] === name) ?? label;
   return typeArgs ? `${alias}(${typeArgs.map(formatType).join(', ')})` : alias;
 }

@@ -23,6 +23,8 @@ const resourcesWithoutGeneration: ReadonlySet<ResourceName> = new Set<ResourceNa
   'nodes',
   'persistentvolumeclaims',
   'persistentvolumes',
+  'resourceclaims',
+  'resourceclaimtemplates',
   'resourcequotas',
   'rolebindings',
   'roles',

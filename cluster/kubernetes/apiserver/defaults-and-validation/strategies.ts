@@ -15,6 +15,7 @@ import { hasRestBehavior } from '../catalog/rest-behaviors.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';
 import { configMapStrategy, secretStrategy } from './configmaps-and-secrets.ts';
+import { claimTemplateStrategy, resourceClaimStrategy } from './devices/resource-claims.ts';
 import { dropGeneration } from './drop-generation.ts';
 import { eventStrategy } from './events.ts';
 import { validateObjectMeta, validateQualifiedFinalizers } from './fields/metadata.ts';
@@ -153,6 +154,8 @@ function getResourceRules(
     runtimeclasses: runtimeClassStrategy,
     replicasets: replicaSetStrategy,
     replicationcontrollers: replicationControllerStrategy,
+    resourceclaims: resourceClaimStrategy,
+    resourceclaimtemplates: claimTemplateStrategy,
     resourcequotas: quotaStrategy,
     rolebindings: roleBindingStrategy('namespace'),
     roles: roleStrategy('namespace'),

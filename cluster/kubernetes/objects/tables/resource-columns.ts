@@ -4,6 +4,7 @@ import { bindingColumns, defaultColumns } from './resources/access.ts';
 import { apiServiceColumns } from './resources/api-services.ts';
 import { certificateRequestColumns } from './resources/certificates.ts';
 import * as core from './resources/core.ts';
+import { resourceClaimColumns, resourceSliceColumns } from './resources/devices.ts';
 import { flowSchemaColumns, priorityLevelColumns } from './resources/flow-control.ts';
 import { cronJobColumns, jobColumns } from './resources/jobs.ts';
 import * as network from './resources/network.ts';
@@ -15,7 +16,7 @@ import * as storage from './resources/storage.ts';
 import * as workloads from './resources/workloads.ts';
 
 /**
- * Each resource's columns, as in Kubernetes 1.32.
+ * Each resource's columns, as in Kubernetes 1.34.
  * Upstream: pkg/printers/internalversion/printers.go.
  */
 const resourceColumns: { readonly [R in ResourceName]: readonly Column<ResourceTypes[R]>[] } = {
@@ -60,6 +61,10 @@ const resourceColumns: { readonly [R in ResourceName]: readonly Column<ResourceT
   validatingadmissionpolicies: policyColumns,
   validatingadmissionpolicybindings: policyBindingColumns,
   validatingwebhookconfigurations: core.webhookColumns,
+  deviceclasses: core.nameAndAge,
+  resourceclaims: resourceClaimColumns,
+  resourceclaimtemplates: core.nameAndAge,
+  resourceslices: resourceSliceColumns,
   priorityclasses: core.priorityClassColumns,
   runtimeclasses: core.runtimeClassColumns,
   csidrivers: storage.csiDriverColumns,

@@ -23,8 +23,16 @@ export class ExpressionCompiler {
   }
 
   compile(source: string, { variables }: Pick<ExpressionSignature, 'variables'>): Expression {
-    const cacheKey = JSON.stringify([source, variables]);
-    const expression = this.#cache.get(cacheKey) ?? this.#getCel().compile(source, variables);
+    return this.#cached([source, variables], (cel) => cel.compile(source, variables));
+  }
+
+  compileDeviceSelector(source: string): Expression {
+    return this.#cached([source], (cel) => cel.compileDeviceSelector(source));
+  }
+
+  #cached(inputs: readonly unknown[], compile: (cel: CelEngine) => Expression): Expression {
+    const cacheKey = JSON.stringify(inputs);
+    const expression = this.#cache.get(cacheKey) ?? compile(this.#getCel());
     if (this.#cache.size >= maxCachedExpressions) this.#cache.clear();
     this.#cache.set(cacheKey, expression);
     return expression;

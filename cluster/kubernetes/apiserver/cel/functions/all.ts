@@ -7,6 +7,7 @@ import { operators } from './operators.ts';
 import { optionalFunctions } from './optionals.ts';
 import { type Overload, parseOverload } from './overload.ts';
 import { quantityFunctions } from './quantities.ts';
+import { semverFunctions } from './semver.ts';
 import { stringFunctions } from './strings.ts';
 import { timeFunctions } from './times.ts';
 import { urlFunctions } from './urls.ts';
@@ -26,6 +27,7 @@ const libraries = [
   networkFunctions,
   formatFunctions,
   quantityFunctions,
+  semverFunctions,
   authorizerFunctions,
 ];
 

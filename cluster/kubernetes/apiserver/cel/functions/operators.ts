@@ -98,8 +98,10 @@ export const operators: Library = {
     index >= 0 && index < list.length
       ? list[Number(index)]!
       : fail(`index out of bounds: ${index}`),
-  '_[_](map<A, B>, A) B': (map: Entries, key: Value) =>
-    map.has(toMapKey(key)) ? map.get(toMapKey(key))! : fail(`no such key: ${toMapKey(key)}`),
+  '_[_](map<A, B>, A) B': (map: Entries, key: Value) => {
+    const value = map.get(toMapKey(key));
+    return value === undefined ? fail(`no such key: ${toMapKey(key)}`) : value;
+  },
   ...defineEach(['size', '.size'], (size) => ({
     [`${size}(string) int`]: countCharacters,
     [`${size}(bytes) int`]: (bytes: Uint8Array) => BigInt(bytes.length),

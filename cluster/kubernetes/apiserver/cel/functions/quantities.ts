@@ -6,9 +6,11 @@ import { canParse, defineEach, type Library } from './overload.ts';
 /** A quantity in nano units (billionths). */
 type Quantity = TypedValue<bigint>;
 
-const type = 'kubernetes.Quantity';
+export const quantityType = 'kubernetes.Quantity';
+const type = quantityType;
 const nanosPerUnit = 1_000_000_000n;
 const quantity = (nano: bigint): Quantity => new TypedValue(type, nano);
+export const toQuantity = (text: string): Quantity => quantity(parseQuantity(text).nano);
 const isInteger = ({ value }: Quantity) =>
   value % nanosPerUnit === 0n && isInt(value / nanosPerUnit);
 
@@ -17,7 +19,7 @@ const isInteger = ({ value }: Quantity) =>
  * Upstream: apiserver pkg/cel/library/quantity.go.
  */
 export const quantityFunctions: Library = {
-  [`quantity(string) ${type}`]: (text: string) => quantity(parseQuantity(text).nano),
+  [`quantity(string) ${type}`]: toQuantity,
   'isQuantity(string) bool': canParse(parseQuantity),
   ...defineEach(['sign', '.sign'], (name) => ({
     [`${name}(${type}) int`]: ({ value }: Quantity) => BigInt(compare(value, 0n)),
