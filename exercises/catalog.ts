@@ -61,16 +61,27 @@ export const secretFiles = {
  * Throws AuthorError if an exercise.json is missing or invalid.
  */
 export function readCatalog(root: string): Exercise[] {
-  return listExerciseIds(join(root, 'exercises'))
+  return listIdsWith(root, publicFiles.metadata)
     .map((id) => readExercise(root, id))
     .sort((a, b) => a.order - b.order || a.id.localeCompare(b.id, 'en'));
 }
 
-/** Returns the ids (`<component>/<exercise>`) of all directories that contain an exercise.json. */
-function listExerciseIds(dir: string): string[] {
+/**
+ * Lists the simulations that belong to a lesson instead of an exercise. Each has a directory with
+ * the lesson's id and no exercise.json.
+ */
+export function listLessonSimulations(root: string): SimulationOwner[] {
+  return listIdsWith(root, publicFiles.simulation)
+    .map((id) => ({ id, dir: join(root, 'exercises', id) }))
+    .filter(({ dir }) => !existsSync(join(dir, publicFiles.metadata)));
+}
+
+/** Returns the ids (`<component>/<name>`) of the directories in exercises/ that contain `file`. */
+function listIdsWith(root: string, file: string): string[] {
+  const dir = join(root, 'exercises');
   return listSubdirectories(dir).flatMap((component) =>
     listSubdirectories(join(dir, component))
-      .filter((name) => existsSync(join(dir, component, name, publicFiles.metadata)))
+      .filter((name) => existsSync(join(dir, component, name, file)))
       .map((name) => `${component}/${name}`),
   );
 }

@@ -2,6 +2,7 @@
 
 export {
   type Exercise,
+  listLessonSimulations,
   publicFiles,
   readCatalog,
   type SimulationOwner,

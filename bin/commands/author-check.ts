@@ -10,7 +10,13 @@ import {
   readGlossary,
   readLessons,
 } from '../../content/index.ts';
-import { AuthorError, type Exercise, publicFiles, readCatalog } from '../../exercises/index.ts';
+import {
+  AuthorError,
+  type Exercise,
+  listLessonSimulations,
+  publicFiles,
+  readCatalog,
+} from '../../exercises/index.ts';
 import {
   checkExercise,
   checkSourceLinks,
@@ -90,7 +96,7 @@ export async function authorCheck(
 
 /**
  * Checks every lesson. Each exercise must belong to a lesson, and each simulation in a lesson must
- * belong to an exercise.
+ * exist.
  */
 function checkLessons(catalog: readonly Exercise[]): Finding[] {
   try {
@@ -104,12 +110,13 @@ function checkLessons(catalog: readonly Exercise[]): Finding[] {
         `create lessons/${lesson} or use another lesson`,
       );
     });
-    const withoutSimulation = findUnknownSimulations(lessons, catalog).map(
+    const lessonSimulations = listLessonSimulations(courseRoot);
+    const withoutSimulation = findUnknownSimulations(lessons, catalog, lessonSimulations).map(
       ({ lesson, name }) =>
         new AuthorError(
           lesson.file,
           `simulation "${name}"`,
-          "doesn't belong to any exercise",
+          "doesn't exist",
           `create exercises/${name}/simulation.ts or use another simulation`,
         ),
     );

@@ -31,6 +31,13 @@ it('prints the events as numbered sentences, without a workspace', () => {
   expect(out).toMatch(/Choices you can make now.*\n {2}cut-1 +disconnect watcher 1/);
 });
 
+it.each(['scheduler/gang-scheduling', 'gang-scheduling'])(
+  'runs %s, which belongs to a lesson',
+  async (id) => {
+    expect((await run(id, '--steps', '5')).out).toContain('Deadlock');
+  },
+);
+
 it('draws the frames only with --pictures', async () => {
   expect((await run('mvcc-store', '--steps', '1')).out).not.toContain('─▸');
   expect((await run('mvcc-store', '--steps', '1', '--pictures')).out).toContain('─▸');

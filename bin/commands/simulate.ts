@@ -1,4 +1,9 @@
-import { type Exercise, readCatalog } from '../../exercises/index.ts';
+import {
+  type Exercise,
+  listLessonSimulations,
+  readCatalog,
+  type SimulationOwner,
+} from '../../exercises/index.ts';
 import {
   courseRoot,
   openSimulation,
@@ -35,13 +40,13 @@ export interface ScheduledChoice {
  */
 export async function simulate(id: string, options: SimulateOptions): Promise<ExitCode> {
   const catalog = readCatalog(courseRoot);
-  const exercise = findSimulatedExercise(catalog, id);
-  const parts = chooseOwnParts({ id: exercise.id, label: 'this simulation' }, catalog, options);
-  const simulator = await openSimulator(exercise, catalog, parts);
+  const owner = findOwner(catalog, id);
+  const parts = chooseOwnParts({ id: owner.id, label: 'this simulation' }, catalog, options);
+  const simulator = await openSimulator(owner, catalog, parts);
   if (!simulator) return exitCode.notPassed;
   try {
     const frames = await runSimulation(simulator, options);
-    const info = { simulation: exercise.id, own: parts.own, seed: options.seed };
+    const info = { simulation: owner.id, own: parts.own, seed: options.seed };
     const { title, about } = simulator;
     printSimulation({ ...info, title, about }, frames, options);
     return frames.at(-1)?.frame.failed ? exitCode.notPassed : exitCode.success;
@@ -51,10 +56,14 @@ export async function simulate(id: string, options: SimulateOptions): Promise<Ex
 }
 
 /**
- * Returns the exercise that defines the simulation for `id`, since several exercises can share one.
- * Throws UsageError if there is none.
+ * Returns the lesson or exercise that defines the simulation for `id`, since several exercises can
+ * share one. Throws UsageError if there is none.
  */
-function findSimulatedExercise(catalog: readonly Exercise[], id: string): Exercise {
+function findOwner(catalog: readonly Exercise[], id: string): SimulationOwner {
+  const lesson = listLessonSimulations(courseRoot).find(
+    (each) => each.id === id || each.id.endsWith(`/${id}`),
+  );
+  if (lesson) return lesson;
   const { simulation, id: exerciseId } = findExercise(catalog, id);
   if (simulation !== null) return findExercise(catalog, simulation);
   const simulatedIds = catalog.filter((each) => each.simulation === each.id).map((each) => each.id);
@@ -65,7 +74,7 @@ function findSimulatedExercise(catalog: readonly Exercise[], id: string): Exerci
 }
 
 async function openSimulator(
-  owner: Exercise,
+  owner: SimulationOwner,
   catalog: readonly Exercise[],
   { own, root }: OwnParts,
 ): Promise<Simulator | null> {

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
+  listLessonSimulations,
   publicFiles,
   readCatalog,
   type SimulationOwner,
@@ -14,8 +15,8 @@ import { compiledSimulationPath } from '../simulation/built-simulation.ts';
 import { compileSimulation } from '../simulation/simulation-code.ts';
 
 /**
- * Compiles every exercise's declared types, suite and simulation into dist/, for packages that ship
- * without sources.
+ * Compiles every exercise's declared types and suite, and the simulations, into dist/, for packages
+ * that ship without sources.
  */
 export async function buildBundles(): Promise<void> {
   const exercises = readCatalog(courseRoot);
@@ -30,6 +31,7 @@ export async function buildBundles(): Promise<void> {
       buildSimulation(exercise),
     ]),
   );
+  await Promise.all(listLessonSimulations(courseRoot).map(buildSimulation));
 }
 
 /** Compiles a simulation into dist/, if its source exists. */

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { publicFiles } from '../../exercises/index.ts';
 import { readBuilt } from '../bundle/built-file.ts';
 import type { Bundle } from '../bundle/bundle-source.ts';
 import { courseRoot } from '../course-root.ts';
@@ -34,8 +35,8 @@ export function readBuiltSimulation(id: string): SimulationCode | undefined {
 export function listSimulationParts(id: string): readonly string[] {
   const built = readBuiltSimulation(id);
   if (!built) return [];
-  // The whole-cluster story belongs to no exercise, so `uses` lists all its parts.
-  const isExercise = existsSync(join(courseRoot, 'exercises', id));
+  // If a simulation belongs to no exercise, `uses` lists all its parts.
+  const isExercise = existsSync(join(courseRoot, 'exercises', id, publicFiles.metadata));
   return isExercise ? [id, ...built.uses] : built.uses;
 }
 

@@ -2,7 +2,7 @@ import type { Assignment } from '../../classroom/index.ts';
 import { storyId } from '../../cluster/index.ts';
 import type { Lesson, LessonHead } from '../../content/index.ts';
 import { components, getComponentIndex, warmUpId } from '../../content/index.ts';
-import type { Exercise } from '../../exercises/index.ts';
+import type { Exercise, SimulationOwner } from '../../exercises/index.ts';
 import { sum } from '../../platform/index.ts';
 import { exerciseProgress, hasPassed, isRead, type Progress } from '../progress/progress-state.ts';
 
@@ -156,8 +156,13 @@ export function findOrphanedExercises(
 export function findUnknownSimulations(
   lessons: readonly Lesson[],
   exercises: readonly Exercise[],
+  lessonSimulations: readonly SimulationOwner[] = [],
 ): { readonly lesson: Lesson; readonly name: string }[] {
-  const known = new Set([storyId, ...exercises.flatMap(({ simulation }) => simulation ?? [])]);
+  const known = new Set([
+    storyId,
+    ...lessonSimulations.map(({ id }) => id),
+    ...exercises.flatMap(({ simulation }) => simulation ?? []),
+  ]);
   return lessons.flatMap((lesson) =>
     lesson.blocks.flatMap((block) =>
       block.type === 'simulation' && !known.has(block.name) ? [{ lesson, name: block.name }] : [],

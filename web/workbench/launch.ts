@@ -54,7 +54,7 @@ async function openView(route: Route, workbench: Workbench, signal: AbortSignal)
   if (kind === 'exercise' || kind === 'scene') return ExerciseView.open(route, workbench, signal);
   const page = element('page');
   page.innerHTML =
-    markup`${kind === 'simulation' && backLink(id, workbench)}<h1 tabindex="-1">${routeTitle(route)}</h1><div></div>`.text;
+    markup`${kind === 'simulation' && backLink(route, workbench)}<h1 tabindex="-1">${routeTitle(route)}</h1><div></div>`.text;
   page.hidden = false;
   element('exercise').hidden = true;
   signal.addEventListener('abort', () => page.toggleAttribute('hidden', true));
@@ -65,8 +65,11 @@ async function openView(route: Route, workbench: Workbench, signal: AbortSignal)
   else mountLearnerSimulation(host, id, workbench, signal);
 }
 
-/** Links to a simulation's exercise. If several share it, prefers the one that was last open. */
-function backLink(simulation: string, { context, progress }: Workbench): Markup {
+/** Links to a simulation's lesson or exercise. Of several exercises, prefers the last one open. */
+function backLink(route: Route, { context, progress }: Workbench): Markup {
+  const simulation = route.id;
+  if (!context.course.catalog.some(({ id }) => id === simulation))
+    return markup`<a href="#lesson/${simulation}">← ${route.title}</a>`;
   const last = context.course.catalog.find(({ id }) => id === progress.read().place.id);
   const { id, title } = last?.simulation === simulation ? last : context.exercise(simulation);
   return markup`<a href="#${id}">← ${translate('workbench.toExercise', { title })}</a>`;

@@ -25,6 +25,7 @@ it.each([
   ['etcd/watch', { kind: 'exercise' }],
   ['scene/etcd/watch', { kind: 'scene', id: 'etcd/watch' }],
   ['simulation/etcd/mvcc-store', { kind: 'simulation', id: 'etcd/mvcc-store' }],
+  ['simulation/scheduler/gang-scheduling', { kind: 'simulation', title: 'Gang scheduling' }],
   ['lesson/etcd/watch', { redirect: 'lessons/etcd/watch/' }],
   ['map', { redirect: './#contents' }],
   ['finale', { kind: 'finale' }],

@@ -1,5 +1,7 @@
 import { isEndingDue } from '../../bin/index.ts';
 import { finaleId, storyId } from '../../cluster/index.ts';
+import { listLessonSimulations } from '../../exercises/index.ts';
+import { courseRoot } from '../../grader/index.ts';
 import {
   currentExercise,
   isDone,
@@ -39,6 +41,7 @@ const summary: Route = { hash: 'summary', kind: 'summary', id: '' };
 export function listRoutes(outline: Outline): Route[] {
   return [
     ...itemsOf(outline).flatMap((item) => [toRoute(item), ...listDemoRoutes(item)]),
+    ...listLessonSimulationRoutes(outline),
     { hash: `simulation/${storyId}`, kind: 'story', id: storyId },
     { hash: 'map', kind: 'map', id: '', redirect: contentsAddress },
     finale,
@@ -79,6 +82,18 @@ function toRoute(item: OutlineItem): Route {
   return kind === 'lesson'
     ? { ...route, hash: `lesson/${id}`, redirect: lessonAddress(id) }
     : route;
+}
+
+function listLessonSimulationRoutes(outline: Outline): Route[] {
+  const ids = listLessonSimulations(courseRoot).map(({ id }) => id);
+  return itemsOf(outline)
+    .filter(({ id }) => ids.includes(id))
+    .map((item) => ({
+      hash: `simulation/${item.id}`,
+      kind: 'simulation',
+      id: item.id,
+      title: titleOf(item),
+    }));
 }
 
 function listDemoRoutes(item: OutlineItem): Route[] {

@@ -1,4 +1,5 @@
 import { getStoryOwner } from '../../../cluster/index.ts';
+import { listLessonSimulations } from '../../../exercises/index.ts';
 import {
   courseRoot,
   listSimulationParts,
@@ -12,13 +13,13 @@ import type { LearnerContext } from './learner-context.ts';
 export function createSimulatorPort(
   context: Pick<LearnerContext, 'course' | 'exercise' | 'path'>,
 ): SimulatorPort {
-  const story = getStoryOwner(courseRoot);
   return {
     parts: listSimulationParts,
     open: async (id, exercises) => {
+      const standalone = [getStoryOwner(courseRoot), ...listLessonSimulations(courseRoot)];
       try {
         return await openSimulation({
-          owner: id === story.id ? story : context.exercise(id),
+          owner: standalone.find((owner) => owner.id === id) ?? context.exercise(id),
           catalog: context.course.catalog,
           ...(exercises.length > 0 && { own: { root: context.path, exercises } }),
         });

@@ -3,11 +3,15 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, inject, it } from 'vitest';
 import { getStoryOwner } from '../../../cluster/story/story-owner.ts';
-import { readCatalog } from '../../../exercises/catalog.ts';
+import { listLessonSimulations, readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/index.ts';
 
 const site = inject('site');
-const ids = [...readCatalog(courseRoot), getStoryOwner(courseRoot)].map(({ id }) => id);
+const ids = [
+  ...readCatalog(courseRoot),
+  ...listLessonSimulations(courseRoot),
+  getStoryOwner(courseRoot),
+].map(({ id }) => id);
 
 function isValidLink(address: URL): boolean {
   if (address.protocol !== 'file:') return /^(https?|data):$/.test(address.protocol);

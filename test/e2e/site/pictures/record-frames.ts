@@ -5,8 +5,8 @@ import { seededRandom } from 'course/kit';
 import type { ClusterPicture } from '#simulation';
 import { loadScene } from '../../../../cluster/scenes/load-scene.ts';
 import { playUnfinished } from '../../../../cluster/scenes/rehearse-scene.ts';
-import { getStoryOwner, storyId } from '../../../../cluster/story/story-owner.ts';
-import { readCatalog } from '../../../../exercises/catalog.ts';
+import { getStoryOwner } from '../../../../cluster/story/story-owner.ts';
+import { listLessonSimulations, readCatalog } from '../../../../exercises/catalog.ts';
 import { courseRoot, type SimulationFrame } from '../../../../grader/index.ts';
 import { Simulator } from '../../../../grader/simulation/simulator.ts';
 import {
@@ -18,7 +18,8 @@ import { Playground } from '../../../../web/front/playground/playground.ts';
 
 /** Plays a simulation, with a seeded random choice after every few steps. */
 export async function recordSimulation(id: string, length: number): Promise<SimulationFrame[]> {
-  const owner = id === storyId ? getStoryOwner(courseRoot) : getExercise(id);
+  const standalone = [getStoryOwner(courseRoot), ...listLessonSimulations(courseRoot)];
+  const owner = standalone.find((each) => each.id === id) ?? getExercise(id);
   const simulator = await Simulator.open({ owner, catalog: readCatalog(courseRoot) });
   const random = seededRandom(1);
   try {
