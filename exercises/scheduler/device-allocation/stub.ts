@@ -95,7 +95,7 @@ export function allocate(
   inventory: Inventory,
   evaluate: Evaluate,
 ): DeviceRequestAllocationResult[][] | undefined {
-  // TODO step 4, Allocation (rules 8 to 13).
+  // TODO step 4, Allocation (rules 8 to 14).
   throw new NotImplemented('step 4: allocate');
 }
 

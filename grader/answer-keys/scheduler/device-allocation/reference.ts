@@ -166,7 +166,7 @@ function narrow(need: Need, chosen: Choice[][]): Need {
   return { ...need, candidates: need.candidates.filter((each) => !taken.has(each) && fits(each)) };
 }
 
-/** An optional shortcut: are too few devices left for one request, or for all of them together? */
+/** Are too few devices left for one request, or for all of them together? */
 function isHopeless(needs: readonly Need[]): boolean {
   const total = needs.reduce((sum, { count }) => sum + count, 0);
   return (

@@ -1,0 +1,95 @@
+import fc from 'fast-check';
+import { it } from 'vitest';
+import { casesOf } from '#cases';
+import { checkAllocate, checkBothOrders } from '../check-allocate.ts';
+import {
+  attributeIs,
+  claim,
+  gpus,
+  gpusOn,
+  inventory,
+  match,
+  model,
+  nics,
+  numaNode,
+  pcieRoot,
+  request,
+} from '../objects.ts';
+import { anyCase } from '../random-case.ts';
+
+const sameNuma = match(numaNode);
+const pair = claim([request('gpus', 2)], sameNuma);
+const fast = request('fast', 1, 'gpu', attributeIs('model', 'a100'));
+const twoModels = inventory([gpus({ model: 'a100' }, { model: 't4' })]);
+
+/** Tests `allocate` with constraints and dead ends (rules 11 and 12). */
+export function testBacktracking(): void {
+  it('allocates two GPUs on the same NUMA node (rule 11)', () => {
+    checkAllocate([[pair], inventory([gpusOn(0, 1, 0, 1)])], [[pair], inventory([gpusOn(0, 1)])]);
+  });
+
+  it('applies a constraint only to its own claim (rule 11)', () => {
+    const unconstrained = claim([request('gpus', 2)]);
+    checkAllocate(
+      [[pair, structuredClone(pair)], inventory([gpusOn(0, 0, 1, 1)])],
+      [[unconstrained, pair], inventory([gpusOn(0, 1, 2, 2)])],
+      [[pair, unconstrained], inventory([gpusOn(0, 0, 1, 2)])],
+    );
+  });
+
+  it('undoes a first choice that leads to a dead end (rule 12)', () => {
+    checkBothOrders([pair], inventory([gpusOn(0, 1, 1)]));
+    checkBothOrders([claim([request('gpus', 3)], sameNuma)], inventory([gpusOn(0, 1, 0, 1, 1)]));
+  });
+
+  it("undoes an earlier request's choice, which frees its device (rule 12)", () => {
+    checkBothOrders([claim([request('spare', 1), fast])], twoModels);
+  });
+
+  it("undoes an earlier claim's choice (rule 12)", () => {
+    checkBothOrders([claim([request('spare', 1)]), claim([fast])], twoModels);
+    checkBothOrders(
+      [pair, claim([request('gpus', 3)], sameNuma)],
+      inventory([gpusOn(0, 0, 0, 1, 1)]),
+    );
+  });
+
+  it('matches an attribute across requests (rules 11 and 12)', () => {
+    const on = (...roots: string[]) => roots.map((root) => ({ [pcieRoot]: root }));
+    checkBothOrders(
+      [claim([request('gpus', 1), request('link', 1, 'nic')], match(pcieRoot))],
+      inventory([gpus(...on('pci0', 'pci1')), nics(...on('pci2', 'pci1'))]),
+    );
+  });
+
+  it('applies a constraint only to the requests that it lists (rules 5 and 11)', () => {
+    checkBothOrders(
+      [claim([request('spare', 1), request('gpus', 2)], match(numaNode, 'gpus'))],
+      inventory([gpusOn(0, 0, 1)]),
+    );
+  });
+
+  it("meets all of a claim's constraints (rule 11)", () => {
+    const devices = gpus(
+      { numaNode: 0, model: 't4' },
+      { numaNode: 0, model: 'a100' },
+      { numaNode: 1, model: 't4' },
+      { numaNode: 0, model: 'a100' },
+    );
+    checkBothOrders([claim([request('gpus', 2)], sameNuma, match(model))], inventory([devices]));
+  });
+
+  it('checks a constraint on a single device (rules 6 and 11)', () => {
+    checkBothOrders(
+      [claim([request('gpus', 1)], sameNuma)],
+      inventory([gpus({}, { numaNode: 0 })]),
+    );
+  });
+
+  it('finds an allocation for random claims whenever one exists (rule 12)', () => {
+    fc.assert(
+      fc.property(casesOf(anyCase, 40), (cases) => checkAllocate(...cases)),
+      { numRuns: 1 },
+    );
+  });
+}
