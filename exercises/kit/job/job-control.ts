@@ -87,7 +87,7 @@ export class JobControl {
     const now = this.#deps.clock.now();
     const active = pods.filter((pod) => !podOutcome(pod));
     const missing = wanted - active.length;
-    const waits = [getDeadline(job, now), ...(missing > 0 ? [notBefore] : [])]
+    const waits = [getJobDeadline(job, now), ...(missing > 0 ? [notBefore] : [])]
       .map((time) => time - now)
       .filter((ms) => ms > 0 && Number.isFinite(ms));
     active.sort((a, b) => Number(isPodReady(a)) - Number(isPodReady(b)));
@@ -118,7 +118,8 @@ export class JobControl {
   }
 }
 
-function getDeadline(job: Job, now: number): number {
+/** Returns when `activeDeadlineSeconds` runs out, in milliseconds, or infinity if it doesn't. */
+export function getJobDeadline(job: Job, now: number): number {
   const { activeDeadlineSeconds, suspend } = job.spec ?? {};
   const start = jobStartTime(job, now);
   if (!start || activeDeadlineSeconds === undefined || suspend) return Number.POSITIVE_INFINITY;

@@ -4,14 +4,14 @@ import { formatTime } from '../time.ts';
 import { podOutcome } from './job-pods.ts';
 
 /** The API's message for each reason that a Job can finish. */
-const messages = {
+export const jobEndMessages = {
   CompletionsReached: 'Reached expected number of succeeded pods',
   BackoffLimitExceeded: 'Job has reached the specified backoff limit',
   DeadlineExceeded: 'Job was active longer than specified deadline',
 } as const;
 
 /** Why a Job finished: the reason in its `Complete` or `Failed` condition. */
-export type JobEnd = keyof typeof messages;
+export type JobEnd = keyof typeof jobEndMessages;
 
 /** The latest observations about a Job. */
 export interface JobUpdate {
@@ -79,7 +79,7 @@ export function nextJobStatus(job: Job, update: JobUpdate, now: number): JobStat
     ...withSuspendedCondition(job, now),
     ...(end ? createEndConditions(job.status, end, remaining === 0, now) : []),
   ];
-  const isComplete = remaining === 0 && end === 'CompletionsReached';
+  const isComplete = remaining === 0 && isSuccess(job.status, end);
   return {
     ...(conditions.length > 0 && { conditions }),
     ...(startTime && { startTime }),
@@ -94,6 +94,11 @@ export function nextJobStatus(job: Job, update: JobUpdate, now: number): JobStat
       ...(uncounted.failed.length > 0 && { failed: [...uncounted.failed] }),
     },
   };
+}
+
+/** The cluster may have set the condition for another reason, such as a `successPolicy`. */
+function isSuccess(status: JobStatus | undefined, end: JobEnd | undefined): boolean {
+  return end === 'CompletionsReached' || isConditionTrue(status, 'SuccessCriteriaMet');
 }
 
 function isTerminating({ metadata, status }: Pod): boolean {
@@ -119,13 +124,14 @@ function createEndConditions(
   isFinished: boolean,
   now: number,
 ): JobCondition[] {
-  const types =
-    end === 'CompletionsReached' ? ['SuccessCriteriaMet', 'Complete'] : ['FailureTarget', 'Failed'];
+  const types = isSuccess(status, end)
+    ? ['SuccessCriteriaMet', 'Complete']
+    : ['FailureTarget', 'Failed'];
   // Something else may have set the condition, with its own reason.
   const decided = status?.conditions?.find(
     ({ type, reason }) => type === types[0] && reason === end,
   );
-  const message = decided?.message ?? messages[end];
+  const message = decided?.message ?? jobEndMessages[end];
   return types
     .slice(0, isFinished ? 2 : 1)
     .filter((type) => !isConditionTrue(status, type))

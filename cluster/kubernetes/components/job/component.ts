@@ -8,8 +8,8 @@ import {
 } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
-import { applyFailurePolicy } from './apply-failure-policy.ts';
 import { IndexedJobClient } from './indexed-job-client.ts';
+import { applyPolicies, hasPolicies } from './job-policies.ts';
 import { OrphanPods } from './orphan-pods.ts';
 import { summarizeJobWrite } from './summarize-job-write.ts';
 import { TerminatingPodsClient } from './terminating-pods-client.ts';
@@ -48,20 +48,17 @@ export const component = defineController({
       if (key && !isAdoptable) queue.add(key);
     });
     const { JobController } = parts['controllers/job'];
-    const controller = new JobController({
-      client: new IndexedJobClient(terminatingAwareClient),
-      clock,
-      events,
-    });
+    const indexedClient = new IndexedJobClient(terminatingAwareClient, clock);
+    const indexedControl = new JobControl({ client: indexedClient, clock, events });
+    const controller = new JobController({ client: indexedClient, clock, events });
     const sync = (key: string) => {
       orphans.release(key);
       const job = control.find(key);
-      if (job) {
-        if ((job.spec?.managedBy ?? jobControllerName) !== jobControllerName) return undefined;
-        claimObjects(client, 'pods', job, pods.list(job.metadata.namespace), jobFinalizer);
-        applyFailurePolicy({ client, clock }, control, job);
-      }
-      return controller.sync(key);
+      if (!job) return controller.sync(key);
+      if ((job.spec?.managedBy ?? jobControllerName) !== jobControllerName) return undefined;
+      claimObjects(client, 'pods', job, pods.list(job.metadata.namespace), jobFinalizer);
+      if (hasPolicies(job)) applyPolicies(indexedControl, job, control.pods(job), clock.now());
+      return indexedClient.requeueForRetry(job, controller.sync(key));
     };
     return { controller: { sync } };
   },

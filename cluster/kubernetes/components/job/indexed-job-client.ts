@@ -1,28 +1,56 @@
 import {
   type Client,
+  type Clock,
   controllerOf,
+  hasJobFinalizer,
   type Job,
+  type KubernetesList,
+  type ListOptions,
   type Pod,
-  podOutcome,
   type ResourceName,
   type ResourceTypes,
   type Stored,
   type StoredResource,
+  type SyncResult,
 } from 'course/kit';
 import { completionIndex, findObject, RelayClient } from '#small-cluster';
+import { formatRanges } from './index-ranges.ts';
+import { failureCount, hasPerIndexLimit, isIndexed, JobIndexes } from './job-indexes.ts';
 
 /**
- * A client wrapper that assigns indexes to the Pods of Jobs with `completionMode: Indexed`. The
+ * A client wrapper that implements `completionMode: Indexed` and `backoffLimitPerIndex`. The
  * controller itself only counts. That's enough because an index is reused only after its Pod fails,
  * so `completions` successes mean one success per index.
- * Upstream: kubernetes pkg/controller/job/indexed_job_utils.go.
  */
 export class IndexedJobClient extends RelayClient {
   readonly #server: Client;
+  readonly #clock: Clock;
 
-  constructor(server: Client) {
+  constructor(server: Client, clock: Clock) {
     super(server, (_, execute) => execute());
     this.#server = server;
+    this.#clock = clock;
+  }
+
+  override get<R extends ResourceName>(
+    resource: R,
+    namespace: string,
+    name: string,
+  ): StoredResource<R> {
+    const object = super.get(resource, namespace, name);
+    return resource === 'jobs'
+      ? (this.#limitParallelism(object as Stored<Job>) as typeof object)
+      : object;
+  }
+
+  override list<R extends ResourceName>(
+    resource: R,
+    namespace?: string,
+    options?: ListOptions,
+  ): KubernetesList<StoredResource<R>> {
+    const list = super.list(resource, namespace, options);
+    if (resource !== 'pods') return list;
+    return { ...list, items: this.#hideFailures(list.items as Stored<Pod>[]) as typeof list.items };
   }
 
   override create<R extends ResourceName>(
@@ -43,20 +71,56 @@ export class IndexedJobClient extends RelayClient {
     const isJob = resource === 'jobs';
     return super.updateStatus(
       resource,
-      isJob ? (this.#addCompletedIndexes(object as Job) as typeof object) : object,
+      isJob ? (this.#addIndexes(object as Stored<Job>) as typeof object) : object,
     );
   }
 
+  /** Brings the next sync forward to when an index's backoff ends, which the controller can't know. */
+  requeueForRetry(job: Stored<Job>, result: SyncResult): SyncResult {
+    if (!hasPerIndexLimit(job)) return result;
+    const now = this.#clock.now();
+    const delays = this.#readIndexes(job)
+      .listRetries()
+      .map(({ at }) => at - now)
+      .filter((ms) => ms > 0);
+    if (delays.length === 0) return result;
+    return {
+      requeueAfterMs: Math.min(...delays, result?.requeueAfterMs ?? Number.POSITIVE_INFINITY),
+    };
+  }
+
+  /** Keeps the controller from creating Pods for indexes that have failed or are backing off. */
+  #limitParallelism(job: Stored<Job>): Stored<Job> {
+    if (!hasPerIndexLimit(job)) return job;
+    const { parallelism = 1 } = job.spec!;
+    const indexes = this.#readIndexes(job);
+    const runnable = indexes.active.size + indexes.listReady(this.#clock.now(), parallelism).length;
+    return { ...job, spec: { ...job.spec!, parallelism: Math.min(parallelism, runnable) } };
+  }
+
+  /**
+   * With `backoffLimitPerIndex`, the controller sees a failed Pod just long enough to count it, so
+   * the whole Job doesn't back off. That happens only once the Pod is replaced, because until then
+   * it holds the index's failure count and needs its finalizer.
+   */
+  #hideFailures(pods: readonly Stored<Pod>[]): Stored<Pod>[] {
+    const perIndexPods = pods.filter(({ metadata }) => metadata.annotations?.[failureCount]);
+    const onePerJob = new Map(perIndexPods.map((pod) => [controllerOf(pod)?.uid, pod]));
+    const retries = [...onePerJob.values()]
+      .flatMap((pod) => this.#findJob(pod) ?? [])
+      .flatMap((job) => this.#readIndexes(job, pods).listRetries());
+    const counted = perIndexPods.filter(
+      (pod) => pod.status?.phase === 'Failed' && !hasJobFinalizer(pod),
+    );
+    const hidden = new Set([...retries.map(({ pod }) => pod), ...counted]);
+    return pods.filter((pod) => !hidden.has(pod));
+  }
+
   #assignIndex(pod: Pod): Pod {
-    const { namespace = 'default' } = pod.metadata ?? {};
-    const owner = controllerOf(pod);
-    const job = owner && findObject(this.#server, 'jobs', namespace, owner.name);
+    const job = this.#findJob(pod);
     if (!job || !isIndexed(job)) return pod;
-    const completed = parseRanges(job.status?.completedIndexes ?? '');
-    const unfinished = this.#listPods(job).filter((each) => !podOutcome(each));
-    const taken = new Set([...completed, ...unfinished.map(getCompletionIndex)]);
-    let index = 0;
-    while (taken.has(index)) index += 1;
+    const indexes = this.#readIndexes(job);
+    const [index = job.spec!.completions!] = indexes.listReady(this.#clock.now(), 1);
     const indexEntry = { [completionIndex]: String(index) };
     const { name: _, ...metadata } = pod.metadata ?? {};
     return {
@@ -65,59 +129,44 @@ export class IndexedJobClient extends RelayClient {
         ...metadata,
         generateName: `${job.metadata.name}-${index}-`,
         labels: { ...metadata.labels, ...indexEntry },
-        annotations: { ...metadata.annotations, ...indexEntry },
+        annotations: {
+          ...metadata.annotations,
+          ...indexEntry,
+          ...indexes.getFailureAnnotations(index),
+        },
       },
       spec: { ...pod.spec!, hostname: `${job.metadata.name}-${index}` },
     };
   }
 
-  #addCompletedIndexes(job: Job): Job {
+  #addIndexes(job: Stored<Job>): Job {
     if (!isIndexed(job)) return job;
-    // A deleted Pod that was counted as failed may still succeed, but its index has to run again.
-    const { succeeded = [] } = job.status?.uncountedTerminatedPods ?? {};
-    const completed = this.#listPods(job as Stored<Job>)
-      .filter(({ metadata }) => succeeded.includes(metadata.uid))
-      .map(getCompletionIndex);
-    // Merge with the stored indexes: the controller's new status omits them, and their Pods may be
+    // Start from the stored indexes: the controller's new status omits them, and their Pods may be
     // gone.
-    const { namespace = '', name = '' } = job.metadata ?? {};
-    const stored = findObject(this.#server, 'jobs', namespace, name);
-    const storedIndexes = parseRanges(stored?.status?.completedIndexes ?? '');
-    const completedIndexes = formatRanges([...new Set([...storedIndexes, ...completed])]);
-    return { ...job, status: { ...job.status, ...(completedIndexes && { completedIndexes }) } };
+    const { namespace = '', name } = job.metadata;
+    const { completed, failed } = this.#readIndexes(this.#server.get('jobs', namespace, name));
+    const status = {
+      ...job.status,
+      ...(completed.size > 0 && { completedIndexes: formatRanges(completed) }),
+      ...(hasPerIndexLimit(job) && { failedIndexes: formatRanges(failed) }),
+    };
+    return { ...job, status };
   }
 
-  #listPods({ metadata }: Stored<Job>): Stored<Pod>[] {
-    const { items } = this.#server.list('pods', metadata.namespace);
-    return items.filter((pod) => controllerOf(pod)?.uid === metadata.uid);
+  #findJob(pod: Pod): Stored<Job> | undefined {
+    const owner = controllerOf(pod);
+    return (
+      owner && findObject(this.#server, 'jobs', pod.metadata?.namespace ?? 'default', owner.name)
+    );
   }
-}
 
-function isIndexed({ spec }: Job): boolean {
-  return spec?.completionMode === 'Indexed';
-}
-
-function getCompletionIndex({ metadata }: Pod): number {
-  return Number(metadata?.annotations?.[completionIndex]);
-}
-
-/** Formats 0, 1, 2 and 4 as `0-2,4`. */
-function formatRanges(numbers: readonly number[]): string {
-  const ranges: [number, number][] = [];
-  for (const index of numbers.toSorted((a, b) => a - b)) {
-    const last = ranges.at(-1);
-    if (last && last[1] === index - 1) last[1] = index;
-    else ranges.push([index, index]);
+  #readIndexes(
+    job: Stored<Job>,
+    pods: readonly Stored<Pod>[] = this.#server.list('pods', job.metadata.namespace).items,
+  ): JobIndexes {
+    return new JobIndexes(
+      job,
+      pods.filter((pod) => controllerOf(pod)?.uid === job.metadata.uid),
+    );
   }
-  return ranges.map(([from, to]) => (from === to ? String(from) : `${from}-${to}`)).join(',');
-}
-
-function parseRanges(text: string): number[] {
-  return text
-    .split(',')
-    .filter((range) => range !== '')
-    .flatMap((range) => {
-      const [from = 0, to = from] = range.split('-').map(Number);
-      return Array.from({ length: to - from + 1 }, (_, offset) => from + offset);
-    });
 }

@@ -233,5 +233,5 @@ it('remembers a completed index after its Pod is deleted', () => {
   cluster.you.delete('pods', 'default', first.metadata.name);
   exitPod(running()[0]!, 0);
   expect(running().map(({ spec }) => spec?.hostname)).toEqual(['sum-2']);
-  expect(job().status?.completedIndexes).toBe('0-1');
+  expect(job().status?.completedIndexes).toBe('0,1');
 });

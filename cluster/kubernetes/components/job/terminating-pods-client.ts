@@ -48,20 +48,23 @@ export class TerminatingPodsClient extends RelayClient {
   ): StoredResource<R> {
     if (resource !== 'jobs') return super.updateStatus(resource, object);
     const { metadata, status = {} } = object as Stored<Job>;
-    const awaitedCount = this.#server
+    const unfinished = this.#server
       .list('pods', metadata.namespace)
       .items.filter(
-        (pod) => controllerOf(pod)?.uid === metadata.uid && this.#isAwaited(pod),
-      ).length;
-    const { active = 0, terminating = 0 } = status;
+        (pod) =>
+          controllerOf(pod)?.uid === metadata.uid && !podOutcome(withoutDeletionTimestamp(pod)),
+      );
+    const terminating = unfinished.filter((pod) => pod.metadata.deletionTimestamp).length;
+    const active = unfinished.length - terminating;
     const corrected = {
       ...status,
-      active: active - awaitedCount,
-      terminating: terminating + awaitedCount,
+      active,
+      terminating,
+      ready: Math.min(status.ready ?? 0, active),
     };
     return super.updateStatus(
       resource,
-      awaitedCount > 0 ? { ...object, status: corrected } : object,
+      terminating > 0 ? { ...object, status: corrected } : object,
     );
   }
 
