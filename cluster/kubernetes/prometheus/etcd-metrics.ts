@@ -10,15 +10,15 @@ import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { type Meter, requestBuckets } from './meter.ts';
 
 const storedTypes = builtInResources.filter((each) => each.isStored && !each.otherVersion);
-const builtInNames = new Map(storedTypes.map((type) => [type.resource, formatResourceName(type)]));
+const builtInTypes = new Map(storedTypes.map((type) => [type.resource, type]));
 
 /**
  * Wraps the apiserver's etcd client to record metrics for its requests about objects.
- * Upstream: apiserver v0.32, pkg/storage/etcd3/metrics.
+ * Upstream: apiserver v0.34, pkg/storage/etcd3/metrics.
  */
 export function instrumentEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
   const { registry } = meter;
-  const labelNames = ['operation', 'type'] as const;
+  const labelNames = ['operation', 'group', 'resource'] as const;
   const total = registry.counter(
     'etcd_requests_total',
     'Requests from the apiserver to etcd.',
@@ -38,7 +38,8 @@ export function instrumentEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
   const measure = <T>(operation: string, key: string, call: () => T): T => {
     const type = findType(key);
     if (!type) return call();
-    const [labels, startedAt] = [{ operation, type }, meter.now()];
+    const labels = { operation, group: type.group, resource: type.resource };
+    const startedAt = meter.now();
     try {
       return call();
     } catch (error) {
@@ -91,12 +92,12 @@ function formatResourceName({ resource, group }: ApiResource): string {
 }
 
 /**
- * Returns the `type` label for a key. The key comes from the learner's registry, so it can be
- * anything. Custom resource groups contain a dot.
+ * Returns the resource that a key holds. The key comes from the learner's registry, so it can
+ * be anything. Custom resource groups contain a dot.
  */
-function findType(key: string): string | undefined {
-  const [, , first = '', second] = String(key).split('/', 4);
-  return first.includes('.') ? `${second}.${first}` : builtInNames.get(first);
+function findType(key: string): Pick<ApiResource, 'group' | 'resource'> | undefined {
+  const [, , first = '', second = ''] = String(key).split('/', 4);
+  return first.includes('.') ? { group: first, resource: second } : builtInTypes.get(first);
 }
 
 function getReadOperation(options: RangeOptions | undefined): string {

@@ -25,7 +25,7 @@ async function start() {
 
 it('counts a request in the apiserver and etcd metrics, including its time in the queue', async () => {
   const { cluster, backend, read } = await start();
-  const created = { operation: 'create', type: 'configmaps' };
+  const created = { operation: 'create', group: '', resource: 'configmaps' };
   const before = await read('etcd_requests_total', created);
   const stored = await read('apiserver_storage_objects', { resource: 'configmaps' });
   for (const url of [configMaps, configMaps, `${configMaps}?dryRun=All`])
