@@ -32,18 +32,6 @@ it('ignores a preference instead of treating it as unsupported', () => {
   expect([findIgnored(pod), findUnsupported(pod)]).toEqual([['ScheduleAnyway'], []]);
 });
 
-it("counts a Pod-level request once, in place of the containers' requests", () => {
-  const container = { resources: { requests: { cpu: '1', memory: '1Gi' } } };
-  const pod = podWith({
-    resources: { requests: { cpu: '3' } },
-    containers: [container, container],
-  });
-  expect(simplifyPod(pod).spec?.containers.map(({ resources }) => resources?.requests)).toEqual([
-    { cpu: '3', memory: '1Gi' },
-    { cpu: '0', memory: '1Gi' },
-  ]);
-});
-
 it('widens an anti-affinity namespace selector to all namespaces', () => {
   expect(simplifyPod(podWith(antiAffinity({ matchLabels: { team: 'a' } })))).toEqual(
     podWith(antiAffinity({})),

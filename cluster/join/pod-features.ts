@@ -1,15 +1,12 @@
 // A real cluster's Pods may use features that the learner's scheduler doesn't implement. Hard
 // requirements keep it from scheduling the Pod, preferences are ignored, and a few features are
 // rewritten in terms that it understands.
-import type { Container, Pod, PodAffinityTerm, StringMap } from 'course/kit';
-
-/** Adds Pod-level resources, which are newer than the kit's types. */
-type Spec = NonNullable<Pod['spec']> & { resources?: { requests?: StringMap } };
+import type { Pod, PodAffinityTerm, PodSpec } from 'course/kit';
 
 /** A scheduling feature that a Pod spec may use. */
 interface SchedulingFeature {
   readonly name: string;
-  readonly isUsedBy: (spec: Spec) => boolean;
+  readonly isUsedBy: (spec: PodSpec) => boolean;
 }
 
 /** Matches the fields of volumes that work on any node. */
@@ -75,39 +72,18 @@ export function findIgnored(pod: Pod): string[] {
 }
 
 /**
- * Rewrites a Pod using only features that the exercises support, without losing any of its resource
- * requests or anti-affinity.
+ * Rewrites a Pod using only features that the exercises support, without losing any of its
+ * anti-affinity.
  */
 export function simplifyPod(pod: Pod): Pod {
-  return pod.spec ? { ...pod, spec: widenAntiAffinity(moveRequests(pod.spec)) } : pod;
-}
-
-/**
- * Moves Pod-level requests to the first container, replacing the containers' own requests for those
- * resources.
- */
-function moveRequests(spec: Spec): Spec {
-  const podRequests = spec.resources?.requests;
-  if (!podRequests) return spec;
-  const zeroRequests = Object.fromEntries(Object.keys(podRequests).map((name) => [name, '0']));
-  const withRequests = (container: Container, requests: StringMap): Container => ({
-    ...container,
-    resources: { requests: { ...container.resources?.requests, ...requests } },
-  });
-  return {
-    ...spec,
-    containers: spec.containers.map((each, i) =>
-      withRequests(each, i === 0 ? podRequests : zeroRequests),
-    ),
-    initContainers: (spec.initContainers ?? []).map((each) => withRequests(each, zeroRequests)),
-  };
+  return pod.spec ? { ...pod, spec: widenAntiAffinity(pod.spec) } : pod;
 }
 
 /**
  * The scheduler doesn't know namespace labels, so this conservatively makes a namespace selector
  * match all namespaces.
  */
-function widenAntiAffinity(spec: Spec): Spec {
+function widenAntiAffinity(spec: PodSpec): PodSpec {
   const terms = spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   if (!terms?.some(selectsNamespaces)) return spec;
   const widened = terms.map((term) =>
@@ -121,11 +97,14 @@ function findUsedFeatures(features: readonly SchedulingFeature[], { spec }: Pod)
   return features.filter(({ isUsedBy }) => spec && isUsedBy(spec)).map(({ name }) => name);
 }
 
-function findSpreadConstraints({ topologySpreadConstraints = [] }: Spec, kind = 'DoNotSchedule') {
+function findSpreadConstraints(
+  { topologySpreadConstraints = [] }: PodSpec,
+  kind = 'DoNotSchedule',
+) {
   return topologySpreadConstraints.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === kind);
 }
 
-function selectsNodes({ nodeSelector = {}, affinity }: Spec): boolean {
+function selectsNodes({ nodeSelector = {}, affinity }: PodSpec): boolean {
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   return required !== undefined || Object.keys(nodeSelector).length > 0;
 }

@@ -20,6 +20,7 @@ import { toNetworkPod } from './network/to-network-pod.ts';
 import type { ContainerRun } from './pod/container-run.ts';
 import { LocalPod } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
+import { enforceMemoryLimits, updateMemoryLimit } from './pod/memory-limits.ts';
 import { runProbe } from './probe/run-probe.ts';
 import { attachToContainer } from './terminal/attach-to-container.ts';
 import { execInContainer } from './terminal/exec-in-container.ts';
@@ -76,7 +77,7 @@ class LocalMachine implements Machine {
   /** Sandboxes that failed to start, by Pod UID. */
   readonly #failedSandboxes = new Map<string, CommandOf<'run-sandbox'>>();
   readonly #memoryTimer = setInterval(
-    () => this.#enforceMemoryLimits(),
+    () => enforceMemoryLimits([...this.#pods.values()]),
     memoryCheckIntervalMs,
   ).unref();
   #events: MachineEvent[] = [];
@@ -156,6 +157,7 @@ class LocalMachine implements Machine {
     if (command.type === 'run-sandbox') this.#runSandbox(command);
     else if (command.type === 'start-container') this.#startContainer(command);
     else if (command.type === 'refresh-files') this.#refreshFiles(command);
+    else if (command.type === 'resize-container') this.#resizeContainer(command);
     else if (command.type === 'stop-container')
       this.#getRun(command.id)?.stop(command.gracePeriodSeconds);
     else if (command.type === 'stop-sandbox') this.#stopSandbox(command.sandbox);
@@ -255,16 +257,10 @@ class LocalMachine implements Machine {
     }
   }
 
-  /** Kills containers that exceed their memory limit, as the kernel's OOM killer would. */
-  #enforceMemoryLimits(): void {
-    const limited = [...this.#pods.values()].filter(({ runs }) =>
-      runs.some((run) => run.running && run.memoryLimit < Infinity),
-    );
-    if (limited.length === 0) return;
-    for (const [id, { memoryBytes }] of measurePods(limited)) {
-      const run = this.#getRun(id);
-      if (run && memoryBytes > run.memoryLimit) run.kill('OOMKilled');
-    }
+  #resizeContainer({ id, resources }: CommandOf<'resize-container'>): void {
+    const { pod, run } = this.#findRun(id);
+    const error = updateMemoryLimit(pod, run, resources);
+    this.#emit({ type: 'resized', id, resources, ...(error && { error }) });
   }
 
   #getLogFileLimit(): number {

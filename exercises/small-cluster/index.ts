@@ -22,6 +22,12 @@ export {
   type WriteSummary,
 } from './narration/write-summary.ts';
 export { areHostPortsTaken, noFreePorts } from './node/admission/host-ports.ts';
+export {
+  getPodRequest,
+  type Rejection,
+  rejectForResources,
+  toNumber,
+} from './node/admission/rejection.ts';
 export * from './node/container-runtime.ts';
 export * from './node/fake-runtime.ts';
 export { imageName } from './node/image-name.ts';

@@ -11,6 +11,7 @@ export const integrationModules = {
     'cluster/daemon/open-cluster.ts',
     'cluster/goals/engine/testing/goal-harness.ts',
     'cluster/client/load-references.ts',
+    'cluster/kubernetes/testing/single-node-cluster.ts',
     'cluster/kubernetes/testing/test-cluster.ts',
     'cluster/kubernetes/etcd/testing/write-with-crashes.ts',
     'cluster/kubernetes/etcd/testing/compare-stores.ts',

@@ -206,12 +206,6 @@ describe('the apiserver over HTTP', () => {
       expect([can('edit', 'create', roles), can('admin', 'create', roles)]).toEqual([false, true]);
     });
 
-    it('explains that resizing a Pod needs a newer Kubernetes version', () => {
-      expect(requestJson('GET', `${podsPath}/web/resize`).message).toContain(
-        'Kubernetes 1.33 or later',
-      );
-    });
-
     it('allows anonymous requests only for public paths', () => {
       expect(request('GET', '/healthz', { as: '' }).body).toBe('ok');
       expect(requestJson('GET', podsPath, { as: '' }).message).toBe(

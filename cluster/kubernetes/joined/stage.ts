@@ -1,4 +1,5 @@
-import { ApiError, type Pod, seededRandom } from 'course/kit';
+import { ApiError, keyOf, type Pod, seededRandom } from 'course/kit';
+import { isScaledDown } from '../components/scheduler/effective-requests.ts';
 import { createSchedulerPlugins } from '../components/scheduler/scheduler-plugins.ts';
 import type { ClusterParts } from '../parts.ts';
 import { ScoreSheet } from './score-sheet.ts';
@@ -25,6 +26,7 @@ export function makeStage(parts: ClusterParts) {
   const parseInput = (last: string) => JSON.parse([...chunks.splice(0), last].join(''));
   const reply = (value: Decision | null) => [JSON.stringify(value), 0];
   const sheet = new ScoreSheet();
+  const pods = new Map<string, Pod>();
   let callHost: CallHost;
   let scheduler: Scheduler;
   return {
@@ -44,7 +46,7 @@ export function makeStage(parts: ClusterParts) {
     },
     exchange(text: string) {
       const { now, changes } = parseInput(text) as Turn;
-      for (const change of changes) applyChange(scheduler, change, now);
+      for (const change of changes) applyChange(scheduler, pods, change, now);
       return reply(scheduleNextPod(scheduler, sheet, now));
     },
   };
@@ -52,12 +54,20 @@ export function makeStage(parts: ClusterParts) {
 
 function applyChange(
   scheduler: Scheduler,
+  pods: Map<string, Pod>,
   { resource, object, isDeleted }: Change,
   now: number,
 ): void {
   if (resource === 'nodes') scheduler[isDeleted ? 'nodeDeleted' : 'nodeChanged'](object);
-  else if (isDeleted) scheduler.podDeleted(object);
-  else scheduler.podChanged(object, now);
+  else if (isDeleted) {
+    pods.delete(keyOf(object));
+    scheduler.podDeleted(object);
+  } else {
+    const old = pods.get(keyOf(object));
+    pods.set(keyOf(object), object);
+    if (old && isScaledDown(old, object)) scheduler.podDeleted(old);
+    scheduler.podChanged(object, now);
+  }
 }
 
 function scheduleNextPod(scheduler: Scheduler, sheet: ScoreSheet, now: number): Decision | null {

@@ -1,6 +1,6 @@
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type Container, parseQuantity } from 'course/kit';
+import { type Container, quantityValue } from 'course/kit';
 import type { MachineEvent } from '#small-cluster';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
 import { explainStartError } from '../images/find-image.ts';
@@ -20,8 +20,15 @@ const startErrorExitCode = 128;
  */
 const attachDelayMs = 500;
 
+/** Returns the memory limit in bytes. A limit of 0 means unlimited. */
+export function parseMemoryLimit(resources: Container['resources']): number {
+  return quantityValue(resources?.limits?.memory ?? '0') || Infinity;
+}
+
 /** One run of a container, from start to exit. */
 export class ContainerRun {
+  /** In bytes. It changes when the container is resized. */
+  memoryLimit: number;
   readonly #emit: (event: MachineEvent) => void;
   #command: Command | undefined;
   #running: RunningCommand | undefined;
@@ -37,6 +44,7 @@ export class ContainerRun {
     emit: (event: MachineEvent) => void,
   ) {
     this.#emit = emit;
+    this.memoryLimit = parseMemoryLimit(container.resources);
   }
 
   /** The container's process, or undefined before it starts and after it exits. */
@@ -50,12 +58,6 @@ export class ContainerRun {
    */
   get command(): Command | undefined {
     return this.#command;
-  }
-
-  /** The memory limit in bytes. A limit of 0 means unlimited. */
-  get memoryLimit(): number {
-    const limit = this.container.resources?.limits?.memory ?? '0';
-    return Number(parseQuantity(limit).nano) / 1e9 || Infinity;
   }
 
   /** Runs the command to completion, and emits the `started` and `ended` events. */

@@ -6,7 +6,7 @@ import { parseTime } from '../time.ts';
 export interface PodLoad {
   /** Undefined if there is no measurement. */
   readonly used?: number | undefined;
-  /** The sum of its containers' requests. */
+  /** Its Pod-level request, or else the sum of its containers' requests. */
   readonly requested: number;
   /** The highest usage to assume for it: its full request or the target, whichever is greater. */
   readonly worstCase: number;
@@ -102,7 +102,9 @@ function pickContainers<T extends { readonly name: string }>(
 }
 
 function requestOf({ metadata, spec }: Pod, sources: LoadSources): number {
-  const { resource } = sources;
+  const { resource, container } = sources;
+  const podRequest = spec?.resources?.requests?.[resource];
+  if (podRequest !== undefined && !container) return quantityMilliValue(podRequest);
   const sidecars = (spec?.initContainers ?? []).filter(
     ({ restartPolicy }) => restartPolicy === 'Always',
   );

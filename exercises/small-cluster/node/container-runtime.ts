@@ -1,12 +1,19 @@
 import type {
   Container,
   Pod,
+  ResourceRequirements,
   RuntimeContainer,
   RuntimePodStatus,
   RuntimeSandbox,
   Stored,
 } from 'course/kit';
 import type { ContainerFiles, SharedFolders } from './machine.ts';
+
+/**
+ * The `specHash` of a container whose resize requires a restart. It matches no spec, so
+ * `computePodActions` replaces the container without having to know about resizing.
+ */
+export const resizedSpecHash = 'resized';
 
 /**
  * The files and directories to mount into a container. Its environment variables are in the
@@ -57,6 +64,8 @@ export interface ContainerRuntime {
    * implement this.
    */
   refreshFiles?(id: string, files: ContainerFiles): void;
+  /** Resizes a running container. A runtime without real containers doesn't implement this. */
+  updateResources?(id: string, resources: ResourceRequirements): void;
   /**
    * Asks a container to stop, and kills it after the grace period. Repeated calls have no effect.
    */

@@ -90,6 +90,11 @@ export const kubeletEvents = {
       normal('Killing', `Container ${container} ${killReasonTexts[reason][1]}, will be restarted`),
     ],
   }),
+  resizing: (container: string): KubeletEvent => ({
+    reason: 'Killing',
+    message: `The kubelet stops ${container}: its resize requires a restart.`,
+    apiEvents: [normal('Killing', `Container ${container} resize requires restart`)],
+  }),
   unhealthy: (container: string, type: ProbeType, detail: string): KubeletEvent => ({
     reason: 'Unhealthy',
     message: `The ${type} probe for ${container} fails.`,

@@ -1,5 +1,12 @@
 // The protocol between a kubelet and its machine, which runs the node's containers.
-import type { Container, HostAlias, PodDNSConfig, Probe, ProbeType } from 'course/kit';
+import type {
+  Container,
+  HostAlias,
+  PodDNSConfig,
+  Probe,
+  ProbeType,
+  ResourceRequirements,
+} from 'course/kit';
 
 /** A container lifecycle hook, which runs after the container starts or before it's stopped. */
 export type HookType = 'postStart' | 'preStop';
@@ -24,6 +31,8 @@ export interface PodSandboxConfig {
   readonly dnsConfig?: PodDNSConfig;
   /** Whether its containers mount anything from the machine's disk. */
   readonly disk?: true;
+  /** The most memory that its containers may use together, in bytes. */
+  readonly memoryLimit?: number;
 }
 
 /** A file mounted into a container, from a ConfigMap, a Secret or the Pod's own fields. */
@@ -99,6 +108,12 @@ export type MachineCommand =
       SharedFolders)
   /** Sent when the ConfigMap or Secret behind a running container's files changes. */
   | ({ readonly type: 'refresh-files'; readonly id: string } & ContainerFiles)
+  /** Resizes a running container, which results in `resized`. */
+  | {
+      readonly type: 'resize-container';
+      readonly id: string;
+      readonly resources: ResourceRequirements;
+    }
   | { readonly type: 'stop-container'; readonly id: string; readonly gracePeriodSeconds: number }
   | { readonly type: 'stop-sandbox'; readonly sandbox: string }
   /** Stops whatever still runs in the Pod, and removes its files and logs. */
@@ -130,6 +145,13 @@ export type MachineEvent =
       /** `Completed`, `Error`, `OOMKilled` or `StartError`. */
       readonly reason: string;
       readonly message?: string;
+    }
+  | {
+      readonly type: 'resized';
+      readonly id: string;
+      readonly resources: ResourceRequirements;
+      /** Set if the container kept its old resources. */
+      readonly error?: string;
     }
   /** The image doesn't exist on this machine. The message lists the ones that do. */
   | {

@@ -112,6 +112,8 @@ export class GoalTestMachine {
         return [];
       case 'start-container':
         return [this.#start(command, at)];
+      case 'resize-container':
+        return [{ ...command, type: 'resized' }];
       case 'stop-container':
         if (!this.#running.delete(command.id)) return [];
         return [{ type: 'ended', id: command.id, at, exitCode: 0, reason: 'Completed' }];

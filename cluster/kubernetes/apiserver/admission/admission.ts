@@ -101,7 +101,8 @@ export class Admission {
       },
       admit: (object, old) => this.#mutateBeforeStore(strategy, object, old),
       validate: (object, old) => {
-        const errors = strategy.validate?.(object, old) ?? [];
+        const view = getSubresourceView(strategy.resource, this.#requester?.subresource);
+        const errors = view.validate?.(object, old) ?? strategy.validate?.(object, old) ?? [];
         if (errors.length === 0 && this.#requester)
           this.validate(buildWriteRequest(this.#requester, strategy.resource, object, old));
         return errors;

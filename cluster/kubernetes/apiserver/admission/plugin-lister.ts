@@ -80,6 +80,7 @@ export function createPluginLister(
         ...configured,
         quota,
       ];
+    if (request.subresource === 'resize') return [limits, ...configured, quota];
     return request.subresource === 'ephemeralcontainers' ? [security, ...configured] : configured;
   };
 }

@@ -80,6 +80,7 @@ export const podSubresources: readonly Subresource[] = [
   { name: 'log', verbs: ['get'] },
   createSubresource('portforward', connectVerbs, '', 'v1', 'PodPortForwardOptions'),
   createSubresource('proxy', proxyVerbs, '', 'v1', 'PodProxyOptions'),
+  { name: 'resize', verbs: updateVerbs },
   statusSubresource,
 ];
 

@@ -1,9 +1,16 @@
 import type { Client, Clock, Container, EventRecorder, Pod, Stored } from 'course/kit';
-import type { ContainerRuntime, ContainerSources, NodeOptions, PodEvent } from '#small-cluster';
+import type {
+  ContainerRuntime,
+  ContainerSources,
+  NodeOptions,
+  PodEvent,
+  PodReport,
+} from '#small-cluster';
 import { ContainerPreparer, type ProbeRunner, postReports, SmallKubelet } from '#small-cluster';
 import type { Component } from '../../component.ts';
 import type { Caches } from '../../manager/caches.ts';
 import { ImageManager } from '../../node/images/image-manager.ts';
+import { AllocationManager } from '../../node/resize/allocation-manager.ts';
 import type { RuntimeState } from '../../node/runtime/runtime-state.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { EphemeralContainerManager } from './ephemeral-container-manager.ts';
@@ -42,7 +49,7 @@ export interface KubeletOptions {
    * Pods that don't fit.
    */
   readonly sources?: ContainerSources;
-  /** For real containers: the runtime state that tracks the node's images. */
+  /** For real containers: the runtime state that tracks the node's images and resizes. */
   readonly runtimeState?: RuntimeState;
   /** Additional machine details to report in the Node. */
   readonly description?: () => MachineDescription;
@@ -66,6 +73,7 @@ export class Kubelet implements Component {
   readonly #refresher: FileRefresher | undefined;
   readonly #ephemeralContainers: EphemeralContainerManager | undefined;
   readonly #images: ImageManager | undefined;
+  readonly #allocations: AllocationManager | undefined;
   #isDisconnected = false;
   #lastHeartbeatAt = Number.NEGATIVE_INFINITY;
 
@@ -81,6 +89,14 @@ export class Kubelet implements Component {
     this.#images =
       options.runtimeState &&
       new ImageManager(parts['kubelet/image-store'], options.runtimeState, clock);
+    this.#allocations =
+      options.runtimeState &&
+      new AllocationManager({
+        runtime,
+        clock,
+        state: options.runtimeState,
+        allocatable: machine().capacity,
+      });
     const nodeOptions: NodeOptions = {
       ...(options.sources && createNodeOptions(options.sources, machine())),
       ...(this.#images && { images: this.#images }),
@@ -104,7 +120,8 @@ export class Kubelet implements Component {
     const { caches, client, clock, description } = this.#options;
     const pods = caches.of('pods');
     if (!this.#isDisconnected) caches.poll();
-    const nodePods = pods.list().filter(({ spec }) => spec?.nodeName === this.name);
+    const boundPods = pods.list().filter(({ spec }) => spec?.nodeName === this.name);
+    const nodePods = this.#allocations?.sync(boundPods) ?? boundPods;
     const pulls = nodePods.map((pod) => ({ pod, events: this.#images?.recordPulls(pod) ?? [] }));
     this.#images?.collectGarbage();
     // Wait for the cache to sync, or running Pods would be mistaken for orphans.
@@ -113,15 +130,14 @@ export class Kubelet implements Component {
     if (this.#isDisconnected) return;
     for (const { pod, events } of pulls) this.#recordEvents(pod, events);
     for (const { pod, events } of reports)
-      this.#recordEvents(
-        pod,
-        events.flatMap(({ apiEvents }) => apiEvents),
-      );
-    const fullReports = reports.map((report) => ({
-      ...report,
-      status: this.#ephemeralContainers?.sync(report.pod, report.status) ?? report.status,
-    }));
-    postReports(client, fullReports);
+      this.#recordEvents(pod, [
+        ...events.flatMap(({ apiEvents }) => apiEvents),
+        ...(this.#allocations?.takeEvents(pod) ?? []),
+      ]);
+    postReports(
+      client,
+      reports.map((report) => this.#completeReport(report)),
+    );
     if (
       clock.now() - this.#lastHeartbeatAt < heartbeatIntervalMs ||
       this.#options.mayRenew?.() === false
@@ -140,6 +156,12 @@ export class Kubelet implements Component {
    */
   handleQuery({ uid, container }: ContainerEnvQuery): Container['env'] {
     return this.#options.runtimeState?.find(uid)?.runs.find(({ name }) => name === container)?.env;
+  }
+
+  /** Adds the parts of the status that the exercises don't cover. */
+  #completeReport(report: PodReport): PodReport {
+    const status = this.#ephemeralContainers?.sync(report.pod, report.status) ?? report.status;
+    return this.#allocations?.completeReport({ ...report, status }) ?? { ...report, status };
   }
 
   #recordEvents(pod: Stored<Pod>, events: readonly PodEvent[]): void {

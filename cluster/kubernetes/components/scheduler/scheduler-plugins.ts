@@ -1,5 +1,6 @@
 import type { NodeInfo, SchedulerPlugin } from 'course/kit';
 import type { ClusterParts } from '../../parts.ts';
+import { withEffectivePods, withEffectiveRequests } from './effective-requests.ts';
 import { nodePortsPlugin } from './node-ports.ts';
 
 /**
@@ -33,8 +34,10 @@ export function createSchedulerPlugins(parts: ClusterParts): SchedulerPlugin[] {
     nodePortsPlugin,
     {
       name: 'NodeResourcesFit',
-      filter: (pod, info) => resources.filterResources(pod, info),
-      score: (pod, feasible) => resources.scoreLeastAllocated(pod, feasible),
+      filter: (pod, info) =>
+        resources.filterResources(withEffectiveRequests(pod), withEffectivePods(info)),
+      score: (pod, feasible) =>
+        resources.scoreLeastAllocated(withEffectiveRequests(pod), feasible.map(withEffectivePods)),
     },
     {
       name: 'PodTopologySpread',

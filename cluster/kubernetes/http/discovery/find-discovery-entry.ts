@@ -20,9 +20,6 @@ export function findResource(
   });
 }
 
-const resizeUnsupportedHint =
-  ': resizing a running Pod requires Kubernetes 1.33 or later, and this cluster follows 1.32. Change the resources in the Deployment, or recreate the Pod';
-
 /** Finds the discovery entry that serves a request. Throws ApiError 404 or 405. */
 export function findDiscoveryEntry(
   info: RequestInfo,
@@ -31,8 +28,7 @@ export function findDiscoveryEntry(
   const entry = requests.findRow(listAllResources(catalog), info);
   const isVerbListed = entry?.verbs.includes(info.verb);
   if (!entry || !matchesScope(info, entry)) {
-    const isResize = info.resource === 'pods' && info.subresource === 'resize';
-    const message = `the server could not find the requested resource${isResize ? resizeUnsupportedHint : ''}`;
+    const message = 'the server could not find the requested resource';
     throw new ApiError({ code: 404, reason: 'NotFound', message, details: {} });
   }
   // For proxy subresources, the target decides which methods are valid.

@@ -3,9 +3,11 @@ import {
   type FieldError,
   invalid,
   type Pod,
+  type PodCondition,
   type PodStatus,
   type Stored,
 } from 'course/kit';
+import { dropNonResizeUpdates } from '../../apiserver/defaults-and-validation/pods/validate-pod-resize.ts';
 import { validatePodStatusUpdate } from '../../apiserver/defaults-and-validation/pods/validate-pod-status.ts';
 import { immutableSpecError } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
 import type { ObjectView } from '../api-call.ts';
@@ -42,10 +44,31 @@ const statusStrategy: UpdateStrategy = (sent, stored) => {
 };
 
 /** Keeps `podIP` and `podIPs[0]` in sync. If they differ, the older field, `podIP`, wins. */
-function defaultStatus(sent: PodStatus = {}, { qosClass }: PodStatus = {}): PodStatus {
+function defaultStatus(sent: PodStatus = {}, stored: PodStatus = {}): PodStatus {
   const { podIPs = [], podIP = podIPs[0]?.ip } = sent;
   const addresses = podIP && { podIP, podIPs: podIP === podIPs[0]?.ip ? podIPs : [{ ip: podIP }] };
-  return { qosClass, ...sent, ...addresses };
+  const conditions = sent.conditions?.map((each) =>
+    keepObservedGeneration(
+      each,
+      stored.conditions?.find(({ type }) => type === each.type),
+    ),
+  );
+  const status = {
+    qosClass: stored.qosClass,
+    ...sent,
+    ...addresses,
+    ...(conditions && { conditions }),
+  };
+  return keepObservedGeneration(status, stored);
+}
+
+/** An older client doesn't know this field, and mustn't clear it. */
+function keepObservedGeneration<T extends PodStatus | PodCondition>(
+  sent: T,
+  stored?: Pick<PodStatus, 'observedGeneration'>,
+): T {
+  const observedGeneration = sent.observedGeneration || stored?.observedGeneration;
+  return observedGeneration ? { ...sent, observedGeneration } : sent;
 }
 
 /**
@@ -60,6 +83,7 @@ export function podViews(
   return {
     '': withStrategy(objectView, podStrategy),
     ephemeralcontainers: withStrategy(objectView, ephemeralContainersStrategy),
+    resize: withStrategy(objectView, (sent, stored) => [dropNonResizeUpdates(sent, stored), []]),
     status: withStrategy(statusView, statusStrategy),
   };
 }

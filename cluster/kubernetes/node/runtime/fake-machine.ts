@@ -68,6 +68,7 @@ export class FakeMachine {
     }
     if (command.type === 'stop-container' && this.#running.delete(command.id))
       return [{ type: 'ended', id: command.id, at, exitCode: 143, reason: 'Error' }];
+    if (command.type === 'resize-container') return [{ ...command, type: 'resized' }];
     if (command.type !== 'probe') return [];
     const { probeId } = command;
     const result = this.probeFailure ? 'failure' : 'success';

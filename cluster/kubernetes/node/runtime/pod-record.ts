@@ -5,6 +5,8 @@ import type {
   Container,
   ImageRequest,
   Pod,
+  Random,
+  ResourceRequirements,
   RuntimeContainer,
   RuntimeSandbox,
   Stored,
@@ -30,6 +32,10 @@ export interface Run extends RuntimeContainer {
   readonly wishes?: Pick<Container, 'lifecycle' | 'ports'>;
   /** The resolved environment at startup. Absent if the spec has only literal values. */
   readonly env?: Container['env'];
+  /** The resources in effect. Missing from state saved by older versions. */
+  readonly resources?: ResourceRequirements;
+  /** Why the last attempt to resize it failed. */
+  readonly resizeError?: string | undefined;
   /** The grace period. Set once the container has been told to stop. */
   readonly graceSeconds?: number;
   /** The hook that's currently running. */
@@ -57,6 +63,7 @@ export interface PodRecord {
 }
 
 type ExitEvent = Extract<MachineEvent, { type: 'ended' }>;
+type ResizeEvent = Extract<MachineEvent, { type: 'resized' }>;
 
 /** The reason that a run failed to start. */
 export interface StartFailure {
@@ -105,6 +112,11 @@ export function getExitFields(run: Run, event: ExitEvent): Partial<Run> {
   };
 }
 
+/** Returns the fields to update after an attempt to resize a run. */
+export function getResizeFields({ resources, error }: ResizeEvent): Partial<Run> {
+  return { resizeError: error, ...(!error && { resources }) };
+}
+
 /**
  * Returns the record as it is after a machine reboot. Running containers get the exit status that
  * containerd reports in that case.
@@ -133,4 +145,14 @@ export function toImageRequest({ image = '', imagePullPolicy }: Container): Imag
 export function identifyPod({ metadata }: Stored<Pod>): PodIdentity {
   const { namespace = 'default', name, uid } = metadata;
   return { namespace, name, uid };
+}
+
+/** Returns 64 hex digits, like containerd's ids. */
+export function createId(random: Random): string {
+  const digits = () =>
+    random
+      .intn(2 ** 32)
+      .toString(16)
+      .padStart(8, '0');
+  return Array.from({ length: 8 }, digits).join('');
 }

@@ -5,6 +5,7 @@ import {
   type Pod,
   type ProbeType,
   type Random,
+  type ResourceRequirements,
   type RuntimeContainer,
   type RuntimeSandbox,
   type Stored,
@@ -24,7 +25,9 @@ import { PendingProbes } from './pending-probes.ts';
 import {
   afterReboot,
   closeSandboxes,
+  createId,
   getExitFields,
+  getResizeFields,
   hasVariableSources,
   isAlive,
   isMountFailure,
@@ -65,7 +68,7 @@ export class RemoteRuntime implements ContainerRuntime {
     this.#state = new RuntimeState(options.saved);
   }
 
-  /** Exposed for the kubelet's ImageManager, which stores the node's images there. */
+  /** Exposed for the kubelet's ImageManager and AllocationManager. */
   get state(): RuntimeState {
     return this.#state;
   }
@@ -150,6 +153,7 @@ export class RemoteRuntime implements ContainerRuntime {
       specHash: hashContainer(container),
       restartCount,
       request: toImageRequest(container),
+      resources: container.resources ?? {},
       ...(hasVariableSources(pod, name) && { env: container.env }),
       ...(lifecycle && { wishes: { lifecycle, ports } }),
       ...(pod.spec?.ephemeralContainers?.some((each) => each.name === name) && { isGuest: true }),
@@ -172,6 +176,10 @@ export class RemoteRuntime implements ContainerRuntime {
 
   refreshFiles(id: string, files: ContainerFiles): void {
     this.#commands.push({ type: 'refresh-files', id, ...files });
+  }
+
+  updateResources(id: string, resources: ResourceRequirements): void {
+    this.#commands.push({ type: 'resize-container', id, resources });
   }
 
   startFailure(id: string): string | undefined {
@@ -222,6 +230,7 @@ export class RemoteRuntime implements ContainerRuntime {
     const { record, run } = found;
     if (event.type === 'no-image' || (event.type === 'ended' && isMountFailure(event)))
       this.#state.write(recordStartFailure(record, run, event.message ?? ''));
+    else if (event.type === 'resized') this.#state.updateRun(run.id, getResizeFields(event));
     else if (event.type === 'ended') {
       this.#state.updateRun(run.id, getExitFields(run, event));
       this.#probes.forget(run.id);
@@ -286,13 +295,7 @@ export class RemoteRuntime implements ContainerRuntime {
     return this.#state.address;
   }
 
-  /** Returns 64 hex digits, like containerd's ids. */
   #newId(): string {
-    const digits = () =>
-      this.#options.random
-        .intn(2 ** 32)
-        .toString(16)
-        .padStart(8, '0');
-    return Array.from({ length: 8 }, digits).join('');
+    return createId(this.#options.random);
   }
 }

@@ -1,9 +1,10 @@
-import type { Pod } from 'course/kit';
+import { type Pod, quantityValue } from 'course/kit';
 import type { PodSandboxConfig } from '#small-cluster';
 
 /** Extracts the sandbox configuration from a Pod's spec. */
 export function getSandboxConfig({ metadata, spec }: Pod): PodSandboxConfig {
   const { hostname, subdomain, hostAliases, dnsPolicy, dnsConfig, volumes = [] } = spec ?? {};
+  const memoryLimit = quantityValue(spec?.resources?.limits?.memory ?? '0');
   return {
     hostname: truncateHostname(hostname || metadata!.name!),
     ...(subdomain && { subdomain }),
@@ -11,6 +12,7 @@ export function getSandboxConfig({ metadata, spec }: Pod): PodSandboxConfig {
     ...(dnsPolicy === 'None' && { dnsPolicy }),
     ...(dnsConfig && { dnsConfig }),
     ...(volumes.some((each) => each.hostPath ?? each.persistentVolumeClaim) && { disk: true }),
+    ...(memoryLimit > 0 && { memoryLimit }),
   };
 }
 

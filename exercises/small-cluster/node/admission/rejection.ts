@@ -40,7 +40,7 @@ export function rejectForResources(
 }
 
 /** Converts a quantity to a number. Like upstream, it uses millicores for CPU. */
-function toNumber(name: string, quantity: Quantity): number {
+export function toNumber(name: string, quantity: Quantity): number {
   return name === 'cpu' ? quantityMilliValue(quantity) : quantityValue(quantity);
 }
 
@@ -48,8 +48,10 @@ function toNumber(name: string, quantity: Quantity): number {
  * Returns a Pod's peak request. Init containers run one at a time, so only the largest counts, but
  * a sidecar adds to everything after it.
  */
-function getPodRequest({ spec }: Pod, name: string): number {
+export function getPodRequest({ spec }: Pod, name: string): number {
   if (name === 'pods') return 1;
+  const podRequest = spec?.resources?.requests?.[name];
+  if (podRequest !== undefined) return toNumber(name, podRequest);
   const containerRequest = ({ resources }: Container) =>
     toNumber(name, resources?.requests?.[name] ?? resources?.limits?.[name] ?? '0');
   let [sidecars, peak] = [0, 0];

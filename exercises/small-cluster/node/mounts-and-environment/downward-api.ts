@@ -42,10 +42,11 @@ function formatMap(map: Readonly<Record<string, string>> = {}): string {
 
 /**
  * Returns a container's request or limit in units of `divisor`, rounded up. A missing limit
- * defaults to the node's allocatable amount.
+ * defaults to the Pod's, and then to the node's allocatable amount.
  * Upstream: kubernetes pkg/api/v1/resource/helpers.go, ExtractContainerResourceValue.
  */
 export function readResource(
+  { spec }: Pod,
   { resources }: Container,
   { resource, divisor = '1' }: ResourceFieldSelector,
   allocatable: Readonly<Record<string, string>>,
@@ -53,8 +54,9 @@ export function readResource(
   const [section, ...rest] = resource.split('.');
   const name = rest.join('.');
   const limit = resources?.limits?.[name];
+  const defaultLimit = spec?.resources?.limits?.[name] ?? allocatable[name];
   const amount =
-    section === 'limits' ? (limit ?? allocatable[name]) : (resources?.requests?.[name] ?? limit);
+    section === 'limits' ? (limit ?? defaultLimit) : (resources?.requests?.[name] ?? limit);
   const unit = parseQuantity(divisor === '0' ? '1' : divisor).nano;
   return String((parseQuantity(amount ?? '0').nano + unit - 1n) / unit);
 }

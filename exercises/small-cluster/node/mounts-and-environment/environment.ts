@@ -56,7 +56,8 @@ function resolveValue(
   if (value || !valueFrom) return expandVariables(value ?? '', variables);
   const { fieldRef, resourceFieldRef } = valueFrom;
   if (fieldRef) return readField(pod, fieldRef);
-  if (resourceFieldRef) return readResource(container, resourceFieldRef, sources.allocatable());
+  if (resourceFieldRef)
+    return readResource(pod, container, resourceFieldRef, sources.allocatable());
   return readKey(valueFrom, pod.metadata?.namespace ?? 'default', sources);
 }
 

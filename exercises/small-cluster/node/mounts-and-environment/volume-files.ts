@@ -160,5 +160,5 @@ function readDownwardApiItem(
   const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])];
   const container = containers.find(({ name }) => name === resourceFieldRef?.containerName);
   if (!resourceFieldRef || !container) return '';
-  return readResource(container, resourceFieldRef, sources.allocatable());
+  return readResource(pod, container, resourceFieldRef, sources.allocatable());
 }

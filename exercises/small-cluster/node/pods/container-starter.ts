@@ -114,7 +114,7 @@ export class ContainerStarter {
       return this.#setWaiting(name, waitReason, kubeletEvents.cannotStart(name, prepared));
     }
     const status = this.#runtime.podStatus(pod.metadata.uid);
-    const ms = this.#backOff.tryStart(pod, container, status, now);
+    const ms = this.#backOff.tryStart(pod, toBackOffKey(container), status, now);
     if (ms > 0) {
       const waitReason = { reason: 'CrashLoopBackOff', until: now + ms } as const;
       return this.#setWaiting(name, waitReason, kubeletEvents.backOff(pod, name, ms));
@@ -192,6 +192,16 @@ export class ContainerStarter {
 function findContainer({ spec }: Pod, name: string): Container | undefined {
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
   return containers.find((each) => each.name === name);
+}
+
+/**
+ * A resize resets the crash loop backoff, just as a new image does. CrashLoopBackOff only compares
+ * images, so the resources become part of the image's name.
+ */
+function toBackOffKey(container: Container): Container {
+  const { requests, limits } = container.resources ?? {};
+  const parts = [container.image, requests?.cpu, requests?.memory, limits?.cpu, limits?.memory];
+  return requests || limits ? { ...container, image: parts.join(' ') } : container;
 }
 
 /** Returns the result of `attempt`, or the message if it throws MissingSource. */

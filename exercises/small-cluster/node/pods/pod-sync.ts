@@ -1,5 +1,5 @@
 import type { Pod, PodActions, ProbeResults, Stored } from 'course/kit';
-import type { ContainerRuntime } from '../container-runtime.ts';
+import { type ContainerRuntime, resizedSpecHash } from '../container-runtime.ts';
 import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { PodActionsPart } from '../kubelet-parts.ts';
 import type { ContainerStarter } from './container-starter.ts';
@@ -86,10 +86,14 @@ export class PodSync {
   #stopEvents(pod: Stored<Pod>, { killPod, createSandbox, kill }: PodActions): KubeletEvent[] {
     const running = this.#running(pod);
     if (!killPod)
-      return running.flatMap(({ id, name }) =>
+      return running.flatMap(({ id, name, specHash }) =>
         kill
           .filter((each) => each.id === id)
-          .map(({ reason }) => kubeletEvents.killing(name, reason)),
+          .map(({ reason }) =>
+            specHash === resizedSpecHash
+              ? kubeletEvents.resizing(name)
+              : kubeletEvents.killing(name, reason),
+          ),
       );
     const { sandboxes } = this.#runtime.podStatus(pod.metadata.uid);
     if (createSandbox) return sandboxes.length > 0 ? [kubeletEvents.sandboxChanged()] : [];

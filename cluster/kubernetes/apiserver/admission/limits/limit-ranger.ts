@@ -11,7 +11,7 @@ import {
   type Pod,
   type Unstructured,
 } from 'course/kit';
-import { getPodResources } from '../quotas/quota-usage.ts';
+import { getEffectiveResources } from '../quotas/quota-usage.ts';
 import { findLimitViolations } from './limit-violations.ts';
 
 /** The Pod annotation that records which defaults were applied. */
@@ -29,9 +29,9 @@ export function limitRanger(ranges: Lister<LimitRange>): AdmissionPlugin {
     name: 'LimitRanger',
     reinvocationPolicy: 'IfNeeded',
     handles: (request) => {
-      const { operation, resource } = request;
+      const { operation, resource, subresource } = request;
       const applies =
-        (resource.kind === 'Pod' && operation === 'CREATE') ||
+        (resource.kind === 'Pod' && (operation === 'CREATE' || subresource === 'resize')) ||
         (resource.kind === 'PersistentVolumeClaim' && operation !== 'DELETE');
       return applies && resource.group === '' && getLimits(request).length > 0;
     },
@@ -101,7 +101,7 @@ function findViolations(item: LimitRangeItem, object: Unstructured): string[] {
   const { spec = { containers: [] } } = object as Pod;
   const sum = (field: 'requests' | 'limits') =>
     Object.fromEntries(
-      Object.entries(getPodResources(spec, field)).map(([name, amount]) => [
+      Object.entries(getEffectiveResources(spec, field)).map(([name, amount]) => [
         name,
         formatQuantity(amount),
       ]),

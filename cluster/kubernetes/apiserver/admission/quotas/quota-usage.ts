@@ -12,6 +12,7 @@ import {
   type Service,
   type Unstructured,
 } from 'course/kit';
+import { withStatusResources } from '../../../objects/pod-resources.ts';
 
 /** Amounts keyed by quota resource name, such as `pods` or `requests.cpu`. */
 export type QuotaUsage = Readonly<Record<string, Amount>>;
@@ -58,19 +59,28 @@ export function objectCountQuotaName({
 }
 
 /** A terminated Pod uses no quota. */
-function getPodUsage({ spec, status }: Pod): QuotaUsage {
+function getPodUsage(pod: Pod): QuotaUsage {
+  const { spec, status } = withStatusResources(pod);
   if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return {};
   const total = (field: 'requests' | 'limits') =>
-    sumResources([spec ? getPodResources(spec, field) : {}, spec?.overhead ?? {}]);
+    sumResources([spec ? getEffectiveResources(spec, field) : {}, spec?.overhead ?? {}]);
   return {
     pods: one,
     ...toQuotaResources({ requests: total('requests'), limits: total('limits') }),
   };
 }
 
+/** Returns a Pod's requests or limits. A Pod-level amount replaces the containers' total. */
+export function getEffectiveResources(
+  spec: PodSpec,
+  field: 'requests' | 'limits',
+): ResourceAmounts {
+  return { ...getPodResources(spec, field), ...sumResources([spec.resources?.[field] ?? {}]) };
+}
+
 /**
- * Returns a Pod's peak requests or limits. Init containers run one at a time, but sidecars keep
- * running.
+ * Returns the peak requests or limits of a Pod's containers. Init containers run one at a time, but
+ * sidecars keep running.
  */
 export function getPodResources(
   { containers = [], initContainers = [] }: PodSpec,

@@ -9,6 +9,7 @@ import {
   type ResourceQuota,
   subtractQuantities,
 } from 'course/kit';
+import { hasPodLevelResources } from '../../../objects/pod-resources.ts';
 import { countsTowardQuota, formatAmount, measureUsage } from './measure-quota.ts';
 import { getQuotaUsage, type QuotaUsage, sumResources, toQuotaResources } from './quota-usage.ts';
 import { isInScope } from './scopes.ts';
@@ -38,10 +39,12 @@ export function resourceQuotaPlugin(
 ): AdmissionPlugin {
   return {
     name: 'ResourceQuota',
-    handles: ({ operation, resource, namespace }) =>
+    handles: ({ operation, resource, subresource, namespace }) =>
       namespace !== '' &&
-      // A Pod is charged when it's created. The fields that an update can change use no quota.
-      (operation === 'CREATE' || (operation === 'UPDATE' && resource.resource !== 'pods')) &&
+      // A Pod is charged when it's created or resized. Other updates don't change its usage.
+      (operation === 'CREATE' ||
+        subresource === 'resize' ||
+        (operation === 'UPDATE' && resource.resource !== 'pods')) &&
       quotas.list(namespace).length > 0,
     check(request) {
       for (const quota of quotas.list(request.namespace)) checkQuota(quota, request, client());
@@ -56,7 +59,7 @@ function checkQuota(quota: ResourceQuota, request: AdmissionRequest, client: Cli
   const names = Object.keys(hard).filter((each) => countsTowardQuota(each, resource));
   if (names.length === 0 || !isInScope(quota.spec, pod)) return;
   const quotaName = quota.metadata?.name;
-  const missing = pod ? findUnspecified(pod, names) : [];
+  const missing = pod && !hasPodLevelResources(pod) ? findUnspecified(pod, names) : [];
   if (missing.length > 0)
     throw forbidden(
       resource,
@@ -64,7 +67,8 @@ function checkQuota(quota: ResourceQuota, request: AdmissionRequest, client: Cli
       `failed quota: ${quotaName}: must specify ${missing.join('; ')}`,
     );
   const delta = getUsageDelta(
-    getQuotaUsage(resource, object),
+    // A Pod's status describes the previous resize. If that was infeasible, this one would be free.
+    getQuotaUsage(resource, pod ? { ...object, status: { phase: pod.status?.phase } } : object),
     oldObject && getQuotaUsage(resource, oldObject),
   );
   const requested = names.filter((each) => compareQuantities(delta[each] ?? '0', '0') > 0);
