@@ -109,6 +109,11 @@ export async function startCluster(request: StartClusterOptions): Promise<Starte
 
 export { requireUnix };
 
+/** Gives each node of a running cluster this many simulated GPUs. */
+export async function setGpus(cluster: RunningCluster, count: number): Promise<void> {
+  return (await import('./daemon/set-gpus.ts')).setGpus(cluster, count);
+}
+
 /**
  * Returns a handle to the temporary cluster for goals that break the control plane, whether or not
  * it exists yet.

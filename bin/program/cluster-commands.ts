@@ -4,6 +4,7 @@ import type { SetExitCode } from '../exit-code.ts';
 import { clusterGroups, helpGroups } from './help-groups.ts';
 import {
   collect,
+  parseGpuCount,
   parseNodeCount,
   parseNonNegativeInt,
   parsePositiveInt,
@@ -33,6 +34,7 @@ export function addClusterCommands(program: Command, setExitCode: SetExitCode): 
     )
     .option('--references', 'use only the reference solutions')
     .option('--nodes <n>', 'number of nodes in a new cluster, 1 to 5 (default: 2)', parseNodeCount)
+    .option('--gpus <n>', 'number of simulated GPUs on each node, 0 to 16', parseGpuCount)
     .option(
       '--debug [port]',
       `let a debugger attach (default port: ${clusterDebugPort})`,

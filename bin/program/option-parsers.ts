@@ -21,6 +21,11 @@ export function parseNodeCount(text: string): number {
   throw new InvalidArgumentError('Expected a number from 1 to 5.');
 }
 
+export function parseGpuCount(text: string): number {
+  if (/^\d+$/.test(text) && Number(text) <= 16) return Number(text);
+  throw new InvalidArgumentError('Expected a number from 0 to 16.');
+}
+
 export function parsePercent(text: string): number {
   if (/^\d{1,3}$/.test(text) && Number(text) <= 100) return Number(text);
   throw new InvalidArgumentError('Expected a percentage from 0 to 100.');

@@ -1,6 +1,7 @@
 import type { SavedLines } from '../kubernetes/etcd/saved/saved-state.ts';
 import type { Mistake } from '../kubernetes/live/component-switches.ts';
 import { LiveCluster, type LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
+import type { Loaders } from '../kubernetes/loaders.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 import { ClusterClient } from './cluster-client.ts';
 import { type Machine, type MachineClass, SimulatedBackend } from './simulated-backend.ts';
@@ -32,8 +33,9 @@ export function simulateCluster<M extends Machine>(
   Machine: MachineClass<M>,
   saved: SavedLines = simulatedClusterOptions.saved,
   mistake?: Mistake,
+  loaders?: Loaders,
 ): ClusterClient<SimulatedBackend<M>> {
   const options = { ...simulatedClusterOptions, saved, mistake };
-  const core = new LiveCluster(parts, options);
+  const core = new LiveCluster(parts, options, loaders);
   return new ClusterClient(new SimulatedBackend(core, { ...options, adminToken: 'you', Machine }));
 }

@@ -50,6 +50,7 @@ const mutantNames: Readonly<Record<string, string>> = {
   'proxy/endpointslice-controller': 'any-true-condition-is-ready',
   'proxy/network-policy': 'joins-two-selectors-with-or',
   'proxy/service-proxy': 'gives-every-endpoint-the-same-dice',
+  'scheduler/device-allocation': 'never-backtracks',
   'scheduler/node-affinity': 'not-in-needs-the-label',
   'scheduler/node-resources-fit': 'does-not-look-at-what-is-used',
   'scheduler/pod-affinity-and-spread': 'anti-affinity-is-one-sided',

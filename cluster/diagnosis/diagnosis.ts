@@ -2,6 +2,7 @@ import { accessChecks } from './checks/access.ts';
 import { admissionChecks } from './checks/admission.ts';
 import { autoscalingChecks } from './checks/autoscaling.ts';
 import { daemonSetChecks } from './checks/daemon-sets.ts';
+import { deviceChecks } from './checks/devices.ts';
 import { dnsChecks } from './checks/dns.ts';
 import { flowControlChecks } from './checks/flow-control.ts';
 import { helmChecks } from './checks/helm.ts';
@@ -40,6 +41,7 @@ export const stages: readonly (readonly DiagnosisCheck[])[] = [
   helmChecks,
   schedulingChecks,
   podAffinityChecks,
+  deviceChecks,
   podChecks,
   imageChecks,
   workloadChecks,

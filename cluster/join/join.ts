@@ -37,9 +37,9 @@ export interface JoinProblem {
   readonly fix: string;
 }
 
-/** The scheduler's exercises, except for preemption, because it deletes Pods. */
+/** The scheduler's exercises, except for those that delete Pods or write ResourceClaims. */
 const joinedParts: readonly string[] = component.parts.filter(
-  (id) => id !== 'scheduler/preemption',
+  (id) => id !== 'scheduler/preemption' && id !== 'scheduler/device-allocation',
 );
 
 const idleMs = 100;

@@ -216,8 +216,9 @@ export class Cluster {
   }
 
   #startScheduler(caches: Caches, random: Random): KubeScheduler {
-    const { parts, clock } = this.#options;
+    const { parts, clock, loadCel } = this.#options;
     return new KubeScheduler({
+      loadCel,
       parts,
       clock,
       random,

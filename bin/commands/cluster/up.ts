@@ -1,4 +1,4 @@
-import { examinePods, findCluster, startCluster } from '../../../cluster/index.ts';
+import { examinePods, findCluster, setGpus, startCluster } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { clusterDebugPort } from '../../../learner/index.ts';
@@ -9,16 +9,22 @@ import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugg
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { addWorkspaceFlag, addWorkspaceFlagToError, findWorkspaceRoot } from './current-cluster.ts';
 import { getKubectlInstallHint } from './installed-programs.ts';
-import { formatAlreadyRunning, formatClusterStarted, formatNodeCountUnchanged } from './wording.ts';
+import {
+  formatAlreadyRunning,
+  formatClusterStarted,
+  formatGpuCount,
+  formatNodeCountUnchanged,
+} from './wording.ts';
 
 interface UpOptions extends OwnPartsOptions {
   readonly nodes?: number;
+  readonly gpus?: number;
   /** The debugger port, or true for the default one. */
   readonly debug?: number | true;
 }
 
 /** Starts the cluster in the background and suggests what to do next. */
-export async function up({ nodes, debug, ...options }: UpOptions): Promise<void> {
+export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise<void> {
   const root = findWorkspaceRoot(options);
   const { own } = chooseOwnParts(clusterTarget, readCatalog(courseRoot), options);
   const debugPort = debug === true ? clusterDebugPort : debug;
@@ -32,6 +38,7 @@ export async function up({ nodes, debug, ...options }: UpOptions): Promise<void>
     throw explainStartFailure(error, options);
   });
   for (const remark of remarks) printText(`${remark}\n`, process.stderr);
+  if (gpus !== undefined) await applyGpuCount(root, gpus);
   if (!isNew) {
     const { debugPort: activePort } = running;
     const debugHint = activePort
@@ -54,6 +61,18 @@ export async function up({ nodes, debug, ...options }: UpOptions): Promise<void>
   );
   printText(addWorkspaceFlag(text, options));
   if (debugPort) printText(`\n${formatClusterDebugInstructions(debugPort)}`);
+}
+
+async function applyGpuCount(root: string, count: number): Promise<void> {
+  const cluster = await findCluster(root);
+  if (!cluster) return;
+  await setGpus(cluster, count).catch((error: Error) => {
+    throw new UsageError(
+      `The cluster is running, but its GPUs couldn't be set: ${error.message}`,
+      'To look for the cause, run: npx course cluster status',
+    );
+  });
+  printText(formatGpuCount(count));
 }
 
 /**

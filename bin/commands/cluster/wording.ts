@@ -58,6 +58,12 @@ export function formatNodeCountUnchanged(count: number): string {
   return `Your cluster already exists, so it keeps its ${pluralize(count, 'node')}. To start over, delete it first: npx course cluster down --delete`;
 }
 
+/** Formats the confirmation of `cluster up --gpus`. */
+export function formatGpuCount(count: number): string {
+  if (count === 0) return 'The nodes have no simulated GPUs.\n';
+  return `Each node has ${pluralize(count, 'simulated GPU')}. To see the devices: kubectl get resourceslices -o yaml\n`;
+}
+
 /** Formats the output of `cluster up` when the cluster is already running. */
 export function formatAlreadyRunning({ pid }: Pick<RunningCluster, 'pid'>): string {
   return `Your cluster is already running (process ${pid}). For details, run \`npx course cluster status\`.\n`;

@@ -2,6 +2,7 @@ import { compileFunction } from 'node:vm';
 import * as kit from 'course/kit';
 import type { Exercise } from '../../../exercises/catalog.ts';
 import { transformLearnerFile } from '../../../grader/engine/submission/learner-code.ts';
+import { expressions } from '../../kubernetes/apiserver/cel/compile.ts';
 import { LiveCluster } from '../../kubernetes/live/live-cluster.ts';
 import type { ClusterParts } from '../../kubernetes/parts.ts';
 import { createDiagnosisClusterOptions } from '../cluster-options.ts';
@@ -23,7 +24,11 @@ export async function diagnoseSources(
   ]);
   const parts = { ...references, ...Object.fromEntries(await Promise.all(overrides)) };
   const clusterOptions = createDiagnosisClusterOptions(Date.now());
-  return runDiagnosis(new LiveCluster(parts, clusterOptions), clusterOptions, checks);
+  return runDiagnosis(
+    new LiveCluster(parts, clusterOptions, { loadCel: () => expressions }),
+    clusterOptions,
+    checks,
+  );
 }
 
 async function loadModule({ file }: Exercise, source: string): Promise<object> {

@@ -2,6 +2,7 @@ import type { Service, Stored } from 'course/kit';
 import type { ClusterClient } from '../../../client/cluster-client.ts';
 import { simulateCluster } from '../../../client/simulate-cluster.ts';
 import type { SimulatedBackend } from '../../../client/simulated-backend.ts';
+import { expressions } from '../../../kubernetes/apiserver/cel/compile.ts';
 import { serializeSnapshot } from '../../../kubernetes/etcd/saved/snapshot.ts';
 import type { WebRequest } from '../../../kubernetes/http/web-request.ts';
 import type { Mistake } from '../../../kubernetes/live/component-switches.ts';
@@ -55,7 +56,9 @@ export class GoalHarness implements GoalConnection {
   }
 
   #startCluster(snapshot: readonly string[] = [], mistake?: Mistake): void {
-    const client = simulateCluster(this.#parts, GoalTestMachine, { snapshot, log: [] }, mistake);
+    const client = simulateCluster(this.#parts, GoalTestMachine, { snapshot, log: [] }, mistake, {
+      loadCel: () => expressions,
+    });
     this.#client = client;
     this.#backend = client.backend;
   }

@@ -36,6 +36,7 @@ export const component: ComponentDefinition = {
       ),
       allow(['patch', 'update'], '', 'nodes/status', 'pods/status'),
       allow([...readVerbs, 'create', 'update'], 'coordination.k8s.io', 'leases'),
+      allow(readVerbs, 'resource.k8s.io', 'resourceclaims'),
     ],
   },
   summarizers: { leases: summarizeLeaseWrite, nodes: summarizeNodeWrite, pods: summarizePodWrite },

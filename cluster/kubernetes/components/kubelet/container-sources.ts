@@ -1,6 +1,8 @@
 import type { Quantity } from 'course/kit';
 import { type ContainerSources, MissingSource } from '#small-cluster';
 import type { Caches } from '../../manager/caches.ts';
+import type { FindClaim } from '../resource-claim/pod-claims.ts';
+import { getDeviceVariables, getReservedClaims } from './prepare-devices.ts';
 
 /**
  * Looks up the objects that real containers need for their environment and volumes in the kubelet's
@@ -18,6 +20,8 @@ export function createContainerSources(
     caches.of('persistentvolumes'),
     caches.of('services'),
   ];
+  // The informer only starts with the first Pod that has a claim.
+  const findClaim: FindClaim = (...key) => caches.latest('resourceclaims').get(...key);
   return {
     configMap: (namespace, name) => configMaps.get(namespace, name),
     secret: (namespace, name) => secrets.get(namespace, name),
@@ -30,6 +34,8 @@ export function createContainerSources(
       throw new MissingSource('services have not yet been read at least once');
     },
     allocatable,
+    checkDevices: (pod) => getReservedClaims(pod, findClaim),
+    deviceVariables: (pod, container) => getDeviceVariables(pod, container, findClaim),
     ...(apiAccess && { apiAccess }),
   };
 }

@@ -1,6 +1,7 @@
 import { summarizePodWrite } from '#small-cluster';
 import type { ComponentDefinition } from '../../component.ts';
 import { allow, readVerbs, userSubject } from '../roles.ts';
+import { summarizeClaimWrite } from './devices/summarize-claim-write.ts';
 
 export const component: ComponentDefinition = {
   name: 'scheduler',
@@ -11,8 +12,12 @@ export const component: ComponentDefinition = {
     'scheduler/node-resources-fit',
     'scheduler/pod-affinity-and-spread',
     'scheduler/preemption',
+    'scheduler/device-allocation',
   ],
-  partOf: ({ verb }) => (verb === 'delete' ? 'scheduler/preemption' : 'scheduler/scheduling-cycle'),
+  partOf({ verb, resource }) {
+    if (resource === 'resourceclaims') return 'scheduler/device-allocation';
+    return verb === 'delete' ? 'scheduler/preemption' : 'scheduler/scheduling-cycle';
+  },
   role: {
     name: 'system:kube-scheduler',
     to: userSubject('system:kube-scheduler'),
@@ -24,7 +29,9 @@ export const component: ComponentDefinition = {
       allow(readVerbs, 'policy', 'poddisruptionbudgets'),
       allow(['get'], '', 'persistentvolumeclaims', 'persistentvolumes'),
       allow(['get'], 'storage.k8s.io', 'storageclasses'),
+      allow(readVerbs, 'resource.k8s.io', 'deviceclasses', 'resourceclaims', 'resourceslices'),
+      allow(['update', 'patch'], 'resource.k8s.io', 'resourceclaims', 'resourceclaims/status'),
     ],
   },
-  summarizers: { pods: summarizePodWrite },
+  summarizers: { pods: summarizePodWrite, resourceclaims: summarizeClaimWrite },
 };

@@ -10,10 +10,16 @@ import {
   type Stored,
   splitKey,
 } from 'course/kit';
+import { createDeviceEvaluator } from '../../apiserver/cel/device-evaluator.ts';
 import type { Component } from '../../component.ts';
 import { ignoreApiError } from '../../ignore-api-error.ts';
+import type { Loaders } from '../../loaders.ts';
 import type { Caches } from '../../manager/caches.ts';
 import type { ClusterParts } from '../../parts.ts';
+import { noDevicesHint } from '../gpu-driver/gpu-label.ts';
+import { awaitsGeneratedClaim, usesDevices } from '../resource-claim/pod-claims.ts';
+import { DeviceRetries } from './devices/device-retries.ts';
+import { DynamicResources } from './devices/dynamic-resources.ts';
 import { Nominations } from './nominations.ts';
 import { Preemptor } from './preemptor.ts';
 import { createSchedulerPlugins } from './scheduler-plugins.ts';
@@ -25,6 +31,8 @@ type SchedulingFailure = Extract<Outcome, { readonly message: string }>;
 
 /** Limits the Pods scheduled in one turn, so that other components don't wait too long to run. */
 const maxPodsPerTurn = 200;
+/** Searching a node for devices can take much longer than all the other filters. */
+const maxDeviceSearchesPerTurn = 5;
 
 export interface KubeSchedulerOptions {
   readonly parts: ClusterParts;
@@ -33,13 +41,14 @@ export interface KubeSchedulerOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly events: EventRecorder;
+  readonly loadCel: Loaders['loadCel'];
 }
 
 /**
  * kube-scheduler: watches Pods and nodes, picks a node for each Pod and binds it. The scheduling
  * cycle comes from the exercises' modules (`parts`). This class feeds it informer events, holds
- * back Pods until their volumes are available, and reports the outcomes. After a preemption, a
- * nomination reserves the freed space for the preempting Pod.
+ * back Pods until their volumes and ResourceClaims exist, and reports the outcomes. After a
+ * preemption, a nomination reserves the freed space for the preempting Pod.
  */
 export class KubeScheduler implements Component {
   readonly name = 'scheduler';
@@ -48,23 +57,32 @@ export class KubeScheduler implements Component {
   readonly #nominations = new Nominations();
   readonly #preemptor: Preemptor;
   readonly #volumes: VolumeBinding;
-  /** The Pods that are waiting for volumes, with the message last reported for each. */
-  readonly #waitingForVolumes = new Map<string, string>();
+  readonly #devices: DynamicResources;
+  readonly #deviceRetries: DeviceRetries;
+  /** The Pods that are waiting for volumes or claims, with the message last reported for each. */
+  readonly #waiting = new Map<string, string>();
 
   constructor(options: KubeSchedulerOptions) {
     this.#options = options;
     const { parts, client, caches, random } = options;
     const nominations = this.#nominations;
     this.#volumes = new VolumeBinding(parts, client);
-    const plugins = [...createSchedulerPlugins(parts), this.#volumes.plugin].map((each) =>
-      nominations.wrapPlugin(each),
-    );
+    const evaluate = createDeviceEvaluator(options.loadCel);
+    this.#devices = new DynamicResources({ parts, client, evaluate });
+    this.#deviceRetries = new DeviceRetries(caches);
+    const plugins = [
+      ...createSchedulerPlugins(parts),
+      this.#volumes.plugin,
+      this.#devices.plugin,
+    ].map((each) => nominations.wrapPlugin(each));
     this.#preemptor = new Preemptor({ ...options, plugins });
     const scheduler = new parts['scheduler/scheduling-cycle'].Scheduler({
       random,
       plugins,
-      bind: ({ metadata = {} }, node) =>
-        client.bind(metadata.namespace ?? '', metadata.name ?? '', node),
+      bind: (pod, node) => {
+        this.#devices.reserve(pod, node);
+        client.bind(pod.metadata?.namespace ?? '', pod.metadata?.name ?? '', node);
+      },
     });
     this.#scheduler = scheduler;
     caches.of('nodes').addEventHandler({
@@ -79,7 +97,8 @@ export class KubeScheduler implements Component {
       onDelete: (deleted) => {
         const pod = 'lastKnown' in deleted ? deleted.lastKnown : deleted;
         nominations.forget(keyOf(pod));
-        this.#waitingForVolumes.delete(keyOf(pod));
+        this.#waiting.delete(keyOf(pod));
+        this.#deviceRetries.forget(keyOf(pod));
         scheduler.podDeleted(pod);
       },
     });
@@ -90,25 +109,41 @@ export class KubeScheduler implements Component {
     this.#nominations.update(pod);
     const key = keyOf(pod);
     const { nodeName, schedulerName } = pod.spec ?? {};
-    if (nodeName || schedulerName !== 'default-scheduler' || claimsOf(pod).length === 0)
+    if (usesDevices(pod)) this.#deviceRetries.watch();
+    const hasClaims = claimsOf(pod).length > 0 || usesDevices(pod);
+    if (nodeName || schedulerName !== 'default-scheduler' || !hasClaims) {
+      this.#waiting.delete(key);
+      this.#deviceRetries.forget(key);
       this.#scheduler.podChanged(pod, this.#options.clock.now());
-    else if (!this.#waitingForVolumes.has(key)) this.#waitingForVolumes.set(key, '');
+    } else if (!this.#waiting.has(key) && !awaitsGeneratedClaim(pod)) this.#waiting.set(key, '');
   }
 
-  /** Adds waiting Pods to the scheduling queue once their volumes are available. */
+  /** Removing a Pod and adding it again is the only way to make the queue retry it now. */
+  #retryPodsWithDevices(): void {
+    for (const key of this.#deviceRetries.takeDue()) {
+      const { namespace, name } = splitKey(key);
+      const pod = this.#options.caches.of('pods').get(namespace, name);
+      if (!pod) continue;
+      this.#scheduler.podDeleted(pod);
+      this.#handlePod(pod);
+    }
+  }
+
+  /** Adds waiting Pods to the scheduling queue once their volumes and claims are available. */
   #checkWaitingPods(): void {
     const { caches, clock } = this.#options;
-    for (const [key, lastMessage] of this.#waitingForVolumes) {
+    for (const [key, lastMessage] of this.#waiting) {
       const { namespace, name } = splitKey(key);
       const pod = caches.of('pods').get(namespace, name);
-      const waitReason = pod && this.#volumes.getWaitReason(pod);
+      const waitReason =
+        pod && (this.#volumes.getWaitReason(pod) ?? this.#devices.getWaitReason(pod));
       if (pod && waitReason) {
         const message = `0/${caches.of('nodes').list().length} nodes are available: ${waitReason}.`;
         if (message === lastMessage) continue;
-        this.#waitingForVolumes.set(key, message);
+        this.#waiting.set(key, message);
         this.#reportFailure(pod, { pod: key, reason: 'Unschedulable', message });
       } else {
-        this.#waitingForVolumes.delete(key);
+        this.#waiting.delete(key);
         if (pod) this.#scheduler.podChanged(pod, clock.now());
       }
     }
@@ -117,12 +152,16 @@ export class KubeScheduler implements Component {
   turn(): void {
     const { caches, clock } = this.#options;
     caches.poll();
+    this.#retryPodsWithDevices();
     this.#checkWaitingPods();
+    let searches = 0;
     for (let attempts = 0; attempts < maxPodsPerTurn; attempts++) {
       const result = this.#scheduler.scheduleOne(clock.now());
       if (!result) break;
       const outcome = 'message' in result ? result : this.#scheduler.bindOne(clock.now());
       if (outcome) this.#handleOutcome(outcome);
+      searches += this.#devices.endCycle();
+      if (searches >= maxDeviceSearchesPerTurn) break;
     }
   }
 
@@ -137,16 +176,22 @@ export class KubeScheduler implements Component {
     if (!pod) return;
     if ('message' in outcome) {
       this.#reportFailure(pod, outcome);
-      if (outcome.reason === 'Unschedulable') this.#preempt(pod);
+      if (usesDevices(pod)) this.#deviceRetries.add(pod);
+      if (outcome.reason === 'Unschedulable' && !this.#devices.releaseUnavailable(pod))
+        this.#preempt(pod);
     } else {
       this.#nominations.forget(outcome.pod);
+      this.#deviceRetries.forget(outcome.pod);
       const message = `Successfully assigned ${outcome.pod} to ${outcome.nodeName}`;
       events.event(pod, 'Normal', 'Scheduled', message);
     }
   }
 
   #reportFailure(pod: Stored<Pod>, failure: SchedulingFailure): void {
-    this.#options.events.event(pod, 'Warning', 'FailedScheduling', failure.message);
+    const { client, events } = this.#options;
+    events.event(pod, 'Warning', 'FailedScheduling', failure.message);
+    if (usesDevices(pod) && client.list('resourceslices').items.length === 0)
+      events.event(pod, 'Normal', 'NoDevices', noDevicesHint);
     this.#markUnscheduled(pod, failure);
   }
 

@@ -48,6 +48,11 @@ export class ContainerPreparer {
       }
   }
 
+  /** Throws MissingSource if the Pod may not use its devices yet. */
+  checkDevices(pod: Pod): void {
+    this.#sources.checkDevices?.(pod);
+  }
+
   /**
    * Resolves a container's environment, user and mounts. Throws MissingSource if it refers to
    * something that doesn't exist.

@@ -12,7 +12,7 @@ import {
 
 /**
  * Resolves a container's environment variables. `env` overrides `envFrom`, and both override the
- * Service variables. Throws MissingSource.
+ * Service variables. Those of its devices come last. Throws MissingSource.
  * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables.
  */
 export function makeEnvironment(
@@ -32,6 +32,8 @@ export function makeEnvironment(
     const value = resolveValue(variable, pod, container, sources, variables);
     if (value !== undefined) variables.set(variable.name, value);
   }
+  for (const [name, value] of sources.deviceVariables?.(pod, container) ?? [])
+    variables.set(name, value);
   return variables;
 }
 

@@ -1,6 +1,7 @@
 import {
   base64,
   type ConfigMap,
+  type Container,
   fromBase64,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -35,6 +36,10 @@ export interface ContainerSources {
    * audience and lifetime.
    */
   apiAccess?(pod: Pod, projection?: ServiceAccountTokenProjection): ApiAccess | undefined;
+  /** Throws MissingSource unless all of the Pod's ResourceClaims are reserved for it. */
+  checkDevices?(pod: Pod): void;
+  /** Returns the variables that tell a container which devices it has. */
+  deviceVariables?(pod: Pod, container: Container): readonly [name: string, value: string][];
 }
 
 /** Thrown when a container can't be set up, because something that it needs doesn't exist yet. */
