@@ -91,7 +91,8 @@ it("passes a slice's node selector on to the allocation", () => {
   expect(allocate(claim, { slices: [inRack('b')] })).toBeUndefined();
 });
 
-it('reports oversized claims and invalid pools', () => {
+it('reports oversized claims, unknown constraints and invalid pools', () => {
+  expect(() => choose({ constraints: [{} as never] })).toThrow('empty constraint');
   expect(() => choose({ requests: [request('a', { count: 1e12 })] })).toThrow('claim limit of 32');
   expect(() => choose({ requests: [request('a')] }, { slices: [gpus(1), gpus(1)] })).toThrow(
     'duplicate device name gpu-0',

@@ -87,6 +87,7 @@ class NodeSearch {
   }
 
   run(): SatisfiedDemand[] | undefined {
+    for (const claim of this.#claims) checkConstraints(claim);
     for (const index of this.#claims.keys()) this.#checkSize(index);
     const satisfied = this.#chooseAlternatives([]);
     if (satisfied) return satisfied;
@@ -181,6 +182,15 @@ class NodeSearch {
       this.#filter.matches,
     );
   }
+}
+
+/** The apiserver stores `distinctAttribute`, although its feature gate is off. */
+function checkConstraints(claim: ResourceClaimObject): void {
+  const index = (devicesOf(claim).constraints ?? []).findIndex((each) => !each.matchAttribute);
+  if (index >= 0)
+    throw new AllocationError(
+      `claim ${keyOf(claim)}, constraint #${index}: empty constraint (unsupported constraint type?)`,
+    );
 }
 
 function devicesOf({ spec }: ResourceClaimObject): DeviceClaim {

@@ -3,7 +3,7 @@ import type { Evaluate } from './call-allocator.ts';
 import type { PooledDevice } from './pools.ts';
 import { AllocationError, type SearchBudget } from './search.ts';
 
-const stepsPerEvaluation = 100;
+const stepsPerEvaluation = 20;
 
 /** Evaluates selectors once per device, and keeps their errors away from the exercise's code. */
 export class DeviceFilter {

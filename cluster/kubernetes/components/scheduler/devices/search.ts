@@ -25,7 +25,7 @@ export class AllocationTimeout extends AllocationError {}
 
 /** Limits the work for one Pod on one node. It counts steps, because no decision may depend on real time. */
 export class SearchBudget {
-  #steps = 1_000_000;
+  #steps = 200_000;
 
   spend(steps: number): void {
     this.#steps -= steps;
