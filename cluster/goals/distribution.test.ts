@@ -4,7 +4,7 @@ import { domains, isInDomain } from './engine/domains.ts';
 import { readGoals } from './engine/read-goals.ts';
 
 const goals = readGoals(join(import.meta.dirname, '..', '..'));
-const minGoals = 69;
+const minGoals = 72;
 /** How many goals a domain may have above or below its share of the exam. */
 const tolerance = 3;
 
