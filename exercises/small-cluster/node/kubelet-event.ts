@@ -145,6 +145,13 @@ export const kubeletEvents = {
     message: `The kubelet rejects the Pod: ${message}.`,
     apiEvents: [warning(reason, message)],
   }),
+  failedDevices: (detail: string): KubeletEvent => ({
+    reason: 'Failed',
+    message: `A device cannot be prepared: ${detail}.`,
+    apiEvents: [
+      warning('FailedPrepareDynamicResources', `Failed to prepare dynamic resources: ${detail}`),
+    ],
+  }),
   failedMount: (detail: string): KubeletEvent => ({
     reason: 'FailedMount',
     message: `A volume cannot be set up: ${detail}.`,

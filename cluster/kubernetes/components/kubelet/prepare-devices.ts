@@ -44,8 +44,7 @@ export function getDeviceVariables(
   find: FindClaim,
 ): Variable[] {
   return (resources?.claims ?? []).flatMap(({ name, request }) => {
-    const entry = pod.spec?.resourceClaims?.find((each) => each.name === name);
-    const claimName = entry && getClaimName(pod, entry);
+    const claimName = getClaimName(pod, name);
     const claim = getReservedClaims(pod, find).find(({ metadata }) => metadata.name === claimName);
     const { results = [], config } = claim?.status?.allocation?.devices ?? {};
     return results

@@ -21,30 +21,26 @@ export function usesDevices({ spec }: Pod): boolean {
 }
 
 /** Returns the name of the ResourceClaim behind an entry of `spec.resourceClaims`, if it has one. */
-export function getClaimName(
-  { status }: Pod,
-  { name, resourceClaimName }: PodClaim,
-): string | undefined {
-  return (
-    resourceClaimName ??
-    status?.resourceClaimStatuses?.find((each) => each.name === name)?.resourceClaimName
-  );
+export function getClaimName({ spec, status }: Pod, entryName: string): string | undefined {
+  return [...(spec?.resourceClaims ?? []), ...(status?.resourceClaimStatuses ?? [])].find(
+    ({ name, resourceClaimName }) => name === entryName && resourceClaimName,
+  )?.resourceClaimName;
 }
 
 export function listClaimNames(pod: Pod): string[] {
-  return (pod.spec?.resourceClaims ?? []).flatMap((entry) => getClaimName(pod, entry) ?? []);
+  return (pod.spec?.resourceClaims ?? []).flatMap((entry) => getClaimName(pod, entry.name) ?? []);
 }
 
 /** Reports whether the controller has yet to create one of the Pod's claims from its template. */
 export function awaitsGeneratedClaim(pod: Pod): boolean {
-  return (pod.spec?.resourceClaims ?? []).some((entry) => !getClaimName(pod, entry));
+  return (pod.spec?.resourceClaims ?? []).some((entry) => !getClaimName(pod, entry.name));
 }
 
 /** Returns a Pod's claims, each only once, or a message that says why one isn't there. */
 export function resolveClaims(pod: Pod, find: FindClaim): StoredClaim[] | string {
   const claims = new Map<string, StoredClaim>();
   for (const entry of pod.spec?.resourceClaims ?? []) {
-    const name = getClaimName(pod, entry);
+    const name = getClaimName(pod, entry.name);
     if (!name) return `pod "${keyOf(pod)}": ResourceClaim not created yet`;
     const claim = find(pod.metadata?.namespace ?? '', name);
     if (!claim) return `resourceclaim.resource.k8s.io "${name}" not found`;

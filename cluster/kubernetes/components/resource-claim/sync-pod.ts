@@ -50,7 +50,7 @@ export function syncPod(context: SyncContext, namespace: string, name: string): 
 
 function needsClaim(client: Client, pod: Stored<Pod>, entry: PodClaim): boolean {
   if (!entry.resourceClaimTemplateName) return false;
-  const name = getClaimName(pod, entry);
+  const name = getClaimName(pod, entry.name);
   const claim = name && findObject(client, 'resourceclaims', pod.metadata.namespace ?? '', name);
   return !claim || !isOwnedBy(claim, pod);
 }

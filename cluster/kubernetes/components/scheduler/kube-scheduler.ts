@@ -20,6 +20,7 @@ import { noDevicesHint } from '../gpu-driver/gpu-label.ts';
 import { awaitsGeneratedClaim, usesDevices } from '../resource-claim/pod-claims.ts';
 import { DeviceRetries } from './devices/device-retries.ts';
 import { DynamicResources } from './devices/dynamic-resources.ts';
+import { isScaledDown } from './effective-requests.ts';
 import { Nominations } from './nominations.ts';
 import { Preemptor } from './preemptor.ts';
 import { createSchedulerPlugins } from './scheduler-plugins.ts';
@@ -93,7 +94,11 @@ export class KubeScheduler implements Component {
     });
     caches.of('pods').addEventHandler({
       onAdd: (pod) => this.#handlePod(pod),
-      onUpdate: (_, pod) => this.#handlePod(pod),
+      onUpdate: (old, pod) => {
+        // A deletion is the only event that tells the queue about freed room.
+        if (isScaledDown(old, pod)) scheduler.podDeleted(old);
+        this.#handlePod(pod);
+      },
       onDelete: (deleted) => {
         const pod = 'lastKnown' in deleted ? deleted.lastKnown : deleted;
         nominations.forget(keyOf(pod));

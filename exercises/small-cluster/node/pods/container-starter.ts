@@ -28,8 +28,8 @@ export class ContainerStarter {
   readonly #nodeOptions: NodeOptions;
   /** The names of the containers that are still `Created`, by run ID. */
   #starting = new Map<string, string>();
-  /** The error from the last attempt to set up the volumes, and when to retry. */
-  #volumeError: { readonly message: string; readonly until: number } | undefined;
+  /** The error from the last attempt to set up the volumes and devices, and when to retry. */
+  #setupError: { readonly message: string; readonly until: number } | undefined;
 
   constructor(
     runtime: ContainerRuntime,
@@ -50,13 +50,13 @@ export class ContainerStarter {
   /** The time of the next retry. */
   get dueAt(): number {
     const times = [...this.waitReasons.values()].map(({ until }) => until);
-    return Math.min(this.#volumeError?.until ?? Number.POSITIVE_INFINITY, ...times);
+    return Math.min(this.#setupError?.until ?? Number.POSITIVE_INFINITY, ...times);
   }
 
   /** Drops all pending retries, because the Pod has been stopped for good. */
   cancel(): void {
     this.waitReasons.clear();
-    this.#volumeError = undefined;
+    this.#setupError = undefined;
   }
 
   /**
@@ -82,16 +82,19 @@ export class ContainerStarter {
   }
 
   /**
-   * Reports whether one of the Pod's volumes can't be set up, which blocks all starts. Adds an
-   * event to `events` if the error is new.
+   * Reports whether one of the Pod's volumes or devices can't be set up, which blocks all starts.
+   * Adds an event to `events` if the error is new.
    */
-  isBlockedByVolume(pod: Pod, now: number, events: KubeletEvent[]): boolean {
-    const previous = this.#volumeError?.message;
-    this.#volumeError = undefined;
-    const message = catchMissingSource(() => this.#nodeOptions.preparer?.checkVolumes(pod));
+  isBlocked(pod: Pod, now: number, events: KubeletEvent[]): boolean {
+    const previous = this.#setupError?.message;
+    this.#setupError = undefined;
+    const { preparer } = this.#nodeOptions;
+    const volumeError = catchMissingSource(() => preparer?.checkVolumes(pod));
+    const message = volumeError ?? catchMissingSource(() => preparer?.checkDevices(pod));
     if (message === undefined) return false;
-    this.#volumeError = { message, until: now + retryDelayMs };
-    if (message !== previous) events.push(kubeletEvents.failedMount(message));
+    this.#setupError = { message, until: now + retryDelayMs };
+    const toEvent = volumeError ? kubeletEvents.failedMount : kubeletEvents.failedDevices;
+    if (message !== previous) events.push(toEvent(message));
     return true;
   }
 

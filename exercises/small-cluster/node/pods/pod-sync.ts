@@ -57,7 +57,7 @@ export class PodSync {
       this.#pendingActions ??
       this.#part.computePodActions(pod, this.#runtime.podStatus(uid), results);
     const events: KubeletEvent[] = [];
-    if (isNewPlan && actions.start.length > 0 && this.#starter.isBlockedByVolume(pod, now, events))
+    if (isNewPlan && actions.start.length > 0 && this.#starter.isBlocked(pod, now, events))
       return events;
     if (isNewPlan) events.push(...this.#stopEvents(pod, actions));
     const isStopping = actions.killPod ? this.#stopAll(pod) : this.#stop(pod, actions.kill);
