@@ -67,6 +67,7 @@ describe('creating a workspace', () => {
       'README.md',
       'examples/gateway-kinds.yaml',
       'examples/gateway-route.yaml',
+      'examples/gpu-pair.yaml',
     ]);
     expect(unchanged).toEqual([]);
   });

@@ -1,5 +1,6 @@
 import { learnerCompilerOptions } from '../grader/index.ts';
 import { gatewayExamples } from './gateway-examples.ts';
+import { gpuExample } from './gpu-example.ts';
 import { vscodeLaunchConfig } from './vscode-launch-config.ts';
 import { vscodeTasksConfig } from './vscode-tasks-config.ts';
 import { launcherFile } from './workspace-launcher.ts';
@@ -16,6 +17,7 @@ export const packageDescription = 'My own small Kubernetes, built part by part';
 export const filesAddedLater: readonly string[] = [
   '.vscode/launch.json',
   ...Object.keys(gatewayExamples),
+  ...Object.keys(gpuExample),
 ];
 
 /**
@@ -59,6 +61,7 @@ You can change any file, but leave \`.course/\` to the course. It holds your pro
 course with \`--workspace\` pointing to the clone. The course recreates whatever git ignores.
 `,
   ...gatewayExamples,
+  ...gpuExample,
 };
 
 function json(value: object): string {

@@ -5,7 +5,7 @@ import {
   type Evaluate,
   type Inventory,
 } from '#exercise/scheduler/device-allocation';
-import { attachCalls, runBeside } from '#suite';
+import { attachCalls, callAll, runBeside } from '#suite';
 import { BrokenRule } from '../broken-rule.ts';
 import { type Case, checkAllocate } from '../check-allocate.ts';
 import { createEvaluate } from '../evaluate.ts';
@@ -75,7 +75,9 @@ function expectGivesUp(
 ): void {
   attachCalls(() => [formatCall(claims, node)]);
   const evaluate = runBeside(allocate, createEvaluate);
-  const result = runBeside(allocate, allocateWithin, limit, allocate, claims, node, evaluate);
+  // Passed as it is, `allocate` would be called through the suite, with copies of its arguments.
+  const [bound] = callAll([{ on: allocate, method: 'bind' }]) as [typeof allocate];
+  const result = runBeside(allocate, allocateWithin, limit, bound, claims, node, evaluate);
   if (result === 'stopped')
     throw new BrokenRule(
       `allocate was still searching after it had read the devices' attributes ${limit} times. ${advice}`,
