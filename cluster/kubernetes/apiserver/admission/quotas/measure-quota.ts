@@ -3,7 +3,6 @@ import {
   type ApiResource,
   type Client,
   formatQuantity,
-  type Pod,
   parseQuantity,
   type Quantity,
   type ResourceQuota,
@@ -25,9 +24,7 @@ import { isInScope } from './scopes.ts';
 export function measureUsage(client: Client, quota: ResourceQuota, type: ApiResource): QuotaUsage {
   const { items } = client.list(clientResourceName(type), quota.metadata?.namespace);
   const usages = (items as unknown as Unstructured[])
-    .filter((object) =>
-      isInScope(quota.spec, type.resource === 'pods' ? (object as Pod) : undefined),
-    )
+    .filter((object) => isInScope(quota.spec, type, object))
     .map((object) => getQuotaUsage(type, object));
   return sumResources(usages);
 }

@@ -57,7 +57,7 @@ function checkQuota(quota: ResourceQuota, request: AdmissionRequest, client: Cli
   const { hard = {} } = quota.spec ?? {};
   const pod = resource.resource === 'pods' && resource.group === '' ? (object as Pod) : undefined;
   const names = Object.keys(hard).filter((each) => countsTowardQuota(each, resource));
-  if (names.length === 0 || !isInScope(quota.spec, pod)) return;
+  if (names.length === 0 || !isInScope(quota.spec, resource, object)) return;
   const quotaName = quota.metadata?.name;
   const missing = pod && !hasPodLevelResources(pod) ? findUnspecified(pod, names) : [];
   if (missing.length > 0)
@@ -69,7 +69,9 @@ function checkQuota(quota: ResourceQuota, request: AdmissionRequest, client: Cli
   const delta = getUsageDelta(
     // A Pod's status describes the previous resize. If that was infeasible, this one would be free.
     getQuotaUsage(resource, pod ? { ...object, status: { phase: pod.status?.phase } } : object),
-    oldObject && getQuotaUsage(resource, oldObject),
+    oldObject && isInScope(quota.spec, resource, oldObject)
+      ? getQuotaUsage(resource, oldObject)
+      : undefined,
   );
   const requested = names.filter((each) => compareQuantities(delta[each] ?? '0', '0') > 0);
   if (requested.length === 0) return;
