@@ -10,7 +10,7 @@ import { findPostgres, TestPostgres } from '../store/postgres/testing/start-post
 import { writeFiles } from '../testing/write-archives.ts';
 import { ClassRun, type RunRequest } from './class-run.ts';
 
-const catalog = readCatalog(courseRoot);
+const currentCatalog = readCatalog(courseRoot);
 const rules = { exercises: ['etcd/watch'], due: '2020-11-20T12:00Z', late: { percentPerDay: 10 } };
 
 let root: string;
@@ -30,7 +30,7 @@ afterEach(() => rmSync(root, { recursive: true }));
  * Enrolls with a roster reader that asks about the "Status" column. Returns the answer it received
  * and the notes.
  */
-async function enroll(request: Partial<RunRequest>) {
+async function enroll(request: Partial<RunRequest>, catalog = currentCatalog) {
   let status: string | undefined;
   const run = await ClassRun.prepare(
     { out: inRoot('out'), ...request },
@@ -42,7 +42,7 @@ async function enroll(request: Partial<RunRequest>) {
   );
   const course = await CourseClass.openOrCreate(inRoot('out'), catalog, request);
   const { notes } = await run.enroll(course).finally(() => course.close());
-  return { status, notes: notes.join('\n') };
+  return { run, status, notes: notes.join('\n') };
 }
 
 it('remembers an answer until it is replaced or forgotten', async () => {
@@ -62,18 +62,45 @@ it('leaves no class behind when the first run is rejected', async () => {
   await expect(enroll({ ...firstRequest(), answer: { Room: 'ignore' } })).rejects.toThrow(
     'no effect',
   );
-  await expect(CourseClass.open(inRoot('out'), catalog)).rejects.toThrow(
+  await expect(CourseClass.open(inRoot('out'), currentCatalog)).rejects.toThrow(
     "doesn't contain a graded class yet",
   );
 });
 
 it('updates the notes on submission times after a manual extension', async () => {
   expect((await enroll(firstRequest())).notes).toContain('so the minimum penalty applies');
-  const course = await CourseClass.open(inRoot('out'), catalog);
+  const course = await CourseClass.open(inRoot('out'), currentCatalog);
   await course.extend({ learner: 'ada', text: '2d', reason: '' });
   expect((await course.gradebook()).unsureTimes).toMatchObject({ marked: [], unknown: ['ada'] });
   await course.close();
   expect((await enroll({})).notes).toMatch(/^Submission time unknown.* counts as on time: Ada/);
+});
+
+const olderCatalog = currentCatalog.filter(({ id }) => id !== 'scheduler/device-allocation');
+const writeAssignment = (fields: object) =>
+  writeFiles(root, { 'in/assignment.json': JSON.stringify(fields) });
+
+it.each([
+  ['no assignment', () => rmSync(inRoot('in/assignment.json'))],
+  ['an assignment that lists no exercises', () => writeAssignment({ title: 'Final' })],
+])("doesn't add a new release's exercise to a class with %s", async (_, setUp) => {
+  setUp();
+  await enroll(firstRequest(), olderCatalog);
+  for (const { run } of [await enroll({}), await enroll({})]) {
+    expect(run.assignment.exercises).toHaveLength(olderCatalog.length);
+    expect(run.describe()).toContain('without 1 exercise added to the course');
+  }
+});
+
+it.each([
+  ['lists it', {}, { exercises: currentCatalog.map(({ id }) => id) }],
+  ['switches to the whole course', { exercises: ['etcd/watch'] }, {}],
+  ['starts another assignment', { title: 'Term 1' }, { title: 'Term 2' }],
+])("adds a new release's exercise when the teacher %s", async (_, before, after) => {
+  writeAssignment(before);
+  await enroll(firstRequest(), olderCatalog);
+  writeAssignment(after);
+  expect((await enroll({})).run.assignment.exercises).toHaveLength(currentCatalog.length);
 });
 
 it.skipIf(!findPostgres())('keeps the setup when the class moves to a database', async () => {

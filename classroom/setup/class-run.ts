@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import { pluralize } from '../../text/words.ts';
 import { Answers, type StoredAnswers } from '../assignment/answers.ts';
 import {
   type Assignment,
@@ -23,6 +24,7 @@ import { decodeFile } from '../tables/encoding.ts';
 import { type ClassSetup, loadPreviousRun, type PreviousRun } from './class-setup.ts';
 import { findDownload } from './find-download.ts';
 import {
+  chooseRoster,
   describeInputFile,
   findAssignmentFile,
   type InputFile,
@@ -31,6 +33,7 @@ import {
   shortenPath,
   toSavedFile,
 } from './input-files.ts';
+import { omitNewerExercises } from './newer-exercises.ts';
 import { assertNoLostWork, checkGroups, requireLegacyInputs } from './run-checks.ts';
 import {
   downloadFolder,
@@ -74,6 +77,7 @@ export class ClassRun {
   #submissions!: SubmissionsLocation;
   #assignmentFile: (InputFile & { readonly isNamed: boolean }) | undefined;
   #roster: RosterLearner[] | null = null;
+  #omittedCount = 0;
   #tempFolder: string | undefined;
   readonly #rosterFile: (InputFile & { readonly sheet?: string | undefined }) | undefined;
   readonly #answers: Answers;
@@ -119,6 +123,8 @@ export class ClassRun {
       roster ? `roster ${describeInputFile(roster)}` : 'no roster',
       roster?.sheet !== undefined && `sheet "${roster.sheet}"`,
       assignment ? `assignment ${describeInputFile(assignment)}` : 'all course exercises',
+      this.#omittedCount > 0 &&
+        `without ${pluralize(this.#omittedCount, 'exercise')} added to the course since this class was first graded`,
       groups && `groups as ${groups}`,
       ...this.#answers.list().map((pair) => `answer "${pair.join('=')}"`),
     ];
@@ -173,7 +179,9 @@ export class ClassRun {
   async #read(readRoster: ReadRoster): Promise<void> {
     const readAssignmentAndRoster = async () => {
       this.#assignmentFile = this.#chooseAssignment();
-      this.assignment = this.#parse(this.#assignmentFile);
+      const parsed = this.#parse(this.#assignmentFile);
+      this.assignment = omitNewerExercises(parsed, this.#assignmentFile, this.previous);
+      this.#omittedCount = parsed.exercises.length - this.assignment.exercises.length;
       const file = this.#rosterFile;
       this.#roster = file ? await readRoster(file, this.assignment, this.#answers) : null;
     };
@@ -287,19 +295,4 @@ export class ClassRun {
       answers: this.#answers.bySubject,
     };
   }
-}
-
-/** Picks the roster file. A saved sheet name only applies to the saved file. */
-function chooseRoster({ roster: path, sheet }: RunRequest, savedSetup: ClassSetup | undefined) {
-  const saved = path === false ? undefined : savedSetup?.roster;
-  if (path) {
-    const savedSheet = saved?.path === resolve(path) ? saved.sheet : undefined;
-    return { path, bytes: readInputBytes(path, 'roster'), sheet: sheet ?? savedSheet };
-  }
-  if (saved) return { ...readSavedFile(saved, 'roster'), sheet: sheet ?? saved.sheet };
-  if (sheet === undefined) return undefined;
-  throw new ClassInputError(
-    '--sheet has no effect without a roster.',
-    'Pass the workbook with --roster, or remove --sheet.',
-  );
 }

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { SavedFile } from './class-setup.ts';
+import type { ClassSetup, SavedFile } from './class-setup.ts';
 
 /** A roster or assignment file, loaded for a run. */
 export interface InputFile {
@@ -41,6 +41,24 @@ export function readSavedFile({ path, base64 }: SavedFile, label: string): Input
     return { path: shortenPath(path), bytes: copy, change: 'gone' };
   const bytes = readInputBytes(path, label);
   return { path: shortenPath(path), bytes, change: copy.equals(bytes) ? undefined : 'changed' };
+}
+
+/** Picks the roster file. A saved sheet name only applies to the saved file. */
+export function chooseRoster(
+  { roster: path, sheet }: { readonly roster?: string | false; readonly sheet?: string },
+  savedSetup: ClassSetup | undefined,
+): (InputFile & { readonly sheet?: string | undefined }) | undefined {
+  const saved = path === false ? undefined : savedSetup?.roster;
+  if (path) {
+    const savedSheet = saved?.path === resolve(path) ? saved.sheet : undefined;
+    return { path, bytes: readInputBytes(path, 'roster'), sheet: sheet ?? savedSheet };
+  }
+  if (saved) return { ...readSavedFile(saved, 'roster'), sheet: sheet ?? saved.sheet };
+  if (sheet === undefined) return undefined;
+  throw new ClassInputError(
+    '--sheet has no effect without a roster.',
+    'Pass the workbook with --roster, or remove --sheet.',
+  );
 }
 
 export function toSavedFile({ path, bytes }: InputFile): SavedFile {

@@ -86,4 +86,4 @@ function isDefaultAssignment(rules: GradingRules, catalog: readonly Exercise[]):
 }
 
 /** The number of exercises in the first release. */
-const firstReleaseExerciseCount = 26;
+export const firstReleaseExerciseCount = 26;

@@ -1,0 +1,36 @@
+import type { Assignment } from '../assignment/assignment.ts';
+import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
+import { decodeFile } from '../tables/encoding.ts';
+import type { PreviousRun } from './class-setup.ts';
+import type { InputFile } from './input-files.ts';
+import { firstReleaseExerciseCount } from './run-checks.ts';
+
+/**
+ * Leaves out the exercises that the course has gained since a class was graded on all of it.
+ * Otherwise, updating the course would lower every student's grade.
+ */
+export function omitNewerExercises(
+  assignment: Assignment,
+  file: InputFile | undefined,
+  previous: PreviousRun | null,
+): Assignment {
+  if (!previous || !wasWholeCourse(previous) || (file && listsExercises(file))) return assignment;
+  const graded = new Set(previous.rules.exercises.map(({ id }) => id));
+  const exercises = assignment.exercises.filter(({ exercise }) => graded.has(exercise.id));
+  const kept = { ...assignment, exercises };
+  return isDifferentAssignment(previous.rules, kept) ? assignment : kept;
+}
+
+function wasWholeCourse({ setup, rules }: PreviousRun): boolean {
+  // Older versions didn't save the assignment file.
+  if (!setup) return rules.exercises.length >= firstReleaseExerciseCount;
+  const saved = setup.assignment;
+  return (
+    !saved || !listsExercises({ path: saved.path, bytes: Buffer.from(saved.base64, 'base64') })
+  );
+}
+
+/** The file must be a valid assignment. */
+function listsExercises({ bytes, path }: InputFile): boolean {
+  return 'exercises' in JSON.parse(decodeFile(bytes, path).replace(/^\uFEFF/, ''));
+}
