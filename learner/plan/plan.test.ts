@@ -39,7 +39,13 @@ it('never needs an exercise or a term before it is taught', () => {
 });
 
 it('puts each goal in the week of the last lesson it needs', () => {
-  expect(weeks.flatMap((week) => week.goals).sort()).toEqual(goals.map(({ name }) => name).sort());
+  // The plan skips the lesson on device allocation.
+  const planned = goals.filter(
+    ({ exercises }) => !exercises.includes('scheduler/device-allocation'),
+  );
+  expect(weeks.flatMap((week) => week.goals).sort()).toEqual(
+    planned.map(({ name }) => name).sort(),
+  );
   expect(weeks[10]!.goals).toContain('library');
 });
 

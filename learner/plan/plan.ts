@@ -25,7 +25,7 @@ export interface Week extends AssignedIds {
 
 /**
  * Reads the term plan of the course in `root`. Each goal goes in the week that teaches the last
- * exercise it needs. Throws AuthorError.
+ * exercise it needs, or in none if the plan skips one of their lessons. Throws AuthorError.
  */
 export function readPlan(root: string, outline: Outline, goals: readonly Goal[]): Week[] {
   const path = join(root, 'lessons', 'plan.json');
@@ -36,7 +36,10 @@ export function readPlan(root: string, outline: Outline, goals: readonly Goal[])
     );
     return weeks.findIndex(({ lessons }) => lessons.includes(lesson?.id ?? ''));
   };
-  const goalWeeks = goals.map(({ exercises }) => Math.max(...exercises.map(lessonWeek)));
+  const goalWeeks = goals.map(({ exercises }) => {
+    const needed = exercises.map(lessonWeek);
+    return needed.includes(-1) ? undefined : Math.max(...needed);
+  });
   return weeks.map((week, index) => ({
     ...week,
     number: index + 1,
