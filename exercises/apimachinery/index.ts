@@ -31,3 +31,4 @@ export { getTypeTable } from './schema/type-table.ts';
 export { fallbackLabelSelectors } from './selectors/fallback-label-selectors.ts';
 export { parseFieldSelector } from './selectors/field-selector.ts';
 export { createObjectMatcher } from './selectors/object-matcher.ts';
+export { kubernetesVersion } from './version.ts';

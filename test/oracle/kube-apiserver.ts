@@ -11,10 +11,7 @@ import type { Server } from './server.ts';
 
 const binary = process.env.KUBE_APISERVER || 'kube-apiserver';
 
-/**
- * Other versions have different messages, even when emulating the course's version. Keep in sync
- * with scripts/install-programs.sh.
- */
+/** Other versions have different messages. Keep in sync with scripts/install-programs.sh. */
 const recordedVersion = 'v1.34.3';
 
 const startupTimeoutMs = 240_000;

@@ -8,9 +8,6 @@ all kinds:
   - why: The course warns of what it stores and does not act on.
     kind: warnings
     ours: ^this cluster (ignores|doesn't support the provisioner|stores \w+ objects)
-  - why: The real program warns of what comes in 1.33, even when it emulates 1.32.
-    kind: warnings
-    real: deprecated in v1\.33
   - why: The items of a list keep their type. Clients fill it in anyway, and people's scripts for this cluster may read it.
     real: '^items\[\d+\]\.(apiVersion|kind): absent'
   - why: The real server blames itself with 500 for these mistakes of the client. The course says what is wrong, or ignores it.
@@ -56,7 +53,7 @@ pods:
     subject: ^(mistakes-)?pod
     kind: message
     real: '(may not change fields other than .*|may not be changed)\n@@ '
-  - why: Kubernetes 1.32 drops a volume of an image without a word. The course keeps it, and warns.
+  - why: Kubernetes 1.34 drops a volume of an image without a word. The course keeps it, and warns.
     subject: ^pod-volumes$
     request: ^an image$
     kind: object
@@ -109,9 +106,13 @@ network:
   - why: Pods, nodes and Services have addresses of 127.0.0.0/8 here. Of these, only 127.0.0.1 is refused as an endpoint.
     subject: ^endpoint
     request: ^the address of a Pod of the course$
-  - why: The real program is newer than the version that it emulates, and warns of what was deprecated later.
-    subject: ^endpoints$
-    real: deprecated in v1\.33
+  - why: The course always names the valid range of addresses. The real server does so only in a dry run.
+    subject: ^service$
+    kind: message
+    real: the provided network does not match the current range
+  - why: Nothing here uses a VolumeAttributesClass, so no finalizer protects it.
+    subject: ^volume-attributes-class$
+    real: ^metadata\.(finalizers|deletion)
   - why: The course has a default IngressClass, and the real apiserver alone has none.
     subject: ^ingress$
     ours: 'ingressClassName: "course"'
@@ -141,12 +142,6 @@ network:
 
 # Definitions, their objects, and policies.
 expressions:
-  - why: >-
-      Kubernetes 1.32 evaluates comprehensions with two variables, but takes new ones only from 1.33 on, so that a cluster can go back
-      to 1.31. The course has no older version to go back to.
-    subject: ^definition-rules$
-    kind: taken
-    real: undeclared reference to 'all'
   - why: The course stops at the first syntax error. The real parser continues and reports the follow-on errors.
     subject: ^definition-rules$
     kind: message
@@ -191,7 +186,3 @@ flow control:
     subject: ^(flow-schema|priority-level)$
     kind: message
     real: must equal the fixed value
-  - why: Kubernetes 1.32 has these two schemas. The real program lacks them, even when it emulates 1.32.
-    subject: ^flow-schema$
-    request: ^the cluster's (endpoint-controller|workload-leader-election)$
-    kind: taken

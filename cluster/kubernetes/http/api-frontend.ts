@@ -18,6 +18,9 @@ import { getUnparsedRequestInfo, resolveRequestInfo } from './request-info.ts';
 import { addWarnings, errorResponse, textResponse } from './responses.ts';
 import type { WebRequest, WebResponse } from './web-request.ts';
 
+const endpointsDeprecation =
+  'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice';
+
 /** The details of a handled request. */
 export interface HandledRequest {
   readonly info: RequestInfo;
@@ -134,6 +137,8 @@ export class ApiFrontend {
         textResponse('404 page not found\n', 404)
       );
     const call = this.#prepareCall(info, request, user);
+    if (call.resource.apiVersion === 'v1' && info.resource === 'endpoints')
+      call.warn([endpointsDeprecation]);
     // A review isn't a stored object, so it can't be returned as a table.
     if (info.verb === 'create' && !call.resource.isStored)
       negotiateFormat(request.headers.accept, ['Object']);

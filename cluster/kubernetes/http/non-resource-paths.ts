@@ -1,4 +1,5 @@
 import type { RequestInfo } from 'course/kit';
+import { kubernetesVersion } from '#apimachinery';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
 import { openApiDocument, openApiIndex } from '../objects/openapi/openapi.ts';
 import { openApiV2Document } from '../objects/openapi/openapi-v2.ts';
@@ -10,12 +11,14 @@ import type { WebRequest, WebResponse } from './web-request.ts';
 
 /** The Kubernetes version to report. Clients use it to decide which features are available. */
 const version = {
-  major: '1',
-  minor: '32',
-  gitVersion: 'v1.32.0',
+  ...kubernetesVersion,
+  emulationMajor: kubernetesVersion.major,
+  emulationMinor: kubernetesVersion.minor,
+  minCompatibilityMajor: kubernetesVersion.major,
+  minCompatibilityMinor: String(Number(kubernetesVersion.minor) - 1),
   gitCommit: '',
   gitTreeState: 'clean',
-  buildDate: '2024-12-11T17:59:15Z',
+  buildDate: '2025-12-11T01:26:27Z',
   goVersion: '',
   compiler: 'node',
   platform: 'course',

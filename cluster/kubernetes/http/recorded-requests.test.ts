@@ -34,7 +34,7 @@ beforeAll(async () => {
 
 /** The expected fields in the response to each command's last request. */
 const expectedBodies: Readonly<Record<string, object>> = {
-  version: { major: '1', minor: '32' },
+  version: { major: '1', minor: '34' },
   'get deployment web -o yaml': { kind: 'Deployment', spec: { replicas: 2 } },
   'run one --image=busybox --restart=Never': { spec: { restartPolicy: 'Never' } },
   'label deployment web tier=front': { metadata: { labels: { tier: 'front' } } },

@@ -9,8 +9,12 @@ import {
 import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { type Meter, requestBuckets } from './meter.ts';
 
+type GroupResource = Pick<ApiResource, 'group' | 'resource'>;
+
 const storedTypes = builtInResources.filter((each) => each.isStored && !each.otherVersion);
-const builtInTypes = new Map(storedTypes.map((type) => [type.resource, type]));
+const builtInTypes = new Map(
+  storedTypes.map(({ group, resource }) => [resource, { group, resource }]),
+);
 
 /**
  * Wraps the apiserver's etcd client to record metrics for its requests about objects.
@@ -38,8 +42,7 @@ export function instrumentEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
   const measure = <T>(operation: string, key: string, call: () => T): T => {
     const type = findType(key);
     if (!type) return call();
-    const labels = { operation, group: type.group, resource: type.resource };
-    const startedAt = meter.now();
+    const [labels, startedAt] = [{ operation, ...type }, meter.now()];
     try {
       return call();
     } catch (error) {
@@ -67,35 +70,40 @@ export function instrumentEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
   };
 }
 
-/** Registers a gauge that counts the stored objects of each resource on every scrape. */
+/** Registers gauges that count the stored objects of each resource on every scrape. */
 export function registerObjectCounts(
   etcd: EtcdCluster,
   catalog: Catalog,
   { registry }: Meter,
 ): void {
-  const count = (type: ApiResource, prefix: string) => {
+  const count = ({ group, resource }: ApiResource, prefix: string) => {
     const options = { rangeEnd: prefixEnd(prefix), countOnly: true };
     const objects = etcd.hasQuorum ? etcd.range(prefix, options).count : -1;
-    return [{ resource: formatResourceName(type) }, objects] as const;
+    return [{ group, resource }, objects] as const;
   };
   const help = 'Number of objects stored in etcd per resource, or -1 if unknown.';
-  registry.gauge('apiserver_storage_objects', help, ['resource'], () => [
+  const countAll = () => [
     ...storedTypes.map((type) => count(type, resourceKeyPrefix(type))),
     ...(etcd.hasQuorum ? catalog.customResources.stored() : []).map((type) =>
       count(type, customResourceKeyPrefix(type)),
     ),
-  ]);
+  ];
+  registry.gauge('apiserver_resource_objects', help, ['group', 'resource'], countAll);
+  // The deprecated name, which most dashboards still use.
+  registry.gauge('apiserver_storage_objects', help, ['resource'], () =>
+    countAll().map(([type, objects]) => [{ resource: formatResourceName(type) }, objects]),
+  );
 }
 
-function formatResourceName({ resource, group }: ApiResource): string {
+function formatResourceName({ resource, group }: GroupResource): string {
   return group ? `${resource}.${group}` : resource;
 }
 
 /**
- * Returns the resource that a key holds. The key comes from the learner's registry, so it can
- * be anything. Custom resource groups contain a dot.
+ * Returns the resource of a key. The key comes from the learner's registry, so it can be
+ * anything. Custom resource groups contain a dot.
  */
-function findType(key: string): Pick<ApiResource, 'group' | 'resource'> | undefined {
+function findType(key: string): GroupResource | undefined {
   const [, , first = '', second = ''] = String(key).split('/', 4);
   return first.includes('.') ? { group: first, resource: second } : builtInTypes.get(first);
 }

@@ -38,6 +38,7 @@ it('counts a request in the apiserver and etcd metrics, including its time in th
   expect(await read('etcd_requests_total', created)).toBe(before + 2);
   expect(await read('etcd_request_duration_seconds_sum', created)).toBeGreaterThan(0);
   expect(await read('apiserver_storage_objects', { resource: 'configmaps' })).toBe(stored + 1);
+  expect(await read('apiserver_resource_objects', { resource: 'configmaps' })).toBe(stored + 1);
 
   const web = toWebRequest('GET', `${configMaps}/a`, { token: 'you' });
   await backend.callCore({ web: { ...web, receivedAt: backend.now - 100_000 } }, 'web');

@@ -1,4 +1,5 @@
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from 'node:http2';
+import { kubernetesVersion } from '#apimachinery';
 import type { Dialer } from './dialer.ts';
 import { decodeHealthResponse, encodeHealthRequest, healthPath } from './health-message.ts';
 
@@ -40,7 +41,7 @@ function requestHealth(session: ClientHttp2Session, service: string): Promise<st
       ':method': 'POST',
       ':path': healthPath,
       'content-type': 'application/grpc',
-      'user-agent': 'kube-probe/1.32',
+      'user-agent': `kube-probe/${kubernetesVersion.major}.${kubernetesVersion.minor}`,
       te: 'trailers',
     });
     const rejectOnError = (headers: IncomingHttpHeaders) => {

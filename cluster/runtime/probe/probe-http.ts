@@ -1,5 +1,6 @@
 import { type ClientRequest, request } from 'node:http';
 import type { HTTPGetAction } from 'course/kit';
+import { kubernetesVersion } from '#apimachinery';
 import { startTls } from '../network/start-tls.ts';
 import type { Dialer } from './dialer.ts';
 
@@ -25,7 +26,7 @@ export async function probeHttp(
       signal: deadline,
       headers: {
         host: host ?? address,
-        'user-agent': 'kube-probe/1.32',
+        'user-agent': `kube-probe/${kubernetesVersion.major}.${kubernetesVersion.minor}`,
         accept: '*/*',
         connection: 'close',
         ...headers,

@@ -2,8 +2,8 @@ import { type ApiResource, apiResources, formatTime, type KubernetesObject } fro
 import type { AnyObject } from './object-log.ts';
 
 /**
- * The resources whose `metadata.generation` counts spec changes. In 1.32, Pods and Nodes don't have
- * one.
+ * The resources whose `metadata.generation` counts spec changes. Real Pods have one too, but nothing
+ * in the small cluster reads it.
  */
 const resourcesWithGeneration: ReadonlySet<string> = new Set([
   'daemonsets',

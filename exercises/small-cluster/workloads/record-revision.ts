@@ -42,7 +42,7 @@ export function recordRevision(
     .sort((a, b) => a.revision - b.revision);
   for (const { metadata } of revisions.slice(0, -revisionHistoryLimit - 1))
     client.delete('controllerrevisions', namespace ?? '', metadata.name);
-  const existing = revisions.findLast((each) => deepEqual(each.data, data));
+  const existing = revisions.findLast((each) => deepEqual(omitNulls(each.data), omitNulls(data)));
   const newest = revisions.at(-1);
   if (existing && existing === newest) return existing;
   const revision = (newest?.revision ?? 0) + 1;
@@ -61,4 +61,12 @@ export function recordRevision(
     revision,
   };
   return client.create('controllerrevisions', newRevision);
+}
+
+/**
+ * Revisions recorded before Kubernetes 1.34 have `creationTimestamp: null` in their template. That
+ * mustn't count as a change, or an upgrade would start a rollout.
+ */
+function omitNulls(data: unknown): unknown {
+  return JSON.parse(JSON.stringify(data ?? {}, (_, value) => value ?? undefined));
 }

@@ -2,14 +2,12 @@ import { compareBytes, isObject, type PodTemplateSpec } from 'course/kit';
 
 /**
  * Returns the patch that restores a workload to this template. Clients compare it byte for byte
- * with the current template's patch, so it must match Go's output, with sorted fields and a null
- * `creationTimestamp`.
- * Upstream: kubernetes v1.32, pkg/controller/daemon/update.go, getPatch.
+ * with the current template's patch, so it must match Go's output, with sorted fields.
+ * Upstream: kubernetes v1.34, pkg/controller/daemon/update.go, getPatch.
  */
-export function restoringPatch({ metadata, ...template }: PodTemplateSpec): object {
-  const withTimestamp = { creationTimestamp: null, ...metadata };
+export function restoringPatch(template: PodTemplateSpec): object {
   return sortFields({
-    spec: { template: { ...template, metadata: withTimestamp, $patch: 'replace' } },
+    spec: { template: { metadata: {}, ...template, $patch: 'replace' } },
   });
 }
 

@@ -20,3 +20,4 @@ cases:
   two targets: { create: { 'spec.metrics[0].resource.target.averageValue': '1', 'spec.metrics[4].external.target.averageValue': '1' } }
   two sources: { create: { 'spec.metrics[0].pods': { metric: { name: a }, target: { type: AverageValue, averageValue: '1' } } } }
   another source: { create: { 'spec.metrics[0].type': Pods } }
+  a feature that is off: { create: { spec.behavior.scaleDown.tolerance: 50m } }

@@ -10,3 +10,4 @@ manifest:
     tokenRequests: [{ audience: vault, expirationSeconds: 3600 }]
 cases:
   an audience twice: { create: { 'spec.tokenRequests[1]': { audience: vault } } }
+  a feature that is off: { create: { spec.nodeAllocatableUpdatePeriodSeconds: 60 } }

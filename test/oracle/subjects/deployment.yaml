@@ -30,3 +30,4 @@ cases:
   more than all unavailable: { create: { spec.strategy.rollingUpdate.maxUnavailable: 200% } }
   a number in quotes: { create: { spec.strategy.rollingUpdate.maxUnavailable: '1' } }
   fewer collisions: { givenStatus: { status.collisionCount: 3 }, status: { status.collisionCount: 2 } }
+  a feature that is off: { status: { status.terminatingReplicas: 1 } }

@@ -18,3 +18,4 @@ cases:
   another range: { update: { spec.podCIDR: 10.244.8.0/24, spec.podCIDRs: [10.244.8.0/24] } }
   half a Pod: { status: { status.capacity.pods: 500m } }
   an address twice: { status: { 'status.addresses[1]': { type: InternalIP, address: 192.168.0.7 } } }
+  swap and features: { status: { status.nodeInfo.swap.capacity: 1024, status.features.supplementalGroupsPolicy: true } }

@@ -34,3 +34,10 @@ cases:
   a class of attributes: { create: { spec.volumeAttributesClassName: fast } }
   a status at once: { create: { status.phase: Bound } }
   a source in another namespace: { create: { spec.dataSource: null, spec.dataSourceRef: { kind: PersistentVolumeClaim, name: a, namespace: b } } }
+  an invalid attributes class: { create: { spec.volumeAttributesClassName: Wrong Word! } }
+  an empty attributes class: { create: { spec.volumeAttributesClassName: '' } }
+  an attributes class while it waits: { update: { spec.volumeAttributesClassName: fast } }
+  an attributes class once bound: { givenStatus: {}, update: { spec.volumeAttributesClassName: fast } }
+  an attributes class removed before it applies: { given: { spec.volumeAttributesClassName: fast }, givenStatus: {}, update: { spec.volumeAttributesClassName: null } }
+  an attributes class removed: { given: { spec.volumeAttributesClassName: fast }, givenStatus: { status.currentVolumeAttributesClassName: fast }, update: { spec.volumeAttributesClassName: null } }
+  an attributes class emptied: { given: { spec.volumeAttributesClassName: fast }, givenStatus: { status.currentVolumeAttributesClassName: fast }, update: { spec.volumeAttributesClassName: '' } }

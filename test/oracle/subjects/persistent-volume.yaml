@@ -46,3 +46,6 @@ cases:
   a wrong iscsi name: { create: { spec.hostPath: null, spec.iscsi: { targetPortal: disks, iqn: disk, lun: 256 } } }
   an empty fc: { create: { spec.hostPath: null, spec.fc: {} } }
   a class of attributes: { create: { spec.volumeAttributesClassName: fast } }
+  an invalid attributes class: { create: { spec.volumeAttributesClassName: Wrong Word! } }
+  an empty attributes class: { create: { spec.volumeAttributesClassName: '' } }
+  an attributes class removed: { given: { spec.local: null, spec.hostPath: null, spec.csi: { driver: example.com, volumeHandle: a }, spec.volumeAttributesClassName: fast }, update: { spec.volumeAttributesClassName: null } }

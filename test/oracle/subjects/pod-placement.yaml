@@ -62,3 +62,6 @@ cases:
   bound by another name: { request: POST $object/binding, body: { apiVersion: v1, kind: Binding, metadata: { name: db }, target: { name: node-1 } } }
   evicted: { request: POST $object/eviction, body: { apiVersion: policy/v1, kind: Eviction, metadata: { name: web } } }
   evicted by another name: { request: POST $object/eviction, body: { apiVersion: policy/v1, kind: Eviction, metadata: { name: db } } }
+  spread by label keys: { create: { metadata.labels.version: one, spec.topologySpreadConstraints: [{ maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {}, matchLabelKeys: [version, missing] }] } }
+  spread by a key that is in the selector: { create: { metadata.labels.version: one, spec.topologySpreadConstraints: [{ maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { version: two } }, matchLabelKeys: [version] }] } }
+  spread by a missing key that is in the selector: { create: { metadata.labels.version: one, spec.topologySpreadConstraints: [{ maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { missing: two } }, matchLabelKeys: [missing] }] } }

@@ -17,4 +17,5 @@ cases:
   a variable twice later: { update: { 'template.spec.containers[0].env': [{ name: A }, { name: A }] } }
   only a label later: { given: { template.spec.terminationGracePeriodSeconds: -1 }, update: { metadata.labels.a: b } }
   AppArmor of no container: { create: { template.metadata.annotations: { container.apparmor.security.beta.kubernetes.io/db: runtime/default } } }
-  a feature that is off: { create: { template.spec.hostUsers: false } }
+  a feature that is off: { create: { template.spec.hostnameOverride: db } }
+  Pod-level limits alone: { create: { template.spec.resources.limits.cpu: '1' } }

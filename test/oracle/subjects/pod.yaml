@@ -33,6 +33,8 @@ manifest:
       fsGroup: 2000
       fsGroupChangePolicy: OnRootMismatch
       supplementalGroups: [3000]
+      supplementalGroupsPolicy: Strict
+      seLinuxChangePolicy: Recursive
       sysctls: [{ name: net.core.somaxconn, value: '1024' }]
       seccompProfile: { type: Localhost, localhostProfile: profiles/audit.json }
       appArmorProfile: { type: Localhost, localhostProfile: deny-write }
@@ -74,7 +76,17 @@ cases:
   a class that is not there: { create: { spec.priorityClassName: missing } }
   a runtime that is not there: { create: { spec.runtimeClassName: missing } }
   an overhead of its own: { create: { spec.overhead.cpu: 10m } }
-  features that are off: { create: { spec.hostUsers: false, spec.resources.limits.cpu: '1', spec.securityContext.supplementalGroupsPolicy: Strict, spec.resourceClaims: [{ name: gpu, resourceClaimName: gpu }], 'spec.containers[0].resources.claims': [{ name: gpu }], 'spec.containers[0].resizePolicy': [{ resourceName: cpu, restartPolicy: NotRequired }], 'spec.containers[0].securityContext.procMount': Unmasked } }
+  features that are off: { create: { spec.hostnameOverride: db, 'spec.containers[0].lifecycle.stopSignal': SIGUSR1, 'spec.containers[0].restartPolicy': Never, 'spec.containers[0].restartPolicyRules': [{ action: Restart, exitCodes: { operator: In, values: [42] } }] } }
+  a variable from a file: { create: { 'spec.containers[0].env': [{ name: A, valueFrom: { fileKeyRef: { volumeName: data, path: a.env, key: A } } }] } }
+  a Pod certificate: { create: { spec.volumes: [{ name: tls, projected: { sources: [{ podCertificate: { signerName: example.com/ca, keyType: ED25519, credentialBundlePath: tls.pem } }] } }] } }
+  a user namespace: { create: { spec.hostUsers: false, 'spec.containers[0].securityContext.procMount': Unmasked } }
+  a user namespace and host namespaces: { create: { spec.hostUsers: false, spec.hostNetwork: true, spec.hostPID: true, spec.hostIPC: true, spec.securityContext: null, spec.shareProcessNamespace: null } }
+  a user namespace and a device: { create: { spec.hostUsers: false, spec.volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }], 'spec.containers[0].volumeDevices': [{ name: data, devicePath: /dev/data }] } }
+  an unmasked proc without a user namespace: { create: { 'spec.containers[0].securityContext.procMount': Unmasked } }
+  an unknown proc mount: { create: { 'spec.containers[0].securityContext.procMount': Other } }
+  a user namespace on windows: { create: { spec.os.name: windows, spec.hostUsers: true, spec.securityContext: null, spec.shareProcessNamespace: null } }
+  searches with underscores: { create: { spec.dnsConfig.searches: [_tcp.example.com, a_b.example.com, .] } }
+  a mirror with a claim: { create: { spec.nodeName: one, spec.serviceAccountName: null, spec.imagePullSecrets: null, spec.resourceClaims: [{ name: gpu, resourceClaimName: gpu }], metadata.annotations: { kubernetes.io/config.mirror: a } } }
   a node later: { update: { spec.nodeName: node-1 } }
   a deadline later: { given: { spec.activeDeadlineSeconds: null }, update: { spec.activeDeadlineSeconds: 5 } }
   an earlier deadline: { update: { spec.activeDeadlineSeconds: 5 } }

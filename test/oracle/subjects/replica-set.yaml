@@ -19,3 +19,4 @@ cases:
   read the scale: { request: GET $object/scale }
   scale up: { request: PATCH $object/scale, body: { spec: { replicas: 5 } } }
   scale below zero: { request: PATCH $object/scale, body: { spec: { replicas: -1 } } }
+  a feature that is off: { status: { status.terminatingReplicas: 1 } }

@@ -18,3 +18,5 @@ cases:
   values for Exists: { create: { 'spec.scopeSelector.matchExpressions[0].operator': Exists } }
   values for BestEffort: { create: { 'spec.scopeSelector.matchExpressions[0].scopeName': BestEffort } }
   requests above limits: { create: { spec: { hard: { requests.cpu: '2', limits.cpu: '1' } } } }
+  claims of an attributes class: { create: { spec.hard: { requests.storage: 1Gi }, spec.scopes: null, spec.scopeSelector.matchExpressions: [{ scopeName: VolumeAttributesClass, operator: In, values: [fast] }] } }
+  Pods of an attributes class: { create: { spec.hard: { pods: '1' }, spec.scopes: null, spec.scopeSelector.matchExpressions: [{ scopeName: VolumeAttributesClass, operator: In, values: [fast] }] } }

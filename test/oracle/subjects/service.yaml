@@ -66,3 +66,6 @@ cases:
   back from the nodes: { given: { spec.type: NodePort }, update: { spec.type: ClusterIP } }
   a condition: { status: { status.conditions: [{ type: 'a b', status: Maybe }] } }
   Pods for a headless one: { given: { spec: { clusterIP: None } }, update: { spec.selector: { app: web } } }
+  traffic in the same zone: { create: { spec.trafficDistribution: PreferSameZone } }
+  traffic on the same node: { create: { spec.trafficDistribution: PreferSameNode } }
+  a topology annotation and a distribution: { create: { spec.trafficDistribution: PreferClose, metadata.annotations: { service.kubernetes.io/topology-mode: Auto } } }

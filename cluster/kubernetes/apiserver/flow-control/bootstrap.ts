@@ -69,27 +69,6 @@ export const suggestedSchemas: readonly FlowSchema[] = [
     [controllerManager, scheduler, kubeSystemAccounts],
     { resourceRules: [leaseRule(renewVerbs)] },
   ),
-  createFlowSchema(
-    'endpoint-controller',
-    [150, 'workload-high', 'ByUser'],
-    [
-      controllerManager,
-      kubeSystemAccount('endpoint-controller'),
-      kubeSystemAccount('endpointslicemirroring-controller'),
-    ],
-    { resourceRules: [namespacedRule(renewVerbs, '', 'endpoints')] },
-  ),
-  createFlowSchema(
-    'workload-leader-election',
-    [200, 'leader-election', 'ByUser'],
-    [kubeSystemAccounts],
-    {
-      resourceRules: [
-        namespacedRule(renewVerbs, '', 'endpoints', 'configmaps'),
-        leaseRule(renewVerbs),
-      ],
-    },
-  ),
   createFlowSchema('system-node-high', [400, 'node-high', 'ByUser'], nodes, {
     resourceRules: [
       { ...namespacedRule(all, '', 'nodes', 'nodes/status'), clusterScope: true },

@@ -130,8 +130,25 @@ it('stores the template in a ControllerRevision with the exact bytes that kubect
     spec: { template: { ...template, $patch: 'replace', metadata: expect.anything() } },
   });
   expect(JSON.stringify(revision?.data)).toMatch(
-    /^{"spec":{"template":{"\$patch":"replace","metadata":{"creationTimestamp":null,"labels":{"app":"agent"}},"spec":{"containers":\[{"image":"busybox",/,
+    /^{"spec":{"template":{"\$patch":"replace","metadata":{"labels":{"app":"agent"}},"spec":{"containers":\[{"image":"busybox",/,
   );
+});
+
+it('reuses a revision that was recorded before Kubernetes 1.34', () => {
+  createDaemonSet();
+  const { metadata, data } = cluster.you.list('controllerrevisions').items[0]!;
+  const oldData = JSON.stringify(data).replace('"labels"', '"creationTimestamp":null,"labels"');
+  cluster.you.delete('controllerrevisions', 'default', metadata.name);
+  const old = cluster.you.create('controllerrevisions', {
+    metadata: { ...metadata, resourceVersion: undefined },
+    data: JSON.parse(oldData),
+    revision: 1,
+  });
+  expect(old.data).toHaveProperty('spec.template.metadata.creationTimestamp', null);
+  addNode('node-3');
+  cluster.advance(5);
+  expect(cluster.you.list('controllerrevisions').items).toEqual([old]);
+  expect(podNodeNames()).toEqual(['node-1', 'node-2', 'node-3']);
 });
 
 it('records a FailedCreate Event when a Pod is rejected', () => {

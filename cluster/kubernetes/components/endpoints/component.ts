@@ -11,6 +11,7 @@ import { defineController } from '../../component.ts';
 import { allow, controllerRole, readVerbs } from '../roles.ts';
 
 const serviceNameLabel = 'kubernetes.io/service-name';
+const managedByLabel = 'endpoints.kubernetes.io/managed-by';
 
 /**
  * Maintains each Service's legacy Endpoints object, which `kubectl get endpoints` shows, from the
@@ -48,7 +49,7 @@ export const component = defineController({
       const serviceSlices = slices
         .list(namespace)
         .filter(({ metadata }) => metadata.labels?.[serviceNameLabel] === name);
-      const { labels } = service.metadata;
+      const labels = { ...service.metadata.labels, [managedByLabel]: 'endpoint-controller' };
       const subsets = serviceSlices.flatMap(toSubsets);
       const endpoints = { metadata: { ...existing?.metadata, namespace, name, labels }, subsets };
       if (!existing) client.create('endpoints', endpoints);

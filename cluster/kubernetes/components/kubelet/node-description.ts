@@ -6,6 +6,7 @@ import {
   type NodeSystemInfo,
   sha256,
 } from 'course/kit';
+import { kubernetesVersion } from '#apimachinery';
 import { ignoreApiError } from '../../ignore-api-error.ts';
 
 /** Details of a machine that don't change while it's running. */
@@ -64,7 +65,8 @@ function createNodeInfo(name: string, machine: MachineDescription): NodeSystemIn
     systemUUID: formatUuid(id),
     bootID: formatUuid(id.slice(32)),
     containerRuntimeVersion: 'containerd://course',
-    kubeletVersion: 'v1.32.0-course',
-    kubeProxyVersion: 'v1.32.0-course',
+    kubeletVersion: `${kubernetesVersion.gitVersion}-course`,
+    // Kubelets no longer report this deprecated field.
+    kubeProxyVersion: '',
   };
 }

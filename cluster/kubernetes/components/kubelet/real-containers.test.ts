@@ -97,7 +97,7 @@ it('reports machine details in the Node and keeps them across heartbeats', async
   expect(metadata.labels).toMatchObject({ 'kubernetes.io/os': 'linux' });
   expect(status).toMatchObject({
     capacity,
-    nodeInfo: { osImage: 'Debian GNU/Linux 12', kubeletVersion: 'v1.32.0-course' },
+    nodeInfo: { osImage: 'Debian GNU/Linux 12', kubeletVersion: 'v1.34.3-course' },
   });
   advanceSeconds(30);
   expect(you.get('nodes', '', node).status).toMatchObject({ nodeInfo: status!.nodeInfo });

@@ -13,7 +13,7 @@ export function buildAggregatedDiscovery(
 ): object {
   const names = [...new Set(versions.map(({ group }) => group))];
   const items = names.map((name) => ({
-    metadata: { ...(name && { name }), creationTimestamp: null },
+    metadata: name ? { name } : {},
     versions: versions.filter(({ group }) => group === name).map(describeVersion),
   }));
   const apiVersion = `apidiscovery.k8s.io/${discoveryVersion}`;

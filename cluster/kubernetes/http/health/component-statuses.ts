@@ -28,7 +28,7 @@ function toComponentStatus([name, problem]: [string, string]): object {
   return {
     kind: 'ComponentStatus',
     apiVersion: 'v1',
-    metadata: { name, creationTimestamp: null },
+    metadata: { name },
     conditions: [{ type: 'Healthy', status, message: problem || 'ok' }],
   };
 }

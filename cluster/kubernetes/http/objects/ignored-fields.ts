@@ -6,34 +6,52 @@ const ignoredPodFields = [
   'hostIPC',
   'hostNetwork',
   'hostPID',
+  'hostUsers',
   'runtimeClassName',
   'setHostnameAsFQDN',
+  'securityContext.seLinuxChangePolicy',
   'securityContext.seLinuxOptions',
   'securityContext.supplementalGroups',
+  'securityContext.supplementalGroupsPolicy',
   'securityContext.sysctls',
   'volumes.image',
   ...['containers', 'initContainers'].flatMap((list) =>
-    ['securityContext.capabilities.add', 'securityContext.privileged', 'volumeDevices'].map(
-      (path) => `${list}.${path}`,
-    ),
+    [
+      'securityContext.capabilities.add',
+      'securityContext.privileged',
+      'securityContext.procMount',
+      'volumeDevices',
+    ].map((path) => `${list}.${path}`),
   ),
 ];
 
 /** Paths of the ignored fields in other objects, by resource. */
 const ignoredFieldsByResource: Readonly<Record<string, readonly string[]>> = {
-  cronjobs: ['backoffLimitPerIndex', 'successPolicy'].map(
-    (field) => `spec.jobTemplate.spec.${field}`,
-  ),
-  jobs: ['spec.backoffLimitPerIndex', 'spec.successPolicy'],
+  endpointslices: ['endpoints.hints'],
+  persistentvolumeclaims: ['spec.volumeAttributesClassName'],
+  persistentvolumes: ['spec.volumeAttributesClassName'],
   prioritylevelconfigurations: [
     'spec.exempt.lendablePercent',
     'spec.exempt.nominalConcurrencyShares',
     'spec.limited.borrowingLimitPercent',
     'spec.limited.lendablePercent',
   ],
-  services: ['spec.externalIPs', 'spec.loadBalancerSourceRanges'],
-  statefulsets: ['spec.persistentVolumeClaimRetentionPolicy'],
+  services: ['spec.externalIPs', 'spec.loadBalancerSourceRanges', 'spec.trafficDistribution'],
+  statefulsets: [
+    'spec.persistentVolumeClaimRetentionPolicy',
+    'spec.volumeClaimTemplates.spec.volumeAttributesClassName',
+  ],
 };
+
+/**
+ * The defaults of the fields for which false, empty or 0 isn't the same as unset. For example, a
+ * `borrowingLimitPercent` of 0 forbids borrowing.
+ */
+const unusualDefaults = new Map<string, unknown>([
+  ['borrowingLimitPercent', undefined],
+  ['hostUsers', true],
+  ['procMount', 'Default'],
+]);
 
 /** Returns the ignored fields that the object sets, except those unchanged since `before`. */
 export function findIgnoredFields(
@@ -62,15 +80,13 @@ export function hasValue(value: unknown, keys: readonly string[]): boolean {
   return listValues(value, keys).length > 0;
 }
 
-/**
- * Collects the values at a path. False, empty and 0 count as unset. The exception is
- * `borrowingLimitPercent`, where 0 forbids borrowing and unset means no limit.
- */
+/** Collects the values at a path that differ from the default, which is usually false, empty or 0. */
 function listValues(value: unknown, keys: readonly string[]): unknown[] {
   const [key, ...rest] = keys;
   if (Array.isArray(value)) return value.flatMap((each) => listValues(each, keys));
-  if (key === 'borrowingLimitPercent' && isObject(value) && value[key] === 0) return [0];
-  if (key !== undefined)
-    return isObject(value) && Object.hasOwn(value, key) ? listValues(value[key], rest) : [];
-  return (isObject(value) ? Object.keys(value).length > 0 : value) ? [value] : [];
+  if (key === undefined)
+    return (isObject(value) ? Object.keys(value).length > 0 : value) ? [value] : [];
+  if (!isObject(value) || !Object.hasOwn(value, key)) return [];
+  if (!unusualDefaults.has(key)) return listValues(value[key], rest);
+  return value[key] === unusualDefaults.get(key) ? [] : [value[key]];
 }

@@ -14,6 +14,7 @@ const preservedFields: Readonly<Record<string, readonly string[]>> = {
   deployments: ['labels'],
   flowschemas: labelsAndAnnotations,
   prioritylevelconfigurations: labelsAndAnnotations,
+  resourceclaims: labelsAndAnnotations,
   validatingadmissionpolicies: labelsAndAnnotations,
   volumeattachments: labelsAndAnnotations,
 };

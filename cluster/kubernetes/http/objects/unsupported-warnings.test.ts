@@ -121,3 +121,14 @@ it.each([
     expect(warningsOf('PUT', `${deployments}/web`, 'json', object)).toBe('');
   },
 );
+
+it.each([
+  [true, 'Default', /^$/],
+  [false, 'Unmasked', /ignores \S+hostUsers, \S+procMount"/],
+])(
+  'warns about hostUsers: %s and procMount: %s unless they are the defaults',
+  (hostUsers, procMount, warning) => {
+    const object = deployment({ hostUsers }, { securityContext: { procMount } });
+    expect(warningsOf('POST', deployments, 'json', object)).toMatch(warning);
+  },
+);

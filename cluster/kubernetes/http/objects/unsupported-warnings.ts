@@ -6,7 +6,12 @@ import { findIgnoredFields } from './ignored-fields.ts';
 import { getUnconfinedPodWarnings, unenforcedPolicyWarning } from './unconfined-pods.ts';
 
 /** Resources that a real cluster acts on, but this one only stores. */
-const inertResources: readonly string[] = ['apiservices'];
+const inertResources: readonly string[] = [
+  'apiservices',
+  'ipaddresses',
+  'servicecidrs',
+  'volumeattributesclasses',
+];
 
 /**
  * Returns warnings for the parts of an object that have no effect in this cluster and would

@@ -17,7 +17,7 @@ import type { WebResponse } from '../web-request.ts';
 export function reviewSelf({ resource, user }: ApiCall): WebResponse {
   const { kind, apiVersion } = resource;
   const status = { userInfo: toUserInfo(user) };
-  return jsonResponse({ kind, apiVersion, metadata: { creationTimestamp: null }, status }, 201);
+  return jsonResponse({ kind, apiVersion, metadata: {}, status }, 201);
 }
 
 /**

@@ -1,4 +1,5 @@
 import {
+  conflict,
   formatTime,
   invalid,
   type ServiceAccount,
@@ -32,6 +33,7 @@ export function requestToken(call: ApiCall): WebResponse {
   const account = registry.get(info.namespace, info.name) as Stored<ServiceAccount>;
   const now = apiserver.clock.now();
   const sent = normalizeMetadata({ ...call, info: { ...info, name: '' } }, object) as Request;
+  requireSameUid(sent, account);
   const defaulted = {
     ...sent,
     spec: { expirationSeconds: defaultExpirationSeconds, ...sent.spec },
@@ -51,7 +53,7 @@ export function requestToken(call: ApiCall): WebResponse {
     token: signToken(tokenOptions, tokenKey),
     expirationTimestamp: formatTime(now + seconds * 1000),
   };
-  const headers = createWarningHeaders([...warnings, ...getUidWarnings(sent, account)]);
+  const headers = createWarningHeaders(warnings);
   return jsonResponse(normalizeEmptyFields({ ...request, status }), 201, headers);
 }
 
@@ -77,9 +79,9 @@ function completeRequest(request: Request, account: Stored, now: number): Unstru
   return { ...request, metadata, spec };
 }
 
-function getUidWarnings({ metadata }: Request, { metadata: { uid } }: Stored): string[] {
-  if (!metadata?.uid || metadata.uid === uid) return [];
-  return [
-    `the UID in the token request (${metadata.uid}) does not match the UID of the service account (${uid}) but TokenRequestServiceAccountUIDValidation is not enabled. In the future, this will return a conflict error`,
-  ];
+/** Throws ApiError 409 if the request is for an earlier ServiceAccount with the same name. */
+function requireSameUid({ metadata }: Request, { metadata: { name, uid } }: Stored): void {
+  if (!metadata?.uid || metadata.uid === uid) return;
+  const detail = `the UID in the token request (${metadata.uid}) does not match the UID of the service account (${uid})`;
+  throw conflict({ group: type.group, resource: type.kind }, name, detail);
 }

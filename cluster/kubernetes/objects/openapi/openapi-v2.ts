@@ -1,4 +1,5 @@
 import { isObject } from 'course/kit';
+import { kubernetesVersion } from '#apimachinery';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 import type { Schema } from '../../apiserver/crd/schema.ts';
 import { getCustomSchemaName } from './custom-schema.ts';
@@ -32,7 +33,7 @@ export function openApiV2Document(groups: readonly Group[]): object {
   });
   return {
     swagger: '2.0',
-    info: { title: 'Kubernetes', version: 'v1.32.0' },
+    info: { title: 'Kubernetes', version: kubernetesVersion.gitVersion },
     paths: {},
     definitions: Object.fromEntries(definitions),
   };

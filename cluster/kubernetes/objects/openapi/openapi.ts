@@ -1,6 +1,6 @@
 import type { ApiResource } from 'course/kit';
 import type { ApiType } from '#apimachinery';
-import { findFieldType, findKindType } from '#apimachinery';
+import { findFieldType, findKindType, kubernetesVersion } from '#apimachinery';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 import { buildCustomSchema, getCustomSchemaName, partialMetadataType } from './custom-schema.ts';
 import { namedScalars } from './scalar-schemas.ts';
@@ -40,7 +40,7 @@ export function openApiDocument(
   ]);
   return {
     openapi: '3.0.0',
-    info: { title: 'Kubernetes', version: 'v1.32.0' },
+    info: { title: 'Kubernetes', version: kubernetesVersion.gitVersion },
     paths: Object.fromEntries(resources.flatMap((resource) => listPaths(apiVersion, resource))),
     components: {
       schemas: Object.fromEntries([...typeSchemas, ...Object.entries(namedScalars), ...kinds]),

@@ -1,4 +1,4 @@
-import type { PodSpec, Volume } from 'course/kit';
+import type { Container, PodSpec, Volume } from 'course/kit';
 import {
   describeContainerViolations,
   describeMissingField,
@@ -16,6 +16,8 @@ export interface SecurityCheck {
    * stricter one in `restricted`.
    */
   readonly levels: readonly string[];
+  /** The minor version that added the check. A namespace that pins an older one is exempt. */
+  readonly since?: number;
   readonly title: string;
   /** Describes the violation in the real apiserver's wording, or returns '' if the Pod passes. */
   findViolation(spec: PodSpec): string;
@@ -70,7 +72,7 @@ const safeSysctls = [
 /**
  * The checks, in the order that the real apiserver reports them. Windows options and the legacy
  * AppArmor annotations aren't checked.
- * Upstream: pod-security-admission v0.32, policy/.
+ * Upstream: pod-security-admission v0.34, policy/.
  */
 export const securityChecks: readonly SecurityCheck[] = [
   {
@@ -97,7 +99,17 @@ export const securityChecks: readonly SecurityCheck[] = [
     title: 'hostPath volumes',
     findViolation: ({ volumes = [] }) => formatVolumes(volumes.filter(({ hostPath }) => hostPath)),
   },
-  { levels: both, title: 'hostPort', findViolation: findHostPorts },
+  {
+    levels: both,
+    title: 'hostPort',
+    findViolation: (spec) => findUses(spec, 'hostPort', listHostPorts),
+  },
+  {
+    levels: both,
+    since: 34,
+    title: 'probe or lifecycle host',
+    findViolation: (spec) => findUses(spec, 'probe or lifecycle host', listProbeHosts),
+  },
   {
     levels: both,
     title: 'privileged',
@@ -210,18 +222,28 @@ function findAddedCapabilities(spec: PodSpec, allowed: readonly string[]): strin
   return describeContainerViolations(spec, (each) => addedBy(each).length > 0, message);
 }
 
-function findHostPorts(spec: PodSpec): string {
-  const containers = listContainers(spec).filter(({ ports = [] }) =>
-    ports.some((each) => each.hostPort),
-  );
+/** Describes the forbidden values that containers use: `container "web" uses hostPorts 80, 81`. */
+function findUses(
+  spec: PodSpec,
+  noun: string,
+  listValues: (container: Container) => string[],
+): string {
+  const containers = listContainers(spec).filter((each) => listValues(each).length > 0);
   if (containers.length === 0) return '';
-  const ports = sortedUnique(
-    containers
-      .flatMap((each) => each.ports ?? [])
-      .flatMap(({ hostPort }) => (hostPort ? String(hostPort) : [])),
-  );
+  const values = sortedUnique(containers.flatMap(listValues));
   const names = containers.map(({ name }) => name);
-  return `${pluralize('container', names)} ${quoteAll(names)} ${names[1] ? 'use' : 'uses'} ${pluralize('hostPort', ports)} ${ports.join(', ')}`;
+  return `${pluralize('container', names)} ${quoteAll(names)} ${names[1] ? 'use' : 'uses'} ${pluralize(noun, values)} ${values.join(', ')}`;
+}
+
+function listHostPorts({ ports = [] }: Container): string[] {
+  return ports.flatMap(({ hostPort }) => (hostPort ? String(hostPort) : []));
+}
+
+function listProbeHosts(container: Container): string[] {
+  const { livenessProbe, readinessProbe, startupProbe, lifecycle } = container;
+  return [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]
+    .flatMap((handler) => handler?.httpGet?.host ?? handler?.tcpSocket?.host ?? [])
+    .map((host) => `"${host}"`);
 }
 
 function findSeLinuxOptions(spec: PodSpec): string {

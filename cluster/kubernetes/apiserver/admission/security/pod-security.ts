@@ -83,13 +83,19 @@ function hasSameImages(spec: PodSpec, oldSpec: PodSpec): boolean {
  * if there are none.
  */
 function describeViolations(spec: PodSpec, { level, version }: Policy): string {
-  const violations = findViolations(spec, level).map(({ title, detail }) => `${title} (${detail})`);
+  const violations = findViolations(spec, { level, version }).map(
+    ({ title, detail }) => `${title} (${detail})`,
+  );
   return violations.length > 0 ? `"${level}:${version}": ${violations.join(', ')}` : '';
 }
 
-function findViolations(spec: PodSpec, level: string): { title: string; detail: string }[] {
+function findViolations(
+  spec: PodSpec,
+  { level, version }: Policy,
+): { title: string; detail: string }[] {
+  const minor = Number(version.split('.')[1] ?? Infinity);
   return securityChecks
-    .filter((check) => check.levels.includes(level))
+    .filter((check) => check.levels.includes(level) && minor >= (check.since ?? 0))
     .map(({ title, findViolation }) => ({ title, detail: findViolation(spec) }))
     .filter(({ detail }) => detail);
 }
@@ -111,7 +117,8 @@ function validateNamespace(
     readPolicy(oldLabels, 'enforce'),
   ];
   const isStricter = levels.indexOf(level) > levels.indexOf(old.level) || version !== old.version;
-  const warnings = oldObject && isStricter ? describeViolatingPods(client, name, level) : [];
+  const warnings =
+    oldObject && isStricter ? describeViolatingPods(client, name, { level, version }) : [];
   if (warnings.length === 0) return;
   warn(
     `existing pods in namespace "${name}" violate the new PodSecurity enforce level "${level}:${version}"`,
@@ -144,12 +151,12 @@ function validateLabels(labels: StringMap, oldLabels: StringMap): FieldError[] {
  * Returns one warning per group of Pods with the same violations: `web (and 2 other pods):
  * privileged, hostPort`.
  */
-function describeViolatingPods(client: Client, namespace: string, level: string): string[] {
+function describeViolatingPods(client: Client, namespace: string, policy: Policy): string[] {
   const groups = new Map<string, string[]>();
   for (const { metadata, spec } of client.list('pods', namespace).items) {
     const titles =
       spec &&
-      findViolations(spec, level)
+      findViolations(spec, policy)
         .map(({ title }) => title)
         .join(', ');
     if (titles) groups.set(titles, [...(groups.get(titles) ?? []), metadata.name]);

@@ -31,8 +31,9 @@ function dryRunPod(
 }
 
 function securitySteps(prefix: string): Step[] {
-  const [baseline, restricted, open] = [
+  const [baseline, pinned, restricted, open] = [
     `${prefix}-baseline`,
+    `${prefix}-pinned`,
     `${prefix}-restricted`,
     `${prefix}-open`,
   ];
@@ -64,6 +65,14 @@ function securitySteps(prefix: string): Step[] {
       { name: 'share', nfs: { server: 'far', path: '/' } },
     ],
   });
+  const probingPod = podSpec(
+    {},
+    {
+      ports,
+      livenessProbe: { tcpSocket: { host: 'db.example', port: 80 } },
+      lifecycle: { preStop: { httpGet: { host: 'api.example', port: 80 } } },
+    },
+  );
   const labelNamespace = (title: string, name: string, labels: object): Step => ({
     title,
     request: `PATCH /api/v1/namespaces/${name}`,
@@ -77,11 +86,22 @@ function securitySteps(prefix: string): Step[] {
   return [
     ...namespaceSteps(baseline, { [`${labelPrefix}/enforce`]: 'baseline' }),
     ...namespaceSteps(restricted, { [`${labelPrefix}/enforce`]: 'restricted' }),
+    ...namespaceSteps(pinned, {
+      [`${labelPrefix}/enforce`]: 'baseline',
+      [`${labelPrefix}/enforce-version`]: 'v1.33',
+    }),
     ...namespaceSteps(open),
     ...['a', 'b', 'c'].map((name) => createPod(open, name)),
     createPod(open, 'd', podSpec({ hostPID: true })),
     { ...createPod(baseline, 'usual'), waitSeconds: 1 },
     dryRunPod(baseline, 'baseline', insecurePod),
+    dryRunPod(baseline, 'probes of other hosts', probingPod),
+    dryRunPod(pinned, 'probes of other hosts under an older standard', probingPod),
+    dryRunPod(
+      baseline,
+      'an unmasked /proc',
+      podSpec({ hostUsers: false }, container({ procMount: 'Unmasked' })),
+    ),
     dryRunPod(restricted, 'restricted', insecurePod),
     dryRunPod(restricted, 'restricted and silent', podSpec()),
     dryRunPod(

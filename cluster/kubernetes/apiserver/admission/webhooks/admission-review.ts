@@ -71,8 +71,8 @@ export function withoutGeneratedMetadata(request: DetailedRequest): DetailedRequ
   const { operation, object, name: sentName } = request;
   if (operation !== 'CREATE' || !object?.metadata?.uid) return request;
   const { uid: _, creationTimestamp: __, generation: ___, name, ...rest } = object.metadata;
-  const metadata = { ...(sentName && name && { name }), ...rest, creationTimestamp: null };
-  return { ...request, object: { ...object, metadata } as unknown as Unstructured };
+  const metadata = { ...(sentName && name && { name }), ...rest };
+  return { ...request, object: { ...object, metadata } };
 }
 
 /**

@@ -39,6 +39,16 @@ export const dnsSubdomain: TextFormat = (text) => {
   ];
 };
 
+/** A DNS search domain, which may also contain underscores, as in `_tcp.example.com`. */
+export const searchDomain: TextFormat = (text) => {
+  const label = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
+  const message = `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and ${endsMessage}`;
+  return [
+    ...checkMaxLength(text, 253),
+    ...checkPattern(text, `${label}(\\.${label})*`, message, ['example.com']),
+  ];
+};
+
 /**
  * An RFC 1035 label, which must start with a letter (`web`, but not `1-web`). Used for Service
  * names.
@@ -104,7 +114,7 @@ export const portName: TextFormat = (text) => [
   ...(/^-|-$/.test(text) ? ['must not begin or end with a hyphen'] : []),
 ];
 
-/** An environment variable name. In 1.32, almost any printable character is allowed. */
+/** An environment variable name. Almost any printable character is allowed. */
 export const variableName: TextFormat = (text) => {
   if (/^[ -<>-~]+$/.test(text)) return [];
   return [

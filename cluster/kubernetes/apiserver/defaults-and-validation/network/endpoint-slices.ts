@@ -25,6 +25,7 @@ import {
 import { endpointAddress, familyOf } from './ip-addresses.ts';
 
 type Endpoint = EndpointSlice['endpoints'][number];
+type Hint = { name?: string };
 
 /**
  * The strategy for EndpointSlices. A port's name defaults to '', because `kubectl describe service`
@@ -77,7 +78,7 @@ const addressFormats: ReadonlyMap<string, TextFormat> = new Map([
 function validateEndpoint(path: string, endpoint: Endpoint, type: string): FieldError[] {
   const format = addressFormats.get(type) ?? (() => []);
   const { addresses = [], nodeName, hostname, hints } = endpoint;
-  const zones = (hints?.forZones ?? []).map(({ name = '' }) => name);
+  const { forZones = [], forNodes = [] }: { forZones?: Hint[]; forNodes?: Hint[] } = hints ?? {};
   const addressesPath = `${path}.addresses`;
   return [
     ...errorIf(
@@ -92,10 +93,18 @@ function validateEndpoint(path: string, endpoint: Endpoint, type: string): Field
     ),
     ...validateOptionalString(`${path}.nodeName`, nodeName, dnsSubdomain),
     ...validateOptionalString(`${path}.hostname`, hostname, dnsLabel),
-    ...validateMaxItems(`${path}.hints.forZones`, zones.length, 8),
-    ...validateEach(`${path}.hints.forZones`, zones, (itemPath, zone, i) => [
-      ...errorIf(zones.indexOf(zone) < i, duplicateValue(`${itemPath}.name`, zone)),
-      ...validateString(`${itemPath}.name`, zone, labelValue),
+    ...validateHints(`${path}.hints.forZones`, forZones, labelValue),
+    ...validateHints(`${path}.hints.forNodes`, forNodes, dnsSubdomain),
+  ];
+}
+
+function validateHints(path: string, hints: readonly Hint[], format: TextFormat): FieldError[] {
+  const names = hints.map(({ name = '' }) => name);
+  return [
+    ...validateMaxItems(path, names.length, 8),
+    ...validateEach(path, names, (itemPath, name, i) => [
+      ...errorIf(names.indexOf(name) < i, duplicateValue(`${itemPath}.name`, name)),
+      ...validateString(`${itemPath}.name`, name, format),
     ]),
   ];
 }

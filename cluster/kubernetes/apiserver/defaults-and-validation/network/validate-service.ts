@@ -226,7 +226,11 @@ function validateTrafficPolicies(spec: ServiceSpec): FieldError[] {
       invalidValue('spec.healthCheckNodePort', port, noHealthCheckMessage),
     ),
     ...validateEnum('spec.internalTrafficPolicy', spec.internalTrafficPolicy, policies),
-    ...validateEnum('spec.trafficDistribution', trafficDistribution, ['PreferClose']),
+    ...validateEnum('spec.trafficDistribution', trafficDistribution, [
+      'PreferClose',
+      'PreferSameZone',
+      'PreferSameNode',
+    ]),
   ];
 }
 

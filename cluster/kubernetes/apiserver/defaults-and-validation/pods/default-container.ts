@@ -67,7 +67,9 @@ function defaultProbe(probe: Probe): Probe {
   return { ...defaults, ...defaultHandler(probe), ...(grpc && { grpc: { service: '', ...grpc } }) };
 }
 
-function defaultLifecycle({ postStart, preStop }: Lifecycle): Lifecycle {
+function defaultLifecycle({ postStart, preStop, ...rest }: Lifecycle): Lifecycle | undefined {
+  // The disabled `stopSignal` is dropped, along with a lifecycle that has nothing else.
+  if ('stopSignal' in rest && !postStart && !preStop) return undefined;
   return {
     ...(postStart && { postStart: defaultHandler(postStart) }),
     ...(preStop && { preStop: defaultHandler(preStop) }),

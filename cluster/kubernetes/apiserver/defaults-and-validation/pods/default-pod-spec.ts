@@ -1,6 +1,7 @@
 import type { Container, PodSpec, PodTemplateSpec } from 'course/kit';
 import { defaultContainer } from './default-container.ts';
 import { defaultVolume } from './default-volume.ts';
+import { defaultPodLevelResources } from './pod-level-resources.ts';
 
 /**
  * Applies the defaults for a Pod spec.
@@ -37,14 +38,14 @@ export function defaultSpecOfPod(spec: PodSpec): PodSpec {
     defaultPodSpec(spec);
   const applyDefaults = (each: Container) =>
     defaultRequests(spec.hostNetwork ? defaultHostPorts(each) : each);
-  return {
+  return defaultPodLevelResources({
     enableServiceLinks: true,
     ...rest,
     terminationGracePeriodSeconds:
       terminationGracePeriodSeconds! < 0 ? 1 : terminationGracePeriodSeconds!,
     ...(initContainers && { initContainers: initContainers.map(applyDefaults) }),
     containers: containers.map(applyDefaults),
-  };
+  });
 }
 
 /** Sets both `serviceAccountName` and its deprecated alias, `serviceAccount`. */

@@ -16,13 +16,16 @@ export function deriveSpecFromMetadata({
   metadata = {},
   spec = { containers: [] },
 }: Pod): Partial<PodSpec> {
-  const { affinity, containers, initContainers } = spec;
+  const { affinity, containers, initContainers, topologySpreadConstraints: constraints } = spec;
   const { podAffinity, podAntiAffinity } = affinity ?? {};
   const withAppArmor = (container: Container) =>
     applyAppArmorAnnotation(container, spec, metadata.annotations);
   return {
     containers: containers.map(withAppArmor),
     ...(initContainers && { initContainers: initContainers.map(withAppArmor) }),
+    ...(constraints && {
+      topologySpreadConstraints: constraints.map((each) => mergeLabelKeys(each, metadata.labels)),
+    }),
     ...(affinity && {
       affinity: {
         ...affinity,
@@ -71,7 +74,7 @@ function applyLabelKeys(affinity: PodAffinity, labels: StringMap = {}): PodAffin
  * Merges `matchLabelKeys` and `mismatchLabelKeys` into the selector. Idempotent, because admission
  * can run twice.
  */
-function mergeLabelKeys(term: PodAffinityTerm, labels: StringMap): PodAffinityTerm {
+function mergeLabelKeys<T extends PodAffinityTerm>(term: T, labels: StringMap = {}): T {
   const { labelSelector, matchLabelKeys = [], mismatchLabelKeys = [] } = term;
   const { matchExpressions: existing = [] } = labelSelector ?? {};
   const added = Object.entries({ In: matchLabelKeys, NotIn: mismatchLabelKeys })

@@ -226,6 +226,11 @@ export function validateTopologySpreadConstraints(
         minDomainsMessage,
       ),
       ...validateSpreadSelection(itemPath, constraint),
+      ...validateKeysNotInSelector(
+        itemPath,
+        constraint.matchLabelKeys ?? [],
+        constraint.labelSelector,
+      ),
     ];
   });
 }
@@ -233,14 +238,7 @@ export function validateTopologySpreadConstraints(
 const validateSpreadSelection = fields<TopologySpreadConstraint>({
   nodeAffinityPolicy: inclusionPolicy,
   nodeTaintsPolicy: inclusionPolicy,
-  matchLabelKeys(path, keys = [], { labelSelector }) {
-    const selectorKeys = listKeys(labelSelector);
-    return [
-      ...validateLabelKeys(path, keys, labelSelector),
-      ...each<string>((itemPath, key) =>
-        invalidIf(selectorKeys.includes(key), itemPath, key, duplicateKeyMessage),
-      )(path, keys),
-    ];
-  },
+  matchLabelKeys: (path, keys = [], { labelSelector }) =>
+    validateLabelKeys(path, keys, labelSelector),
   labelSelector: validateLabelSelector,
 });

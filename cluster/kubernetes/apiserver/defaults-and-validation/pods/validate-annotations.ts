@@ -56,12 +56,20 @@ export function validatePodSpecificAnnotations(
   return Object.entries(metadata?.annotations ?? {}).flatMap(([key, value]) => {
     const itemPath = `${path}[${key}]`;
     if (key === mirrorKey)
-      return invalidIf(
-        !spec.nodeName,
-        itemPath,
-        value,
-        'must set spec.nodeName if mirror pod annotation is set',
-      );
+      return [
+        ...invalidIf(
+          !spec.nodeName,
+          itemPath,
+          value,
+          'must set spec.nodeName if mirror pod annotation is set',
+        ),
+        // Upstream reports this error without a field.
+        ...forbiddenIf(
+          spec.resourceClaims?.length,
+          '[]',
+          'static pods do not support resource claims',
+        ),
+      ];
     if (key === deletionCostKey)
       return invalidIf(!isInt32(value), itemPath, value, 'must be a 32bit integer');
     if (key === seccompKeys.pod || key.startsWith(seccompKeys.container))

@@ -33,7 +33,8 @@ import {
   validateVolumeMounts,
 } from './validate-mounts.ts';
 import { validateHooksAndProbes } from './validate-probe.ts';
-import { validateResourceRequirements } from './validate-resources.ts';
+import { validateContainerClaims } from './validate-resource-claims.ts';
+import { validateResizePolicy, validateResourceRequirements } from './validate-resources.ts';
 import { validateSecurityContext } from './validate-security.ts';
 
 const probes = ['livenessProbe', 'readinessProbe', 'startupProbe'];
@@ -50,7 +51,7 @@ export function validateContainers(
     terminationGracePeriodSeconds: graceSeconds = 30,
   } = spec;
   const validateCommon = (itemPath: string, container: Container) =>
-    validateContainer(itemPath, container, volumes);
+    validateContainer(itemPath, container, spec, volumes);
   const regular = each<Container>((itemPath, container, earlier) => [
     ...validateCommon(itemPath, container),
     ...validateUniqueName(itemPath, container, earlier),
@@ -88,6 +89,7 @@ export const validateImageWhitespace = fields<Container>({
 function validateContainer(
   path: string,
   container: Container,
+  spec: PodSpec,
   volumes: KnownVolumes,
 ): FieldError[] {
   return fields<Container>({
@@ -100,8 +102,14 @@ function validateContainer(
     volumeMounts: (itemPath) => validateVolumeMounts(itemPath, container, volumes),
     volumeDevices: (itemPath) => validateVolumeDevices(itemPath, container, volumes),
     imagePullPolicy: enumOf('Always', 'IfNotPresent', 'Never'),
-    resources: validateResourceRequirements,
-    securityContext: validateSecurityContext,
+    resources: (itemPath, resources) => [
+      ...validateResourceRequirements(itemPath, resources),
+      ...validateContainerClaims(`${itemPath}.claims`, resources?.claims, spec),
+    ],
+    resizePolicy: (itemPath, policies) =>
+      validateResizePolicy(itemPath, policies, spec.restartPolicy),
+    securityContext: (itemPath, context) =>
+      validateSecurityContext(itemPath, context, spec.hostUsers),
   })(path, container);
 }
 
@@ -134,7 +142,10 @@ function validateEphemeralContainer(
     ...(isTargetMissing ? [missingReference(`${path}.targetContainerName`, target)] : []),
     ...forbiddenIf(ports.length > 0, `${path}.ports`, message),
     ...forbiddenIf(Object.keys(resources).length > 0, `${path}.resources`, message),
-    ...forbiddenFields(['restartPolicy', ...probes, 'lifecycle'], message)(path, container),
+    ...forbiddenFields(['resizePolicy', 'restartPolicy', ...probes, 'lifecycle'], message)(
+      path,
+      container,
+    ),
     ...each<VolumeMount>(forbiddenFields(['subPath', 'subPathExpr'], message))(
       `${path}.volumeMounts`,
       volumeMounts,

@@ -3,7 +3,7 @@
 // ValidateHostAliases.
 import type { FieldError, HostAlias, PodDNSConfig, PodSpec } from 'course/kit';
 import { requiredValue } from '#apimachinery';
-import { dnsSubdomain } from '../fields/text-formats.ts';
+import { dnsSubdomain, searchDomain } from '../fields/text-formats.ts';
 import { ipAddress } from '../network/ip-addresses.ts';
 import { each, fields, invalidIf, requiredIf, validString } from './rules.ts';
 
@@ -20,10 +20,9 @@ const dnsConfigRules = fields<PodDNSConfig>({
       domains,
       'must not have more than 2048 characters (including spaces) in the search list',
     ),
-    ...each(validString(dnsSubdomain))(
-      path,
-      domains.map((domain) => domain.replace(/\.$/, '')),
-    ),
+    ...each<string>((itemPath, domain) =>
+      domain === '.' ? [] : validString(searchDomain)(itemPath, domain.replace(/\.$/, '')),
+    )(path, domains),
   ],
   options: each((path, { name }) => requiredIf(!name, path, 'must not be empty')),
 });

@@ -34,8 +34,10 @@ const restrictionsByOs: Readonly<Record<string, OsRestrictions>> = {
         'sysctls',
         ...userFields,
         'supplementalGroups',
+        'supplementalGroupsPolicy',
+        'seLinuxChangePolicy',
       ],
-      ['hostPID', 'hostIPC', 'shareProcessNamespace'],
+      ['hostUsers', 'hostPID', 'hostIPC', 'shareProcessNamespace'],
       [
         ...profileFields,
         'capabilities',

@@ -8,6 +8,7 @@ import type {
 } from 'course/kit';
 import { validateLabels } from '../fields/metadata.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+import { validatePodLevelResources } from './pod-level-resources.ts';
 import {
   between,
   duplicateIf,
@@ -24,8 +25,9 @@ import { validateAffinity, validateTopologySpreadConstraints } from './validate-
 import { validateContainers } from './validate-container.ts';
 import { validateHostAliases, validatePodDnsConfig } from './validate-dns.ts';
 import { validateOs } from './validate-os.ts';
+import { validatePodResourceClaims } from './validate-resource-claims.ts';
 import { validateResourceRequirements } from './validate-resources.ts';
-import { validatePodSecurityContext } from './validate-security.ts';
+import { validateHostUsers, validatePodSecurityContext } from './validate-security.ts';
 import { validateTolerations } from './validate-tolerations.ts';
 import { validateVolumes } from './validate-volumes.ts';
 
@@ -93,8 +95,11 @@ export function validatePodSpec(
   const { errors, validVolumes } = validateVolumes(`${path}.volumes`, spec.volumes);
   return [
     ...errors,
+    ...validatePodResourceClaims(`${path}.resourceClaims`, spec.resourceClaims),
     ...validateContainers(path, spec, moreVolumes ? undefined : validVolumes),
+    ...validatePodLevelResources(`${path}.resources`, spec),
     ...validateSpecFields(path, spec),
+    ...validateHostUsers(path, spec),
     ...validateOs(path, spec),
   ];
 }

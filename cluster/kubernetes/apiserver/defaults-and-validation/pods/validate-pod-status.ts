@@ -3,7 +3,33 @@ import type { ContainerStatus, FieldError, Pod, PodCondition, PodStatus } from '
 import { immutableFieldMessage } from '#apimachinery';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { familyOf, ipAddress } from '../network/ip-addresses.ts';
-import { each, fields, forbiddenIf, invalidIf, optionalString, validString } from './rules.ts';
+import {
+  between,
+  each,
+  fields,
+  forbiddenIf,
+  invalidIf,
+  optionalString,
+  validString,
+} from './rules.ts';
+import { validateClaimStatuses } from './validate-resource-claims.ts';
+import { userOrGroupId } from './validate-security.ts';
+
+interface LinuxUser {
+  readonly uid: number;
+  readonly gid: number;
+  readonly supplementalGroups?: readonly number[];
+}
+
+const validateGeneration = between(0, Infinity, 'must be a non-negative integer');
+const validateLinuxUser = fields<LinuxUser>({
+  uid: userOrGroupId,
+  gid: userOrGroupId,
+  supplementalGroups: each(userOrGroupId),
+});
+const validateUsers = each<ContainerStatus & { user?: { linux?: LinuxUser } }>((path, { user }) =>
+  validateLinuxUser(`${path}.user.linux`, user?.linux),
+);
 
 /** Validates a Pod's new status against the stored one. */
 export function validatePodStatusUpdate({ spec, status }: Pod, old: PodStatus = {}): FieldError[] {
@@ -12,21 +38,25 @@ export function validatePodStatusUpdate({ spec, status }: Pod, old: PodStatus = 
     current: readonly ContainerStatus[] = [],
     previous: typeof current = [],
     sidecars: readonly string[] = [],
-  ) =>
-    validateStateTransitions(
+  ) => [
+    ...validateStateTransitions(
       path,
       current,
       previous.filter(({ name }) => !sidecars.includes(name)),
       spec?.restartPolicy,
-    );
+    ),
+    ...validateUsers(path, current),
+  ];
   const sidecars = spec?.initContainers
     ?.filter(({ restartPolicy }) => restartPolicy)
     .map(({ name }) => name);
   return fields<PodStatus>({
-    conditions: each<PodCondition>((path, { type }) =>
-      validString(qualifiedName)(`${path}.Type`, type),
-    ),
+    conditions: each<PodCondition>((path, { type, observedGeneration }) => [
+      ...validString(qualifiedName)(`${path}.Type`, type),
+      ...validateGeneration(`${path}.observedGeneration`, observedGeneration),
+    ]),
     nominatedNodeName: optionalString(dnsSubdomain),
+    observedGeneration: validateGeneration,
     qosClass: (path, current) =>
       invalidIf(current !== old.qosClass, path, current, immutableFieldMessage),
     containerStatuses: (path, current) => validateStates(path, current, old.containerStatuses),
@@ -34,6 +64,7 @@ export function validatePodStatusUpdate({ spec, status }: Pod, old: PodStatus = 
       validateStates(path, current, old.initContainerStatuses, sidecars),
     ephemeralContainerStatuses: (path, current = []) =>
       validateStateTransitions(path, current, old.ephemeralContainerStatuses ?? [], 'Never'),
+    resourceClaimStatuses: (path, statuses) => validateClaimStatuses(path, statuses, spec),
     podIPs: validateIps,
     hostIPs: (path, list, { hostIP = '' }) => [
       ...invalidIf(

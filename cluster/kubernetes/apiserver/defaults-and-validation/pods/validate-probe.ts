@@ -67,9 +67,9 @@ export function validateHooksAndProbes(
   graceSeconds: number,
 ): FieldError[] {
   const withinGracePeriod = between(
-    1,
+    0,
     graceSeconds,
-    `must be greater than 0 and less than terminationGracePeriodSeconds (${graceSeconds}). Enable AllowPodLifecycleSleepActionZeroValue feature gate for zero sleep.`,
+    `must be non-negative and less than terminationGracePeriodSeconds (${graceSeconds})`,
   );
   const handler = oneOf<LifecycleHandler>(
     {

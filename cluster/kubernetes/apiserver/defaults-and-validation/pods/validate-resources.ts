@@ -1,37 +1,50 @@
 // Validation of resource requests and limits.
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateResourceRequirements.
 import {
+  type ContainerResizePolicy,
   compareQuantities,
   type FieldError,
   parseQuantity,
   type Quantity,
   type ResourceRequirements,
 } from 'course/kit';
-import { invalidValue, validateString } from '#apimachinery';
+import { invalidValue } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
-import { forbiddenIf, invalidIf, requiredIf } from './rules.ts';
+import {
+  duplicateIf,
+  enumOf,
+  forbiddenIf,
+  invalidIf,
+  type Rule,
+  required,
+  requiredIf,
+  validString,
+} from './rules.ts';
 
 const containerResources = /^(cpu$|memory$|ephemeral-storage$|hugepages-)/;
 const otherStandardResources =
   /^((limits|requests)\.(cpu|memory|ephemeral-storage)|requests\.(storage|hugepages-.*)|storage|pods|resourcequotas|services(\.nodeports|\.loadbalancers)?|replicationcontrollers|secrets|configmaps|persistentvolumeclaims)$/;
 
-const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
+export const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
 const isNative = (name: string): boolean => !name.includes('/') || name.includes('kubernetes.io/');
 
-/** Validates a container's requests and limits. */
+/** Validates requests and limits. By default, the resource names must be those of a container. */
 export function validateResourceRequirements(
   path: string,
   { limits = {}, requests = {} }: ResourceRequirements = {},
+  validateName: Rule<string> = validString(findNameProblems),
 ): FieldError[] {
   const names = Object.keys({ ...limits, ...requests });
   const hasOnlyHugePages =
     names.some(isHugePages) && !names.includes('cpu') && !names.includes('memory');
   return [
     ...Object.entries(limits).flatMap(([name, limit]) => [
+      ...validateName(`${path}.limits[${name}]`, name),
       ...validateAmount(`${path}.limits[${name}]`, name, limit),
       ...validateHugePages(`${path}.limits[${name}]`, name, limit),
     ]),
     ...Object.entries(requests).flatMap(([name, request]) => [
+      ...validateName(`${path}.requests[${name}]`, name),
       ...validateAmount(`${path}.requests[${name}]`, name, request),
       ...validateRequest(path, name, request, limits[name]),
       ...validateHugePages(`${path}.requests[${name}]`, name, request),
@@ -43,7 +56,6 @@ export function validateResourceRequirements(
 function validateAmount(path: string, name: string, amount: Quantity): FieldError[] {
   const mustBeInteger = !isNative(name) && !name.startsWith('requests.');
   return [
-    ...validateString(path, name, findNameProblems),
     ...invalidIf(
       compareQuantities(amount, '0') < 0,
       path,
@@ -109,4 +121,27 @@ function validateHugePages(path: string, name: string, amount: Quantity): FieldE
     amount,
     `${amount} is not positive integer multiple of ${name}`,
   );
+}
+
+/** Validates a container's `resizePolicy`. As upstream, most errors name the list, not the entry. */
+export function validateResizePolicy(
+  path: string,
+  policies: readonly ContainerResizePolicy[] = [],
+  podRestartPolicy?: string,
+): FieldError[] {
+  return policies.flatMap(({ resourceName = '', restartPolicy = '' }, i) => [
+    ...duplicateIf(
+      policies.slice(0, i).some((other) => other.resourceName === resourceName),
+      `${path}[${i}]`,
+      resourceName,
+    ),
+    ...required(enumOf('cpu', 'memory'))(path, resourceName),
+    ...required(enumOf('NotRequired', 'RestartContainer'))(path, restartPolicy),
+    ...invalidIf(
+      podRestartPolicy === 'Never' && restartPolicy !== 'NotRequired',
+      path,
+      restartPolicy,
+      "must be 'NotRequired' when `restartPolicy` is 'Never'",
+    ),
+  ]);
 }

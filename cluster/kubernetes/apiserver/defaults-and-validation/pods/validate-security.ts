@@ -21,14 +21,16 @@ import {
   each,
   enumOf,
   fields,
+  forbiddenIf,
   invalidIf,
   maxInt32,
   optionalString,
   required,
   requiredIf,
 } from './rules.ts';
+import { listContainersWithPaths } from './validate-annotations.ts';
 
-const userOrGroupId = between(0, maxInt32);
+export const userOrGroupId = between(0, maxInt32);
 const profileType = enumOf('Localhost', 'RuntimeDefault', 'Unconfined');
 
 const seccompProfile = fields<SeccompProfile>({
@@ -99,7 +101,11 @@ function toGoSecurityContext(context: SecurityContext): object {
 }
 
 /** Validates a container's `securityContext`. */
-export function validateSecurityContext(path: string, context: SecurityContext = {}): FieldError[] {
+export function validateSecurityContext(
+  path: string,
+  context: SecurityContext = {},
+  hostUsers = true,
+): FieldError[] {
   const { allowPrivilegeEscalation, privileged, capabilities } = context;
   const conflicts = [
     ...(privileged ? ['`privileged` to true'] : []),
@@ -109,6 +115,15 @@ export function validateSecurityContext(path: string, context: SecurityContext =
     ...fields<SecurityContext>({
       runAsUser: userOrGroupId,
       runAsGroup: userOrGroupId,
+      procMount: (itemPath, type) => [
+        ...enumOf('Default', 'Unmasked')(itemPath, type),
+        ...invalidIf(
+          hostUsers && type === 'Unmasked',
+          itemPath,
+          type,
+          '`hostUsers` must be false to use `Unmasked`',
+        ),
+      ],
       seccompProfile,
     })(path, context),
     ...(allowPrivilegeEscalation === false ? conflicts : []).map((other) =>
@@ -145,7 +160,24 @@ export function validatePodSecurityContext(path: string, spec: PodSpec): FieldEr
       fsGroupChangePolicy: enumOf('Always', 'OnRootMismatch'),
       seccompProfile,
       appArmorProfile,
+      supplementalGroupsPolicy: enumOf('Merge', 'Strict'),
+      // `MountOption` needs the SELinuxMount feature gate, which is off.
+      seLinuxChangePolicy: enumOf('Recursive'),
     })(path, spec.securityContext),
+  ];
+}
+
+/** Forbids what a Pod can't have in a user namespace. The capitalized field names are upstream's. */
+export function validateHostUsers(path: string, spec: PodSpec): FieldError[] {
+  if (spec.hostUsers !== false) return [];
+  const detail = 'when `hostUsers` is false';
+  return [
+    ...forbiddenIf(spec.hostNetwork, `${path}.hostNetwork`, detail),
+    ...forbiddenIf(spec.hostPID, `${path}.HostPID`, detail),
+    ...forbiddenIf(spec.hostIPC, `${path}.HostIPC`, detail),
+    ...listContainersWithPaths(path, spec).flatMap(([itemPath, { volumeDevices }]) =>
+      forbiddenIf(volumeDevices?.length, `${itemPath}.volumeDevices`, detail),
+    ),
   ];
 }
 

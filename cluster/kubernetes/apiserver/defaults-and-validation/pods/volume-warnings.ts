@@ -5,7 +5,7 @@ const formatDeprecation = (deprecated: number, removed: number): string =>
   `deprecated in v1.${deprecated}, non-functional in v1.${removed}+`;
 const deprecatedSources: Readonly<Record<string, string>> = {
   photonPersistentDisk: formatDeprecation(11, 16),
-  gitRepo: 'deprecated in v1.11',
+  gitRepo: 'deprecated in v1.11, and disabled by default in v1.33+',
   scaleIO: formatDeprecation(16, 22),
   flocker: formatDeprecation(22, 25),
   storageOS: formatDeprecation(22, 25),

@@ -22,7 +22,6 @@ import {
 } from '../fields/validators.ts';
 import {
   addProtectionFinalizer,
-  dropAttributesClass,
   validateAccessModes,
   validatePositiveQuantity,
   validateSizes,
@@ -42,8 +41,7 @@ export const claimStrategy = (registries: () => Client): Partial<ResourceStrateg
       status: { phase: 'Pending', ...claim.status },
     };
   },
-  admit(object, old) {
-    const claim = dropAttributesClass(object, old);
+  admit(claim, old) {
     if (!old) return addProtectionFinalizer(claim, 'kubernetes.io/pvc-protection');
     requireExpansionAllowed(
       claim as PersistentVolumeClaim,
@@ -96,6 +94,11 @@ export function validateClaimSpec(
     ...errorIf(
       dataSource && dataSourceRef && !deepEqual(dataSource, dataSourceRef),
       invalidValue(field, {}, 'must match dataSourceRef'),
+    ),
+    ...validateOptionalString(
+      `${field}.volumeAttributesClassName`,
+      spec.volumeAttributesClassName || undefined,
+      dnsSubdomain,
     ),
   ];
 }
@@ -176,7 +179,7 @@ function validateClaimUpdate(
     spec.resources?.requests?.storage && (status?.phase === 'Bound' || sizeChange === 0);
   const allowed = {
     ...oldSpec,
-    volumeAttributesClassName,
+    ...(status?.phase === 'Bound' && { volumeAttributesClassName }),
     ...(mayResize && { resources: resized }),
   };
   const detail =
@@ -192,5 +195,12 @@ function validateClaimUpdate(
       ),
     ),
     ...validateImmutableField('volumeMode', spec.volumeMode, oldSpec.volumeMode),
+    ...errorIf(
+      old.status?.currentVolumeAttributesClassName && !volumeAttributesClassName,
+      forbiddenValue(
+        'spec.volumeAttributesClassName',
+        `update to ${volumeAttributesClassName === '' ? 'empty string' : 'nil'} is forbidden when status.currentVolumeAttributesClassName is not nil`,
+      ),
+    ),
   ];
 }

@@ -71,12 +71,3 @@ export function addProtectionFinalizer(
   const finalizers = [...new Set([...(metadata?.finalizers ?? []), finalizer])];
   return { ...object, metadata: { ...metadata, finalizers } };
 }
-
-/**
- * Drops `volumeAttributesClassName`, whose feature gate is off in 1.32, unless the stored volume or
- * claim already has it.
- */
-export function dropAttributesClass(object: Unstructured, old?: Unstructured): Unstructured {
-  const { volumeAttributesClassName: _, ...spec } = object.spec as Record<string, unknown>;
-  return 'volumeAttributesClassName' in Object(old?.spec) ? object : { ...object, spec };
-}

@@ -11,11 +11,15 @@ import {
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import type { ResourceList } from '../fields/quantities.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { errorIf, validateImmutableField, validateOptionalString } from '../fields/validators.ts';
+import {
+  errorIf,
+  validateImmutableField,
+  validateOptionalString,
+  validateRequiredString,
+} from '../fields/validators.ts';
 import { validateNodeSelector } from '../pods/validate-affinity.ts';
 import {
   addProtectionFinalizer,
-  dropAttributesClass,
   validateAccessModes,
   validatePositiveQuantity,
   validateSizes,
@@ -38,9 +42,8 @@ export const volumeStrategy = (clock: Pick<Clock, 'now'>): Partial<ResourceStrat
       old?.status as PhaseStatus | undefined,
       clock,
     );
-    const volume = dropAttributesClass(object, old);
     return {
-      ...(old ? volume : addProtectionFinalizer(volume, 'kubernetes.io/pv-protection')),
+      ...(old ? object : addProtectionFinalizer(object, 'kubernetes.io/pv-protection')),
       status,
     };
   },
@@ -106,6 +109,26 @@ function validateVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
       dnsSubdomain,
     ),
     ...validateEnum('spec.volumeMode', spec.volumeMode, volumeModes),
+    ...validateAttributesClass(spec),
+  ];
+}
+
+function validateAttributesClass({
+  volumeAttributesClassName: name,
+  csi,
+}: PersistentVolumeSpec): FieldError[] {
+  if (name === undefined) return [];
+  return [
+    ...validateRequiredString(
+      'spec.volumeAttributesClassName',
+      name,
+      dnsSubdomain,
+      'an empty string is disallowed',
+    ),
+    ...errorIf(
+      !csi,
+      requiredValue('spec.csi', 'has to be specified when using volumeAttributesClassName'),
+    ),
   ];
 }
 
@@ -150,6 +173,13 @@ function validateVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeS
         'nodeAffinity',
         spec.nodeAffinity ?? null,
         'field is immutable, except for updating from beta label to GA',
+      ),
+    ),
+    ...errorIf(
+      old.volumeAttributesClassName && spec.volumeAttributesClassName === undefined,
+      forbiddenValue(
+        'spec.volumeAttributesClassName',
+        'update from non-nil value to nil is forbidden',
       ),
     ),
   ];

@@ -1,6 +1,7 @@
 import type { FieldError, Job } from 'course/kit';
 import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from '../fields/validators.ts';
+import { validateStatusIndexes } from './job-indexes.ts';
 
 type Status = NonNullable<Job['status']>;
 
@@ -14,6 +15,7 @@ export function validateJobStatusUpdate(job: Job, old: Job): FieldError[] {
     ...validateConditions(status),
     ...validateTimes(job),
     ...validatePodCounts(job),
+    ...validateStatusIndexes(job),
     ...validateTransition(job, old.status ?? {}),
   ];
 }
@@ -126,6 +128,11 @@ function validateTransition({ spec, status = {} }: Job, oldStatus: Status): Fiel
     ...errorIf(
       oldStatus.startTime && oldStatus.startTime !== startTime && !spec?.suspend,
       requiredValue('status.startTime', 'startTime cannot be removed for unsuspended job'),
+    ),
+    ...errorIf(
+      hasTrueCondition(oldStatus, 'SuccessCriteriaMet') &&
+        !hasTrueCondition(status, 'SuccessCriteriaMet'),
+      conditionsError('cannot disable the SuccessCriteriaMet=True condition'),
     ),
   ];
 }

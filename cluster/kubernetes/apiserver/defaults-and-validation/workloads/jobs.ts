@@ -14,6 +14,7 @@ import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { errorIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
+import { quoteSuccessPolicy } from './job-indexes.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 import { validateJobSpec } from './validate-job-spec.ts';
@@ -135,11 +136,15 @@ function validateJobSpecUpdate(spec: JobSpec, { spec: old, status }: Job): Field
     isSuspendedBeforeStart
       ? { ...jobSpec, template: omitSchedulingFields(jobSpec.template) }
       : jobSpec;
+  const quoted = {
+    ...spec,
+    successPolicy: spec.successPolicy && quoteSuccessPolicy(spec.successPolicy),
+  };
   return [
     ...(spec.completions === old.completions ? [] : validateCompletionsUpdate(spec)),
     ...immutableFields
       .filter((name) => !deepEqual(toComparable(spec)[name], toComparable(old)[name]))
-      .map((name) => invalidValue(`spec.${name}`, spec[name] ?? null, immutableFieldMessage)),
+      .map((name) => invalidValue(`spec.${name}`, quoted[name] ?? null, immutableFieldMessage)),
   ];
 }
 

@@ -4,6 +4,7 @@ import { validateNonNegativeFields } from '../fields/counts.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { errorIf } from '../fields/validators.ts';
 import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
+import { validateSuccessPolicy } from './job-indexes.ts';
 import { validatePodFailurePolicy } from './pod-failure-policy.ts';
 
 const countFields = [
@@ -13,12 +14,16 @@ const countFields = [
 
 const maxIndexedParallelism = 100_000;
 
+// These limits keep the lists of indexes in a Job's status small enough to store.
+const maxTrackedIndexes = 100_000;
+const maxTrackedIndexesOfLargeJob = 10_000;
+
 /**
  * Validates the spec of a Job or of a CronJob's template. Upstream: kubernetes
  * pkg/apis/batch/validation/validation.go.
  */
 export function validateJobSpec(field: string, spec: JobSpec): FieldError[] {
-  const { completionMode, podFailurePolicy, podReplacementPolicy } = spec;
+  const { completionMode = 'NonIndexed', podFailurePolicy, podReplacementPolicy } = spec;
   const replacementPolicies = podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'];
   return [
     ...validateNonNegativeFields(field, spec, countFields),
@@ -28,10 +33,10 @@ export function validateJobSpec(field: string, spec: JobSpec): FieldError[] {
     ),
     ...validateManagedBy(`${field}.managedBy`, spec.managedBy),
     ...validateEnum(`${field}.completionMode`, completionMode, ['NonIndexed', 'Indexed']),
-    ...(completionMode === 'Indexed'
-      ? validateIndexedJob(field, spec)
-      : validateNonIndexedJob(field, spec)),
+    ...(completionMode === 'Indexed' ? validateIndexedJob(field, spec) : []),
+    ...(completionMode === 'NonIndexed' ? validateNonIndexedJob(field, spec) : []),
     ...validatePodFailurePolicy(`${field}.podFailurePolicy`, spec),
+    ...validateSuccessPolicy(`${field}.successPolicy`, spec),
     ...validateEnum(`${field}.podReplacementPolicy`, podReplacementPolicy, replacementPolicies),
     ...validatePodTemplateSpec(spec.template, {}, `${field}.template`),
     ...validateRestartPolicy(`${field}.template.spec.restartPolicy`, spec),
@@ -66,11 +71,34 @@ function validateIndexedJob(field: string, spec: JobSpec): FieldError[] {
       maxFailed !== undefined && maxFailed > (completions ?? maxFailed),
       invalidValue(`${field}.maxFailedIndexes`, maxFailed, `${atMost} completions`),
     ),
+    ...errorIf(
+      (maxFailed ?? 0) > maxTrackedIndexes,
+      invalidValue(`${field}.maxFailedIndexes`, maxFailed, `${atMost} ${maxTrackedIndexes}`),
+    ),
+    ...validateLargeJob(field, spec),
+  ];
+}
+
+function validateLargeJob(field: string, spec: JobSpec): FieldError[] {
+  const { completions = 0, backoffLimitPerIndex, maxFailedIndexes } = spec;
+  if (backoffLimitPerIndex === undefined || completions <= maxTrackedIndexes) return [];
+  const detail = `must be less than or equal to ${maxTrackedIndexesOfLargeJob} when completions are above ${maxTrackedIndexes} and used with backoff limit per index`;
+  return [
+    ...errorIf(
+      maxFailedIndexes === undefined,
+      requiredValue(
+        `${field}.maxFailedIndexes`,
+        `must be specified when completions is above ${maxTrackedIndexes}`,
+      ),
+    ),
+    ...(['parallelism', 'maxFailedIndexes'] as const)
+      .filter((name) => (spec[name] ?? 0) > maxTrackedIndexesOfLargeJob)
+      .map((name) => invalidValue(`${field}.${name}`, spec[name], detail)),
   ];
 }
 
 function validateNonIndexedJob(field: string, spec: JobSpec): FieldError[] {
-  return (['backoffLimitPerIndex', 'maxFailedIndexes', 'successPolicy'] as const)
+  return (['backoffLimitPerIndex', 'maxFailedIndexes'] as const)
     .filter((name) => spec[name] !== undefined)
     .map((name) =>
       invalidValue(`${field}.${name}`, spec[name], 'requires indexed completion mode'),

@@ -1,29 +1,40 @@
 import { isObject, type Unstructured } from 'course/kit';
-import { findTemplate } from './find-template.ts';
+import { findTemplate } from './pods/find-template.ts';
 
 /** Returns the value to keep for a disabled field, or undefined to remove it. */
 type Replacer = (value: unknown) => unknown;
 
+type DisabledField = readonly [path: string, replace: Replacer];
+
 const remove: Replacer = () => undefined;
 
 /** The Pod spec fields whose feature gates are off in 1.34. */
-const disabledFields: readonly (readonly [path: string, rest: Replacer])[] = [
+const disabledPodFields: readonly DisabledField[] = [
   ['hostnameOverride', remove],
   ['volumes.projected.sources.podCertificate', remove],
   ['containers.restartPolicy', remove],
   ['initContainers.restartPolicy', (policy) => (policy === 'Always' ? policy : undefined)],
-  ...['containers', 'initContainers', 'ephemeralContainers'].flatMap(
-    (list): typeof disabledFields => [
-      [`${list}.restartPolicyRules`, remove],
-      [`${list}.lifecycle.stopSignal`, remove],
-      [`${list}.env.valueFrom.fileKeyRef`, remove],
-    ],
-  ),
+  ...['containers', 'initContainers', 'ephemeralContainers'].flatMap((list): DisabledField[] => [
+    [`${list}.restartPolicyRules`, remove],
+    [`${list}.env.valueFrom.fileKeyRef`, remove],
+  ]),
 ];
 
+/** The other fields whose feature gates are off, by resource. */
+const disabledPathsByResource: Readonly<Record<string, readonly string[]>> = {
+  csidrivers: ['spec.nodeAllocatableUpdatePeriodSeconds'],
+  deployments: ['status.terminatingReplicas'],
+  horizontalpodautoscalers: [
+    'spec.behavior.scaleDown.tolerance',
+    'spec.behavior.scaleUp.tolerance',
+  ],
+  pods: ['status.extendedResourceClaimStatus'],
+  replicasets: ['status.terminatingReplicas'],
+  volumeattachments: ['status.attachError.errorCode', 'status.detachError.errorCode'],
+};
+
 /**
- * Removes the fields of disabled features from a Pod or a workload's Pod template, unless the
- * stored object already uses them.
+ * Removes the fields of disabled features from an object, unless the stored one already uses them.
  * Upstream: kubernetes pkg/api/pod/util.go, dropDisabledFields.
  */
 export function dropDisabledFields(
@@ -31,12 +42,21 @@ export function dropDisabledFields(
   object: Unstructured,
   old?: Unstructured,
 ): Unstructured {
-  const podTemplate = findTemplate(resource, object);
-  if (!podTemplate) return object;
-  return disabledFields.reduce((result, [specPath, replace]) => {
-    const path = `${podTemplate.prefix}spec.${specPath}`.split('.');
+  return listDisabledFields(resource, object).reduce((result, [field, replace]) => {
+    const path = field.split('.');
     return hasPath(old, path) ? result : (replaceAt(result, path, replace) as Unstructured);
   }, object);
+}
+
+function listDisabledFields(resource: string, object: Unstructured): DisabledField[] {
+  const template = findTemplate(resource, object);
+  const podFields =
+    template &&
+    disabledPodFields.map(
+      ([path, replace]): DisabledField => [`${template.prefix}spec.${path}`, replace],
+    );
+  const paths = disabledPathsByResource[resource] ?? [];
+  return [...(podFields ?? []), ...paths.map((path): DisabledField => [path, remove])];
 }
 
 function hasPath(value: unknown, path: readonly string[]): boolean {
