@@ -69,7 +69,7 @@ async function openView(route: Route, workbench: Workbench, signal: AbortSignal)
 function backLink(route: Route, { context, progress }: Workbench): Markup {
   const simulation = route.id;
   if (!context.course.catalog.some(({ id }) => id === simulation))
-    return markup`<a href="#lesson/${simulation}">← ${route.title}</a>`;
+    return markup`<a href="#lesson/${simulation}">← ${route.title ?? simulation}</a>`;
   const last = context.course.catalog.find(({ id }) => id === progress.read().place.id);
   const { id, title } = last?.simulation === simulation ? last : context.exercise(simulation);
   return markup`<a href="#${id}">← ${translate('workbench.toExercise', { title })}</a>`;

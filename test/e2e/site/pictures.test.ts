@@ -14,6 +14,7 @@ const simulations = [
   ['course/story', 400],
   ['start/warm-up', 20],
   ['scheduler/node-resources-fit', 40],
+  ['scheduler/device-allocation', 40],
   ['scheduler/gang-scheduling', 40],
   ['etcd/mvcc-store', 40],
   ['etcd/raft-log-replication', 60],

@@ -91,6 +91,13 @@ describeInBrowsers((context) => {
     await visitor.expectText('#page .simulation-now').toContain('3 on node-1 and 3 on node-2');
   });
 
+  it('a simulation without an exercise plays, and links back to its lesson', async () => {
+    const visitor = await visit('lesson-simulation', '#simulation/scheduler/gang-scheduling');
+    await visitor.expectText('#page .simulation-now').toContain('4 GPUs each');
+    await visitor.click('#page a', '← Gang scheduling');
+    await visitor.expectText('article').toContain('All or nothing');
+  });
+
   it("a term's definition opens while a scene plays, and doesn't freeze navigation", async () => {
     const visitor = await visit('terms', '#controllers/replicaset');
     await visitor.click('.scene-controls [aria-disabled=false]', 'Play');
