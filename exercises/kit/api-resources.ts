@@ -12,6 +12,23 @@ import type {
 } from './devices.ts';
 import type * as k8s from './kubernetes.ts';
 
+/** A range of ClusterIPs. */
+export interface ServiceCIDR extends k8s.KubernetesObject {
+  spec: { cidrs: string[] };
+  status?: { conditions?: k8s.Condition[] };
+}
+
+/** Records which object uses the address in its name. */
+export interface IPAddress extends k8s.KubernetesObject {
+  spec: { parentRef: { group?: string; resource: string; namespace?: string; name: string } };
+}
+
+/** Volume settings that a CSI driver can change later, such as IOPS. */
+export interface VolumeAttributesClass extends k8s.KubernetesObject {
+  driverName: string;
+  parameters: Record<string, string>;
+}
+
 /** Maps each resource name, as it appears in URLs (lowercase plural), to the type of its objects. */
 export interface ResourceTypes {
   configmaps: k8s.ConfigMap;
@@ -46,6 +63,8 @@ export interface ResourceTypes {
   ingresses: k8s.Ingress;
   ingressclasses: k8s.IngressClass;
   networkpolicies: k8s.NetworkPolicy;
+  ipaddresses: IPAddress;
+  servicecidrs: ServiceCIDR;
   runtimeclasses: k8s.RuntimeClass;
   poddisruptionbudgets: k8s.PodDisruptionBudget;
   clusterrolebindings: k8s.ClusterRoleBinding;
@@ -66,6 +85,7 @@ export interface ResourceTypes {
   csistoragecapacities: k8s.CSIStorageCapacity;
   storageclasses: k8s.StorageClass;
   volumeattachments: k8s.VolumeAttachment;
+  volumeattributesclasses: VolumeAttributesClass;
 }
 
 /** The name of a built-in resource, such as `pods` or `deployments`. */
@@ -131,6 +151,8 @@ export const apiResources: { readonly [R in ResourceName]: ApiResource<R> } = {
   ingresses: namespaced('networking.k8s.io', 'v1', 'ingresses', 'Ingress'),
   ingressclasses: clusterWide('networking.k8s.io', 'v1', 'ingressclasses', 'IngressClass'),
   networkpolicies: namespaced('networking.k8s.io', 'v1', 'networkpolicies', 'NetworkPolicy'),
+  ipaddresses: clusterWide('networking.k8s.io', 'v1', 'ipaddresses', 'IPAddress'),
+  servicecidrs: clusterWide('networking.k8s.io', 'v1', 'servicecidrs', 'ServiceCIDR'),
   runtimeclasses: clusterWide('node.k8s.io', 'v1', 'runtimeclasses', 'RuntimeClass'),
   poddisruptionbudgets: namespaced('policy', 'v1', 'poddisruptionbudgets', 'PodDisruptionBudget'),
   clusterrolebindings: clusterWide(
@@ -186,6 +208,12 @@ export const apiResources: { readonly [R in ResourceName]: ApiResource<R> } = {
   ),
   storageclasses: clusterWide('storage.k8s.io', 'v1', 'storageclasses', 'StorageClass'),
   volumeattachments: clusterWide('storage.k8s.io', 'v1', 'volumeattachments', 'VolumeAttachment'),
+  volumeattributesclasses: clusterWide(
+    'storage.k8s.io',
+    'v1',
+    'volumeattributesclasses',
+    'VolumeAttributesClass',
+  ),
 };
 
 function namespaced<R extends string>(

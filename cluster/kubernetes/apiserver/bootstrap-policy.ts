@@ -32,6 +32,7 @@ const workloadResources: Readonly<Record<string, readonly string[]>> = {
   'discovery.k8s.io': ['endpointslices'],
   'networking.k8s.io': ['ingresses', 'networkpolicies'],
   policy: ['poddisruptionbudgets'],
+  'resource.k8s.io': ['resourceclaims', 'resourceclaimtemplates'],
 };
 
 /** Resources that stay read-only, even for `edit` and `admin`. */
@@ -40,6 +41,7 @@ const readOnlyRules: readonly PolicyRule[] = [
   allow(readVerbs, '', 'resourcequotas'),
   allow(readVerbs, 'apps', 'controllerrevisions'),
   allow(readVerbs, 'metrics.k8s.io', 'nodes', 'pods'),
+  allow(readVerbs, 'resource.k8s.io', 'resourceclaims/status'),
 ];
 
 const editRules: readonly PolicyRule[] = [
@@ -134,7 +136,7 @@ const eventsRule = allow(['create', 'patch', 'update'], '', 'events');
 /**
  * Returns the ClusterRoles of a new cluster. Two things are simpler than upstream: nodes are
  * authorized by a role instead of the Node authorizer, and kube-proxy shares its node's identity.
- * Upstream: kubernetes v1.32, plugin/pkg/auth/authorizer/rbac/bootstrappolicy.
+ * Upstream: kubernetes v1.34, plugin/pkg/auth/authorizer/rbac/bootstrappolicy.
  */
 export function bootstrapRoles(components: readonly ComponentDefinition[]): ClusterRole[] {
   const rules = new Map(Object.entries(userRoles));

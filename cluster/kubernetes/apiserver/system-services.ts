@@ -1,4 +1,4 @@
-import type { Client, Clock, Service } from 'course/kit';
+import { type Client, type Clock, formatTime, type Service } from 'course/kit';
 import { findObject } from '#small-cluster';
 import { ignoreApiError } from '../ignore-api-error.ts';
 import { systemAddresses } from './system-addresses.ts';
@@ -9,18 +9,20 @@ const reconcileIntervalMs = 10_000;
 /**
  * Ensures that the `kubernetes` and `kube-dns` Services exist, even after
  * `kubectl delete all --all`. No Pods back them here: the apiserver and the DNS server respond
- * directly at their ClusterIPs.
+ * directly at their ClusterIPs. Also publishes the range of ClusterIPs as the default ServiceCIDR.
  * Upstream: kubernetes pkg/controlplane/controller/kubernetesservice.
  */
 export class SystemServices {
   readonly #client: Client;
   readonly #clock: Clock;
   readonly #services: readonly Service[];
+  readonly #network: string;
   #nextReconcileAt = 0;
 
   constructor(client: Client, clock: Clock, network: string) {
     this.#client = client;
     this.#clock = clock;
+    this.#network = network;
     this.#services = buildSystemServices(network);
   }
 
@@ -28,6 +30,27 @@ export class SystemServices {
     if (this.#clock.now() < this.#nextReconcileAt) return;
     this.#nextReconcileAt = this.#clock.now() + reconcileIntervalMs;
     for (const service of this.#services) this.#ensure(service);
+    ignoreApiError(() => this.#ensureServiceCidr());
+  }
+
+  #ensureServiceCidr(): void {
+    const name = 'kubernetes';
+    const stored = findObject(this.#client, 'servicecidrs', '', name);
+    if (stored?.spec.cidrs[0] === this.#network) return;
+    // The range is immutable, and a restored snapshot may have another cluster's.
+    if (stored) this.#client.delete('servicecidrs', '', name);
+    const created = this.#client.create('servicecidrs', {
+      metadata: { name },
+      spec: { cidrs: [this.#network] },
+    });
+    const ready = {
+      type: 'Ready',
+      status: 'True',
+      reason: '',
+      message: 'Kubernetes default Service CIDR is ready',
+      lastTransitionTime: formatTime(this.#clock.now()),
+    };
+    this.#client.updateStatus('servicecidrs', { ...created, status: { conditions: [ready] } });
   }
 
   #ensure(service: Service): void {

@@ -44,6 +44,7 @@ const selectableFields: Readonly<Record<string, FieldReaders>> = {
   replicationcontrollers: { ...metadata, 'status.replicas': createReader('status.replicas', '0') },
   jobs: { ...metadata, 'status.successful': createReader('status.succeeded', '0') },
   certificatesigningrequests: createReaders('metadata.name', 'spec.signerName'),
+  resourceslices: createReaders('metadata.name', 'spec.nodeName', 'spec.driver'),
 };
 
 /**
@@ -69,6 +70,10 @@ export function findSelectableField(
     throw badRequest(`${name} is not a known field selector: only ${supported.join(', ')}`);
   }
   if (resource === 'jobs') throw badRequest(`field label ${name} not supported for Job`);
+  if (resource === 'resourceslices')
+    throw badRequest(
+      `field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: ${field}`,
+    );
   throw badRequest(`field label not supported: ${field}`);
 }
 

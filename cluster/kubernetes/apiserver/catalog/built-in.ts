@@ -58,6 +58,8 @@ const discoveryInfo: Readonly<Record<ResourceName, DiscoveryInfo>> = {
   ingresses: { ...withShortNames('ing'), ...withStatus },
   ingressclasses: {},
   networkpolicies: withShortNames('netpol'),
+  ipaddresses: withShortNames('ip'),
+  servicecidrs: withStatus,
   runtimeclasses: {},
   poddisruptionbudgets: { ...withShortNames('pdb'), ...withStatus },
   clusterrolebindings: {},
@@ -78,6 +80,7 @@ const discoveryInfo: Readonly<Record<ResourceName, DiscoveryInfo>> = {
   csistoragecapacities: {},
   storageclasses: withShortNames('sc'),
   volumeattachments: withStatus,
+  volumeattributesclasses: withShortNames('vac'),
 };
 
 function withShortNames(...shortNames: string[]): DiscoveryInfo {

@@ -31,6 +31,7 @@ const restBehaviors = {
     'services',
     'storageclasses',
     'volumeattachments',
+    'volumeattributesclasses',
   ],
   /** PUT creates the object if it doesn't exist. */
   createsOnUpdate: [

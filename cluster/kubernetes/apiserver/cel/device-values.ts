@@ -37,7 +37,7 @@ export function toDeviceValue(json: unknown): Value {
   return new Map<Value, Value>([
     ['driver', driver],
     ['attributes', groupByDomain(attributes, driver, toAttributeValue)],
-    ['capacity', groupByDomain(capacity, driver, ({ value }) => toQuantity(String(value)))],
+    ['capacity', groupByDomain(capacity, driver, ({ value }) => toQuantity(value))],
   ]);
 }
 
@@ -58,7 +58,8 @@ function groupByDomain<T>(
 ): Value {
   const domains = new DomainMap();
   for (const [key, entry] of Object.entries(entries)) {
-    const [name = '', domain = driver] = key.split('/').reverse();
+    const slash = key.indexOf('/');
+    const [domain, name] = [slash < 0 ? driver : key.slice(0, slash), key.slice(slash + 1)];
     domains.set(domain, domains.get(domain).set(name, convert(entry)));
   }
   return domains;

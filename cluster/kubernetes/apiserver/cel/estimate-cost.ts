@@ -68,7 +68,9 @@ function estimate(expr: Expr, names: SchemasByName): Estimate {
     case 'select': {
       const { cost, schema } = estimate(expr.operand, names);
       if (expr.mode !== 'value') return { cost };
-      return withSchema(cost + (schema ? 1 : 0), schema && findPropertySchema(schema, expr.field));
+      const selected =
+        schema && (findPropertySchema(schema, expr.field) ?? findValueSchema(schema));
+      return withSchema(cost + (schema ? 1 : 0), selected);
     }
     case 'call':
       return estimateCall(
@@ -97,6 +99,10 @@ function withSchema(cost: number, schema: Schema | undefined): Estimate {
   };
 }
 
+function findValueSchema({ additionalProperties }: Schema = {}): Schema | undefined {
+  return typeof additionalProperties === 'object' ? additionalProperties : undefined;
+}
+
 function sum(estimates: readonly Estimate[]): number {
   return estimates.reduce((total, { cost }) => total + cost, 0);
 }
@@ -104,6 +110,7 @@ function sum(estimates: readonly Estimate[]): number {
 function estimateCall(name: string, args: readonly Estimate[]): Estimate {
   const [a = { cost: 0 }, b = { cost: 0 }, c = { cost: 0 }] = args;
   if (name === '_?_:_') return { cost: a.cost + Math.max(b.cost, c.cost) };
+  if (name === '_[_]') return withSchema(sum(args) + 1, findValueSchema(a.schema));
   if (name === '@in' && b.schema?.items) return { cost: sum(args) + (b.size ?? 0) };
   const cost = sum(args) + (callCosts.get(name)?.(a.size ?? 0, b.size ?? 0) ?? 1);
   return { cost, size: sizePreserving.has(name) ? (a.size ?? 0) : 0 };

@@ -21,6 +21,7 @@ export class CompileError extends Error {
 
   /** Formats the error with its location and source line, as cel-go does. */
   format(source: string): string {
+    if (source === '') return `ERROR: <input>:1:0: ${this.message}`;
     const before = source.slice(0, this.at).split('\n');
     const column = [...before.at(-1)!].length;
     const line = source.split('\n')[before.length - 1]!;

@@ -17,6 +17,7 @@ const resourcesWithoutGeneration: ReadonlySet<ResourceName> = new Set<ResourceNa
   'endpoints',
   'events',
   'horizontalpodautoscalers',
+  'ipaddresses',
   'leases',
   'limitranges',
   'namespaces',
@@ -31,9 +32,11 @@ const resourcesWithoutGeneration: ReadonlySet<ResourceName> = new Set<ResourceNa
   'runtimeclasses',
   'secrets',
   'serviceaccounts',
+  'servicecidrs',
   'services',
   'storageclasses',
   'volumeattachments',
+  'volumeattributesclasses',
 ]);
 
 /** Removes the generation that every new object gets, if its resource doesn't have one. */

@@ -6,12 +6,14 @@ import {
   pathSegment,
   type TextFormat,
 } from './fields/text-formats.ts';
+import { canonicalIpAddress } from './network/canonical-addresses.ts';
 
 /** The resources whose names use a format other than DNS subdomain. */
 const nameFormats: Partial<Record<ResourceName, TextFormat>> = {
   apiservices: pathSegment,
   certificatesigningrequests: pathSegment,
   events: pathSegment,
+  ipaddresses: canonicalIpAddress,
   namespaces: dnsLabel,
   poddisruptionbudgets: pathSegment,
   statefulsets: dnsLabel,

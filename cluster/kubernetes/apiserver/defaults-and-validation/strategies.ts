@@ -15,7 +15,9 @@ import { hasRestBehavior } from '../catalog/rest-behaviors.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';
 import { configMapStrategy, secretStrategy } from './configmaps-and-secrets.ts';
+import { deviceClassStrategy } from './devices/device-classes.ts';
 import { claimTemplateStrategy, resourceClaimStrategy } from './devices/resource-claims.ts';
+import { resourceSliceStrategy } from './devices/resource-slices.ts';
 import { dropDisabledFields } from './drop-disabled-fields.ts';
 import { dropGeneration } from './drop-generation.ts';
 import { eventStrategy } from './events.ts';
@@ -32,6 +34,7 @@ import { endpointsStrategy } from './network/endpoints.ts';
 import { ingressClassStrategy } from './network/ingress-classes.ts';
 import { ingressStrategy } from './network/ingresses.ts';
 import { networkPolicyStrategy } from './network/network-policies.ts';
+import { ipAddressStrategy, serviceCidrStrategy } from './network/service-cidrs.ts';
 import { serviceStrategy } from './network/service-strategy.ts';
 import { nodeStrategy } from './nodes.ts';
 import { dropInheritedErrors } from './pods/inherited-errors.ts';
@@ -51,6 +54,7 @@ import {
   storageCapacityStrategy,
 } from './storage/csi.ts';
 import { storageClassStrategy } from './storage/storage-classes.ts';
+import { volumeAttributesClassStrategy } from './storage/volume-attributes-classes.ts';
 import { volumeStrategy } from './storage/volumes.ts';
 import { webhookStrategy } from './webhooks.ts';
 import { autoscalerStrategy } from './workloads/autoscalers.ts';
@@ -115,7 +119,7 @@ export function getStrategy(resource: ResourceName, context: StrategyContext): R
 
 function getResourceRules(
   resource: ResourceName,
-  { lifecycle, registries, serviceNetwork, compiler, clock }: StrategyContext,
+  { lifecycle, registries, serviceNetwork, compiler, clock, findNamespace }: StrategyContext,
 ): Partial<ResourceStrategy> {
   const strategies: Partial<Record<ResourceName, Partial<ResourceStrategy>>> = {
     apiservices: apiServiceStrategy,
@@ -130,6 +134,7 @@ function getResourceRules(
     csistoragecapacities: storageCapacityStrategy,
     daemonsets: daemonSetStrategy,
     deployments: deploymentStrategy,
+    deviceclasses: deviceClassStrategy(compiler),
     endpoints: endpointsStrategy,
     endpointslices: endpointSliceStrategy,
     events: eventStrategy,
@@ -137,6 +142,7 @@ function getResourceRules(
     horizontalpodautoscalers: autoscalerStrategy,
     ingressclasses: ingressClassStrategy,
     ingresses: ingressStrategy(registries),
+    ipaddresses: ipAddressStrategy,
     jobs: jobStrategy,
     leases: leaseStrategy,
     limitranges: limitRangeStrategy,
@@ -154,19 +160,22 @@ function getResourceRules(
     runtimeclasses: runtimeClassStrategy,
     replicasets: replicaSetStrategy,
     replicationcontrollers: replicationControllerStrategy,
-    resourceclaims: resourceClaimStrategy,
-    resourceclaimtemplates: claimTemplateStrategy,
+    resourceclaims: resourceClaimStrategy(compiler, findNamespace),
+    resourceclaimtemplates: claimTemplateStrategy(compiler, findNamespace),
     resourcequotas: quotaStrategy,
+    resourceslices: resourceSliceStrategy,
     rolebindings: roleBindingStrategy('namespace'),
     roles: roleStrategy('namespace'),
     secrets: secretStrategy,
     validatingadmissionpolicies: policyStrategy(compiler),
     validatingadmissionpolicybindings: policyBindingStrategy,
     validatingwebhookconfigurations: webhookStrategy(compiler),
+    servicecidrs: serviceCidrStrategy,
     services: serviceStrategy(() => registries().list('services').items, serviceNetwork),
     statefulsets: statefulSetStrategy,
     storageclasses: storageClassStrategy,
     volumeattachments: attachmentStrategy,
+    volumeattributesclasses: volumeAttributesClassStrategy,
   };
   return strategies[resource] ?? {};
 }

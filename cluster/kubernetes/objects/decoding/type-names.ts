@@ -31,7 +31,8 @@ export function versionOf(apiVersion: string): string {
 /** Returns a field's Go type, such as `[]v1.Container`, `map[string]string` or `int32`. */
 export function formatGoFieldType({ type, shape, goStringType }: ApiField): string {
   if (shape === 'map' && type === 'Quantity') return 'v1.ResourceList';
-  const prefix = { one: '', list: '[]', map: 'map[string]' }[shape];
+  const key = /\.Device(Attribute|Capacity)$/.test(type) ? 'v1.QualifiedName' : 'string';
+  const prefix = { one: '', list: '[]', map: `map[${key}]` }[shape];
   return prefix + (goStringType ?? formatGoType(type));
 }
 

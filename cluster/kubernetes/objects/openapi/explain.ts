@@ -3,6 +3,7 @@ import { accessExplanations } from './explanations/access.ts';
 import { containerExplanations } from './explanations/containers.ts';
 import { coreExplanations } from './explanations/core.ts';
 import { crdExplanations } from './explanations/crds.ts';
+import { deviceExplanations } from './explanations/devices.ts';
 import { metaExplanations } from './explanations/meta.ts';
 import { networkExplanations } from './explanations/network.ts';
 import { podExplanations } from './explanations/pods.ts';
@@ -23,6 +24,7 @@ export const explanations: Explanations = {
   ...workloadExplanations,
   ...networkExplanations,
   ...storageExplanations,
+  ...deviceExplanations,
   ...accessExplanations,
   ...crdExplanations,
 };

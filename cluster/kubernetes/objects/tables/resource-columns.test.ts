@@ -211,6 +211,25 @@ it.each([
     'NAME   CONTROLLER            REVISION   AGE',
     'one    statefulset.apps/db   2          5m',
   ],
+  ['resourceclaims', {}, 'NAME   STATE     AGE', 'one    pending   5m'],
+  [
+    'resourceclaims',
+    { status: { allocation: {}, reservedFor: [{}] } },
+    'NAME   STATE                AGE',
+    'one    allocated,reserved   5m',
+  ],
+  [
+    'resourceslices',
+    { spec: { nodeName: 'node-1', driver: 'gpu.example.com', pool: { name: 'rack' } } },
+    'NAME   NODE     DRIVER            POOL   AGE',
+    'one    node-1   gpu.example.com   rack   5m',
+  ],
+  [
+    'ipaddresses',
+    { spec: { parentRef: { resource: 'services', namespace: 'shop', name: 'web' } } },
+    'NAME   PARENTREF',
+    'one    services/shop/web',
+  ],
 ] as [ResourceName, object, string, string][])(
   'kubectl get %s -o wide',
   (resource, fields, ...lines) => {
@@ -224,6 +243,9 @@ it('prints a table for every built-in resource, even for a minimal object', () =
     template: {},
     jobTemplate: { spec: { template: {} } },
     scaleTargetRef: {},
+    pool: {},
+    cidrs: [],
+    parentRef: {},
   };
   const minimal = { spec, roleRef: {}, involvedObject: {} };
   for (const resource of Object.keys(apiResources) as ResourceName[])

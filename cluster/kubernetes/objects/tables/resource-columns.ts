@@ -52,6 +52,8 @@ const resourceColumns: { readonly [R in ResourceName]: readonly Column<ResourceT
   ingresses: network.ingressColumns,
   ingressclasses: network.ingressClassColumns,
   networkpolicies: network.networkPolicyColumns,
+  ipaddresses: network.ipAddressColumns,
+  servicecidrs: network.serviceCidrColumns,
   poddisruptionbudgets: disruptionBudgetColumns,
   clusterrolebindings: bindingColumns,
   clusterroles: defaultColumns,
@@ -72,6 +74,7 @@ const resourceColumns: { readonly [R in ResourceName]: readonly Column<ResourceT
   csistoragecapacities: storage.csiCapacityColumns,
   storageclasses: storage.storageClassColumns,
   volumeattachments: storage.attachmentColumns,
+  volumeattributesclasses: storage.attributesClassColumns,
 };
 
 /** Columns for the kinds that aren't in `resourceColumns`. */

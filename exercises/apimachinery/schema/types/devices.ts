@@ -1,4 +1,7 @@
-/** The types of Dynamic Resource Allocation. See `../type-table.ts` for the notation. */
+/**
+ * The types of Dynamic Resource Allocation. See `../type-table.ts` for the notation. Upstream also
+ * merges `status.devices` by `shareID`, an alpha field that's never stored here.
+ */
 export const deviceTypes = {
   'resource.k8s.io/v1': `
 kind DeviceClass: metadata+:ObjectMeta spec+^:DeviceClassSpec
@@ -36,7 +39,7 @@ CapacityRequirements: requests:Quantity{}
 DeviceConstraint: requests[] matchAttribute*:~FullyQualifiedName distinctAttribute*:~FullyQualifiedName
 DeviceClaimConfiguration: requests[] ...DeviceConfiguration
 ResourceClaimStatus: allocation:AllocationResult reservedFor:ResourceClaimConsumerReference[uid]
-  4=devices:AllocatedDeviceStatus[/driver,device,pool,shareID]
+  4=devices:AllocatedDeviceStatus[/driver,device,pool]
 AllocationResult: devices+:DeviceAllocationResult 3=nodeSelector:NodeSelector 5=allocationTimestamp:Time
 DeviceAllocationResult: results:DeviceRequestAllocationResult[] config:DeviceAllocationConfiguration[]
 DeviceRequestAllocationResult: request+^ driver+^ pool+^ device+^ adminAccess*:bool tolerations:DeviceToleration[]

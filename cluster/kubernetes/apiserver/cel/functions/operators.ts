@@ -73,7 +73,8 @@ export const operators: Library = {
   '!_(bool) bool': (a: boolean) => !a,
   '-_(int) int': (a: bigint) => int(-a),
   '-_(double) double': (a: number) => -a,
-  '_==_(A, A) bool': equals,
+  '_==_(A, A) bool': (a: Value, b: Value) =>
+    isComparable(a, b) ? equals(a, b) : fail('no such overload'),
   '_!=_(A, A) bool': (a: Value, b: Value) => !equals(a, b),
   ...defineEach(Object.entries(relations), ([operator, test]) =>
     defineEach(comparablePairs, (types) => ({
@@ -125,4 +126,9 @@ function concatenate(a: List, b: List): List {
   const merged = [...new Map(a.concat(b).map((each) => [getKey(each), each])).values()];
   listKeyFunctions.set(merged, getKey);
   return merged;
+}
+
+/** Kubernetes' own types, such as versions, reject a value of another type on the right of `==`. */
+function isComparable(a: Value, b: Value): boolean {
+  return !typeNameOf(a).startsWith('kubernetes.') || b === null || typeNameOf(a) === typeNameOf(b);
 }

@@ -1,16 +1,127 @@
-import type { ResourceClaimObject, ResourceClaimTemplate, ResourceStrategy } from 'course/kit';
+// Upstream: strategy.go in kubernetes pkg/registry/resource/resourceclaim and resourceclaimtemplate.
+import type {
+  DeviceClaim,
+  FieldError,
+  KubernetesObject,
+  ObjectMeta,
+  ResourceClaimObject,
+  ResourceClaimTemplate,
+  ResourceStrategy,
+} from 'course/kit';
+import { findResourceType, forbiddenValue } from '#apimachinery';
+import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
+import { validateImmutableStruct } from '../fields/internal-struct.ts';
+import { validateAnnotations, validateLabels } from '../fields/metadata.ts';
+import type { FindNamespace } from '../namespaces.ts';
+import { forbiddenIf } from '../pods/rules.ts';
 import { defaultClaimSpec } from './default-claim.ts';
+import { dropReleasedDevices } from './device-statuses.ts';
+import { dropAlphaFields } from './drop-alpha-fields.ts';
+import { validateDeviceClaim } from './validate-claim-spec.ts';
+import { validateClaimStatus } from './validate-claim-status.ts';
 
-export const resourceClaimStrategy: Partial<ResourceStrategy> = {
-  default: (object) => ({
-    ...object,
-    spec: defaultClaimSpec((object as unknown as ResourceClaimObject).spec),
-  }),
+const adminAccessLabel = 'resource.kubernetes.io/admin-access';
+
+const alphaFields = {
+  'status.allocation': ['allocationTimestamp'],
+  'status.allocation.devices.results': [
+    'bindingConditions',
+    'bindingFailureConditions',
+    'consumedCapacity',
+    'shareID',
+  ],
+  'status.devices': ['shareID'],
 };
 
-export const claimTemplateStrategy: Partial<ResourceStrategy> = {
-  default(object) {
-    const { spec } = object as Partial<ResourceClaimTemplate>;
-    return { ...object, spec: { ...spec, spec: defaultClaimSpec(spec?.spec) } };
-  },
-};
+export function resourceClaimStrategy(
+  compiler: ExpressionCompiler,
+  findNamespace: FindNamespace,
+): Partial<ResourceStrategy> {
+  return {
+    default(object) {
+      const { spec } = object as Partial<ResourceClaimObject>;
+      return dropAlphaFields({ ...object, spec: defaultClaimSpec(spec) }, alphaFields);
+    },
+    admit: (object, old) =>
+      object.status && old?.status
+        ? { ...object, status: dropReleasedDevices(object.status, old.status) }
+        : object,
+    validate(object, old) {
+      const { spec, status = {} } = object as unknown as ResourceClaimObject;
+      const adminPath = old ? findAdminResult(status) : findAdminRequest(spec.devices);
+      return [
+        ...validateAdminAccess(adminPath, object, findNamespace),
+        ...validateDeviceClaim('spec.devices', spec.devices, compiler),
+        ...(old
+          ? validateImmutableStruct(findResourceType('resourceclaims'), 'spec', spec, old.spec)
+          : []),
+        ...(old ? validateClaimStatus(status, old as unknown as ResourceClaimObject) : []),
+      ];
+    },
+  };
+}
+
+export function claimTemplateStrategy(
+  compiler: ExpressionCompiler,
+  findNamespace: FindNamespace,
+): Partial<ResourceStrategy> {
+  return {
+    default(object) {
+      const { spec } = object as Partial<ResourceClaimTemplate>;
+      return { ...object, spec: { ...spec, spec: defaultClaimSpec(spec?.spec) } };
+    },
+    validate(object, old) {
+      const { spec } = object as unknown as ResourceClaimTemplate;
+      const { devices } = spec.spec;
+      return [
+        ...(old ? [] : validateAdminAccess(findAdminRequest(devices), object, findNamespace)),
+        ...validateTemplateMetadata(spec.metadata),
+        ...validateDeviceClaim('spec.spec.devices', devices, compiler),
+        ...(old
+          ? validateImmutableStruct(
+              findResourceType('resourceclaimtemplates'),
+              'spec',
+              spec,
+              old.spec,
+            )
+          : []),
+      ];
+    },
+  };
+}
+
+function validateTemplateMetadata({
+  annotations,
+  labels,
+  ...others
+}: ObjectMeta = {}): FieldError[] {
+  return [
+    ...validateAnnotations('spec.metadata.annotations', annotations),
+    ...validateLabels('spec.metadata.labels', labels),
+    ...Object.keys(others).map((name) => forbiddenValue(`spec.metadata.${name}`, 'cannot be set')),
+  ];
+}
+
+function findAdminRequest({ requests = [] }: DeviceClaim): string | undefined {
+  const index = requests.findIndex(({ exactly }) => exactly?.adminAccess);
+  return index < 0 ? undefined : `spec.devices.requests[${index}]`;
+}
+
+function findAdminResult(status: ResourceClaimObject['status']): string | undefined {
+  const index = (status?.allocation?.devices?.results ?? []).findIndex((each) => each.adminAccess);
+  return index < 0 ? undefined : `status.allocation.devices.results[${index}]`;
+}
+
+/** `path` is the first entry with admin access, if there is one. */
+function validateAdminAccess(
+  path: string | undefined,
+  { metadata }: KubernetesObject,
+  findNamespace: FindNamespace,
+): FieldError[] {
+  return forbiddenIf(
+    path &&
+      findNamespace(metadata?.namespace ?? '')?.metadata.labels?.[adminAccessLabel] !== 'true',
+    `${path}.adminAccess`,
+    `admin access to devices requires the \`${adminAccessLabel}: true\` label on the containing namespace`,
+  );
+}

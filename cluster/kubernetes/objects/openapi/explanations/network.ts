@@ -117,4 +117,10 @@ export const networkExplanations = {
     name: 'The name of the Service.',
     port: 'The Service port, by `number` or by `name`.',
   },
+  'networking.k8s.io/v1.ServiceCIDR': {
+    '': 'A range of ClusterIPs. This cluster only uses the one named `kubernetes`.',
+  },
+  'networking.k8s.io/v1.IPAddress': {
+    '': "Records which object uses an IP address. This cluster doesn't create them for Services.",
+  },
 } as const;

@@ -41,4 +41,7 @@ export const storageExplanations = {
     volumeBindingMode:
       'With `WaitForFirstConsumer`, the volume is created when the first Pod needs it, close to that Pod.',
   },
+  'storage.k8s.io/v1.VolumeAttributesClass': {
+    '': 'Volume settings that a CSI driver can change later, such as IOPS. This cluster only stores them.',
+  },
 } as const;

@@ -3,8 +3,10 @@ import type {
   Endpoints,
   Ingress,
   IngressClass,
+  IPAddress,
   NetworkPolicy,
   Service,
+  ServiceCIDR,
 } from 'course/kit';
 import { ageColumn, type Column, nameColumn, textColumn } from '../column.ts';
 import { formatLabels, formatSelector } from './format-selector.ts';
@@ -112,3 +114,17 @@ function formatHosts({ spec }: Ingress): string {
   const hasMore = hosts.length === 3 && rules.at(-1) !== hosts[2];
   return hasMore ? `${shown} + ${rules.length - 3} more...` : shown;
 }
+
+export const serviceCidrColumns: readonly Column<ServiceCIDR>[] = [
+  nameColumn,
+  textColumn('CIDRs', ({ spec }) => spec.cidrs.join(',')),
+  ageColumn,
+];
+
+export const ipAddressColumns: readonly Column<IPAddress>[] = [
+  nameColumn,
+  textColumn('ParentRef', ({ spec }) => {
+    const { group, resource, namespace, name } = spec.parentRef;
+    return [group ? `${resource}.${group}` : resource, namespace, name].filter(Boolean).join('/');
+  }),
+];

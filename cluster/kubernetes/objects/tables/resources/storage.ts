@@ -6,6 +6,7 @@ import type {
   PersistentVolumeClaim,
   StorageClass,
   VolumeAttachment,
+  VolumeAttributesClass,
 } from 'course/kit';
 import {
   ageColumn,
@@ -82,6 +83,12 @@ export const attachmentColumns: readonly Column<VolumeAttachment>[] = [
   textColumn('PV', ({ spec }) => spec.source.persistentVolumeName),
   textColumn('Node', ({ spec }) => spec.nodeName),
   flagColumn('Attached', ({ status }) => status?.attached),
+  ageColumn,
+];
+
+export const attributesClassColumns: readonly Column<VolumeAttributesClass>[] = [
+  nameColumn,
+  textColumn('DriverName', ({ driverName }) => driverName),
   ageColumn,
 ];
 

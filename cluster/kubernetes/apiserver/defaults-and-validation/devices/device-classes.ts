@@ -1,0 +1,19 @@
+import type { DeviceClass, DeviceConfiguration, ResourceStrategy } from 'course/kit';
+import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
+import { fields } from '../pods/rules.ts';
+import { listOf, opaque } from './device-fields.ts';
+import { dropAlphaFields } from './drop-alpha-fields.ts';
+import { deviceSelectors } from './validate-selectors.ts';
+
+/** Upstream: kubernetes pkg/apis/resource/validation/validation.go, ValidateDeviceClass. */
+export function deviceClassStrategy(compiler: ExpressionCompiler): Partial<ResourceStrategy> {
+  const validateSpec = fields<DeviceClass['spec']>({
+    selectors: deviceSelectors(compiler),
+    config: listOf(fields<DeviceConfiguration>({ opaque })),
+  });
+  return {
+    default: (object) =>
+      dropAlphaFields({ spec: {}, ...object }, { spec: ['extendedResourceName'] }),
+    validate: (object) => validateSpec('spec', object.spec as DeviceClass['spec']),
+  };
+}
