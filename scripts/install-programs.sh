@@ -24,12 +24,12 @@ if ! command -v promtool >/dev/null && ! apt-get install -y -qq --no-install-rec
     install -m 755 files/usr/bin/promtool /usr/local/bin/) || echo "promtool cannot be installed here."
   rm -rf "$download"
 fi
-# Without kube-apiserver, the test that verifies its recorded responses is reported as skipped. /usr/local/bin is on every user's PATH.
+# Without kube-apiserver and kube-scheduler, the comparisons with them are reported as skipped. /usr/local/bin is on every user's PATH.
 kubernetes=/usr/local/lib/kubernetes-1.34.3
 if [ -x "$kubernetes/bin/kube-apiserver" ] || { command -v micromamba >/dev/null &&
   micromamba create -y -q --always-copy -p "$kubernetes" --override-channels -c conda-forge kubernetes-server=1.34.3; }; then
   chmod -R a+rX "$kubernetes"
-  ln -sf "$kubernetes/bin/kube-apiserver" /usr/local/bin/kube-apiserver
+  ln -sf "$kubernetes/bin/kube-apiserver" "$kubernetes/bin/kube-scheduler" /usr/local/bin/
 else
-  echo "kube-apiserver cannot be installed here: it needs micromamba and conda-forge."
+  echo "kube-apiserver and kube-scheduler cannot be installed here: they need micromamba and conda-forge."
 fi
