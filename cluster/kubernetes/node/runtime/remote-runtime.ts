@@ -61,6 +61,7 @@ export class RemoteRuntime implements ContainerRuntime {
   readonly #options: RemoteRuntimeOptions;
   readonly #state: RuntimeState;
   readonly #probes = new PendingProbes();
+  readonly #newId = (): string => createId(this.#options.random);
   #commands: MachineCommand[] = [];
 
   constructor(options: RemoteRuntimeOptions) {
@@ -293,9 +294,5 @@ export class RemoteRuntime implements ContainerRuntime {
     const taken = new Set(this.#state.readySandboxes.map(({ ip }) => ip));
     this.#state.address = nextAddress(this.#options.network, taken, this.#state.address);
     return this.#state.address;
-  }
-
-  #newId(): string {
-    return createId(this.#options.random);
   }
 }
