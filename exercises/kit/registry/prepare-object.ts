@@ -1,7 +1,7 @@
 import { invalid } from '../api-error.ts';
 import { deepEqual } from '../equality.ts';
 import type { FieldError } from '../field-error.ts';
-import type { Stored, Unstructured } from '../kubernetes.ts';
+import type { Pod, Stored, Unstructured } from '../kubernetes.ts';
 import type { ResourceStrategy } from '../registry.ts';
 
 /**
@@ -58,6 +58,12 @@ function bumpGeneration(object: Unstructured, stored: Stored<Unstructured>): Uns
   const desiredState = ({ metadata: _, status: __, ...rest }: Unstructured) => rest;
   const { generation: before } = stored.metadata;
   if (before === undefined || deepEqual(desiredState(object), desiredState(stored))) return object;
+  if (isBinding(object as Pod, stored as Pod)) return object;
   const generation = before + 1;
   return { ...object, metadata: { ...object.metadata, generation } };
+}
+
+/** A binding arrives as an update that sets `nodeName`. Upstream, it doesn't count as a new generation. */
+function isBinding(pod: Pod, stored: Pod): boolean {
+  return stored.kind === 'Pod' && !stored.spec?.nodeName && Boolean(pod.spec?.nodeName);
 }

@@ -40,7 +40,7 @@ it('resizes a container in place, and updates its downward API volume', async ()
   await node.run(
     'web',
     { resources: size('1'), resizePolicy, volumeMounts },
-    { volumes: [{ name: 'info', downwardAPI: { items } }] },
+    { ...unbound, volumes: [{ name: 'info', downwardAPI: { items } }] },
   );
   const before = await node.status('web');
   await resize('web', size('2'));
