@@ -4,6 +4,8 @@ import type { ConformanceClient } from './conformance-client.ts';
 export interface ApiOperationsOptions {
   /** The collection's URL, such as `cluster.url('ingresses')`. */
   readonly url: string;
+  /** The objects' names in sorted order, for a resource whose names have a special format. */
+  readonly names?: readonly [string, string, string];
   /** Builds an object with the given name. */
   readonly build: (name: string) => object;
   /** A merge patch for the status. Omitted if the resource has no status. */
@@ -21,14 +23,10 @@ const labelKey = 'operations';
  */
 export async function verifyApiOperations(
   cluster: ConformanceClient,
-  { url, build, status, statusIgnoresMetadata = false }: ApiOperationsOptions,
+  { url, names, build, status, statusIgnoresMetadata = false }: ApiOperationsOptions,
 ): Promise<void> {
   const { namespace } = cluster;
-  const [first, second, third] = ['a', 'b', 'c'].map((suffix) => `${namespace}-${suffix}`) as [
-    string,
-    string,
-    string,
-  ];
+  const [first, second, third] = names ?? [`${namespace}-a`, `${namespace}-b`, `${namespace}-c`];
   const selectorUrl = `${url}?labelSelector=${labelKey}%3D${namespace}`;
   await verifyDiscovery(cluster, url);
   const { metadata } = await cluster.get(selectorUrl);

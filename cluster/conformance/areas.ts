@@ -10,7 +10,7 @@ import { scheduling } from './areas/scheduling/scheduling.ts';
 import { storage } from './areas/storage/storage.ts';
 import type { ConformanceArea } from './conformance-check.ts';
 
-/** All Kubernetes conformance tests up to v1.32, grouped by SIG. */
+/** All Kubernetes conformance tests up to v1.34, grouped by SIG. */
 export const conformanceAreas: readonly ConformanceArea[] = [
   apiMachinery,
   apps,

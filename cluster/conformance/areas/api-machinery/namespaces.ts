@@ -26,6 +26,31 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
     },
   },
   {
+    name: 'OrderedNamespaceDeletion namespace deletion should delete pod first',
+    async run(cluster) {
+      const [podUrl, configMapUrl] = [cluster.url('pods', 'web'), cluster.url('configmaps', 'web')];
+      await cluster.create('configmaps', { metadata: { name: 'web' } });
+      await startPod(cluster, makePod('web', { image: pause }));
+      await cluster.request('PATCH', podUrl, { metadata: { finalizers: [finalizer] } });
+      try {
+        await cluster.request('DELETE', namespaceUrl(cluster));
+        // The controller writes the conditions after each pass over the namespace.
+        await cluster.eventually(
+          async () => 'conditions' in (await cluster.get(namespaceUrl(cluster))).status,
+          true,
+        );
+        cluster.expect('deletionTimestamp' in (await cluster.get(podUrl)).metadata, true);
+        cluster.expect((await cluster.get(configMapUrl)).metadata.deletionTimestamp, undefined);
+      } finally {
+        await cluster.request('PATCH', podUrl, { metadata: { finalizers: null } });
+      }
+      await cluster.eventually(
+        async () => (await cluster.send('GET', namespaceUrl(cluster))).status,
+        404,
+      );
+    },
+  },
+  {
     name: 'Namespaces should patch a Namespace',
     suspect: 'apiserver/patch',
     async run(cluster) {

@@ -4,6 +4,7 @@ import { cronJobChecks } from './cron-jobs.ts';
 import { daemonSetChecks } from './daemon-sets.ts';
 import { deploymentChecks } from './deployments.ts';
 import { disruptionChecks } from './disruption.ts';
+import { indexedJobChecks } from './indexed-jobs.ts';
 import { jobChecks } from './jobs.ts';
 import { replicaSetChecks } from './replica-sets.ts';
 import { replicationControllerChecks } from './replication-controllers.ts';
@@ -19,6 +20,7 @@ export const apps: ConformanceArea = {
     ...deploymentChecks,
     ...disruptionChecks,
     ...jobChecks,
+    ...indexedJobChecks,
     ...replicaSetChecks,
     ...replicationControllerChecks,
     ...statefulSetChecks,

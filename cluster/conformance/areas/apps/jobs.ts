@@ -18,7 +18,7 @@ const failOnce = shellCommand(
 const dataMount = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
 
 /** Creates a Job with four completions, two at a time. By default, its Pods never exit. */
-async function createJob(
+export async function createJob(
   cluster: ConformanceClient,
   spec: Partial<Job['spec']> = {},
 ): Promise<string> {
@@ -35,7 +35,7 @@ async function createJob(
 }
 
 /** Waits until a Job has finished with this condition, and returns the Job. */
-async function waitForJobFinished(
+export async function waitForJobFinished(
   cluster: ConformanceClient,
   url: string,
   expectedCondition: 'Complete' | 'Failed',

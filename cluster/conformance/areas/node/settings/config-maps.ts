@@ -2,6 +2,7 @@ import type { Container } from 'course/kit';
 import { verifyApiOperations } from '../../../api-operations.ts';
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod, runPod } from '../../../pods.ts';
+import { verifyPrefixes } from './prefixes.ts';
 
 const printEnv: Partial<Container> = { command: ['env'] };
 
@@ -32,6 +33,14 @@ export const configMapChecks: readonly ConformanceCheck[] = [
       const log = await runPod(cluster, makePod('reader', { ...printEnv, envFrom }));
       for (const line of ['data_1=one', 'data_2=two', 'p-data_1=one', 'p-data_2=two'])
         cluster.expect(log.split('\n').includes(line), true);
+    },
+  },
+  {
+    name: 'ConfigMap should be consumable as environment variable names with various prefixes',
+    suspect: 'kubelet/compute-pod-actions',
+    async run(cluster) {
+      await cluster.create('configmaps', { metadata: { name: 'words' }, data: { data: 'one' } });
+      await verifyPrefixes(cluster, { configMapRef: { name: 'words' } }, 'data=one');
     },
   },
   {

@@ -1,5 +1,6 @@
 import type { ConformanceCheck } from '../../../conformance-check.ts';
 import { makePod, runPod } from '../../../pods.ts';
+import { verifyPrefixes } from './prefixes.ts';
 
 const data = { 'data-1': btoa('value-1\n'), 'data-2': btoa('value-2\n') };
 
@@ -29,6 +30,14 @@ export const secretChecks: readonly ConformanceCheck[] = [
         cluster.expect(lines.includes(`${name}=value-1`), true);
       for (const name of ['data-2', 'p-data-2'])
         cluster.expect(lines.includes(`${name}=value-2`), true);
+    },
+  },
+  {
+    name: 'Secrets should be consumable as environment variable names variable names with various prefixes',
+    suspect: 'kubelet/compute-pod-actions',
+    async run(cluster) {
+      await cluster.create('secrets', { metadata: { name: 'words' }, data });
+      await verifyPrefixes(cluster, { secretRef: { name: 'words' } }, 'data-1=value-1');
     },
   },
   {
