@@ -82,10 +82,10 @@ pods:
 
 # Controllers of Pods, and the small kinds of the core.
 workloads:
-  - why: The real message quotes the template or the policy of a Job with the names of Go's inner types, the course with those of the manifest.
+  - why: The real message quotes the template of a Job with the names of Go's inner types, the course with those of the manifest.
     subject: ^job
     kind: message
-    real: 'spec\.(template|podFailurePolicy): Invalid value: \{"(Spec|labels|Rules)"'
+    real: 'spec\.template: Invalid value: \{"(Spec|labels)"'
   - why: Labels that are empty are quoted as missing.
     kind: message
     real: 'spec\.template\.metadata\.labels: Invalid value: \{\}: `selector` does not match'
@@ -120,8 +120,8 @@ network:
     subject: ^persistent-volume
     kind: message
     real: immutable after creation.*\n@@
-  - why: The real message quotes an immutable value with the names of Go's inner types, the course with those of the manifest.
-    subject: ^(csi-node|csi-storage-capacity|persistent-volume|volume-attachment)$
+  - why: The real message omits an empty `matchLabels` when it quotes a selector.
+    subject: ^csi-storage-capacity$
     request: ^update
     kind: message
     real: '\}: field is immutable'

@@ -50,7 +50,8 @@ describe('applying kubernetes.yaml to a cluster', async () => {
     expect(await apply(manifest)).toEqual({
       code: 0,
       out: 'secret/course-database created (server dry run)\njob.batch/course-worker created (server dry run)\n',
-      err: '',
+      // The manifest is for a real cluster, which implements these fields.
+      err: expect.stringMatching(/^Warning: this cluster ignores \S+hostUsers, \S+procMount\n$/),
     });
   });
 

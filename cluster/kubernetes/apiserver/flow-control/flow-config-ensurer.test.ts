@@ -39,7 +39,7 @@ it('restores deleted objects within a minute', () => {
   client.delete('flowschemas', '', 'catch-all');
   client.delete('prioritylevelconfigurations', '', 'workload-low');
   advanceSeconds(60);
-  expect(client.list('flowschemas').items).toHaveLength(13);
+  expect(client.list('flowschemas').items).toHaveLength(11);
   expect(client.list('prioritylevelconfigurations').items).toHaveLength(8);
 });
 

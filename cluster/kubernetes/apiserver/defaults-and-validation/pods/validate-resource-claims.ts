@@ -9,7 +9,7 @@ import type {
   ResourceClaim,
 } from 'course/kit';
 import { duplicateValue, missingReference, requiredValue } from '#apimachinery';
-import { asGoStruct } from '../fields/go-struct.ts';
+import { asGoValue } from '../fields/go-struct.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
 import { errorIf } from '../fields/validators.ts';
 import { duplicateIf, each, invalidIf, optionalString, required } from './rules.ts';
@@ -23,7 +23,7 @@ export const validatePodResourceClaims = each<PodResourceClaim>((path, claim, ea
     sources.length === 0
       ? 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'
       : 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified';
-  const goClaim = { Name: claim.name ?? '', ...asGoStruct(claim, sourceFields) };
+  const goClaim = asGoValue(claim, 'v1.PodResourceClaim');
   return [
     ...required(optionalString(dnsLabel))(`${path}.name`, claim.name),
     ...duplicateIf(listNames(earlier).includes(claim.name), `${path}.name`, claim.name),

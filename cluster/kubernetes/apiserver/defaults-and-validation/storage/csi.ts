@@ -18,6 +18,7 @@ import {
   validateNonNegative,
   validateString,
 } from '#apimachinery';
+import { asGoValue } from '../fields/go-struct.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import {
@@ -100,7 +101,13 @@ export const csiNodeStrategy: Partial<ResourceStrategy> = {
             (oldDriver) => oldDriver.name === driver.name && !deepEqual(oldDriver, driver),
           ),
         )
-        .map((driver) => invalidValue('spec.drivers', driver, immutableFieldMessage)),
+        .map((driver) =>
+          invalidValue(
+            'spec.drivers',
+            asGoValue(driver, 'storage.k8s.io/v1.CSINodeDriver'),
+            immutableFieldMessage,
+          ),
+        ),
     ];
   },
 };
@@ -156,6 +163,7 @@ export const attachmentStrategy: Partial<ResourceStrategy> = {
       source = {},
     } = (object as Partial<VolumeAttachment>).spec ?? {};
     const { persistentVolumeName: volume, inlineVolumeSpec: inline } = source;
+    const goSpec = asGoValue(object.spec ?? {}, 'storage.k8s.io/v1.VolumeAttachmentSpec');
     const volumeField = 'spec.source.persistentVolumeName';
     const exactlyOneDetail =
       'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
@@ -169,7 +177,10 @@ export const attachmentStrategy: Partial<ResourceStrategy> = {
       ...errorIf(volume && inline, forbiddenValue('spec.source', exactlyOneDetail)),
       ...validateString('spec.nodeName', nodeName, dnsSubdomain),
       ...(old
-        ? validateImmutableField('spec', object.spec ?? {}, old.spec ?? {})
+        ? errorIf(
+            !deepEqual(object.spec ?? {}, old.spec ?? {}),
+            invalidValue('spec', goSpec, immutableFieldMessage),
+          )
         : validateDriverName('spec.attacher', attacher)),
       ...validateOptionalString(volumeField, volume, dnsSubdomain),
     ];

@@ -9,6 +9,7 @@ import {
   type VolumeNodeAffinity,
 } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
+import { asGoValue } from '../fields/go-struct.ts';
 import type { ResourceList } from '../fields/quantities.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import {
@@ -171,7 +172,7 @@ function validateVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeS
       old.nodeAffinity && !deepEqual(spec.nodeAffinity, old.nodeAffinity),
       invalidValue(
         'nodeAffinity',
-        spec.nodeAffinity ?? null,
+        asGoValue(spec.nodeAffinity ?? null, 'v1.VolumeNodeAffinity'),
         'field is immutable, except for updating from beta label to GA',
       ),
     ),

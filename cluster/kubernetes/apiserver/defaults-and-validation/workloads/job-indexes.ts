@@ -1,9 +1,9 @@
 // Validation of the Job fields that list completion indexes, such as `0,2-4`.
 // Upstream: kubernetes pkg/apis/batch/validation/validation.go, validateSuccessPolicy and
 // validateIndexesFormat.
-import type { FieldError, Job, JobSpec, SuccessPolicy, SuccessPolicyRule } from 'course/kit';
+import type { FieldError, Job, JobSpec, SuccessPolicyRule } from 'course/kit';
 import { invalidValue, requiredValue, validateNonNegative } from '#apimachinery';
-import { asGoStruct } from '../fields/go-struct.ts';
+import { asGoValue } from '../fields/go-struct.ts';
 import {
   errorIf,
   validateEach,
@@ -26,7 +26,11 @@ export function validateSuccessPolicy(field: string, spec: JobSpec): FieldError[
   if (!successPolicy) return [];
   if (completionMode !== 'Indexed')
     return [
-      invalidValue(field, quoteSuccessPolicy(successPolicy), 'requires indexed completion mode'),
+      invalidValue(
+        field,
+        asGoValue(successPolicy, 'batch/v1.SuccessPolicy'),
+        'requires indexed completion mode',
+      ),
     ];
   const { rules = [] } = successPolicy;
   const detail = 'at least one rules must be specified when the successPolicy is specified';
@@ -35,13 +39,6 @@ export function validateSuccessPolicy(field: string, spec: JobSpec): FieldError[
     ...validateMaxItems(`${field}.rules`, rules.length, maxRules),
     ...validateEach(`${field}.rules`, rules, (path, rule) => validateRule(path, rule, completions)),
   ];
-}
-
-/** Converts a policy to the form in which the real apiserver prints it in errors. */
-export function quoteSuccessPolicy({ rules }: Partial<SuccessPolicy>): object {
-  return {
-    Rules: rules?.map((rule) => asGoStruct(rule, ['succeededIndexes', 'succeededCount'])) ?? null,
-  };
 }
 
 function validateRule(path: string, rule: SuccessPolicyRule, completions: number): FieldError[] {

@@ -10,11 +10,11 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
+import { asGoValue } from '../fields/go-struct.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { errorIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
-import { quoteSuccessPolicy } from './job-indexes.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 import { validateJobSpec } from './validate-job-spec.ts';
@@ -138,7 +138,8 @@ function validateJobSpecUpdate(spec: JobSpec, { spec: old, status }: Job): Field
       : jobSpec;
   const quoted = {
     ...spec,
-    successPolicy: spec.successPolicy && quoteSuccessPolicy(spec.successPolicy),
+    podFailurePolicy: asGoValue(spec.podFailurePolicy, 'batch/v1.PodFailurePolicy'),
+    successPolicy: asGoValue(spec.successPolicy, 'batch/v1.SuccessPolicy'),
   };
   return [
     ...(spec.completions === old.completions ? [] : validateCompletionsUpdate(spec)),
