@@ -10,6 +10,7 @@ import {
 } from 'course/kit';
 import { clientResourceName } from '../../catalog/resource-names.ts';
 import {
+  devicesQuotaSuffix,
   getQuotaUsage,
   objectCountQuotaName,
   type QuotaUsage,
@@ -48,6 +49,8 @@ export function measureQuota(
 /** Returns true if objects of this resource can count toward the quota resource `name`. */
 export function countsTowardQuota(name: string, { group, resource }: ApiResource): boolean {
   if (name.startsWith('count/')) return name === objectCountQuotaName({ group, resource });
+  if (name.endsWith(devicesQuotaSuffix))
+    return group === 'resource.k8s.io' && resource === 'resourceclaims';
   if (group !== '') return false;
   if (name === 'requests.storage' || name.includes('.storageclass.storage.k8s.io/'))
     return resource === 'persistentvolumeclaims';

@@ -8,6 +8,7 @@ import {
   type PodSpec,
   parseQuantity,
   type Quantity,
+  type ResourceClaimObject,
   type ResourceRequirements,
   type Service,
   type Unstructured,
@@ -16,6 +17,12 @@ import { withStatusResources } from '../../../objects/pod-resources.ts';
 
 /** Amounts keyed by quota resource name, such as `pods` or `requests.cpu`. */
 export type QuotaUsage = Readonly<Record<string, Amount>>;
+
+/** Follows a DeviceClass's name in the quota on its devices. */
+export const devicesQuotaSuffix = '.deviceclass.resource.k8s.io/devices';
+
+/** A request for all devices counts as the most that a claim can get. */
+const maxDevicesPerClaim = 32;
 
 const one = parseQuantity('1');
 
@@ -38,6 +45,8 @@ const legacyCountedResources = [
  */
 export function getQuotaUsage({ group, resource }: ApiResource, object: Unstructured): QuotaUsage {
   const usage: Record<string, Amount> = { [objectCountQuotaName({ group, resource })]: one };
+  if (group === 'resource.k8s.io' && resource === 'resourceclaims')
+    return { ...usage, ...getDeviceUsage(object as unknown as ResourceClaimObject) };
   if (group !== '') return usage;
   if (legacyCountedResources.includes(resource)) usage[resource] = one;
   if (resource === 'pods') return { ...usage, ...getPodUsage(object as Pod) };
@@ -128,6 +137,20 @@ function getServiceUsage({ spec }: Service): QuotaUsage {
     'services.nodeports': parseQuantity(String(ports.length)),
     'services.loadbalancers': parseQuantity(spec?.type === 'LoadBalancer' ? '1' : '0'),
   };
+}
+
+/** Any of a request's alternatives may be chosen, so each class is charged for its largest. */
+function getDeviceUsage({ spec }: ResourceClaimObject): QuotaUsage {
+  const usages = (spec?.devices?.requests ?? []).map(({ exactly, firstAvailable = [] }) =>
+    (exactly ? [exactly] : firstAvailable)
+      .map(({ deviceClassName, allocationMode, count = 1 }) => ({
+        [deviceClassName + devicesQuotaSuffix]: parseQuantity(
+          String(allocationMode === 'All' ? maxDevicesPerClaim : count),
+        ),
+      }))
+      .reduce(maxResources, {}),
+  );
+  return sumResources(usages);
 }
 
 function getClaimUsage({ spec }: PersistentVolumeClaim): QuotaUsage {
