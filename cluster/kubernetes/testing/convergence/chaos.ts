@@ -2,7 +2,7 @@ import type { ResourceName } from 'course/kit';
 import type { Json } from '../../../client/cluster-client.ts';
 import { components } from '../../components.ts';
 import type { Chance } from './chance.ts';
-import { images, policies, type Workload, workloadSpecs } from './manifests.ts';
+import { deviceSpecs, images, policies, type Workload, workloadSpecs } from './manifests.ts';
 import { nameOf, type Session } from './session.ts';
 import type { TimedMachine } from './timed-machine.ts';
 
@@ -14,6 +14,10 @@ const scalable = ['deployments', 'statefulsets', 'replicasets', 'replicationcont
 const controllers = components.filter((each) => 'start' in each).map(({ name }) => name);
 const holdFinalizer = 'example.com/hold';
 const settings = (namespace: string) => ({ metadata: { namespace, name: 'settings' } });
+const claimTemplate = (namespace: string) => ({
+  metadata: { namespace, name: 'device' },
+  spec: deviceSpecs.template,
+});
 const named = (name: string) => ({ metadata: { name } });
 
 /**
@@ -44,6 +48,9 @@ export class Chaos {
     for (const name of namespaces) await this.#session.create('namespaces', named(name));
     await this.#session.create('priorityclasses', { ...named('urgent'), value: 1000 });
     await this.#session.create('configmaps', settings('red'));
+    await this.#session.create('deviceclasses', { ...named('any'), spec: {} });
+    await this.#session.create('resourceslices', { ...named('all'), spec: deviceSpecs.slice });
+    await this.#session.create('resourceclaimtemplates', claimTemplate('red'));
     for (let count = 0; count < 3; count++) await this.#createWorkload();
   }
 
@@ -79,7 +86,10 @@ export class Chaos {
       this.#repairMachine(node);
       await this.#repairNode(node);
     }
-    for (const namespace of namespaces) await session.create('configmaps', settings(namespace));
+    for (const namespace of namespaces) {
+      await session.create('configmaps', settings(namespace));
+      await session.create('resourceclaimtemplates', claimTemplate(namespace));
+    }
     const patchAll = async (resource: ResourceName, spec: object) => {
       for (const each of await session.list(resource))
         await session.patch(resource, each, { spec });

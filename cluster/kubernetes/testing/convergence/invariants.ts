@@ -130,6 +130,19 @@ const invariants = {
       ...statusChecks(autoscaler, { currentReplicas: replicas }),
     };
   },
+  resourceclaims(claim, all) {
+    const deviceOf = ({ status }: Json) => status?.allocation?.devices.results[0].device;
+    const users = all.pods!.filter(
+      (pod) => !isFinished(pod) && dependents(pod, [claim]).length > 0,
+    );
+    const holders = all.resourceclaims!.filter(
+      (each) => deviceOf(each) && deviceOf(each) === deviceOf(claim),
+    );
+    return {
+      reservedFor: [claim.status?.reservedFor?.map(({ name }: Json) => name) ?? [], namesOf(users)],
+      'claims on its device': [holders.length, users.length],
+    };
+  },
   persistentvolumeclaims: () => ({}),
   persistentvolumes: (volume) => statusChecks(volume, { phase: 'Bound' }),
 } satisfies Partial<Record<ResourceName, (object: Json, all: Snapshot) => Checks>>;

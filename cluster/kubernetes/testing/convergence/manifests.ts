@@ -14,7 +14,8 @@ export const workloadSpecs = {
     return {
       ...podSpec(chance, restartPolicy),
       ...chance.oneIn(4, { activeDeadlineSeconds: 40 }),
-      ...chance.oneIn(4, { nodeName: 'node-1' }),
+      // Only the scheduler allocates claims.
+      ...chance.oneIn(4, { nodeName: 'node-1', resourceClaims: [] }),
     };
   },
   replicationcontrollers: (chance, app) => ({ ...replicatedSpec(chance, app), selector: { app } }),
@@ -115,6 +116,19 @@ function jobSpec(chance: Chance, app: string): object {
   };
 }
 
+/** Enough devices for all Pods, and a template that requests one of them. */
+export const deviceSpecs = {
+  slice: {
+    driver: 'example.com',
+    pool: { name: 'all', generation: 1, resourceSliceCount: 1 },
+    allNodes: true,
+    devices: Array.from({ length: 80 }, (_, index) => ({ name: `d${index}` })),
+  },
+  template: {
+    spec: { devices: { requests: [{ name: 'one', exactly: { deviceClassName: 'any' } }] } },
+  },
+};
+
 const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
 const probe = { httpGet: { port: 80 }, periodSeconds: 5 };
 const setup = { name: 'setup', image: 'tool:1', command: ['sleep', '3'] };
@@ -147,5 +161,8 @@ function podSpec(chance: Chance, restartPolicy: string): object {
     terminationGracePeriodSeconds: chance.pick([0, 10, 30]),
     ...chance.oneIn(3, { initContainers }),
     ...chance.oneIn(3, { volumes: [{ name: 'files', ...volume }] }),
+    ...chance.oneIn(3, {
+      resourceClaims: [{ name: 'device', resourceClaimTemplateName: 'device' }],
+    }),
   };
 }
