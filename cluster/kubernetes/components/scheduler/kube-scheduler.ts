@@ -33,7 +33,7 @@ type SchedulingFailure = Extract<Outcome, { readonly message: string }>;
 /** Limits the Pods scheduled in one turn, so that other components don't wait too long to run. */
 const maxPodsPerTurn = 200;
 /** Searching a node for devices can take much longer than all the other filters. */
-const maxDeviceSearchesPerTurn = 5;
+const maxDeviceSearchesPerTurn = 4;
 
 export interface KubeSchedulerOptions {
   readonly parts: ClusterParts;

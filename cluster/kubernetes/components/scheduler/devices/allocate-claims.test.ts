@@ -118,6 +118,14 @@ it('gives up when there are too many combinations of alternatives', () => {
   expect(() => choose({ requests }, { slices: [gpus(16)] })).toThrow('timed out');
 });
 
+it('gives up when a selector costs too much on all the devices together', () => {
+  const list = JSON.stringify([...Array(20).keys()]);
+  const slow = where(`index >= 0 && ${list}.all(a, ${list}.all(b, ${list}.all(c, a >= 0)))`);
+  const claim = { requests: [request('a', slow)] };
+  expect(choose(claim, { slices: [gpus(1)] })).toBe('a=gpu-0');
+  expect(() => choose(claim, { slices: [gpus(16)] })).toThrow('timed out');
+});
+
 it('finds an allocation by matching exactly when the exercise finds one', () => {
   const random = seededRandom(1);
   const verdicts = Array.from({ length: 200 }, () => {

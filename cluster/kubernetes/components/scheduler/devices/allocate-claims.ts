@@ -5,10 +5,11 @@ import {
   type Node,
   type ResourceClaimObject,
 } from 'course/kit';
+import type { DeviceEvaluator } from '../../../apiserver/cel/device-evaluator.ts';
 import type { ClusterParts } from '../../../parts.ts';
 import { type Alternative, appliesTo, listAlternatives } from '../../resource-claim/requests.ts';
 import { createAllocationResult, type SatisfiedDemand } from './allocation-result.ts';
-import { callAllocator, type Evaluate, estimateChoices, type Inventory } from './call-allocator.ts';
+import { callAllocator, estimateChoices, type Inventory } from './call-allocator.ts';
 import { DeviceFilter } from './device-filter.ts';
 import { matchDevices } from './match-devices.ts';
 import { formatDeviceId, gatherPools, type Pool, type PooledDevice } from './pools.ts';
@@ -31,7 +32,7 @@ const maxAllocatorSteps = 60_000;
 /** The slices, classes and allocated devices of the whole cluster, and the code to search them with. */
 export interface AllocationContext extends Inventory {
   readonly parts: Pick<ClusterParts, 'scheduler/device-allocation' | 'scheduler/node-affinity'>;
-  readonly evaluate: Evaluate;
+  readonly evaluate: DeviceEvaluator;
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Device, DeviceClass, DeviceSelector, ExactDeviceRequest } from 'course/kit';
+import type { DeviceEvaluator } from '../../../apiserver/cel/device-evaluator.ts';
 import type { Evaluate } from './call-allocator.ts';
 import type { PooledDevice } from './pools.ts';
 import { AllocationError, type SearchBudget } from './search.ts';
@@ -8,13 +9,13 @@ const stepsPerEvaluation = 20;
 /** Evaluates selectors once per device, and keeps their errors away from the exercise's code. */
 export class DeviceFilter {
   readonly #classes: readonly DeviceClass[];
-  readonly #evaluate: Evaluate;
+  readonly #evaluate: DeviceEvaluator;
   readonly #budget: SearchBudget;
   readonly #results = new Map<Device, Map<string, boolean | Error>>();
   /** A selector's error that only matters if no allocation is found without its device. */
   deferredError: AllocationError | undefined;
 
-  constructor(classes: readonly DeviceClass[], evaluate: Evaluate, budget: SearchBudget) {
+  constructor(classes: readonly DeviceClass[], evaluate: DeviceEvaluator, budget: SearchBudget) {
     this.#classes = classes;
     this.#evaluate = evaluate;
     this.#budget = budget;
@@ -67,12 +68,12 @@ export class DeviceFilter {
     const results = this.#results.get(device) ?? new Map<string, boolean | Error>();
     this.#results.set(device, results);
     if (results.has(expression)) return results.get(expression)!;
-    this.#budget.spend(stepsPerEvaluation);
     try {
-      results.set(expression, this.#evaluate(expression, driver, device));
+      results.set(expression, this.#evaluate(expression, driver, device, this.#budget));
     } catch (error) {
       results.set(expression, error as Error);
     }
+    this.#budget.spend(stepsPerEvaluation);
     return results.get(expression)!;
   }
 }

@@ -25,11 +25,12 @@ export class AllocationTimeout extends AllocationError {}
 
 /** Limits the work for one Pod on one node. It counts steps, because no decision may depend on real time. */
 export class SearchBudget {
-  #steps = 200_000;
+  /** CEL subtracts its own cost from this. */
+  left = 100_000;
 
   spend(steps: number): void {
-    this.#steps -= steps;
-    if (this.#steps < 0) throw new AllocationTimeout('timed out trying to allocate devices');
+    this.left -= steps;
+    if (this.left < 0) throw new AllocationTimeout('timed out trying to allocate devices');
   }
 }
 
