@@ -12,6 +12,7 @@ const choicesInLessons: readonly [simulation: string, ...labels: string[]][] = [
   ['etcd/raft-log-replication', 'stop node 3', 'disconnect node 3'],
   ['scheduler/node-resources-fit', 'delete Pod a on node-1', "halve Pod d's request"],
   ['scheduler/taints-tolerations', 'delete db-3 on b', "double web-6's request"],
+  ['scheduler/device-allocation', 'delete the oldest Pod'],
   ['proxy/service-proxy', 'open 30 connections like this', 'stop kube-proxy', 'remove Pod a'],
   ['kubelet/compute-pod-actions', 'make app hang', 'kill the sandbox'],
   ['controllers/statefulset', 'disconnect the node of db-1', 'scale down by one Pod'],

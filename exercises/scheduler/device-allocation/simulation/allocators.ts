@@ -1,6 +1,6 @@
 import type { ResourceSlice } from 'course/kit';
+import type { allocate, Claim } from '#exercise/scheduler/device-allocation';
 import { formatList, pluralize } from '#simulation';
-import type { allocate, Claim } from '../stub.ts';
 
 export interface AllocatorPart {
   readonly allocate: typeof allocate;

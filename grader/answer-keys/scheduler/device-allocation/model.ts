@@ -19,8 +19,8 @@ export function findViolation(
   allocation: Result[][],
 ): string | undefined {
   return (
-    findBadChoice(claims, inventory, allocation) ??
-    claims.flatMap((claim, i) => checkCounts(claim, i, allocation[i]!))[0]
+    claims.flatMap((claim, i) => checkCounts(claim, i, allocation[i]!))[0] ??
+    findBadChoice(claims, inventory, allocation)
   );
 }
 
@@ -66,7 +66,10 @@ function findBadChoice(
       constraints.map((each) => checkConstraint(each, results, i, inventory)).find(Boolean);
     if (violation) return violation;
   }
-  return twice && `Rule 10: ${formatId(twice)} is allocated twice.`;
+  return (
+    twice &&
+    `Rule 10: ${formatId(twice)} is allocated twice. Track used devices across all requests. If you compare candidates by identity, note that each call to listFreeDevices creates new objects.`
+  );
 }
 
 function checkResult(
@@ -114,12 +117,13 @@ function checkCounts(
   claimIndex: number,
   results: readonly Result[],
 ): string[] {
-  return requests
-    .filter(({ name, exactly }) => countFor(name, results) !== exactly.count)
-    .map(
-      ({ name, exactly }) =>
-        `Rule 9: "${name}" in claims[${claimIndex}] has a count of ${exactly.count}, but got ${countFor(name, results)}.`,
-    );
+  return requests.flatMap(({ name, exactly: { count } }) => {
+    const got = countFor(name, results);
+    if (got === count) return [];
+    const advice =
+      got > count ? ' If you undo a choice (rule 12), remove it from the result too.' : '';
+    return `Rule 9: "${name}" in claims[${claimIndex}] has a count of ${count}, but got ${got}.${advice}`;
+  });
 }
 
 function countFor(name: string, results: readonly Result[]): number {

@@ -186,7 +186,9 @@ export const mutants: Mutant[] = [
     name: 'checks-constraints-before-adding',
     find: '[...chosen[claimIndex]!, { request, candidate }], each',
     replace: 'chosen[claimIndex], each',
-    fails: ['Backtracking > allocates two GPUs on the same NUMA node (rule 11)'],
+    fails: [
+      'Backtracking > skips a GPU that breaks a constraint, or fully undoes choosing it (rules 11 and 12)',
+    ],
   },
   {
     name: 'checks-only-the-first-constraint',
@@ -213,7 +215,35 @@ export const mutants: Mutant[] = [
     find: 'new Set(needs.flatMap(({ candidates }) => candidates)).size',
     replace: 'needs.flatMap(({ candidates }) => candidates).length',
     fails: [
-      "Impossible claims > doesn't search if the requests have too few devices between them (rule 14)",
+      "Impossible claims > doesn't search if the counts add up to more devices than there are (rule 14)",
     ],
+  },
+  {
+    name: 'continues-after-the-first-candidate',
+    find: 'candidates.slice(index + 1)',
+    replace: 'candidates.slice(1)',
+    fails: [
+      "Impossible claims > doesn't reorder a request's GPUs when a later request fails (rule 13)",
+    ],
+  },
+  {
+    name: 'checks-constraints-only-at-the-end',
+    find: '  const open = needs.filter(({ count }) => count > 0).map((need) => narrow(need, chosen));\n  const [need, ...rest] = open;\n  if (!need) return chosen;\n',
+    replace:
+      '  const open = needs.map((need) => ({ ...narrow({ ...need, constraints: [] }, chosen), constraints: need.constraints })).sort((a, b) => !a.count - !b.count);\n  const [need, ...rest] = open;\n  if (!need?.count) return open.every(({ constraints, claimIndex }) => constraints.every((each) => meetsConstraint(chosen[claimIndex], each))) ? chosen : undefined;\n',
+    fails: ["Impossible claims > doesn't build on choices that break a constraint (rule 13)"],
+  },
+  {
+    name: 'carries-its-position-into-the-next-request',
+    find: '[remaining, ...rest]',
+    replace:
+      '[remaining, ...rest.map((each) => ({ ...each, candidates: each.candidates.slice(index + 1) }))]',
+    fails: ['Counts > starts from the first device again for each request (rule 9)'],
+  },
+  {
+    name: 'lists-free-devices-for-each-request',
+    find: 'free.filter(',
+    replace: 'listFreeDevices(inventory).filter(',
+    fails: ['Counts > gives two requests different devices (rules 9 and 10)'],
   },
 ];

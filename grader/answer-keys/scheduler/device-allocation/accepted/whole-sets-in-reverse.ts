@@ -117,26 +117,23 @@ export function allocate(
         for (const rest of subsets(from.slice(i + 1), size - 1)) yield [first, ...rest];
   }
   function* fill(
-    [request, ...others]: readonly Request[],
+    { requests: [request, ...others], constraints = [] }: Claim,
     free: Candidate[],
+    choices: Choice[],
   ): Generator<[Choice[], Candidate[]]> {
-    if (!request) return yield [[], free];
+    if (!constraints.every((each) => meetsConstraint(choices, each))) return;
+    if (!request) return yield [choices, free];
     for (const set of subsets(suitable(request, free), request.exactly.count))
-      for (const [choices, left] of fill(
-        others,
+      yield* fill(
+        { requests: others, constraints },
         free.filter((each) => !set.includes(each)),
-      ))
-        yield [
-          [...choices, ...set.map((candidate) => ({ request: request.name, candidate }))],
-          left,
-        ];
+        [...choices, ...set.map((candidate) => ({ request: request.name, candidate }))],
+      );
   }
   function solve([claim, ...others]: readonly Claim[], free: Candidate[]): Choice[][] | undefined {
     if (!claim) return [];
-    for (const [choices, left] of fill(claim.requests, free)) {
-      const rest =
-        (claim.constraints ?? []).every((each) => meetsConstraint(choices, each)) &&
-        solve(others, left);
+    for (const [choices, left] of fill(claim, free, [])) {
+      const rest = solve(others, left);
       if (rest) return [choices, ...rest];
     }
     return undefined;

@@ -24,7 +24,7 @@ const twoModels = inventory([gpus({ model: 'a100' }, { model: 't4' })]);
 
 /** Tests `allocate` with constraints and dead ends (rules 11 and 12). */
 export function testBacktracking(): void {
-  it('allocates two GPUs on the same NUMA node (rule 11)', () => {
+  it('skips a GPU that breaks a constraint, or fully undoes choosing it (rules 11 and 12)', () => {
     checkAllocate([[pair], inventory([gpusOn(0, 1, 0, 1)])], [[pair], inventory([gpusOn(0, 1)])]);
   });
 

@@ -42,10 +42,15 @@ export function testCounts(): void {
 
   it('allocates only selectable devices (rule 9)', () => {
     const mixed = inventory([nics({}), gpus({ model: 't4' }, { model: 'a100' }, { model: 't4' })]);
+    checkAllocate([[wantsModel('a100')], mixed], [[wantsModel('h100')], mixed]);
+  });
+
+  it('starts from the first device again for each request (rule 9)', () => {
+    const node = inventory([nics({}), gpus({}, {})]);
+    const [forGpus, forLink] = [request('gpus', 2), request('link', 1, 'nic')];
     checkAllocate(
-      [[wantsModel('a100')], mixed],
-      [[wantsModel('h100')], mixed],
-      [[claim([request('gpus', 2), request('link', 1, 'nic')])], mixed],
+      [[claim([forGpus, forLink])], node],
+      [[claim([forGpus]), claim([forLink])], node],
     );
   });
 

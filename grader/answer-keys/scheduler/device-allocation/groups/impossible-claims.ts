@@ -23,22 +23,31 @@ import {
 } from '../objects.ts';
 
 /** How often a search may read attributes. Each is several times what a plain, correct one needs. */
-const maxReads = { small: 5000, large: 2_000_000 } as const;
+const maxReads = { small: 15_000, large: 2_000_000 } as const;
 const sameNuma = match(numaNode);
-const everyOrder = 'Once it has tried gpu-0 with gpu-1, it must not try gpu-1 with gpu-0.';
+const everyOrder =
+  'Once it has tried gpu-1 with gpu-2, it must not try gpu-2 with gpu-1. Continue after the device that you just chose.';
 
 /** Tests that `allocate` gives up quickly (rules 13 and 14). */
 export function testImpossibleClaims(): void {
   it("doesn't reorder a request's GPUs when a later request fails (rule 13)", () => {
     const mismatched = nics({ [pcieRoot]: 'pci0' }, { [pcieRoot]: 'pci1' });
-    const withGpus = (count: number): Case => [
+    const withGpus = (count: number, total: number): Case => [
       [claim([request('gpus', count), request('links', 2, 'nic')], match(pcieRoot, 'links'))],
-      inventory([gpus(...repeat(count, {})), mismatched]),
+      inventory([gpus(...repeat(total, {})), mismatched]),
     ];
     // An allocator that always gives up shouldn't earn this group's points.
     checkAllocate([[claim([request('gpus', 7)])], inventory([gpus(...repeat(7, {}))])]);
-    expectGivesUp(...withGpus(7), everyOrder);
-    expectGivesUp(...withGpus(12), everyOrder, maxReads.large);
+    expectGivesUp(...withGpus(5, 10), everyOrder);
+    expectGivesUp(...withGpus(12, 12), everyOrder, maxReads.large);
+  });
+
+  it("doesn't build on choices that break a constraint (rule 13)", () => {
+    expectGivesUp(
+      [claim([request('train', 3), request('test', 3)], sameNuma)],
+      inventory([gpusOn(0, 0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 5)]),
+      'Check the constraints after each choice, not only once every request has its devices.',
+    );
   });
 
   it("doesn't try every order of a NUMA node's GPUs (rule 13)", () => {
@@ -54,7 +63,7 @@ export function testImpossibleClaims(): void {
     );
   });
 
-  it("doesn't search if the requests have too few devices between them (rule 14)", () => {
+  it("doesn't search if the counts add up to more devices than there are (rule 14)", () => {
     expectGivesUp(
       repeat(13, claim([request('gpus', 1)], sameNuma)),
       inventory([gpusOn(...repeat(12, 0)), nics({})]),
