@@ -14,6 +14,7 @@ import {
 } from 'course/kit';
 import { SmallServer } from '../../../exercises/small-cluster/store/small-server.ts';
 import { ExpressionCompiler } from '../apiserver/admission/cel/expression-compiler.ts';
+import { expressions } from '../apiserver/cel/compile.ts';
 import { getStrategy } from '../apiserver/defaults-and-validation/strategies.ts';
 import type { ClusterParts } from '../parts.ts';
 
@@ -72,6 +73,6 @@ function createStrategy(others: Client, resource: ResourceName): ResourceStrateg
     findNamespace: () => namespace,
     clock: manualClock(),
     serviceNetwork: '10.0.0.0/24',
-    compiler: new ExpressionCompiler(),
+    compiler: new ExpressionCompiler(() => expressions),
   });
 }
