@@ -65,7 +65,6 @@ class NodeSearch {
   readonly #pools: readonly Pool[];
   readonly #devices: readonly PooledDevice[];
   readonly #free: ReadonlySet<PooledDevice>;
-  readonly #adminViews: PooledDevice[][] = [];
   readonly #budget = new SearchBudget();
   readonly #filter: DeviceFilter;
   #allocatorSteps = 0;
@@ -140,7 +139,7 @@ class NodeSearch {
       request,
       // `All` needs at least one device, and fails if any of them is taken.
       count: allocationMode === 'All' ? Math.max(1, select(this.#devices).length) : count,
-      candidates: select(adminAccess ? this.#getAdminView(claimIndex) : [...this.#free]),
+      candidates: select(adminAccess ? this.#devices : [...this.#free]),
       constraints: (devicesOf(claim).constraints ?? []).filter((each) => appliesTo(each, name)),
     };
   }
@@ -151,20 +150,6 @@ class NodeSearch {
       throw new AllocationError(
         `${subject}: asks for all devices, but resource pool ${pool.name} is currently ${pool.isComplete ? 'invalid' : 'being updated'}`,
       );
-  }
-
-  /**
-   * A claim with admin access gets its own copies of the devices, so that it competes with nobody.
-   * As upstream, it does compete with ordinary requests in the same claim or a later one.
-   */
-  #getAdminView(index: number): PooledDevice[] {
-    const competes = this.#requests.some(
-      ({ claimIndex, alternatives }) => claimIndex >= index && !alternatives[0]?.adminAccess,
-    );
-    this.#adminViews[index] ??= this.#devices.map((each) =>
-      competes && this.#free.has(each) ? each : { ...each },
-    );
-    return this.#adminViews[index];
   }
 
   #assign(demands: readonly Demand[]): Assignment | undefined {

@@ -10,7 +10,7 @@ export function matchDevices(
   demands: readonly Demand[],
   budget: SearchBudget,
 ): Assignment | undefined {
-  const assignment = findMatching(demands, budget);
+  const assignment = matchWithAdminAccess(demands, budget);
   const constrained = demands.find(({ constraints }) => constraints.length > 0);
   if (!assignment || !constrained) return assignment;
   const constraint = constrained.constraints[0]!;
@@ -46,6 +46,38 @@ function readAttribute(
     ([name]) => name === matchAttribute || `${id.driver}/${name}` === matchAttribute,
   );
   return found && JSON.stringify(found[1]);
+}
+
+/** A matching can't share devices, so those for admin access are chosen by backtracking. */
+function matchWithAdminAccess(
+  demands: readonly Demand[],
+  budget: SearchBudget,
+): Assignment | undefined {
+  const ordinary = demands.map((each) => (each.request.adminAccess ? { ...each, count: 0 } : each));
+  const assignment = findMatching(ordinary, budget);
+  const index = demands.findIndex(({ request, count }) => request.adminAccess && count > 0);
+  const admin = demands[index];
+  if (!assignment || !admin) return assignment;
+  for (let i = 0; i + admin.count <= admin.candidates.length; i++) {
+    const device = admin.candidates[i]!;
+    const rest = { ...admin, count: admin.count - 1, candidates: admin.candidates.slice(i + 1) };
+    const remaining = demands.map((each) => withhold(each, device, admin)).with(index, rest);
+    budget.spend(demands.reduce((sum, { candidates }) => sum + candidates.length, 0));
+    const found = matchWithAdminAccess(remaining, budget);
+    if (found) return found.with(index, [device, ...found[index]!]);
+  }
+  return undefined;
+}
+
+/** As upstream, admin access competes with its own claim, and with ordinary requests in later ones. */
+function withhold(demand: Demand, device: PooledDevice, admin: Demand): Demand {
+  const { claimIndex, request, candidates } = demand;
+  const competes = request.adminAccess
+    ? claimIndex === admin.claimIndex
+    : claimIndex >= admin.claimIndex;
+  return competes
+    ? { ...demand, candidates: candidates.filter((each) => each !== device) }
+    : demand;
 }
 
 /** Kuhn's algorithm: a demand takes a free device, or one whose holder can move to another. */
