@@ -53,7 +53,7 @@ describe('kubectl get', () => {
 
   it('omits headers with --no-headers, and prints nothing for an empty list', () => {
     expect(print('serviceaccounts', [stored('default')], { noHeaders: true })).toEqual([
-      'default   12h',
+      'default   0     12h',
     ]);
     expect(print('serviceaccounts', [])).toEqual([]);
   });

@@ -33,7 +33,7 @@ const resourceColumns: { readonly [R in ResourceName]: readonly Column<ResourceT
   replicationcontrollers: workloads.replicationControllerColumns,
   resourcequotas: core.quotaColumns,
   secrets: core.secretColumns,
-  serviceaccounts: core.nameAndAge,
+  serviceaccounts: core.serviceAccountColumns,
   services: network.serviceColumns,
   apiservices: apiServiceColumns,
   controllerrevisions: workloads.controllerRevisionColumns,

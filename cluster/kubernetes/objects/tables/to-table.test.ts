@@ -25,11 +25,12 @@ describe('toTable', () => {
       metadata: { resourceVersion: '9', continue: 'next' },
       columnDefinitions: [
         { name: 'Name', type: 'string', format: 'name', description: '', priority: 0 },
+        { name: 'Secrets', type: 'string', format: '', description: '', priority: 0 },
         { name: 'Age', type: 'string', format: '', description: '', priority: 0 },
       ],
       rows: [
         {
-          cells: ['a', '5m'],
+          cells: ['a', 0, '5m'],
           object: { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata },
         },
       ],

@@ -8,6 +8,7 @@ import type {
   ResourceQuota,
   RuntimeClass,
   Secret,
+  ServiceAccount,
 } from 'course/kit';
 import { formatAge } from '../age.ts';
 import {
@@ -37,6 +38,12 @@ export const secretColumns: readonly Column<Secret>[] = [
   nameColumn,
   textColumn('Type', ({ type }) => type),
   textColumn('Data', ({ data }) => countEntries(data)),
+  ageColumn,
+];
+
+export const serviceAccountColumns: readonly Column<ServiceAccount>[] = [
+  nameColumn,
+  textColumn('Secrets', ({ secrets = [] }) => secrets.length),
   ageColumn,
 ];
 
