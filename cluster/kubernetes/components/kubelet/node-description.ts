@@ -66,7 +66,6 @@ function createNodeInfo(name: string, machine: MachineDescription): NodeSystemIn
     bootID: formatUuid(id.slice(32)),
     containerRuntimeVersion: 'containerd://course',
     kubeletVersion: `${kubernetesVersion.gitVersion}-course`,
-    // Kubelets no longer report this deprecated field.
-    kubeProxyVersion: '',
-  };
+    // The type still requires `kubeProxyVersion`, which kubelets no longer report.
+  } as NodeSystemInfo;
 }
