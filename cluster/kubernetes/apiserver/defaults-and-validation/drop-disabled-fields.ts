@@ -24,12 +24,34 @@ const disabledPodFields: readonly DisabledField[] = [
 const disabledPathsByResource: Readonly<Record<string, readonly string[]>> = {
   csidrivers: ['spec.nodeAllocatableUpdatePeriodSeconds'],
   deployments: ['status.terminatingReplicas'],
+  deviceclasses: ['spec.extendedResourceName'],
   horizontalpodautoscalers: [
     'spec.behavior.scaleDown.tolerance',
     'spec.behavior.scaleUp.tolerance',
   ],
   pods: ['status.extendedResourceClaimStatus'],
   replicasets: ['status.terminatingReplicas'],
+  resourceclaims: [
+    'status.allocation.allocationTimestamp',
+    'status.allocation.devices.results.bindingConditions',
+    'status.allocation.devices.results.bindingFailureConditions',
+    'status.allocation.devices.results.consumedCapacity',
+    'status.allocation.devices.results.shareID',
+    'status.devices.shareID',
+  ],
+  resourceslices: [
+    'spec.devices.allNodes',
+    'spec.devices.allowMultipleAllocations',
+    'spec.devices.bindingConditions',
+    'spec.devices.bindingFailureConditions',
+    'spec.devices.bindsToNode',
+    'spec.devices.consumesCounters',
+    'spec.devices.nodeName',
+    'spec.devices.nodeSelector',
+    'spec.devices.taints',
+    'spec.perDeviceNodeSelection',
+    'spec.sharedCounters',
+  ],
   volumeattachments: ['status.attachError.errorCode', 'status.detachError.errorCode'],
 };
 

@@ -2,7 +2,6 @@ import type { DeviceClass, DeviceConfiguration, ResourceStrategy } from 'course/
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { fields } from '../pods/rules.ts';
 import { listOf, opaque } from './device-fields.ts';
-import { dropAlphaFields } from './drop-alpha-fields.ts';
 import { deviceSelectors } from './validate-selectors.ts';
 
 /** Upstream: kubernetes pkg/apis/resource/validation/validation.go, ValidateDeviceClass. */
@@ -12,8 +11,7 @@ export function deviceClassStrategy(compiler: ExpressionCompiler): Partial<Resou
     config: listOf(fields<DeviceConfiguration>({ opaque })),
   });
   return {
-    default: (object) =>
-      dropAlphaFields({ spec: {}, ...object }, { spec: ['extendedResourceName'] }),
+    default: (object) => ({ spec: {}, ...object }),
     validate: (object) => validateSpec('spec', object.spec as DeviceClass['spec']),
   };
 }

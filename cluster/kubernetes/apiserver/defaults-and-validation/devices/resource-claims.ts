@@ -16,22 +16,10 @@ import type { FindNamespace } from '../namespaces.ts';
 import { forbiddenIf } from '../pods/rules.ts';
 import { defaultClaimSpec } from './default-claim.ts';
 import { dropReleasedDevices } from './device-statuses.ts';
-import { dropAlphaFields } from './drop-alpha-fields.ts';
 import { validateDeviceClaim } from './validate-claim-spec.ts';
 import { validateClaimStatus } from './validate-claim-status.ts';
 
 const adminAccessLabel = 'resource.kubernetes.io/admin-access';
-
-const alphaFields = {
-  'status.allocation': ['allocationTimestamp'],
-  'status.allocation.devices.results': [
-    'bindingConditions',
-    'bindingFailureConditions',
-    'consumedCapacity',
-    'shareID',
-  ],
-  'status.devices': ['shareID'],
-};
 
 export function resourceClaimStrategy(
   compiler: ExpressionCompiler,
@@ -40,7 +28,7 @@ export function resourceClaimStrategy(
   return {
     default(object) {
       const { spec } = object as Partial<ResourceClaimObject>;
-      return dropAlphaFields({ ...object, spec: defaultClaimSpec(spec) }, alphaFields);
+      return { ...object, spec: defaultClaimSpec(spec) };
     },
     admit: (object, old) =>
       object.status && old?.status

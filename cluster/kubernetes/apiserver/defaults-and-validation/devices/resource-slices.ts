@@ -25,37 +25,18 @@ import {
   positive,
   setOf,
 } from './device-fields.ts';
-import { dropAlphaFields } from './drop-alpha-fields.ts';
 
 type Spec = Partial<ResourceSlice['spec']>;
 
 const maxDevices = 128;
 const maxValueBytes = 64;
 
-const alphaFields = {
-  spec: ['perDeviceNodeSelection', 'sharedCounters'],
-  'spec.devices': [
-    'allNodes',
-    'allowMultipleAllocations',
-    'bindingConditions',
-    'bindingFailureConditions',
-    'bindsToNode',
-    'consumesCounters',
-    'nodeName',
-    'nodeSelector',
-    'taints',
-  ],
-};
-
 /** Upstream: kubernetes pkg/apis/resource/validation/validation.go, ValidateResourceSlice. */
 export const resourceSliceStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const spec = (object.spec ?? {}) as Spec;
     const devices = spec.devices?.map(normalizeCapacity);
-    return dropAlphaFields(
-      { ...object, spec: { ...spec, ...(devices && { devices }) } },
-      alphaFields,
-    );
+    return { ...object, spec: { ...spec, ...(devices && { devices }) } };
   },
   validate(object, old) {
     const spec = (object.spec ?? {}) as Spec;
