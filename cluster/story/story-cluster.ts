@@ -1,10 +1,30 @@
-import { type Client, type ManualClock, manualClock, type Random, seededRandom } from 'course/kit';
+import {
+  type Client,
+  type ManualClock,
+  manualClock,
+  type Random,
+  type ResourceName,
+  seededRandom,
+} from 'course/kit';
 import { bindRole, Cluster, type ClusterParts, groupSubject, type WriteNarration } from '#cluster';
 import type { Write } from '#small-cluster';
 import { StoryMachine } from './story-machine.ts';
 
 /** On average, one in this many messages is delayed. */
 const delayOneIn = 4;
+/**
+ * Every informer that can be delayed uses up random numbers. List new resources here, or each seed
+ * will produce a different story than the lessons describe.
+ */
+const neverDelayed: ReadonlySet<ResourceName> = new Set([
+  'deviceclasses',
+  'ipaddresses',
+  'resourceclaims',
+  'resourceclaimtemplates',
+  'resourceslices',
+  'servicecidrs',
+  'volumeattributesclasses',
+]);
 /** Fixed, so that generated names and tie-breaks don't depend on message timing. */
 const partsSeed = 1;
 
@@ -37,7 +57,9 @@ export class StoryCluster {
       // Leave out the built-in components: learners don't write them, so the story doesn't cover
       // them.
       includeBuiltIns: false,
-      getEventDelivery: () => ({ late: () => this.#timing.intn(delayOneIn) === 0 }),
+      getEventDelivery: () => ({
+        late: (resource) => !neverDelayed.has(resource) && this.#timing.intn(delayOneIn) === 0,
+      }),
     });
     this.you = this.clientOf('you');
     this.machines = [1, 2].map((number) => new StoryMachine(number, this.#cluster, parts, clock));

@@ -21,7 +21,7 @@ type SharedInformer = InstanceType<
 /** Simulates delays in the delivery of watch events to a component. */
 export interface EventDelivery {
   /** Returns true if an informer should skip this poll. */
-  readonly late: () => boolean;
+  readonly late: (resource: ResourceName) => boolean;
   /**
    * Creates the channel for one watch: a function that takes newly sent events and returns those
    * that arrive now.
@@ -93,8 +93,8 @@ export class Caches {
    * is rejected retries on the next poll.
    */
   poll(scope?: 'all'): void {
-    for (const informer of this.#informers.values()) {
-      if (scope !== 'all' && informer.hasSynced() && this.#delivery.late()) continue;
+    for (const [resource, informer] of this.#informers) {
+      if (scope !== 'all' && informer.hasSynced() && this.#delivery.late(resource)) continue;
       pollInformer(informer);
     }
   }
