@@ -77,15 +77,17 @@ const invariants = {
   jobs(job, all) {
     const { spec, status = {} } = job;
     const isComplete = hasCondition(status, 'Complete');
-    const { completions = 1 } = spec;
+    const { completions = 1, successPolicy } = spec;
+    const needed = successPolicy?.rules[0].succeededCount ?? completions;
     return {
       'either Complete or Failed': [isComplete !== hasCondition(status, 'Failed'), true],
       'active Pods': [namesOf(activePods(job, all)), []],
       'uncounted Pods': [Object.values(status.uncountedTerminatedPods ?? {}).flat(), []],
       ...statusChecks(job, { active: 0, ready: 0, terminating: 0 }),
-      ...(isComplete && { 'enough successes': [status.succeeded >= completions, true] }),
+      ...(isComplete && { 'enough successes': [status.succeeded >= needed, true] }),
       ...(isComplete &&
         spec.completionMode === 'Indexed' &&
+        !successPolicy &&
         statusChecks(job, { succeeded: completions, completedIndexes: `0-${completions - 1}` })),
     };
   },

@@ -105,12 +105,19 @@ function jobSpec(chance: Chance, app: string): object {
     { podReplacementPolicy: 'Failed' },
     { podFailurePolicy: { rules: [rule] } },
   ]);
+  const indexed = { completions: 3, completionMode: 'Indexed' };
   const restartPolicy =
     'podFailurePolicy' in failureHandling ? 'Never' : chance.pick(['Never', 'OnFailure']);
   return {
     template: { metadata: { labels: { app } }, spec: podSpec(chance, restartPolicy) },
     backoffLimit: chance.pick([0, 2, 6, 6]),
-    ...chance.pick([{}, { completions: 3 }, { completions: 3, completionMode: 'Indexed' }]),
+    ...chance.pick<object>([
+      {},
+      { completions: 3 },
+      indexed,
+      { ...indexed, successPolicy: { rules: [{ succeededCount: 1 }] } },
+      restartPolicy === 'Never' ? { ...indexed, backoffLimitPerIndex: 1 } : indexed,
+    ]),
     ...failureHandling,
     ...policies.jobs(chance),
   };
