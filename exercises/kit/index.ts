@@ -92,7 +92,13 @@ export * from './ipvs/hashes.ts';
 export * from './ipvs/weighted-round-robin.ts';
 export { getJobDeadline, JobControl } from './job/job-control.ts';
 export { hasJobFinalizer, type PodOutcome, podEndTime, podOutcome } from './job/job-pods.ts';
-export { type JobEnd, jobEndMessages, jobStartTime, knownJobEnd, nextJobStatus } from './job/job-status.ts';
+export {
+  type JobEnd,
+  jobEndMessages,
+  jobStartTime,
+  knownJobEnd,
+  nextJobStatus,
+} from './job/job-status.ts';
 export * from './kubelet/container-hash.ts';
 export * from './kubelet/crash-loop-back-off.ts';
 export type * from './kubelet/images.ts';

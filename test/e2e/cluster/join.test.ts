@@ -109,11 +109,7 @@ describe.skipIf(skipReason)('cluster join', () => {
     apiserver = new KubeApiserver();
     server = await apiserver.start();
     kubeconfig = apiserver.writeKubeconfig();
-    const flags = [
-      `--kubeconfig=${kubeconfig}`,
-      '--secure-port=0',
-      '--leader-elect=false',
-    ];
+    const flags = [`--kubeconfig=${kubeconfig}`, '--secure-port=0', '--leader-elect=false'];
     children.push(spawn(kubeScheduler!, flags, { env: {}, stdio: 'ignore' }));
     course(folder, ['init']);
     save(readReferenceSource(cycleExercise));
