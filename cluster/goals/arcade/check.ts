@@ -8,7 +8,7 @@ const hasLargeGpu: PodCheck = async (pod, cluster) => {
   if (others.length > 0) return 'The simulator has more than one GPU.';
   return gpu.device === 'gpu-1'
     ? undefined
-    : `The simulator got \`${gpu.device}\`, which has too little memory.`;
+    : `The simulator got \`${gpu.device}\`, which has too little memory. A claim can't be replaced while it's in use, so scale the Deployment to 0 first.`;
 };
 
 /** The learner must replace a claim whose selector just misses the only GPU that is large enough. */

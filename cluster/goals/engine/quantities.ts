@@ -1,7 +1,9 @@
 import { type Pod, parseQuantity } from 'course/kit';
 
-/** Sums the requests of a Pod's containers in milli-units, so that CPU totals are exact. */
+/** Returns a Pod's own request, or else its containers' sum, in milli-units, so that CPU totals are exact. */
 export function getPodRequest({ spec }: Pod, resource: 'cpu' | 'memory'): number {
+  const podRequest = spec?.resources?.requests?.[resource];
+  if (podRequest !== undefined) return toMilliValue(podRequest);
   return (spec?.containers ?? []).reduce(
     (sum, { resources }) => sum + toMilliValue(resources?.requests?.[resource]),
     0,

@@ -1,4 +1,5 @@
-import { type Pod, quantityValue } from 'course/kit';
+import { type Container, type Pod, quantityValue } from 'course/kit';
+import { listContainers } from '../../kubernetes/objects/pod-resources.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { getPodRequest, toMilliValue } from '../engine/quantities.ts';
@@ -25,7 +26,9 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   for (const { metadata } of nodes) {
     const bytes = pods
       .filter(({ spec }) => spec?.nodeName === metadata.name)
-      .flatMap(({ spec }) => [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])])
+      .flatMap((pod): Pick<Container, 'resources'>[] =>
+        pod.spec?.resources?.requests?.memory ? [pod.spec] : listContainers(pod),
+      )
       .reduce((sum, { resources }) => sum + quantityValue(resources?.requests?.memory ?? '0'), 0);
     if (bytes > quantityValue('3Gi'))
       return `your Pods on ${metadata.name} request more than 3Gi of memory, so the goal would preempt them. Remove some of them first.`;

@@ -20,7 +20,9 @@ export const check: GoalRules['check'] = async (cluster) =>
 const checkFurnace: PodCheck = async (pod, cluster) => {
   const furnace = findContainerByCommand(pod, command);
   if (!furnace) return "The furnace's command or arguments have changed.";
-  const limit = toMilliValue(furnace.resources?.limits?.memory);
+  const limit = toMilliValue(
+    furnace.resources?.limits?.memory ?? pod.spec?.resources?.limits?.memory,
+  );
   if (limit === 0 || limit > toMilliValue(maxMemoryLimit))
     return `The furnace must have a memory limit of at most ${maxMemoryLimit}.`;
   // On a busy machine, filling the memory can take longer than we watch the Pods, so reject a limit

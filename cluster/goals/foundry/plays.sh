@@ -7,6 +7,9 @@ spec: { limits: [{ type: Container, default: { memory: 256Mi } }] }
 END
 kubectl patch deployment foundry --type json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/resources"}]'
 
+# reaches: a Pod-level limit
+kubectl patch deployment foundry -p 'spec: {template: {spec: {resources: {limits: {memory: 256Mi}}, containers: [{name: furnace, resources: null}]}}}'
+
 # misses: a later argument melts less
 # says: command or arguments have changed
 kubectl patch deployment foundry -p '{"spec": {"template": {"spec": {"containers": [{"name": "furnace",

@@ -28,7 +28,10 @@ async function checkReport(cluster: GoalCluster): Promise<string | undefined> {
 }
 
 const checkRequest = createPodCheck('dryer', 1, async ({ metadata, spec }, cluster) => {
-  const request = toNanoValue(findContainer(spec?.containers)?.resources?.requests?.memory);
+  const request = toNanoValue(
+    spec?.resources?.requests?.memory ??
+      findContainer(spec?.containers)?.resources?.requests?.memory,
+  );
   const tooLowMessage = 'The hungriest Pod uses more memory than it requests.';
   // The first measurement may be taken before the memory is filled, so compare with the known load
   // too.
@@ -41,7 +44,8 @@ const checkRequest = createPodCheck('dryer', 1, async ({ metadata, spec }, clust
 });
 
 const checkLimit = createPodCheck('dryer', 1, async ({ spec }) => {
-  const limit = findContainer(spec?.containers)?.resources?.limits?.memory;
+  const limit =
+    findContainer(spec?.containers)?.resources?.limits?.memory ?? spec?.resources?.limits?.memory;
   if (!toNanoValue(limit)) return 'The hungriest Pod has no memory limit.';
   return toNanoValue(limit) > toNanoValue(maxMemoryLimit)
     ? `Its memory limit is ${limit}.`
