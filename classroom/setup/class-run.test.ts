@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -101,6 +101,16 @@ it.each([
   await enroll(firstRequest(), olderCatalog);
   writeAssignment(after);
   expect((await enroll({})).run.assignment.exercises).toHaveLength(currentCatalog.length);
+});
+
+it("doesn't mistake the students' copy for a new assignment after a release adds an exercise", async () => {
+  const due = '2020-11-27T12:00Z';
+  writeFiles(root, { 'teacher.json': JSON.stringify({ due }) });
+  writeAssignment({ due: rules.due });
+  await enroll({ ...firstRequest(), assignment: inRoot('teacher.json') }, olderCatalog);
+  cpSync(inRoot('in'), inRoot('again'), { recursive: true });
+  const { run } = await enroll({ submissions: inRoot('again') });
+  expect(run.assignment.dueMs).toBe(Date.parse(due));
 });
 
 it.skipIf(!findPostgres())('keeps the setup when the class moves to a database', async () => {

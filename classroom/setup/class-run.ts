@@ -234,7 +234,11 @@ export class ClassRun {
     const saved = this.#savedSetup?.assignment;
     const adjacent = findAssignmentFile([this.#submissions.dir, this.#submissions.path]);
     const isNewWeek = () =>
-      this.#hasNewLocation() && isDifferentAssignment(this.previous!.rules, this.#parse(adjacent));
+      this.#hasNewLocation() &&
+      isDifferentAssignment(
+        this.previous!.rules,
+        omitNewerExercises(this.#parse(adjacent), adjacent, this.previous),
+      );
     if (adjacent && (!saved?.isNamed || isNewWeek())) return { ...adjacent, isNamed: false };
     return saved ? { ...readSavedFile(saved, 'assignment'), isNamed: saved.isNamed } : undefined;
   }
