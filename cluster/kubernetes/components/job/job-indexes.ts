@@ -41,8 +41,10 @@ export class JobIndexes {
   constructor(job: Job, pods: readonly Stored<Pod>[]) {
     const { completedIndexes, failedIndexes, uncountedTerminatedPods } = job.status ?? {};
     this.#job = job;
-    this.completed = new Set(parseRanges(completedIndexes));
-    this.failed = new Set(parseRanges(failedIndexes));
+    // A Job that has been scaled down no longer has its highest indexes.
+    const exists = (index: number): boolean => index < job.spec!.completions!;
+    this.completed = new Set(parseRanges(completedIndexes).filter(exists));
+    this.failed = new Set(parseRanges(failedIndexes).filter(exists));
     const tracksFailures = hasPerIndexLimit(job) && !knownJobEnd(job, pods);
     for (const pod of pods) {
       const index = Number(pod.metadata.annotations?.[completionIndex]);
@@ -50,9 +52,9 @@ export class JobIndexes {
       const outcome = uncountedTerminatedPods?.failed?.includes(pod.metadata.uid)
         ? 'failed'
         : podOutcome(pod);
-      if (Number.isNaN(index) || (outcome && !hasJobFinalizer(pod))) continue;
       if (!outcome) this.active.add(index);
-      else if (outcome === 'succeeded') this.completed.add(index);
+      if (!outcome || !exists(index) || !hasJobFinalizer(pod)) continue;
+      if (outcome === 'succeeded') this.completed.add(index);
       else if (tracksFailures) this.#addFailure(index, pod);
     }
   }

@@ -88,6 +88,16 @@ describe('backoffLimitPerIndex', () => {
     expect([runningIndexes(), status().failedIndexes]).toEqual([[0, 2], '1']);
   });
 
+  it.each([0, 3])('forgets a failure that scaling down removes, with a limit of %i', (limit) => {
+    createJob({ backoffLimitPerIndex: limit });
+    exit({ 0: 0, 2: 1 });
+    const patch = { spec: { completions: 2, parallelism: 2 } };
+    cluster.you.patch('jobs', 'default', 'sum', { type: 'merge', patch });
+    exit({ 1: 0 });
+    expect(conditions()).toContain('Complete: CompletionsReached');
+    expect(cluster.pods.flatMap(({ metadata }) => metadata.finalizers ?? [])).toEqual([]);
+  });
+
   it('counts ignored failures separately', () => {
     createJob({ backoffLimitPerIndex: 1, podFailurePolicy: onExitCode42('Ignore') });
     for (const code of [1, 42]) {
