@@ -14,6 +14,8 @@ const ignoredPodFields = [
   'securityContext.supplementalGroups',
   'securityContext.supplementalGroupsPolicy',
   'securityContext.sysctls',
+  'topologySpreadConstraints.nodeAffinityPolicy',
+  'topologySpreadConstraints.nodeTaintsPolicy',
   'volumes.image',
   ...['containers', 'initContainers'].flatMap((list) =>
     [
@@ -28,7 +30,11 @@ const ignoredPodFields = [
 /** Paths of the ignored fields in other objects, by resource. */
 const ignoredFieldsByResource: Readonly<Record<string, readonly string[]>> = {
   endpointslices: ['endpoints.hints'],
-  persistentvolumeclaims: ['spec.volumeAttributesClassName'],
+  persistentvolumeclaims: [
+    'spec.dataSource',
+    'spec.dataSourceRef',
+    'spec.volumeAttributesClassName',
+  ],
   persistentvolumes: ['spec.volumeAttributesClassName'],
   prioritylevelconfigurations: [
     'spec.exempt.lendablePercent',
@@ -44,12 +50,14 @@ const ignoredFieldsByResource: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * The defaults of the fields for which false, empty or 0 isn't the same as unset. For example, a
+ * The value that this cluster assumes, for fields where that isn't false, empty or 0. For example, a
  * `borrowingLimitPercent` of 0 forbids borrowing.
  */
 const unusualDefaults = new Map<string, unknown>([
   ['borrowingLimitPercent', undefined],
   ['hostUsers', true],
+  ['nodeAffinityPolicy', 'Ignore'],
+  ['nodeTaintsPolicy', 'Ignore'],
   ['procMount', 'Default'],
 ]);
 

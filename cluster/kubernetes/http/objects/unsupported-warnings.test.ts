@@ -123,6 +123,23 @@ it.each([
 );
 
 it.each([
+  ['Ignore', /^$/],
+  ['Honor', /ignores \S+nodeTaintsPolicy"/],
+])(
+  'warns about nodeTaintsPolicy: %s unless the scheduler behaves that way',
+  (nodeTaintsPolicy, warning) => {
+    const spread = {
+      maxSkew: 1,
+      topologyKey: 'zone',
+      whenUnsatisfiable: 'DoNotSchedule',
+      labelSelector: {},
+    };
+    const object = deployment({ topologySpreadConstraints: [{ ...spread, nodeTaintsPolicy }] }, {});
+    expect(warningsOf('POST', deployments, 'json', object)).toMatch(warning);
+  },
+);
+
+it.each([
   [true, 'Default', /^$/],
   [false, 'Unmasked', /ignores \S+hostUsers, \S+procMount"/],
 ])(
