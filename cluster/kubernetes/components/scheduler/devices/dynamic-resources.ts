@@ -55,6 +55,8 @@ export class DynamicResources {
 
   readonly plugin: SchedulerPlugin = {
     name: 'DynamicResources',
+    // DeviceRetries handles changes to claims, slices and classes.
+    events: ['NodeAdd', 'NodeUpdate'],
     filter: (pod, { node }) => {
       if (!usesDevices(pod)) return success;
       this.#cycle ??= this.#startCycle(pod);
