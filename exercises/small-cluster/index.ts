@@ -22,6 +22,7 @@ export {
   type WriteSummary,
 } from './narration/write-summary.ts';
 export { areHostPortsTaken, noFreePorts } from './node/admission/host-ports.ts';
+export { isFinished } from './node/admission/pod-admission.ts';
 export {
   getPodRequest,
   type Rejection,

@@ -211,7 +211,10 @@ export class KubeScheduler implements Component {
     const { client, clock } = this.#options;
     const others = (pod.status?.conditions ?? []).filter(({ type }) => type !== 'PodScheduled');
     const oldCondition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
-    if (oldCondition?.status === 'False' && oldCondition.message === message) return;
+    const { generation } = pod.metadata;
+    const isReported = oldCondition?.status === 'False' && oldCondition.message === message;
+    if (isReported && oldCondition.observedGeneration === generation) return;
+    const observed = generation === undefined ? {} : { observedGeneration: generation };
     const lastTransitionTime = formatTime(clock.now());
     const condition = {
       type: 'PodScheduled',
@@ -219,8 +222,9 @@ export class KubeScheduler implements Component {
       reason,
       message,
       lastTransitionTime,
+      ...observed,
     };
-    const status = { ...pod.status, conditions: [...others, condition] };
+    const status = { ...pod.status, ...observed, conditions: [...others, condition] };
     // On a conflict, the next scheduling attempt reports it again.
     ignoreApiError(() => client.updateStatus('pods', { ...pod, status }));
   }

@@ -62,7 +62,7 @@ it('resizes a container in place, and updates its downward API volume', async ()
 
 it('restarts a container whose policy asks for it, with no crash loop backoff', async () => {
   await node.run('web', { resources: size('1'), resizePolicy });
-  for (const memory of ['1Gi', '2Gi', '3Gi']) await resize('web', size('1', memory));
+  for (const memory of ['3Gi', '2Gi', '3Gi']) await resize('web', size('1', memory));
   expect(await node.status('web')).toMatchObject({
     restartCount: 3,
     ready: true,
@@ -70,6 +70,15 @@ it('restarts a container whose policy asks for it, with no crash loop backoff', 
   });
   expect(await node.events('web')).toContain('Killing: Container app resize requires restart');
   expect((await node.events('web')).join()).not.toContain('BackOff');
+});
+
+it('reports the generation that the scheduler observed on a Pod that is too large', async () => {
+  await node.run('web', { resources: size('900') }, { nodeName: undefined });
+  await resize('web', size('800'));
+  expect((await getPod('web')).status).toMatchObject({
+    observedGeneration: 2,
+    conditions: [{ type: 'PodScheduled', status: 'False', observedGeneration: 2 }],
+  });
 });
 
 it.each([

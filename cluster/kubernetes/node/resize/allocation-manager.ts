@@ -2,6 +2,7 @@ import type { Clock, Pod, Quantity, Stored } from 'course/kit';
 import {
   type ContainerRuntime,
   getPodRequest,
+  isFinished,
   type PodEvent,
   type PodReport,
   type Rejection,
@@ -95,8 +96,4 @@ function byUrgency(a: PodAllocation, b: PodAllocation): number {
       .map((value, i) => value - other[i]!)
       .find(Boolean) ?? 0
   );
-}
-
-function isFinished({ status }: Pod): boolean {
-  return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }

@@ -44,6 +44,6 @@ export class PodAdmission {
   }
 }
 
-function isFinished({ status }: Pod): boolean {
+export function isFinished({ status }: Pod): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }

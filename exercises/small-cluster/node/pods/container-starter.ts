@@ -1,5 +1,5 @@
 import type { Container, Pod, Stored } from 'course/kit';
-import type { ContainerRuntime } from '../container-runtime.ts';
+import { type ContainerRuntime, resizedSpecHash } from '../container-runtime.ts';
 import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { PodActionsPart } from '../kubelet-parts.ts';
 import { mountFailurePrefix } from '../machine.ts';
@@ -117,7 +117,9 @@ export class ContainerStarter {
       return this.#setWaiting(name, waitReason, kubeletEvents.cannotStart(name, prepared));
     }
     const status = this.#runtime.podStatus(pod.metadata.uid);
-    const ms = this.#backOff.tryStart(pod, toBackOffKey(container), status, now);
+    const lastRun = status.containers.find((each) => each.name === name);
+    const isResize = lastRun?.specHash === resizedSpecHash;
+    const ms = isResize ? 0 : this.#backOff.tryStart(pod, toBackOffKey(container), status, now);
     if (ms > 0) {
       const waitReason = { reason: 'CrashLoopBackOff', until: now + ms } as const;
       return this.#setWaiting(name, waitReason, kubeletEvents.backOff(pod, name, ms));

@@ -4,6 +4,7 @@
 import { type Container, deepEqual, type FieldError, type Pod, qosClass } from 'course/kit';
 import { forbiddenValue } from '#apimachinery';
 import { hasPodLevelResources } from '../../../objects/pod-resources.ts';
+import { findNewErrors } from '../fields/new-errors.ts';
 import { forbiddenIf, invalidIf } from './rules.ts';
 import { validatePodSpec } from './validate-pod-spec.ts';
 
@@ -37,7 +38,7 @@ export function validatePodResize(pod: Pod, old: Pod): FieldError[] {
   const nodeMessage = 'Pod running on node without support for resize';
   const orderErrors = lists.flatMap((list) => validateOrder(list, pod, old));
   return [
-    ...validatePodSpec('spec', pod.spec!),
+    ...findNewErrors(({ spec }) => validatePodSpec('spec', spec!), pod, old),
     ...invalidIf(qosClass(pod) !== oldClass, 'spec', oldClass, qosMessage),
     ...forbiddenIf(running && !running.resources, 'spec', nodeMessage),
     ...(orderErrors.length > 0
