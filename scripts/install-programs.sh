@@ -4,7 +4,7 @@
 set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive
 apt-get update -qq
-apt-get install -y -qq --no-install-recommends etcd-server etcd-client bubblewrap iproute2 iptables procps \
+apt-get install -y -qq --no-install-recommends etcd-server etcd-client bubblewrap iproute2 iptables nftables procps \
   tmux zsh fish curl wget bind9-dnsutils postgresql >/dev/null
 # Without Chromium, the browser tests are reported as skipped.
 apt-get install -y -qq --no-install-recommends chromium >/dev/null || echo "Chromium cannot be installed here."
@@ -24,12 +24,12 @@ if ! command -v promtool >/dev/null && ! apt-get install -y -qq --no-install-rec
     install -m 755 files/usr/bin/promtool /usr/local/bin/) || echo "promtool cannot be installed here."
   rm -rf "$download"
 fi
-# Without kube-apiserver and kube-scheduler, the comparisons with them are reported as skipped. /usr/local/bin is on every user's PATH.
+# Without the Kubernetes programs, the comparisons with them are reported as skipped. /usr/local/bin is on every user's PATH.
 kubernetes=/usr/local/lib/kubernetes-1.34.3
 if [ -x "$kubernetes/bin/kube-apiserver" ] || { command -v micromamba >/dev/null &&
   micromamba create -y -q --always-copy -p "$kubernetes" --override-channels -c conda-forge kubernetes-server=1.34.3; }; then
   chmod -R a+rX "$kubernetes"
-  ln -sf "$kubernetes/bin/kube-apiserver" "$kubernetes/bin/kube-scheduler" /usr/local/bin/
+  ln -sf "$kubernetes"/bin/kube-{apiserver,controller-manager,proxy,scheduler} /usr/local/bin/
 else
-  echo "kube-apiserver and kube-scheduler cannot be installed here: they need micromamba and conda-forge."
+  echo "The Kubernetes programs cannot be installed here: they need micromamba and conda-forge."
 fi
