@@ -1,4 +1,4 @@
-# translated by a model from glossary.en.yaml e17c98c443ee
+# translated by a model from glossary.en.yaml 04c507895fe9
 add-on: { term: 附加组件, definition: "安装到集群里的程序，提供集群自己不具备的功能，比如域名、网页或日志。它只是 apiserver 的普通客户端。" }
 admission: { term: 准入, also: [准入控制], definition: "apiserver 中位于鉴权和存储之间的阶段。变更性准入可以修改对象，随后验证性准入可以拒绝它。" }
 assumed Pod: { term: 假定的 Pod, also: [假定 Pod], definition: "apiserver 还没接受绑定，调度器就已经算在某个节点上的 Pod。" }
@@ -13,6 +13,7 @@ candidate: { term: 候选人, also: [候选者], definition: "Raft 组中想成�
 CEL: { term: CEL, also: [通用表达式语言], definition: "通用表达式语言（Common Expression Language）。它的表达式很短，比如 object.spec.replicas <= 20，用在准入策略和自定义资源的模式里，由 apiserver 自己求值。" }
 cgroup: { term: cgroup, also: [控制组], definition: "一组进程，Linux 内核统计并限制它们的处理器和内存用量。每个容器都有一个。" }
 chart: { term: Chart, definition: "Helm 的软件包：对象的模板，加上用户可以修改的默认值。" }
+clock skew: { term: 时钟偏差, definition: "同一时刻，两台机器的时钟所显示的时间之差。" }
 cluster IP: { term: 集群 IP, definition: "apiserver 分给 Service 的地址。没有哪台机器拥有它。每个节点的内核会把它换成某个 Pod 的地址。" }
 CNI: { term: CNI, also: [容器网络接口], definition: "容器网络接口（Container Network Interface）。容器运行时通过它让插件把 Pod 接入网络，并分配 IP 地址。" }
 commit index: { term: 提交索引, definition: "Raft 日志中最后一个已成定局的条目的索引。多数服务器已有这个条目，各服务器可以应用它。" }
@@ -77,6 +78,7 @@ MVCC: { term: MVCC, also: [多版本并发控制], definition: "多版本并发�
 name server: { term: 域名服务器, also: [DNS 服务器], definition: "把名字解析成地址的程序。所用的协议是 DNS。" }
 namespace: { term: 命名空间, also: [名字空间], definition: "一组对象，类似文件夹。同一类别的两个对象只要在不同的命名空间里，就可以同名。" }
 network policy: { term: 网络策略, definition: "一种对象，隔离 Pod 的入站或出站连接，并列出仍然允许的连接。它由网络插件执行。" }
+nftables: { term: nftables, definition: "Linux 内核中 iptables 的继任者。它的规则可以在映射表里查找数据包，表里的每个元素都能单独更新。" }
 node: { term: 节点, definition: "集群中运行 Pod 的机器；也指代表这台机器的 API 对象。" }
 node affinity: { term: 节点亲和性, definition: "Pod 对节点标签的要求。有些是必须的（required），有些是希望有的（preferred）。" }
 node lease: { term: 节点租约, definition: "一个小对象，节点的 kubelet 每 10 秒续约一次，表明节点还活着。" }
@@ -103,6 +105,7 @@ real server: { term: 真实服务器, definition: "在 IPVS 中，指应答虚�
 reclaim policy: { term: 回收策略, definition: "申领删除后怎样处理卷。Retain 保留卷和数据，Delete 把两者都删掉。" }
 reconcile: { term: 调谐, also: [协调], definition: "比较对象的期望状态和实际状态，并消除差异。做这件事的函数通常叫 sync 或 Reconcile。" }
 release: { term: Release, definition: "Helm 以某个名字安装好的 Chart。每次升级都会给它一个新的修订版本。" }
+renew deadline: { term: 续约期限, definition: "领导者为 Lease 续约时最多尝试多久，超时就不再担任领导者。它比租约时长（其他副本等待的时间）短。" }
 replicated log: { term: 复制日志, definition: "一份条目列表，组内所有服务器都以相同的顺序保存它。只要按相同的顺序应用相同的条目，它们最终的数据就相同。" }
 resource version: { term: 资源版本, definition: "对象最后一次写入的修订版本。更新时如果带上它，那么只有它仍是最新的，更新才会成功。" }
 ResourceClaim: { term: ResourceClaim, definition: "对设备的申请。它的 status 记录调度器分配了哪些设备。" }
@@ -134,6 +137,7 @@ topology key: { term: 拓扑键, definition: "一个标签的名字，这个标�
 topology spread constraint: { term: 拓扑分布约束, definition: "一种规则，把应用的 Pod 均匀分布到各个域，比如各个可用区。" }
 transaction: { term: 事务, definition: "发给 etcd 的一种请求，形式是：如果这些条件成立，就做这个，否则做那个。其他客户端无法插到它的各部分之间。" }
 TTL: { term: TTL, also: [生存时间], definition: "生存时间，即某样东西不续约时能保留多久。etcd 租约的 TTL 以秒计。" }
+verdict map: { term: 判决映射表, definition: "nftables 的一种映射表，根据键（比如数据包的目的地址）决定接下来如何处理数据包，比如转到另一条链。" }
 version skew: { term: 版本偏差, definition: "集群中两个程序的版本差距，比如在升级期间。" }
 virtual server: { term: 虚拟服务器, definition: "在 IPVS 中，指一个地址和端口，加上替它应答的真实服务器列表。在 Kubernetes 中就是 Service 的一个端口。" }
 VolumeAttachment: { term: VolumeAttachment, definition: "一种对象，要求存储驱动把一个卷挂接到一个节点。它的 status 说明是否已经完成。" }
