@@ -1,0 +1,111 @@
+import { formatMicroTime, type Lease, type LeaseSpec } from 'course/kit';
+import type { Call, Settings } from './call.ts';
+import { formatSeconds } from './timeline.ts';
+
+/**
+ * When one replica may and must write the Lease (rules 1 to 5, and 10), judged only by what it has
+ * read. Each check returns a message if a rule is broken.
+ */
+export class LeaseRules {
+  readonly #settings: Settings;
+  #observedRecord: string | undefined;
+  #observedTime = 0;
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+  }
+
+  /** Records a read, and returns whether the spec is new to the replica. */
+  observe({ spec = {} }: Lease): boolean {
+    const record = JSON.stringify(spec);
+    if (record === this.#observedRecord) return false;
+    this.#observedRecord = record;
+    this.#observedTime = this.#settings.clock.now();
+    return true;
+  }
+
+  /** Checks a write that the apiserver has accepted. */
+  checkWrite(
+    call: Call,
+    old: Lease | undefined,
+    { metadata, spec = {} }: Lease,
+  ): string | undefined {
+    const { identity } = this.#settings;
+    if (old && !metadata?.resourceVersion)
+      return `Rule 3: ${identity}'s update has no resourceVersion, so it would overwrite a replica that wrote first.`;
+    if (old && JSON.stringify(old.metadata?.labels) !== JSON.stringify(metadata?.labels))
+      return `Rule 3: ${identity}'s update dropped the Lease's labels. Keep all of its metadata.`;
+    const oldSpec = old?.spec ?? {};
+    if (call.method === 'stop') return this.#checkRelease(oldSpec, spec);
+    if (!old) return this.#checkSpec(1, call, spec, { leaseTransitions: 0 });
+    const { holderIdentity, acquireTime, leaseTransitions = 0 } = oldSpec;
+    if (holderIdentity === identity)
+      return this.#checkSpec(2, call, spec, { acquireTime, leaseTransitions });
+    if (holderIdentity && !this.#hasExpired(oldSpec, this.#settings.clock.now()))
+      return `Rules 2 and 5: ${identity} took the Lease from ${holderIdentity} before it expired. ${this.#describeWait(oldSpec)}`;
+    return this.#checkSpec(4, call, spec, { leaseTransitions: leaseTransitions + 1 });
+  }
+
+  /** Checks that an attempt which ended with a read had a reason not to write. */
+  checkAttempt({ lastRead, hasWritten, requests, startTime }: Call): string | undefined {
+    const { identity } = this.#settings;
+    if (lastRead === undefined || hasWritten || requests.includes('update')) return undefined;
+    if (lastRead === null) return `Rule 1: there's no Lease, but ${identity} didn't create it.`;
+    const { spec = {} } = lastRead;
+    if (spec.holderIdentity === identity)
+      return `Rule 2: ${identity} is the holder, but didn't renew the Lease.`;
+    if (!spec.holderIdentity)
+      return `Rule 4: the Lease has no holder, but ${identity} didn't take it.`;
+    if (!this.#hasExpired(spec, startTime)) return undefined;
+    return `Rules 4 and 5: the Lease has expired, but ${identity} didn't take it. ${this.#describeWait(spec)}`;
+  }
+
+  #hasExpired({ leaseDurationSeconds = 0 }: LeaseSpec, time: number): boolean {
+    return time >= this.#observedTime + leaseDurationSeconds * 1000;
+  }
+
+  #describeWait({ leaseDurationSeconds }: LeaseSpec): string {
+    const { identity, clock } = this.#settings;
+    return `By its own clock, ${identity} first received this spec ${formatSeconds(clock.now() - this.#observedTime)} ago, and the Lease's leaseDurationSeconds is ${leaseDurationSeconds ?? 'missing'}.`;
+  }
+
+  #checkSpec(rule: number, call: Call, spec: LeaseSpec, fields: LeaseSpec): string | undefined {
+    const { identity, leaseDuration, clock } = this.#settings;
+    // A timestamp may be taken before or after a slow read.
+    const before = formatMicroTime(call.startTime);
+    const expectTime = (actual?: string): string =>
+      actual === before ? before : formatMicroTime(clock.now());
+    return this.#compare(rule, spec, {
+      holderIdentity: identity,
+      leaseDurationSeconds: leaseDuration / 1000,
+      acquireTime: expectTime(spec.acquireTime),
+      renewTime: expectTime(spec.renewTime),
+      ...fields,
+    });
+  }
+
+  #checkRelease(
+    { holderIdentity, leaseTransitions }: LeaseSpec,
+    spec: LeaseSpec,
+  ): string | undefined {
+    const { identity } = this.#settings;
+    if (holderIdentity !== identity)
+      return `Rule 10: ${identity} released a Lease that ${holderIdentity || 'nobody'} holds.`;
+    if ((spec.leaseDurationSeconds ?? 1) < 1)
+      return 'Rule 10: a real apiserver would reject this release, because leaseDurationSeconds must be positive.';
+    const actual = { ...spec, holderIdentity: spec.holderIdentity ?? '' };
+    return this.#compare(10, actual, { holderIdentity: '', leaseTransitions });
+  }
+
+  #compare(rule: number, actual: LeaseSpec, expected: LeaseSpec): string | undefined {
+    const format = (value: unknown): string =>
+      typeof value === 'string' ? `"${value}"` : `${value}`;
+    const field = (Object.keys(expected) as (keyof LeaseSpec)[]).find(
+      (key) => actual[key] !== expected[key],
+    );
+    return (
+      field &&
+      `Rule ${rule}: ${this.#settings.identity} wrote ${field}: ${format(actual[field])}, but it should be ${format(expected[field])}.`
+    );
+  }
+}
