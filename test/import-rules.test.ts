@@ -95,12 +95,12 @@ describe('import rules', () => {
     [
       'exercises/etcd/watch/simulation.ts',
       "import { x } from '../mvcc-store/simulation.ts';",
-      'a simulation imports only the kit, the simulation API, the small cluster, exercise types and its own files',
+      'a simulation imports only the kit, the simulation API, the small cluster, the nftables model, exercise types and its own files',
     ],
     [
       'exercises/etcd/watch/simulation/picture.ts',
       "import { readFileSync } from 'node:fs';",
-      'a simulation imports only the kit, the simulation API, the small cluster, exercise types and its own files',
+      'a simulation imports only the kit, the simulation API, the small cluster, the nftables model, exercise types and its own files',
     ],
     [
       'exercises/simulation/x.ts',

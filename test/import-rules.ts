@@ -128,12 +128,12 @@ const rules: readonly Rule[] = [
   },
   {
     description:
-      'a simulation imports only the kit, the simulation API, the small cluster, exercise types and its own files',
+      'a simulation imports only the kit, the simulation API, the small cluster, the nftables model, exercise types and its own files',
     isViolatedBy: (from, to) => {
       const [, ownDir] = /^(exercises\/[^/]+\/[^/]+\/simulation)(?:\.ts$|\/)/.exec(from) ?? [];
       return (
         ownDir !== undefined &&
-        !/^(course\/kit$|#simulation$|#small-cluster$|#exercise\/)/.test(to) &&
+        !/^(course\/kit$|#simulation$|#small-cluster$|#nftables$|#exercise\/)/.test(to) &&
         !to.startsWith(`${ownDir}/`)
       );
     },

@@ -122,6 +122,8 @@ export { newValue } from './patch/directives.ts';
 export * from './patch/json-object.ts';
 export type * from './patch/patch-schema.ts';
 export * from './proxy/endpoint.ts';
+export type * from './proxy/nftables.ts';
+export * from './proxy/proxied-port.ts';
 export * from './proxy/restore-input.ts';
 export * from './proxy/service-port.ts';
 export type { Amount, QuantityFormat } from './quantity/amount.ts';

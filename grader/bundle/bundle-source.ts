@@ -46,6 +46,7 @@ export async function bundleSource(
         '#cases': './grader/engine/random-cases.ts',
         '#lifelike': './grader/engine/lifelike.ts',
         '#cluster': './cluster/kubernetes/index.ts',
+        '#nftables': './exercises/nftables/index.ts',
         '#simulation': './exercises/simulation/index.ts',
         '#small-cluster': './exercises/small-cluster/index.ts',
       },

@@ -17,7 +17,7 @@ export function loadTrusted(code: string, file: string): Record<string, unknown>
   return runCode(code, file, (name) => {
     if (name === 'course/kit') return kit;
     throw new Error(
-      `${file} may not import ${name}: only course/kit, #simulation, #small-cluster and types are allowed`,
+      `${file} may not import ${name}: only course/kit, #simulation, #small-cluster, #nftables and types are allowed`,
     );
   });
 }

@@ -1,0 +1,108 @@
+import type { Destination, ProxiedPort } from 'course/kit';
+import { formatStep, type NftOutcome, type NftTable, renderKey, traceDestination } from '#nftables';
+import { BrokenRule } from './broken-rule.ts';
+import { report, type Section } from './report.ts';
+
+const maxRules = 8;
+const roundingError = 1e-9;
+
+/** Numbers in the brief, for each way that a packet can go wrong. */
+export type RuleNumbers = Readonly<Record<'dnat' | 'reject' | 'untouched' | 'cost', number>>;
+
+/** A loaded table, the ports that it must serve, and how it came about. */
+export interface Subject {
+  readonly table: NftTable;
+  readonly ports: readonly ProxiedPort[];
+  readonly sections: readonly Section[];
+}
+
+interface Mistake {
+  readonly kind: keyof RuleNumbers;
+  readonly text: string;
+  readonly outcome: NftOutcome;
+}
+
+/** Requires each packet to end up in the right places, after passing only a few rules. */
+export function checkPackets(
+  { table, ports, sections }: Subject,
+  packets: readonly Destination[],
+  rules: RuleNumbers,
+): void {
+  const owners = new Map(
+    ports.flatMap((port) => port.destinations.map((each) => [renderKey(each), port])),
+  );
+  for (const packet of packets) {
+    const port = owners.get(renderKey(packet));
+    const outcomes = traceDestination(table, packet);
+    const mistake =
+      findWrongOutcome(outcomes, port) ?? findUnevenShare(outcomes, port) ?? findLongPath(outcomes);
+    if (!mistake) continue;
+    report(...sections, [
+      'The nftables rules that the packet passed:',
+      () => mistake.outcome.path.map(formatStep),
+    ]);
+    throw new BrokenRule(
+      `Rule ${rules[mistake.kind]}: a packet for ${renderKey(packet)} (${port?.name ?? 'not a Service port'}) ${mistake.text}.`,
+    );
+  }
+}
+
+function findWrongOutcome(
+  outcomes: readonly NftOutcome[],
+  port?: ProxiedPort,
+): Mistake | undefined {
+  const kind = expectedVerdict(port);
+  const outcome = outcomes.find(
+    ({ verdict, endpoint }) =>
+      verdict !== kind || (endpoint && !port?.endpoints.includes(endpoint)),
+  );
+  if (!outcome) return undefined;
+  const expected = {
+    dnat: "go to one of the port's endpoints",
+    reject: 'be rejected',
+    untouched: 'be left untouched',
+  }[kind];
+  const actual = {
+    dnat: `sent to ${outcome.endpoint}`,
+    reject: 'rejected',
+    drop: 'silently dropped',
+    untouched: 'left untouched',
+  }[outcome.verdict];
+  const chance =
+    outcome.probability < 1 ? ` ${formatPercent(outcome.probability)} of the time` : '';
+  return { kind, outcome, text: `must ${expected}, but it's ${actual}${chance}` };
+}
+
+function expectedVerdict(port?: ProxiedPort): 'dnat' | 'reject' | 'untouched' {
+  if (!port) return 'untouched';
+  return port.endpoints.length > 0 ? 'dnat' : 'reject';
+}
+
+function findUnevenShare(outcomes: readonly NftOutcome[], port?: ProxiedPort): Mistake | undefined {
+  const endpoints = port?.endpoints ?? [];
+  const fair = 1 / endpoints.length;
+  const shares = endpoints.map((endpoint) =>
+    outcomes
+      .filter((each) => each.endpoint === endpoint)
+      .reduce((sum, each) => sum + each.probability, 0),
+  );
+  const starved = shares.findIndex((share) => share < fair - roundingError);
+  if (starved < 0) return undefined;
+  const text = `must go to each endpoint ${formatPercent(fair)} of the time, but ${endpoints[starved]} gets ${formatPercent(shares[starved]!)}`;
+  return { kind: 'dnat', outcome: outcomes.at(-1)!, text };
+}
+
+function findLongPath(outcomes: readonly NftOutcome[]): Mistake | undefined {
+  const outcome = outcomes.findLast(({ path }) => path.length > maxRules);
+  return (
+    outcome && {
+      kind: 'cost',
+      outcome,
+      text: `ends up in the right place, but passes ${outcome.path.length} nftables rules. The limit is ${maxRules}`,
+    }
+  );
+}
+
+function formatPercent(share: number): string {
+  return `${Number((100 * share).toFixed(2))}%`;
+}

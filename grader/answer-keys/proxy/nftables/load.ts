@@ -1,0 +1,34 @@
+import type { NftOperation } from 'course/kit';
+import { applyTransaction, NftError, type NftTable, validateTransaction } from '#nftables';
+import { BrokenRule } from './broken-rule.ts';
+import { report, type Section, transactionSection } from './report.ts';
+
+export interface Loaded {
+  readonly table: NftTable;
+  readonly operations: readonly NftOperation[];
+  readonly sections: readonly Section[];
+}
+
+/** Applies the transaction that `call` returns, and fails the test if it doesn't load. */
+export function load(table: NftTable, input: readonly Section[], call: () => unknown): Loaded {
+  report(...input);
+  const value = call();
+  const operations = explain("Your result isn't valid.", () => validateTransaction(value));
+  const sections = [...input, transactionSection(operations)];
+  report(...sections);
+  return {
+    operations,
+    sections,
+    table: explain('The kernel rejects your transaction.', () =>
+      applyTransaction(table, operations),
+    ),
+  };
+}
+
+function explain<T>(summary: string, run: () => T): T {
+  try {
+    return run();
+  } catch (error) {
+    throw error instanceof NftError ? new BrokenRule(`${summary} ${error.message}`) : error;
+  }
+}
