@@ -106,6 +106,8 @@ const programs = await build({
     course: 'bin/course.ts',
     'suite-thread': 'grader/engine/thread/main.ts',
     'play-thread': 'grader/simulation/play-thread.ts',
+    'call-thread': 'grader/calls/call-thread.ts',
+    'nftables-namespace': 'cluster/nftables/namespace/main.ts',
     'cluster-program': 'cluster/daemon/main.ts',
     'lane-process': 'classroom/grading/grading-process-main.ts',
     'build-content': 'scripts/build-content.ts',

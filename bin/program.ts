@@ -208,6 +208,19 @@ export function createProgram(setExitCode: SetExitCode): Command {
     );
 
   command(
+    'nftables',
+    'send real connections through your nftables rules, in a throwaway network namespace (Linux)',
+    'npx course nftables --references',
+  )
+    .helpGroup(helpGroups.watch)
+    .addOption(workspaceOption())
+    .option('--references', 'use the reference solution instead of your file')
+    .option('--json', 'print JSON')
+    .action(async (options) =>
+      setExitCode(await (await import('./commands/nftables/nftables.ts')).nftables(options)),
+    );
+
+  command(
     'trace <exercise>',
     'replay a failing test step by step to see what your code did',
     'npx course trace etcd/raft-leader-election',

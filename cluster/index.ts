@@ -18,6 +18,7 @@ import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 import type { Goal, GoalRules } from './goals/engine/goal.ts';
 import type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
 import type { JoinOptions, JoinProblem } from './join/join.ts';
+import type { NftablesReport, ServiceReport, SyncReport } from './nftables/run-nftables.ts';
 import type { RealApiserver } from './real-apiserver/start-real-apiserver.ts';
 import type { SceneListener } from './scenes/perform-scene.ts';
 import type { LiveWorkspace } from './scenes/play-live.ts';
@@ -60,12 +61,15 @@ export type {
   DiagnosisReport,
   InstallResult,
   LiveCluster,
+  NftablesReport,
   ObjectOutcome,
   PodReport,
   RealApiserver,
   RunningCluster,
   SceneEnd,
   SceneEvent,
+  ServiceReport,
+  SyncReport,
   ThrowawayCluster,
 };
 
@@ -156,6 +160,19 @@ export async function startRealApiserver(
 ): Promise<RealApiserver> {
   const { startRealApiserver } = await import('./real-apiserver/start-real-apiserver.ts');
   return startRealApiserver(workspace, cluster, binary);
+}
+
+/** Sends real connections through a file's nftables rules. A null `root` selects the reference. */
+export async function runNftables(
+  exercise: Exercise,
+  root: string | null,
+): Promise<NftablesReport> {
+  return (await import('./nftables/run-nftables.ts')).runNftables(exercise, root);
+}
+
+/** Throws MachineFault unless `runNftables` can work on this machine. */
+export async function requireNftables(): Promise<void> {
+  await (await import('./nftables/run-in-namespace.ts')).runInNamespace([], []);
 }
 
 /** Starts a Pod without a cluster to check how well Pods work on this machine. */

@@ -12,6 +12,9 @@ export const openSimulation = lazy(
   async () => (await import('./simulation/simulator.ts')).Simulator.open,
 );
 
+/** Calls functions of a learner's file in a sandbox, or those of the reference solution. */
+export const callExports = lazy(async () => (await import('./calls/call-exports.ts')).callExports);
+
 /**
  * Verifies that esbuild can compile TypeScript on this machine. Throws MachineFault if it can't.
  */

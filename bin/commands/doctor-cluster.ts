@@ -1,6 +1,7 @@
 // The `doctor` checks for the live cluster.
 import { readFileSync } from 'node:fs';
-import { examinePods } from '../../cluster/index.ts';
+import { examinePods, requireNftables } from '../../cluster/index.ts';
+import { MachineFault } from '../../grader/index.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
 
 /** Starts a Pod and sends it an HTTP request. */
@@ -50,6 +51,24 @@ export function checkServices(): DoctorFinding {
     advice:
       'to use port 80 itself, allow it until the next reboot: sudo sysctl net.ipv4.ip_unprivileged_port_start=80',
   };
+}
+
+/** Loads a few rules in a throwaway network namespace. */
+export async function checkNftables(): Promise<DoctorFinding> {
+  const name = 'nftables';
+  try {
+    await requireNftables();
+    return {
+      name,
+      state: 'good',
+      found: 'rules load in a private network namespace',
+      advice: null,
+    };
+  } catch (error) {
+    if (!(error instanceof MachineFault)) throw error;
+    const found = `${error.what} This only affects npx course nftables`;
+    return { name, state: 'note', found, advice: process.platform === 'linux' ? error.fix : null };
+  }
 }
 
 function findLowestBindablePort(): number {

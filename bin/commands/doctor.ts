@@ -30,7 +30,7 @@ import { findRuntimeProblem } from '../find-runtime-problem.ts';
 import { getTerminalInfo, printJson, printText } from '../terminal.ts';
 import { getKubectlInstallHint } from './cluster/installed-programs.ts';
 import { getInstallCommand } from './cluster/lesson-tools.ts';
-import { checkPods, checkServices } from './doctor-cluster.ts';
+import { checkNftables, checkPods, checkServices } from './doctor-cluster.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
 
 interface DoctorOptions {
@@ -65,7 +65,7 @@ export async function doctor({ json, workspace }: DoctorOptions): Promise<void> 
 async function checkCluster(canStartSandboxes: boolean): Promise<DoctorFinding[]> {
   return [
     // If sandboxes can't start, the Pod check would only time out.
-    ...(canStartSandboxes ? [await checkPods(), checkServices()] : []),
+    ...(canStartSandboxes ? [await checkPods(), checkServices(), await checkNftables()] : []),
     await checkTool(
       'kubectl',
       ['version', '--client'],

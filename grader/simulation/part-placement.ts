@@ -111,7 +111,8 @@ async function placeInSharedSandbox(
   return { id: 'the cluster', entry, files, timeLimitMs: sharedSandboxTimeLimitMs };
 }
 
-function loadLearnerPart(exercise: Exercise, root: string): Promise<LearnerPartCode> {
+/** Compiles the learner's file for a sandbox of its own. Throws MissingPartError. */
+export function loadLearnerPart(exercise: Exercise, root: string): Promise<LearnerPartCode> {
   return requireReadable(exercise, async () => {
     const submission = new Submission(root, exercise.file);
     const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };

@@ -1,0 +1,105 @@
+import type { NftablesReport, ServiceReport, SyncReport } from '../../../cluster/index.ts';
+import { sum } from '../../../platform/index.ts';
+import {
+  escapeControlChars,
+  indentLines,
+  joinBlocks,
+  type Line,
+  line,
+  span,
+  wrapLine,
+} from '../../../text/index.ts';
+import { formatList, pluralize } from '../../../text/words.ts';
+
+/** Several times what a solution needs, so that only runaway output is cut. */
+const maxOperationLines = 80;
+const barColumns = 30;
+const outcomeColumns = '10.244.0.5:8080'.length;
+
+const explanations: Readonly<Record<string, string>> = {
+  untouched: 'Untouched means that no rule translated or rejected the connection.',
+  refused: 'A connection is refused if a rule rejects it or sends it where nothing listens.',
+  timeout: 'A connection times out if its packets are dropped.',
+};
+
+/** Renders each transaction and the connections that followed it. `file` is null for the reference. */
+export function renderReport(
+  { syncs, problem }: NftablesReport,
+  file: string | null,
+  width: number,
+): Line[] {
+  const intro = `The rules from ${file ?? 'the reference solution'} ran in a throwaway network namespace.`;
+  return joinBlocks([
+    syncs.length > 0 ? wrapLine(line(intro), width) : [],
+    ...syncs.map((sync) => renderSync(sync, width)),
+    problem === null ? [] : renderVerdict(false, escapeControlChars(problem), width),
+  ]);
+}
+
+/** Returns the commands to suggest when the learner's rules don't work yet. */
+export function formatAdvice(id: string): string {
+  return `\nTo see what fails: npx course grade ${id}\nTo see working rules: npx course nftables --references\n`;
+}
+
+function renderSync(
+  { name, description, operations, services }: SyncReport,
+  width: number,
+): Line[] {
+  const body = [
+    renderOperations(operations, width - 2),
+    services.flatMap((service) => renderService(service, width - 2)),
+  ];
+  return joinBlocks([
+    wrapLine([span(`${name}:`, 'heading'), span(` ${description}`)], width),
+    ...body.map((block) => indentLines(block, '  ')),
+  ]);
+}
+
+function renderOperations(operations: readonly string[], width: number): Line[] {
+  if (operations.length === 0) return [line('(no operations)', 'muted')];
+  const lines = operations
+    .slice(0, maxOperationLines + 1)
+    .flatMap((each) => wrapOperation(each, width));
+  if (lines.length <= maxOperationLines) return lines;
+  const note = `(cut short; --json lists all ${pluralize(operations.length, 'operation')})`;
+  return [...lines.slice(0, maxOperationLines), line(note, 'muted')];
+}
+
+/** Breaks a long operation before its action and after each map entry, where it reads best. */
+function wrapOperation(operation: string, width: number): Line[] {
+  if (operation.length <= width) return [line(operation, 'code')];
+  const broken = operation.replace(/ (?=dnat |ip daddr |\{)/g, '\n').replaceAll(', ', ',\n  ');
+  const [first, ...rest] = wrapLine(line(broken, 'code'), width - 4);
+  return [first!, ...indentLines(rest, '    ')];
+}
+
+function renderService(service: ServiceReport, width: number): Line[] {
+  const { name, address, outcomes, expected, ok } = service;
+  const total = sum(Object.values(outcomes));
+  const bars = Object.entries(outcomes).map(
+    ([outcome, count]): Line => [
+      span(`${outcome.padEnd(outcomeColumns)} ${String(count).padStart(3)} `),
+      span(
+        '█'.repeat(Math.ceil((count / total) * barColumns)),
+        expected.includes(outcome) ? 'accent' : 'fail',
+      ),
+    ],
+  );
+  const explanation = ok ? [] : wrapLine(line(explainMismatch(service)), width - 4);
+  return [
+    ...renderVerdict(ok, `${total} connections to ${name} at ${address}`, width),
+    ...indentLines([...bars, ...explanation], '    '),
+  ];
+}
+
+function explainMismatch({ outcomes, expected }: ServiceReport): string {
+  const goal = expected.includes('refused')
+    ? 'They should all be refused, because there are no endpoints.'
+    : `They should go to ${formatList(expected)}.`;
+  const unexpected = Object.keys(outcomes).filter((outcome) => !expected.includes(outcome));
+  return [goal, ...unexpected.flatMap((outcome) => explanations[outcome] ?? [])].join(' ');
+}
+
+function renderVerdict(ok: boolean, text: string, width: number): Line[] {
+  return indentLines(wrapLine(line(text), width - 2), ok ? line('✓ ', 'pass') : line('✗ ', 'fail'));
+}
