@@ -19,7 +19,7 @@ export function checkChains(table: NftTable): void {
   const translating = findAction(filterChain, 'dnat');
   if (translating)
     throw new NftError(
-      `The dnat in ${translating} can be reached from ${filterChain}. That's a filter chain, so it can't rewrite addresses. Only ${natChain} may lead to a dnat.`,
+      `The dnat in ${translating} can be reached from ${filterChain}. That's a filter chain, so it can't rewrite addresses. Only the chain ${natChain} may lead to a dnat.`,
     );
 }
 

@@ -1,4 +1,5 @@
 import type { Destination, NftRule } from 'course/kit';
+import { NftError } from './nft-error.ts';
 import { renderKey, renderRule } from './render.ts';
 import { filterChain, type NftTable, natChain } from './table.ts';
 
@@ -20,12 +21,25 @@ export interface NftOutcome {
   readonly path: readonly NftStep[];
 }
 
-/** Returns every possible outcome for a new connection. Several may have the same endpoint. */
+/** Limits the steps in all of a packet's paths together, because the table comes from a learner. */
+const maxSteps = 2_000_000;
+
+/**
+ * Returns every possible outcome for a new connection. Several may have the same endpoint. Throws an
+ * NftError if there's too much to list.
+ */
 export function traceDestination(table: NftTable, packet: Destination): NftOutcome[] {
-  return walk(table, natChain, packet, [], 1).flatMap((nat) => {
+  let steps = 0;
+  const countSteps = (count: number): void => {
+    steps += count;
+    if (steps > maxSteps)
+      throw new NftError(`The paths for ${renderKey(packet)} are too many and too long to trace.`);
+  };
+  const tracer = { table, countSteps };
+  return walk(tracer, natChain, packet, [], 1).flatMap((nat) => {
     if (nat.verdict === 'drop') return nat;
     const translated = nat.endpoint ? translate(packet, nat.endpoint) : packet;
-    return walk(table, filterChain, translated, [...nat.path], nat.probability).map((filter) =>
+    return walk(tracer, filterChain, translated, [...nat.path], nat.probability).map((filter) =>
       filter.verdict === 'untouched' ? { ...nat, path: filter.path } : filter,
     );
   });
@@ -33,31 +47,40 @@ export function traceDestination(table: NftTable, packet: Destination): NftOutco
 
 /** Formats a step as its chain, its rule in nft's syntax, and the result. */
 export function formatStep({ chain, rule, result }: NftStep): string {
-  return `${chain}: ${renderRule(rule)} -> ${result}`;
+  const text = `${chain}: ${renderRule(rule)}`;
+  return text.endsWith(result) ? text : `${text} -> ${result}`;
+}
+
+interface Tracer {
+  readonly table: NftTable;
+  readonly countSteps: (count: number) => void;
 }
 
 /** Follows a packet from the top of a chain, appending to `path`. */
 function walk(
-  table: NftTable,
+  tracer: Tracer,
   chain: string,
   packet: Destination,
   path: NftStep[],
   share: number,
 ): NftOutcome[] {
+  const { table, countSteps } = tracer;
   const outcomes: NftOutcome[] = [];
   let probability = share;
   for (const rule of table.chains.get(chain)!) {
+    countSteps(1);
     const pathTo = (result: string): NftStep[] => [...path, { chain, rule, result }];
     const action = resolveAction(table, rule, packet);
     if (action?.type === 'goto')
       return [
         ...outcomes,
-        ...walk(table, action.chain, packet, pathTo(`goto ${action.chain}`), probability),
+        ...walk(tracer, action.chain, packet, pathTo(`goto ${action.chain}`), probability),
       ];
     if (action?.type === 'reject' || action?.type === 'drop')
       return [...outcomes, { verdict: action.type, probability, path: pathTo(action.type) }];
     if (action?.type === 'dnat') {
       const drawn = Object.entries(action.to).filter(([n]) => Number(n) < action.mod);
+      countSteps(drawn.length * path.length);
       for (const [, endpoint] of drawn)
         outcomes.push({
           verdict: 'dnat',

@@ -1,6 +1,14 @@
 import type { Destination, ProxiedPort } from 'course/kit';
-import { formatStep, type NftOutcome, type NftTable, renderKey, traceDestination } from '#nftables';
+import {
+  formatStep,
+  type NftOutcome,
+  type NftTable,
+  natChain,
+  renderKey,
+  traceDestination,
+} from '#nftables';
 import { BrokenRule } from './broken-rule.ts';
+import { explain } from './load.ts';
 import { report, type Section } from './report.ts';
 
 const maxRules = 8;
@@ -33,7 +41,7 @@ export function checkPackets(
   );
   for (const packet of packets) {
     const port = owners.get(renderKey(packet));
-    const outcomes = traceDestination(table, packet);
+    const outcomes = explain('Your table is too large.', () => traceDestination(table, packet));
     const mistake =
       findWrongOutcome(outcomes, port) ?? findUnevenShare(outcomes, port) ?? findLongPath(outcomes);
     if (!mistake) continue;
@@ -42,7 +50,7 @@ export function checkPackets(
       () => mistake.outcome.path.map(formatStep),
     ]);
     throw new BrokenRule(
-      `Rule ${rules[mistake.kind]}: a packet for ${renderKey(packet)} (${port?.name ?? 'not a Service port'}) ${mistake.text}.`,
+      `Rule ${rules[mistake.kind]}: a packet for ${renderKey(packet)} (${port?.name ?? 'not a Service port'}) ${mistake.text}.${suggestCause(table, mistake)}`,
     );
   }
 }
@@ -101,6 +109,15 @@ function findLongPath(outcomes: readonly NftOutcome[]): Mistake | undefined {
       text: `ends up in the right place, but passes ${outcome.path.length} nftables rules. The limit is ${maxRules}`,
     }
   );
+}
+
+/** Points out causes that the packet's path can't show. */
+function suggestCause({ chains }: NftTable, { kind, outcome }: Mistake): string {
+  if (kind !== 'dnat') return '';
+  if (chains.get(natChain)!.length === 0) return ` The chain ${natChain} is empty.`;
+  const step = outcome.path.find(({ result }) => result === outcome.endpoint);
+  if (!step || chains.get(step.chain)!.at(-1) === step.rule) return '';
+  return ` The packet doesn't get to the nftables rules that were appended to ${step.chain} later.`;
 }
 
 function formatPercent(share: number): string {

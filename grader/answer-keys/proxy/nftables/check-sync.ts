@@ -5,7 +5,7 @@ import { BrokenRule } from './broken-rule.ts';
 import { checkPackets } from './check-packets.ts';
 import { type Loaded, load } from './load.ts';
 import { listProbes } from './random-services.ts';
-import { portsSection } from './report.ts';
+import { portsSection, type Section } from './report.ts';
 
 /** One partial sync. */
 export interface Update extends Loaded {
@@ -35,18 +35,27 @@ export function checkPartialSyncs(
 ): void {
   const fresh = states.map(checkFullSync);
   let table = fresh[0]!;
+  let skipped: readonly Section[] = [];
   for (let i = 1; i < states.length; i++) {
-    const update = checkUpdate(table, states[i - 1]!, states[i]!);
+    const update = checkUpdate(table, states[i - 1]!, states[i]!, skipped);
+    // A skipped update can go unnoticed until the next one fails, so that failure shows both.
+    skipped = update.operations.length === 0 ? update.sections : [];
     table = update.table;
     checkLeftovers(table, fresh[i]!);
     checkMore?.(update);
   }
 }
 
-function checkUpdate(oldTable: NftTable, before: ProxyState, after: ProxyState): Update {
+function checkUpdate(
+  oldTable: NftTable,
+  before: ProxyState,
+  after: ProxyState,
+  earlier: readonly Section[],
+): Update {
   const [oldPorts, ports] = [proxiedPorts(before), proxiedPorts(after)];
   const added = subtract(ports, oldPorts);
   const input = [
+    ...earlier,
     portsSection(
       'partialSync(before, after), with these ports only in before:',
       subtract(oldPorts, ports),

@@ -25,7 +25,8 @@ export function load(table: NftTable, input: readonly Section[], call: () => unk
   };
 }
 
-function explain<T>(summary: string, run: () => T): T {
+/** Turns an NftError into a test failure. */
+export function explain<T>(summary: string, run: () => T): T {
   try {
     return run();
   } catch (error) {

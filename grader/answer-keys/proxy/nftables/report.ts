@@ -5,7 +5,7 @@ import { attachCalls, attachTrace } from '#suite';
 /** A heading, such as a call, and the lines below it. */
 export type Section = readonly [heading: string, lines: () => readonly string[]];
 
-const maxLines = 10;
+const maxLines = 14;
 
 /** Sets what a failure shows. Long sections are shortened, except in `course trace`. */
 export function report(...sections: readonly Section[]): void {
