@@ -21,6 +21,8 @@ const simulations = [
   ['apiserver/registry', 40],
   ['kubelet/compute-pod-actions', 40],
   ['proxy/service-proxy', 40],
+  ['proxy/nftables', 40],
+  ['controllers/leader-election', 40],
   ['addons/cluster-dns', 40],
   ['addons/horizontal-pod-autoscaler', 40],
   ['addons/log-collector', 40],

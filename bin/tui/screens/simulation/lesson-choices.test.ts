@@ -15,6 +15,15 @@ const choicesInLessons: readonly [simulation: string, ...labels: string[]][] = [
   ['scheduler/device-allocation', 'delete the oldest Pod'],
   ['proxy/service-proxy', 'open 30 connections like this', 'stop kube-proxy', 'remove Pod a'],
   ['kubelet/compute-pod-actions', 'make app hang', 'kill the sandbox'],
+  [
+    'controllers/leader-election',
+    'wait 20 seconds',
+    'crash a',
+    'partition a',
+    'pause a',
+    'turn fencing on',
+    'shut down the leader',
+  ],
   ['controllers/statefulset', 'disconnect the node of db-1', 'scale down by one Pod'],
 ];
 

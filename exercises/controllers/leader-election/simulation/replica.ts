@@ -1,0 +1,128 @@
+import { ApiError } from 'course/kit';
+import type { LeaderElectionConfig } from '#exercise/controllers/leader-election';
+import { RelayClient } from '#small-cluster';
+import { type DiskCluster, secondsPerStep } from './disk-cluster.ts';
+
+/** The exports of this exercise's module that the simulation uses. */
+export interface ElectorPart {
+  readonly LeaderElector: new (config: LeaderElectionConfig) => Elector;
+}
+
+interface Elector {
+  tick(): void;
+  stop(): void;
+}
+
+export type ReplicaState = 'active' | 'standby' | 'paused' | 'down';
+
+/** One replica of the disk controller. Without `part`, it skips the election and always works. */
+export class Replica {
+  isPartitioned = false;
+  state: ReplicaState = 'down';
+  /** Its state after each step. */
+  readonly history: ReplicaState[] = [];
+  #stateBeforePause: ReplicaState = 'down';
+  /** The volumes that it has decided to create disks for. */
+  #planned: number[] = [];
+  #token = 0;
+  #starts = 0;
+  #elector: Elector | undefined;
+
+  constructor(
+    readonly name: string,
+    private readonly cluster: DiskCluster,
+    private readonly part?: ElectorPart,
+  ) {
+    this.start();
+  }
+
+  start(): void {
+    if (this.state !== 'down') return;
+    this.#starts++;
+    this.state = this.part ? 'standby' : 'active';
+    this.#elector = this.part && new this.part.LeaderElector(this.#createConfig());
+  }
+
+  crash(): void {
+    this.state = 'down';
+    this.#planned = [];
+  }
+
+  shutDown(): void {
+    this.crash();
+    if (!this.#elector) return;
+    this.#elector.stop();
+    const outcome = this.cluster.lease?.holderIdentity ? "can't release" : 'releases';
+    this.cluster.report(`${this.name} ${outcome} the Lease.`);
+  }
+
+  pause(): void {
+    this.#stateBeforePause = this.state;
+    this.state = 'paused';
+  }
+
+  /** The worker carries on where it left off, before the elector gets to look at the clock. */
+  resume(): void {
+    this.state = this.#stateBeforePause;
+    this.createDisks();
+    this.elect();
+  }
+
+  elect(): void {
+    if (this.state === 'active' || this.state === 'standby') this.#elector?.tick();
+  }
+
+  /** Looks for missing disks, which takes both the apiserver and the cloud. */
+  plan(): void {
+    if (this.state === 'active' && !this.isPartitioned && this.cluster.cloud.admit(this.#token))
+      this.#planned = this.cluster.missing;
+  }
+
+  createDisks(): void {
+    if (this.state !== 'active' || this.#planned.length === 0) return;
+    const { cluster, name } = this;
+    const volumes = this.#planned.splice(0);
+    const disks = volumes.length === 1 ? `disk ${volumes[0]}` : `${volumes.length} disks`;
+    if (cluster.cloud.admit(this.#token)) {
+      const again = cluster.cloud.create(volumes) ? ' again' : '';
+      cluster.report(`${name} creates ${disks}${again}.`, { isRoutine: true });
+    } else {
+      const reason = `its token ${this.#token} is lower than ${cluster.cloud.highestToken}`;
+      cluster.report(`The cloud rejects ${name}'s request for ${disks}, because ${reason}.`);
+    }
+  }
+
+  #createConfig(): LeaderElectionConfig {
+    return {
+      client: new RelayClient(this.cluster.server, (_, execute) => {
+        if (this.isPartitioned) throw new ApiError({ code: 504, reason: 'Timeout' });
+        return execute();
+      }),
+      clock: { now: () => this.cluster.clock.now() },
+      namespace: 'default',
+      name: 'disk-controller',
+      // As upstream, a restarted process has a new identity, so it doesn't inherit the Lease.
+      identity: this.#starts === 1 ? this.name : `${this.name}-${this.#starts}`,
+      leaseDuration: 15_000,
+      renewDeadline: 10_000,
+      retryPeriod: secondsPerStep * 1000,
+      onStartedLeading: () => this.#lead(),
+      onStoppedLeading: () => this.#exit(),
+    };
+  }
+
+  #lead(): void {
+    this.state = 'active';
+    this.#token = this.cluster.lease?.leaseTransitions ?? 0;
+    this.#reportWithTime('acquires the Lease');
+  }
+
+  #exit(): void {
+    if (this.state !== 'down') this.#reportWithTime('is past its renew deadline, and exits');
+    this.crash();
+  }
+
+  #reportWithTime(action: string): void {
+    this.cluster.report(`At ${this.cluster.steps * secondsPerStep} s, ${this.name} ${action}.`);
+  }
+}
