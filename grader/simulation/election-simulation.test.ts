@@ -18,9 +18,9 @@ it('two healthy replicas create duplicates only without an election', async () =
 });
 
 it.each([
-  ['a crash', ['crash-a', 'wait'], /At 18 s, b acquires the Lease. Duplicates: 0. Missing: 1\./],
+  ['a crash', ['crash-a', 'wait'], /At 18 s, b acquires .* 10 disks and 0 duplicates/],
   ['a restart', ['crash-a', 'crash-a', 'wait'], /At 18 s, b acquires/],
-  ['a partition', ['partition-a', 'wait'], /At 12 s, a .* exits. At 18 s, b .* Duplicates: 0/],
+  ['a partition', ['partition-a', 'wait'], /At 12 s, a .* exits. At 18 s, b .* 0 duplicates/],
   ['a release', ['shut-down', 'wait'], /At 4 s, b acquires/],
   ['a pause', ['pause-a', 'wait', 'pause-a'], /^Election: a creates disk 1 again.* exits/],
   ['a pause with fencing', ['fencing', 'pause-a', 'wait', 'pause-a'], /token 0 is lower than 1/],

@@ -1,4 +1,5 @@
 import type { LeaseSpec } from 'course/kit';
+import { pluralize } from '#simulation';
 import { SmallCluster } from '#small-cluster';
 import { Cloud } from './cloud.ts';
 
@@ -38,8 +39,11 @@ export class DiskCluster extends SmallCluster {
   narrate({ isSummary = false } = {}): string[] {
     const events = this.#events.splice(0).filter(({ isRoutine }) => !(isSummary && isRoutine));
     const texts = events.map(({ text }) => text);
+    const { disks, duplicates } = this.cloud;
     if (isSummary)
-      texts.push(`Duplicates: ${this.cloud.duplicates}. Missing: ${this.missing.length}.`);
+      texts.push(
+        `The cloud has ${pluralize(disks.size, 'disk')} and ${pluralize(duplicates, 'duplicate')}.`,
+      );
     return texts.length > 0 ? [`${this.title}: ${texts.join(' ')}`] : [];
   }
 }
