@@ -37,8 +37,7 @@ export async function buildNetwork(sandbox: NetnsSandbox): Promise<void> {
       ip_forward: 1,
       // Otherwise the kernel rate-limits ICMP, and only the first few rejections each second are
       // sent.
-      icmp_ratelimit: 0,
-      icmp_msgs_per_sec: 1_000_000,
+      icmp_ratemask: 0,
     }).map(([name, value]) => onNode(`echo ${value} > /proc/sys/net/ipv4/${name}`)),
   ];
   await sandbox.run(['sh', '-ec', script.join('\n')]);

@@ -39,10 +39,12 @@ export async function openConnections(
   }
 }
 
-function onHost(host: Host, ...command: string[]): string[] {
+/** Wraps a command so that it runs in a host's network namespace. */
+export function onHost(host: Host, ...command: string[]): string[] {
   return ['ip', 'netns', 'exec', host, ...command];
 }
 
-function scriptCommand(name: string): string[] {
+/** Returns the command that runs a script from `programs/`. */
+export function scriptCommand(name: string): string[] {
   return [process.execPath, join(import.meta.dirname, `programs/${name}.mjs`)];
 }
