@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 
-const binary = process.env.KUBE_SCHEDULER || 'kube-scheduler';
+export const binary = process.env.KUBE_SCHEDULER || 'kube-scheduler';
 const version = 'v1.34.3';
 const timeoutMs = 240_000;
 
