@@ -40,6 +40,16 @@ export interface LeaderElectionConfig {
 export class LeaderElector {
   readonly #config: LeaderElectionConfig;
 
+  // Provided for steps 2 to 4. Change these fields if you prefer another design.
+  /** The last spec that you read, as JSON. */
+  #observedRecord: string | undefined;
+  #observedTime = 0;
+  #state: 'candidate' | 'leading' | 'stopped' = 'candidate';
+  /** When the next attempt is due. */
+  #nextAttempt = 0;
+  /** When you must stop leading. */
+  #deadline = 0;
+
   constructor(config: LeaderElectionConfig) {
     this.#config = config;
   }

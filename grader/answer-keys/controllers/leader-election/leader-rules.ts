@@ -74,13 +74,13 @@ export class LeaderRules {
   }
 
   afterStop({ requests, lastRead, hasWritten }: Call): string | undefined {
-    const mustRelease = this.#mustRelease && !this.#isShutDown && !this.#isReplaced;
+    const mustRelease = this.#mustRelease && !this.#isShutDown;
     this.#isShutDown = true;
     if (this.state === 'leading') return `Rule 9: ${this.#name} didn't call onStoppedLeading.`;
     if (!mustRelease || hasWritten) return undefined;
     if (!requests.includes('get'))
       return `Rule 10: ${this.#name} was leading, but didn't read the Lease to release it.`;
-    return lastRead
+    return lastRead?.spec?.holderIdentity === this.#name
       ? `Rule 10: ${this.#name} is the holder, but didn't release the Lease.`
       : undefined;
   }

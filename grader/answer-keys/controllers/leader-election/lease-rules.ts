@@ -57,7 +57,7 @@ export class LeaseRules {
     if (!spec.holderIdentity)
       return `Rule 4: the Lease has no holder, but ${identity} didn't take it.`;
     if (!this.#hasExpired(spec, startTime)) return undefined;
-    return `Rules 4 and 5: the Lease has expired, but ${identity} didn't take it. ${this.#describeWait(spec)}`;
+    return `Rules 4 and 5: the Lease has expired, but ${identity} didn't take it. ${this.#describeWait(spec)} Only a changed spec restarts the wait.`;
   }
 
   #hasExpired({ leaseDurationSeconds = 0 }: LeaseSpec, time: number): boolean {

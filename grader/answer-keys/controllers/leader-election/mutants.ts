@@ -139,7 +139,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'starts-leading-on-every-renewal',
-    find: "if (this.#state === 'candidate') ",
+    find: "if (this.#state !== 'candidate') return;",
     replace: '',
     fails: ['Lead > renews once per retryPeriod, and keeps leading (rules 6 to 8)'],
   },
@@ -219,7 +219,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'stops-work-that-never-started',
-    find: "if (this.#state === 'leading') this.#config",
+    find: 'if (wasLeading) this.#config',
     replace: 'this.#config',
     fails: ['Release > leaves the election as a candidate (rule 9)'],
   },

@@ -38,10 +38,15 @@ export interface LeaderElectionConfig {
  */
 export class LeaderElector {
   readonly #config: LeaderElectionConfig;
-  #state: 'candidate' | 'leading' | 'stopped' = 'candidate';
+
+  // Provided for steps 2 to 4. Change these fields if you prefer another design.
+  /** The last spec that you read, as JSON. */
   #observedRecord: string | undefined;
   #observedTime = 0;
+  #state: 'candidate' | 'leading' | 'stopped' = 'candidate';
+  /** When the next attempt is due. */
   #nextAttempt = 0;
+  /** When you must stop leading. */
   #deadline = 0;
 
   constructor(config: LeaderElectionConfig) {
@@ -74,8 +79,9 @@ export class LeaderElector {
     if (!this.tryAcquireOrRenew()) return;
     // The others may have seen the write, and started counting, long before its response arrived.
     this.#deadline = now + this.#config.renewDeadline;
-    if (this.#state === 'candidate') this.#config.onStartedLeading();
+    if (this.#state !== 'candidate') return;
     this.#state = 'leading';
+    this.#config.onStartedLeading();
   }
 
   /** Leaves the election for good. The process calls this when it shuts down. */
@@ -121,8 +127,9 @@ export class LeaderElector {
   }
 
   #finish(): void {
-    if (this.#state === 'leading') this.#config.onStoppedLeading();
+    const wasLeading = this.#state === 'leading';
     this.#state = 'stopped';
+    if (wasLeading) this.#config.onStoppedLeading();
   }
 }
 

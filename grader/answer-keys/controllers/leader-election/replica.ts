@@ -99,10 +99,7 @@ export class Replica {
       return { call, result: this.#elector[method]() };
     } catch (error) {
       if ((error as Error | undefined)?.name === 'ApiError')
-        this.#fail(
-          method === 'stop' ? 'Rule 10' : 'Rule 3',
-          `didn't catch an ApiError: ${(error as Error).message}.`,
-        );
+        this.#fail(method === 'stop' ? 'Rule 10' : 'Rule 3', `didn't catch an ApiError.`);
       this.#log('throws');
       throw error;
     } finally {
@@ -137,7 +134,10 @@ export class Replica {
     const call = this.#currentCall();
     call.lastRead = undefined;
     if (call.requests.push(verb) > maxRequests)
-      this.#fail(call.method === 'stop' ? 'Rule 10' : 'Rule 3', 'keeps retrying within one call.');
+      this.#fail(
+        call.method === 'stop' ? 'Rule 10' : 'Rule 3',
+        `sent over ${maxRequests} requests in one call. Give up after an error.`,
+      );
     this.#checkArguments(verb, args);
     const failure = this.#leaderRules.onRequest(call);
     if (failure) this.#log(`calls client.${verb}`);
@@ -148,7 +148,9 @@ export class Replica {
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       if (verb === 'get' && error.code === 404) call.lastRead = null;
-      this.#log(call.lastRead === null ? 'finds no Lease' : `gets ${error.reason} from ${verb}`);
+      this.#log(
+        call.lastRead === null ? 'finds no Lease' : `fails to ${verb} the Lease (${error.reason})`,
+      );
       throw error;
     }
   }

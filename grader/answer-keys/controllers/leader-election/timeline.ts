@@ -41,8 +41,9 @@ export class Timeline {
   add(text: string, caller?: string): void {
     if (this.#failure) return;
     const last = this.#entries.at(-1);
-    if (caller && last?.caller === caller && last.time === this.elapsed) last.text += `, ${text}`;
-    else this.#entries.push({ time: this.elapsed, caller, text });
+    const isSameCall = caller && last?.caller === caller && last.time === this.elapsed;
+    if (!isSameCall) this.#entries.push({ time: this.elapsed, caller, text });
+    else if (!last.text.endsWith(text)) last.text += `, ${text}`;
   }
 
   /** Fails the test if there's a message. Keeps throwing it, in case the elector catches it. */
@@ -61,7 +62,7 @@ function groupRepeats(entries: readonly Entry[]): Entry[][] {
   const runs: Entry[][] = [];
   for (const entry of entries) {
     const run = runs.findLast(([first]) => !first!.caller || first!.caller === entry.caller);
-    if (run?.[0]!.text === entry.text && entry !== entries.at(-1)) run.push(entry);
+    if (entry.caller && run?.[0]?.text === entry.text && entry !== entries.at(-1)) run.push(entry);
     else runs.push([entry]);
   }
   return runs;

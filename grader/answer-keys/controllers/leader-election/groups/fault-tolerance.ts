@@ -10,8 +10,8 @@ const rates = [0.9, 1, 1.2];
 export function testFaultTolerance(): void {
   it('replaces a leader that crashes', () => {
     const election = new Election();
-    const a = election.join('a');
-    const b = election.join('b');
+    const a = election.join('web-a');
+    const b = election.join('web-b');
     election.run(4);
     election.crash(a);
     election.run(18);
@@ -20,19 +20,19 @@ export function testFaultTolerance(): void {
 
   it('lets a leader that restarts quickly carry on', () => {
     const election = new Election();
-    const a = election.join('a');
-    election.join('b');
+    const a = election.join('web-a');
+    election.join('web-b');
     election.crash(a);
     election.run(5);
-    const restarted = election.join('a');
+    const restarted = election.join('web-a');
     election.run(14);
     election.expectLeader(restarted);
   });
 
   it('stops a partitioned leader with a slow clock before a fast one takes over', () => {
     const election = new Election();
-    const a = election.join('a', { offset: hour, rate: 0.9 });
-    const b = election.join('b', { offset: -hour, rate: 1.2 });
+    const a = election.join('web-a', { offset: hour, rate: 0.9 });
+    const b = election.join('web-b', { offset: -hour, rate: 1.2 });
     election.run(4);
     a.disconnect();
     election.run(18);
@@ -43,8 +43,8 @@ export function testFaultTolerance(): void {
 
   it('stops a leader whose renewal is confirmed after it was replaced', () => {
     const election = new Election();
-    const a = election.join('a');
-    const b = election.join('b');
+    const a = election.join('web-a');
+    const b = election.join('web-b');
     election.delayResponse(a, 20);
     election.wait(2);
     a.tick();
@@ -54,9 +54,9 @@ export function testFaultTolerance(): void {
 
   it('elects one of two replicas that race for a released Lease', () => {
     const election = new Election();
-    election.join('a').stop();
-    const b = election.start('b');
-    const c = election.start('c');
+    election.join('web-a').stop();
+    const b = election.start('web-b');
+    const c = election.start('web-c');
     b.hooks.beforeWrite = () => c.tick();
     b.tick();
     election.run(4);
@@ -71,7 +71,7 @@ export function testFaultTolerance(): void {
         offset: (random.intn(5) - 2) * hour,
         rate: rates[random.intn(rates.length)],
       });
-    let replicas = ['a', 'b', 'c'].map(start);
+    let replicas = ['web-a', 'web-b', 'web-c'].map(start);
     for (let i = 0; i < 12; i++) {
       const victim = (random.intn(3) > 0 && election.leaders[0]) || replicas[random.intn(3)]!;
       const hasExited = injectFault(election, victim, random);

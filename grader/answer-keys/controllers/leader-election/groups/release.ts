@@ -4,14 +4,14 @@ import { Election } from '../election.ts';
 export function testRelease(): void {
   it('stops working, then releases the Lease (rules 9 and 10)', () => {
     const election = new Election();
-    election.join('a').stop();
+    election.join('web-a').stop();
   });
 
   it('lets the next replica lead without waiting (rule 10)', () => {
     const election = new Election();
-    election.hold('a');
-    const a = election.join('a');
-    const b = election.join('b');
+    election.hold('web-a');
+    const a = election.join('web-a');
+    const b = election.join('web-b');
     election.addLabel();
     a.stop();
     election.run(2);
@@ -20,32 +20,32 @@ export function testRelease(): void {
 
   it("doesn't release a Lease that it lost during a pause (rule 10)", () => {
     const election = new Election();
-    const a = election.join('a');
+    const a = election.join('web-a');
     election.pause(a, 20);
-    election.hold('b');
+    election.hold('web-b');
     a.stop();
   });
 
   it('leaves the election as a candidate (rule 9)', () => {
     const election = new Election();
-    election.hold('b');
-    election.join('a').stop();
+    election.hold('web-b');
+    election.join('web-a').stop();
     election.run(3);
   });
 
   it('can be stopped before its first tick (rule 9)', () => {
     const election = new Election();
-    election.start('a').stop();
+    election.start('web-a').stop();
     election.run(1);
   });
 
   it('calls onStoppedLeading only once (rules 8 and 9)', () => {
     const election = new Election();
-    const a = election.join('a');
+    const a = election.join('web-a');
     a.stop();
     election.wait(1);
     a.stop();
-    const b = election.join('b');
+    const b = election.join('web-b');
     election.pause(b, 11);
     b.tick();
     b.stop();
@@ -53,15 +53,15 @@ export function testRelease(): void {
 
   it('loses a race with the next leader (rules 3 and 10)', () => {
     const election = new Election();
-    const a = election.join('a');
+    const a = election.join('web-a');
     election.pause(a, 20);
-    a.hooks.beforeWrite = () => election.hold('b');
+    a.hooks.beforeWrite = () => election.hold('web-b');
     a.stop();
   });
 
   it('stops even if the apiserver is unreachable (rules 9 and 10)', () => {
     const election = new Election();
-    const a = election.join('a');
+    const a = election.join('web-a');
     a.disconnect();
     a.stop();
     a.reconnect();
@@ -70,10 +70,10 @@ export function testRelease(): void {
 
   it('has nothing to release if the Lease was deleted or cleared (rule 10)', () => {
     const election = new Election();
-    const a = election.join('a');
+    const a = election.join('web-a');
     election.deleteLease();
     a.stop();
-    const b = election.join('b');
+    const b = election.join('web-b');
     election.setSpec(undefined);
     b.stop();
   });

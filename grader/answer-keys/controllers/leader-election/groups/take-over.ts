@@ -5,44 +5,36 @@ import type { Replica } from '../replica.ts';
 export function testTakeOver(): void {
   it('takes over from a holder that has stopped renewing (rules 4 and 5)', () => {
     const election = new Election();
-    election.hold('b');
+    election.hold('web-b');
     election.addLabel();
-    expectTakeover(election, election.start('a'), [0, 20]);
+    expectTakeover(election, election.start('web-a'), [0, 20]);
   });
 
   it('takes a released Lease right away (rule 4)', () => {
     const election = new Election();
     election.setSpec({ holderIdentity: '', leaseDurationSeconds: 15, leaseTransitions: 7 });
-    expectTakeover(election, election.start('a'), [0]);
-  });
-
-  it('takes a Lease with missing fields (rule 4)', () => {
-    for (const spec of [{ leaseDurationSeconds: 15 }, { holderIdentity: 'b' }, undefined]) {
-      const election = new Election();
-      election.setSpec(spec);
-      expectTakeover(election, election.start('a'), [0, 2]);
-    }
+    expectTakeover(election, election.start('web-a'), [0]);
   });
 
   it('keeps counting while it reads the same spec (rule 5)', () => {
     const election = new Election();
-    election.hold('b');
-    expectTakeover(election, election.start('a'), [0, 4, 4, 4, 4]);
+    election.hold('web-b');
+    expectTakeover(election, election.start('web-a'), [0, 4, 4, 4, 4]);
   });
 
   it('waits for exactly the duration (rule 5)', () => {
     const election = new Election();
     election.wait(0.5);
-    election.hold('b');
-    expectTakeover(election, election.start('a'), [0, 14.999, 0.001]);
+    election.hold('web-b');
+    expectTakeover(election, election.start('web-a'), [0, 14.999, 0.001]);
   });
 
   it('starts counting again after each renewal (rule 5)', () => {
     const election = new Election();
-    const a = election.start('a');
+    const a = election.start('web-a');
     for (const seconds of [0, 10, 10, 30]) {
       election.wait(seconds);
-      election.hold('b');
+      election.hold('web-b');
       a.attempt();
     }
     expectTakeover(election, a, [14, 2]);
@@ -53,14 +45,14 @@ export function testTakeOver(): void {
     ['ahead', hour],
   ])("doesn't trust renewTime from a clock that's %s (rule 5)", (_, offset) => {
     const election = new Election();
-    election.hold('b', { offset });
-    expectTakeover(election, election.start('a'), [0, 14, 2]);
+    election.hold('web-b', { offset });
+    expectTakeover(election, election.start('web-a'), [0, 14, 2]);
   });
 
   it('counts from its first read, however old the Lease is (rule 5)', () => {
     const election = new Election();
-    election.hold('b');
-    const a = election.start('a');
+    election.hold('web-b');
+    const a = election.start('web-a');
     expectTakeover(election, a, [60, 14, 2]);
   });
 
@@ -69,36 +61,44 @@ export function testTakeOver(): void {
     ['shorter', 5],
   ])("uses the Lease's duration when it's %s than its own (rule 5)", (_, leaseDurationSeconds) => {
     const election = new Election();
-    election.hold('b', { leaseDurationSeconds });
-    expectTakeover(election, election.start('a', { leaseDuration: 20_000 }), [
+    election.hold('web-b', { leaseDurationSeconds });
+    expectTakeover(election, election.start('web-a', { leaseDuration: 20_000 }), [
       0,
       leaseDurationSeconds - 1,
       2,
     ]);
   });
 
+  it('takes a Lease with missing fields (rule 4)', () => {
+    for (const spec of [{ leaseDurationSeconds: 15 }, { holderIdentity: 'web-b' }, undefined]) {
+      const election = new Election();
+      election.setSpec(spec);
+      expectTakeover(election, election.start('web-a'), [0, 2]);
+    }
+  });
+
   it('notices a change that moves renewTime back (rule 5)', () => {
     const election = new Election();
-    election.hold('b');
-    const a = election.start('a');
+    election.hold('web-b');
+    const a = election.start('web-a');
     a.attempt();
     election.wait(16);
-    election.hold('c', { offset: -hour });
+    election.hold('web-c', { offset: -hour });
     expectTakeover(election, a, [0, 14, 2]);
   });
 
   it('counts from the end of a slow read (rule 5)', () => {
     const election = new Election();
-    election.hold('b');
-    const a = election.start('a');
-    election.delayRead(a, 8, 'b');
+    election.hold('web-b');
+    const a = election.start('web-a');
+    election.delayRead(a, 8, 'web-b');
     expectTakeover(election, a, [0, 8, 8]);
   });
 
   it('keeps counting through a failed read (rules 3 and 5)', () => {
     const election = new Election();
-    election.hold('b');
-    const a = election.start('a');
+    election.hold('web-b');
+    const a = election.start('web-a');
     a.attempt();
     a.disconnect();
     election.wait(16);
@@ -109,10 +109,10 @@ export function testTakeOver(): void {
 
   it('loses a race to take over, and waits for the winner (rules 3 and 5)', () => {
     const election = new Election();
-    election.hold('b');
-    const a = election.start('a');
+    election.hold('web-b');
+    const a = election.start('web-a');
     a.attempt();
-    a.hooks.beforeWrite = () => election.hold('c');
+    a.hooks.beforeWrite = () => election.hold('web-c');
     expectTakeover(election, a, [16, 2, 12, 4]);
   });
 }
