@@ -118,7 +118,7 @@ export class Replica {
   }
 
   #exit(): void {
-    if (this.state !== 'down') this.#reportWithTime('is past its renew deadline, and exits');
+    if (this.state !== 'down') this.#reportWithTime('stops leading and exits');
     this.crash();
   }
 

@@ -18,6 +18,8 @@ export class IptablesProxy implements ServiceProxy {
   readonly #otherRules: readonly IptablesRule[];
   /** Everything else, as input for iptables-restore. */
   #input = '';
+  /** Rewinding replays every packet, so each path is only traced once. */
+  readonly #paths = new Map<string, Path[]>();
 
   constructor(others: readonly SampleService[], pods: number) {
     this.#otherRules = others.map(createJump);
@@ -31,7 +33,13 @@ export class IptablesProxy implements ServiceProxy {
     return this.#otherRules.length + this.#input.match(/^(:|-A )KUBE-/gm)!.length;
   }
 
-  trace(destination: string): Path[] {
+  trace(ip: string): Path[] {
+    const key = ip + this.#input;
+    if (!this.#paths.has(key)) this.#paths.set(key, this.#walkRules(ip));
+    return this.#paths.get(key)!;
+  }
+
+  #walkRules(destination: string): Path[] {
     const { nat, filter } = parseIptables(this.#input);
     const rules = [...this.#otherRules, ...nat.get('KUBE-SERVICES')!.rules];
     const tables = { filter, nat: new Map(nat).set('KUBE-SERVICES', { rules }) };
