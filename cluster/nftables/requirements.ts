@@ -50,8 +50,13 @@ export function describeProbeFailure(output: string): MachineFault {
   );
 }
 
+/** Explains why nft rejected a function's transaction, even though the model accepts it. */
+export function describeRejection(name: string, output: string): string {
+  return `${name} returned a valid transaction, but this machine can't load it (${summarizeError(output)}). It may be too large, or need Linux 6.2 or later.`;
+}
+
 /** Picks the line of a program's stderr that states the error. */
-export function summarizeError(output: string): string {
+function summarizeError(output: string): string {
   return /Error: (.*)/.exec(output)?.[1] ?? output.split('\n')[0]!;
 }
 

@@ -3,7 +3,7 @@ import { renderBaseTable, renderOperation, renderTransaction } from '#nftables';
 import type { Exercise } from '../../exercises/index.ts';
 import type { Address, OutcomeCounts, Stage } from './namespace/protocol.ts';
 import { planSyncs, type Sync } from './plan-syncs.ts';
-import { summarizeError } from './requirements.ts';
+import { describeRejection } from './requirements.ts';
 import { runInNamespace } from './run-in-namespace.ts';
 import { descriptions } from './scenario.ts';
 
@@ -11,6 +11,8 @@ import { descriptions } from './scenario.ts';
 export interface NftablesReport {
   readonly syncs: readonly SyncReport[];
   readonly problem: string | null;
+  /** Set if the problem is that this kernel rejected a valid transaction. */
+  readonly isMachineProblem?: true;
 }
 
 export interface SyncReport {
@@ -48,10 +50,12 @@ export async function runNftables(
   const reports: SyncReport[] = [];
   for (const [i, result] of results.entries()) {
     const sync = syncs[i]!;
-    if ('error' in result) {
-      const rejection = `nft rejected what ${sync.name} returned: ${summarizeError(result.error)}`;
-      return { syncs: reports, problem: rejection };
-    }
+    if ('error' in result)
+      return {
+        syncs: reports,
+        problem: describeRejection(sync.name, result.error),
+        isMachineProblem: true,
+      };
     reports.push(reportSync(sync, result.counts));
   }
   return { syncs: reports, problem };

@@ -29,5 +29,5 @@ function describeError(error: Error): string {
   const { name, message } = error;
   if (error instanceof SandboxLostError || error instanceof SandboxUnavailableError) return message;
   if (name === 'DataCloneError') return "your code returned something that isn't plain data";
-  return name === 'NotImplemented' ? message : `your code threw ${name}: ${message}`;
+  return name === 'NotImplemented' ? 'not implemented yet' : `your code threw ${name}: ${message}`;
 }

@@ -7,7 +7,6 @@ import { renderLines } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { findExercise } from '../../find-exercise.ts';
 import { getPageStyle, printColored, printJson, printText } from '../../terminal.ts';
-import { addWorkspaceFlag } from '../cluster/current-cluster.ts';
 import { formatAdvice, renderReport } from './render-report.ts';
 
 interface NftablesOptions {
@@ -29,8 +28,9 @@ export async function nftables(options: NftablesOptions): Promise<ExitCode> {
   else {
     const { width, color } = getPageStyle();
     printColored(renderLines(renderReport(report, file, width), { color }));
-    if (!ok && file) printText(addWorkspaceFlag(formatAdvice(exercise.id), options));
+    if (!ok && file && !report.isMachineProblem) printText(formatAdvice(exercise.id));
   }
+  if (report.isMachineProblem) return exitCode.usage;
   return ok ? exitCode.success : exitCode.notPassed;
 }
 

@@ -12,6 +12,10 @@ address add 192.0.2.1/32 dev lo
 route add local 0.0.0.0/0 dev lo src 192.0.2.1
 `;
 
+// After `kill -9`, the command can't stop this process.
+const parentPid = process.ppid;
+setInterval(() => process.ppid === parentPid || process.exit(1), 200).unref();
+
 try {
   console.log(JSON.stringify(await runJob((await json(process.stdin)) as NamespaceJob)));
 } catch (error) {

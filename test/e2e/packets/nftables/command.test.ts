@@ -101,11 +101,12 @@ describe.skipIf(!hasNftables('the nftables command'))('course nftables', () => {
     ['unshare is denied', 'unshare', 'echo Operation not permitted >&2; exit 1', 'user namespaces'],
     ['unshare creates no namespace', 'unshare', 'shift 3; exec "$@"', "isn't a new, empty network"],
     ['the kernel lacks nf_tables', 'nft', 'echo Protocol not supported >&2; exit 3', 'nf_tables'],
+    ['the kernel rejects a valid update', 'nft', '! grep "delete chain"', 'returned a valid'],
   ])('stops when %s', async (_, program, script, message) => {
     const bin = mkdtempSync(join(directory, 'bin-'));
     writeFileSync(join(bin, program), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
-    const { code, err } = await run(stub, ['--references'], `${bin}:/usr/bin:/bin`);
-    expect(err).toContain(message);
+    const { code, out, err } = await run(stub, ['--references'], `${bin}:/usr/bin:/bin`);
+    expect(out + err).toContain(message);
     expect(code).toBe(2);
   });
 });
