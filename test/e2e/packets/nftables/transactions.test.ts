@@ -1,5 +1,5 @@
 import { type NftAction, type NftOperation, type Random, seededRandom } from 'course/kit';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   applyTransaction,
   emptyTable,
@@ -9,6 +9,9 @@ import {
   renderBaseTable,
   renderTransaction,
 } from '#nftables';
+import * as chainPerDestination from '../../../../grader/answer-keys/proxy/nftables/accepted/chain-per-destination.ts';
+import * as diffsTwoTables from '../../../../grader/answer-keys/proxy/nftables/accepted/diffs-two-tables.ts';
+import { randomStates } from '../../../../grader/answer-keys/proxy/nftables/random-services.ts';
 import { NetnsSandbox } from '../netns-sandbox.ts';
 import { hasNftables } from './nft.ts';
 
@@ -50,37 +53,53 @@ it.each([
   expect(histories.flat().some(({ error }) => reason.test(error ?? ''))).toBe(true);
 });
 
-it.skipIf(!hasNftables('the comparison of transactions'))(
-  'the model and the kernel accept and reject the same transactions',
-  async () => {
-    const sandbox = await NetnsSandbox.open();
-    onTestFinished(() => sandbox.close());
-    const loadEach = 'for script; do echo "$script" | nft -f - >&2; echo $?; done';
-    for (const steps of histories) {
-      const output = await sandbox.run([
-        'sh',
-        '-c',
-        loadEach,
-        'sh',
-        ...steps.map(({ script }) => script),
+describe.skipIf(!hasNftables('the comparison of transactions'))(
+  'the kernel agrees with the model',
+  () => {
+    it('on random transactions', async () => {
+      for (const steps of histories) await expectKernelToAgree(steps);
+    });
+
+    it.each(Object.entries({ chainPerDestination, diffsTwoTables }))(
+      'on the syncs of %s',
+      (_, { fullSync, partialSync }) => {
+        const syncs = randomStates(1, 15).map((state, i, states) =>
+          i === 0 ? fullSync(state) : partialSync(states[i - 1]!, state),
+        );
+        return expectKernelToAgree(applyToModel(syncs));
+      },
+    );
+
+    it.each([14, 15])('on a path through %i chains with the longest names allowed', (length) => {
+      const chains = [natChain, ...Array.from({ length }, (_, i) => `c${i}`.padEnd(254, '/a'))];
+      const operations = chains.slice(1).flatMap((chain, i): NftOperation[] => [
+        { op: 'add chain', chain },
+        { op: 'add rule', chain: chains[i]!, rule: { action: { type: 'goto', chain } } },
       ]);
-      const exitCodes = output.split('\n');
-      let loaded = '';
-      for (const [i, { script, error }] of steps.entries()) {
-        const context = `After:\n${loaded}\nLoading:\n${script}\nThe model: ${error ?? 'accepted'}`;
-        expect(exitCodes[i], context).toBe(error ? '1' : '0');
-        if (!error) loaded += script;
-      }
-    }
+      return expectKernelToAgree(applyToModel([operations]));
+    });
   },
 );
 
-/** Returns successive transactions on one table, so a rejected one must also have changed nothing. */
-function generateHistory(random: Random, length: number): Step[] {
-  const steps: Step[] = [{ script: renderBaseTable() + renderTransaction(setup), error: null }];
-  let table = applyTransaction(emptyTable, setup);
-  while (steps.length <= length) {
-    const operations = Array.from({ length: 1 + random.intn(3) }, () => generateOperation(random));
+async function expectKernelToAgree(steps: readonly Step[]): Promise<void> {
+  const sandbox = await NetnsSandbox.open();
+  onTestFinished(() => sandbox.close());
+  const loadEach = 'for script; do echo "$script" | nft -f - >&2; echo $?; done';
+  const scripts = steps.map(({ script }) => script);
+  const exitCodes = (await sandbox.run(['sh', '-c', loadEach, 'sh', ...scripts])).split('\n');
+  let loaded = '';
+  for (const [i, { script, error }] of steps.entries()) {
+    const context = `After:\n${loaded}\nLoading:\n${script}\nThe model: ${error ?? 'accepted'}`;
+    expect(exitCodes[i], context).toBe(error ? '1' : '0');
+    if (!error) loaded += script;
+  }
+}
+
+/** The transactions share one table, so a rejected one must also have changed nothing. */
+function applyToModel(transactions: readonly (readonly NftOperation[])[]): Step[] {
+  const steps: Step[] = [{ script: renderBaseTable(), error: null }];
+  let table = emptyTable;
+  for (const operations of transactions) {
     const script = renderTransaction(operations);
     try {
       table = applyTransaction(table, operations);
@@ -91,6 +110,13 @@ function generateHistory(random: Random, length: number): Step[] {
     }
   }
   return steps;
+}
+
+function generateHistory(random: Random, length: number): Step[] {
+  const transactions = Array.from({ length }, () =>
+    Array.from({ length: 1 + random.intn(3) }, () => generateOperation(random)),
+  );
+  return applyToModel([setup, ...transactions]);
 }
 
 function generateOperation(random: Random): NftOperation {
