@@ -18,9 +18,10 @@ export interface DeclarationFile {
 
 /**
  * Matches a top-level statement. The compiler starts each at column 0, and its other lines are
- * indented or start with a closing bracket.
+ * indented or start with a bracket, except for the comments on a union's members.
  */
-const statementPattern = /^(\/\*\*(?:[^*]|\*(?!\/))*\*\/\n)?([a-z].*(?:\n[ \t})\]>].*)*)/gm;
+const statementPattern =
+  /^(\/\*\*(?:[^*]|\*(?!\/))*\*\/\n)?([a-z].*(?:\n[ \t{})\]>].*|\n\/\*\*(?:[^*]|\*(?!\/))*\*\/(?=\n[ {]))*)/gm;
 const declarationPattern =
   /^(export )?(?:declare )?(?:abstract )?(?:interface|type|class|function|const) (\w+)/;
 const importExportPattern =

@@ -22,9 +22,14 @@ it('includes every value in the kit and every name that a stub imports', () => {
 it('returns complete declarations that fit a narrow screen', () => {
   for (const type of kit.values()) {
     const code = type.declaration.replace(/\/\*[\s\S]*?\*\//g, '');
+    expect(code, type.name).toMatch(/[;}]$/);
     expect(code.split('{').length, type.name).toBe(code.split('}').length);
     expect(Math.max(...renderDeclaration(type, 56).map(lineWidth)), type.name).toBeLessThan(57);
   }
+});
+
+it('includes union members that have their own comments', () => {
+  expect(kit.get('NftAction')!.declaration).toContain("'reject' | 'drop'");
 });
 
 it('resolves each name in the scope of its own file', () => {

@@ -27,8 +27,8 @@ export function renderDeclaration({ declaration, uses }: KitType, width: number)
 }
 
 /**
- * Renders a doc comment, starting a new line for each paragraph and list item. Drops upstream's
- * "More info" links, which would take more rows than the text.
+ * Renders a doc comment, starting a new line for each paragraph, list item and table row. Drops
+ * upstream's "More info" links, which would take more rows than the text.
  */
 function renderComment(comment: string, indent: string, width: number): Line[] {
   const prefix = span(`${indent}// `, 'muted');
@@ -36,7 +36,7 @@ function renderComment(comment: string, indent: string, width: number): Line[] {
     .replace(/^ *\* ?/gm, '')
     .replace(/ More info: http\S+/g, '')
     .trim()
-    .split(/\n\s*\n|\n(?=- )/)
+    .split(/\n\s*\n|\n(?=[-|] )/)
     .flatMap((text) =>
       wrapLine([span(text.replace(/\s+/g, ' '), 'muted')], width - prefix.text.length),
     )

@@ -22,6 +22,7 @@ export interface NftRule {
   readonly action: NftAction;
 }
 
+/** What an nftables rule does with a matching packet. */
 export type NftAction =
   /** Continues in another chain, and doesn't come back. */
   | { readonly type: 'goto'; readonly chain: string }
