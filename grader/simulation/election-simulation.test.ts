@@ -19,17 +19,17 @@ it('two healthy replicas create duplicates only without an election', async () =
 
 it.each([
   ['a crash', ['crash-a', 'wait'], /At 18 s, b acquires .* 10 disks and 0 duplicates/],
-  ['a restart', ['crash-a', 'crash-a', 'wait'], /At 18 s, b acquires/],
+  ['a restart', ['crash-a', 'restart-a', 'wait'], /At 18 s, b acquires/],
   ['a partition', ['partition-a', 'wait'], /At 12 s, a .* exits. At 18 s, b .* 0 duplicates/],
   ['a release', ['shut-down', 'wait'], /At 4 s, b acquires/],
-  ['a pause', ['pause-a', 'wait', 'pause-a'], /^Election: a creates disk 1 again.* exits/],
-  ['a pause with fencing', ['fencing', 'pause-a', 'wait', 'pause-a'], /token 0 is lower than 1/],
+  ['a pause', ['pause-a', 'wait', 'resume-a'], /^Election: a creates disk 1 again.* exits/],
+  ['a pause with fencing', ['fencing', 'pause-a', 'wait', 'resume-a'], /token 0 is lower than 1/],
 ])('the election handles %s as its lesson says', async (_, script, expected) => {
   expect((await run(script))[1]).toMatch(expected);
 });
 
 it("fencing rejects a request that arrives before the new leader's first write", async () => {
-  expect((await run(['fencing', 'pause-a', /b acquires/, 'pause-a']))[1]).toMatch(/rejects a's/);
+  expect((await run(['fencing', 'pause-a', /b acquires/, 'resume-a']))[1]).toMatch(/rejects a's/);
 });
 
 it("the election runs the learner's elector", async () => {

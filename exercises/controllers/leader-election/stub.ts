@@ -11,7 +11,7 @@ import {
 /** One replica's settings. Durations are in milliseconds. */
 export interface LeaderElectionConfig {
   readonly client: Pick<Client, 'get' | 'create' | 'update'>;
-  /** This machine's clock. Other machines may disagree with it. */
+  /** This machine's clock. It may start at 0, and other machines may disagree with it. */
   readonly clock: Clock;
   /** The Lease's namespace. */
   readonly namespace: string;

@@ -91,7 +91,7 @@ function listTotals({ cloud, missing }: DiskCluster): Span[] {
     span(pluralize(cloud.disks.size, 'disk')),
     span(pluralize(cloud.duplicates, 'duplicate'), cloud.duplicates > 0 ? 'bad' : 'good'),
     // The newest volume always has to wait for the next step.
-    span(`${missing.length} missing`, missing.length > 1 ? 'warn' : 'dim'),
+    span(`${missing.length} pending`, missing.length > 1 ? 'warn' : 'dim'),
   ];
 }
 

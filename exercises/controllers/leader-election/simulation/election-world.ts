@@ -69,7 +69,7 @@ export class ElectionWorld implements SimulationRun {
       const action = affects(replica) ? recover : cause;
       const why = needsProcess && state === 'down' && `Replica ${name} is down.`;
       return {
-        ...createChoice(`${cause.verb}-${name}`, `${action.verb} ${name}`, why),
+        ...createChoice(`${action.verb}-${name}`, `${action.verb} ${name}`, why),
         run: () => this.#apply(action, index),
       };
     });

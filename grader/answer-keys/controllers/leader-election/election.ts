@@ -11,6 +11,8 @@ const defaults = { leaseDuration: 15_000, renewDeadline: 10_000, retryPeriod: 20
 interface ReplicaOptions extends Partial<typeof defaults> {
   /** How far ahead its clock starts, in milliseconds. */
   readonly offset?: number;
+  /** Whether its clock counts from the replica's start, instead of from 1970. */
+  readonly startsAtZero?: boolean;
   /** How many seconds its clock counts per real second. */
   readonly rate?: number;
 }
@@ -31,15 +33,20 @@ export class Election {
     return [...this.#running].filter(({ state, isBusy }) => state === 'leading' && !isBusy);
   }
 
-  start(identity: string, { offset = 0, rate = 1, ...durations }: ReplicaOptions = {}): Replica {
+  start(
+    identity: string,
+    { offset = 0, startsAtZero, rate = 1, ...durations }: ReplicaOptions = {},
+  ): Replica {
     const details = [
       ...Object.entries(durations).map(([key, ms]) => `${key} ${formatSeconds(ms)}`),
       ...(offset ? [`clock ${describeOffset(offset)}`] : []),
+      ...(startsAtZero ? ['clock.now() is 0'] : []),
       ...(rate === 1 ? [] : [`clock speed ${rate}x`]),
     ].join(', ');
     this.#timeline.add(`${identity} starts${details && ` (${details})`}.`);
+    const origin = startsAtZero ? this.#cluster.clock.now() : 0;
     const now = (): number =>
-      this.#cluster.clock.now() + offset + Math.round(this.#timeline.elapsed * (rate - 1));
+      this.#cluster.clock.now() - origin + offset + Math.round(this.#timeline.elapsed * (rate - 1));
     const settings = { ...this.#metadata, ...defaults, ...durations, identity, clock: { now } };
     const replica = new Replica(settings, this.#cluster.server, this.#timeline);
     this.#running.add(replica);

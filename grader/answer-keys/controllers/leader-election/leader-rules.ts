@@ -77,6 +77,8 @@ export class LeaderRules {
     const mustRelease = this.#mustRelease && !this.#isShutDown;
     this.#isShutDown = true;
     if (this.state === 'leading') return `Rule 9: ${this.#name} didn't call onStoppedLeading.`;
+    if (hasWritten && !mustRelease)
+      return `Rule 10: ${this.#name} wasn't leading when stop() was called, so it should have left the Lease alone.`;
     if (!mustRelease || hasWritten) return undefined;
     if (!requests.includes('get'))
       return `Rule 10: ${this.#name} was leading, but didn't read the Lease to release it.`;

@@ -32,7 +32,7 @@ export class LeaseRules {
   ): string | undefined {
     const { identity } = this.#settings;
     if (old && !metadata?.resourceVersion)
-      return `Rule 3: ${identity}'s update has no resourceVersion, so it would overwrite a replica that wrote first.`;
+      return `Rule 3: ${identity}'s update has no resourceVersion, so the apiserver can't tell whether another replica wrote first.`;
     if (old && JSON.stringify(old.metadata?.labels) !== JSON.stringify(metadata?.labels))
       return `Rule 3: ${identity}'s update dropped the Lease's labels. Keep all of its metadata.`;
     const oldSpec = old?.spec ?? {};

@@ -188,7 +188,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'releases-before-stopping-work',
-    find: "this.#finish();\n    try {\n      const lease = getLease(this.#config);\n      if (lease?.spec?.holderIdentity !== this.#config.identity) return;\n      const spec = { ...lease.spec, holderIdentity: '' };\n      this.#config.client.update('leases', { ...lease, spec });\n    } catch (error) {\n      if (!(error instanceof ApiError)) throw error;\n    }",
+    find: "if (!this.#finish()) return;\n    try {\n      const lease = getLease(this.#config);\n      if (lease?.spec?.holderIdentity !== this.#config.identity) return;\n      const spec = { ...lease.spec, holderIdentity: '' };\n      this.#config.client.update('leases', { ...lease, spec });\n    } catch (error) {\n      if (!(error instanceof ApiError)) throw error;\n    }",
     replace:
       "try {\n      const lease = getLease(this.#config);\n      if (lease?.spec?.holderIdentity !== this.#config.identity) return;\n      const spec = { ...lease.spec, holderIdentity: '' };\n      this.#config.client.update('leases', { ...lease, spec });\n    } catch (error) {\n      if (!(error instanceof ApiError)) throw error;\n    } finally { this.#finish(); }",
     fails: ['Release > stops working, then releases the Lease (rules 9 and 10)'],
@@ -222,5 +222,54 @@ export const mutants: Mutant[] = [
     find: 'if (wasLeading) this.#config',
     replace: 'this.#config',
     fails: ['Release > leaves the election as a candidate (rule 9)'],
+  },
+  {
+    name: 'observes-the-resource-version',
+    find: 'this.#nextSpec(lease.spec ?? {})',
+    replace: 'this.#nextSpec({ ...lease.spec, version: lease.metadata.resourceVersion })',
+    fails: ['Take over > keeps counting when only a label changes (rule 5)'],
+  },
+  {
+    name: 'observes-only-renew-time',
+    find: 'JSON.stringify(spec)',
+    replace: 'spec.renewTime',
+    fails: [
+      'Take over > starts counting again when any field of the spec changes (rule 5)',
+      'Take over > waits for a held Lease that has no renewTime (rule 5)',
+    ],
+  },
+  {
+    name: 'observes-only-the-holder-and-renew-time',
+    find: 'JSON.stringify(spec)',
+    replace: 'spec.holderIdentity + spec.renewTime',
+    fails: ['Take over > starts counting again when any field of the spec changes (rule 5)'],
+  },
+  {
+    name: 'treats-a-read-at-time-0-as-none',
+    find: 'if (record !==',
+    replace: 'if (!this.#observedTime || record !==',
+    fails: ['Take over > counts from a read at time 0 (rule 5)'],
+  },
+  {
+    name: 'treats-a-success-at-time-0-as-none',
+    find: 'now + this.#config.renewDeadline',
+    replace: '(now || Infinity) + this.#config.renewDeadline',
+    fails: ['Lead > counts from an attempt at time 0 (rules 6 and 7)'],
+  },
+  {
+    name: 'steps-down-on-any-conflict',
+    find: 'if (error instanceof ApiError) return false;',
+    replace:
+      "if (error.code === 409 && this.#state === 'leading') this.#finish();\nif (error instanceof ApiError) return false;",
+    fails: ['Lead > keeps leading after a conflict with a label edit (rule 7)'],
+  },
+  {
+    name: 'releases-when-not-leading',
+    find: 'if (!this.#finish()) return;',
+    replace: 'this.#finish();',
+    fails: [
+      "Release > doesn't release a Lease from before a restart (rule 10)",
+      "Release > doesn't release the Lease after it has stepped down (rule 10)",
+    ],
   },
 ];

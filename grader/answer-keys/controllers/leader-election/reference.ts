@@ -10,7 +10,7 @@ import {
 /** One replica's settings. Durations are in milliseconds. */
 export interface LeaderElectionConfig {
   readonly client: Pick<Client, 'get' | 'create' | 'update'>;
-  /** This machine's clock. Other machines may disagree with it. */
+  /** This machine's clock. It may start at 0, and other machines may disagree with it. */
   readonly clock: Clock;
   /** The Lease's namespace. */
   readonly namespace: string;
@@ -86,7 +86,7 @@ export class LeaderElector {
 
   /** Leaves the election for good. The process calls this when it shuts down. */
   stop(): void {
-    this.#finish();
+    if (!this.#finish()) return;
     try {
       const lease = getLease(this.#config);
       if (lease?.spec?.holderIdentity !== this.#config.identity) return;
@@ -126,10 +126,12 @@ export class LeaderElector {
     return now < this.#observedTime + (spec.leaseDurationSeconds ?? 0) * 1000;
   }
 
-  #finish(): void {
+  /** Stops for good, and returns whether you were leading. */
+  #finish(): boolean {
     const wasLeading = this.#state === 'leading';
     this.#state = 'stopped';
     if (wasLeading) this.#config.onStoppedLeading();
+    return wasLeading;
   }
 }
 

@@ -48,7 +48,9 @@ export class LeaderElector {
 
   stop(): void {
     const { client, namespace, name, identity } = this.#config;
+    const wasLeading = this.#leadUntil < Infinity;
     this.#quit();
+    if (!wasLeading) return;
     try {
       const lease = client.get('leases', namespace, name);
       if (lease.spec?.holderIdentity !== identity) return;
@@ -78,12 +80,9 @@ export class LeaderElector {
     return true;
   }
 
-  #hasExpired({ holderIdentity, renewTime, leaseDurationSeconds = 0 }: LeaseSpec): boolean {
-    const [key, now] = [
-      `${holderIdentity} ${renewTime} ${leaseDurationSeconds}`,
-      this.#config.clock.now(),
-    ];
-    const expiry = this.#expiries.get(key) ?? now + leaseDurationSeconds * 1000;
+  #hasExpired(spec: LeaseSpec): boolean {
+    const [key, now] = [JSON.stringify(spec), this.#config.clock.now()];
+    const expiry = this.#expiries.get(key) ?? now + (spec.leaseDurationSeconds ?? 0) * 1000;
     this.#expiries.clear();
     this.#expiries.set(key, expiry);
     return now >= expiry;

@@ -1,5 +1,5 @@
 // Like client-go, it renews without reading first, falls back to a read, and releases with a
-// duration of one second. It detects changes by resourceVersion.
+// duration of one second.
 import {
   ApiError,
   type Client,
@@ -79,7 +79,7 @@ export class LeaderElector {
   }
 
   #observe(lease: Lease | undefined): void {
-    if (lease?.metadata?.resourceVersion !== this.#observed?.metadata?.resourceVersion)
+    if (JSON.stringify(lease?.spec) !== JSON.stringify(this.#observed?.spec))
       this.#observedTime = this.#config.clock.now();
     this.#observed = lease;
   }

@@ -41,6 +41,14 @@ export function testLead(): void {
     election.expectLeader(a);
   });
 
+  it('keeps leading after a conflict with a label edit (rule 7)', () => {
+    const election = new Election();
+    const a = election.join('web-a');
+    a.hooks.beforeWrite = () => election.addLabel();
+    election.run(12);
+    election.expectLeader(a);
+  });
+
   it('stops for good at renewDeadline (rules 7 and 8)', () => {
     const election = new Election();
     const a = election.join('web-a');
@@ -76,6 +84,12 @@ export function testLead(): void {
     election.run(2);
     a.disconnect();
     election.run(6);
+  });
+
+  it('counts from an attempt at time 0 (rules 6 and 7)', () => {
+    const election = new Election();
+    election.join('web-a', { startsAtZero: true }).disconnect();
+    election.run(11);
   });
 
   it("doesn't count a read as a renewal (rule 7)", () => {

@@ -33,6 +33,20 @@ export function testRelease(): void {
     election.run(3);
   });
 
+  it("doesn't release a Lease from before a restart (rule 10)", () => {
+    const election = new Election();
+    election.hold('web-a');
+    election.start('web-a').stop();
+  });
+
+  it("doesn't release the Lease after it has stepped down (rule 10)", () => {
+    const election = new Election();
+    const a = election.join('web-a');
+    election.pause(a, 11);
+    a.tick();
+    a.stop();
+  });
+
   it('can be stopped before its first tick (rule 9)', () => {
     const election = new Election();
     election.start('web-a').stop();
@@ -45,10 +59,6 @@ export function testRelease(): void {
     a.stop();
     election.wait(1);
     a.stop();
-    const b = election.join('web-b');
-    election.pause(b, 11);
-    b.tick();
-    b.stop();
   });
 
   it('loses a race with the next leader (rules 3 and 10)', () => {

@@ -87,6 +87,47 @@ export function testTakeOver(): void {
     expectTakeover(election, a, [0, 14, 2]);
   });
 
+  it('keeps counting when only a label changes (rule 5)', () => {
+    const election = new Election();
+    election.hold('web-b');
+    const a = election.start('web-a');
+    a.attempt();
+    election.wait(10);
+    election.addLabel();
+    expectTakeover(election, a, [0, 6]);
+  });
+
+  it('starts counting again when any field of the spec changes (rule 5)', () => {
+    const time = '2024-12-31T12:00:00.000000Z';
+    const spec = { holderIdentity: 'web-b', leaseDurationSeconds: 15, renewTime: time };
+    for (const change of [
+      { holderIdentity: 'web-c' },
+      { leaseDurationSeconds: 12 },
+      { leaseTransitions: 1 },
+      { acquireTime: time },
+    ]) {
+      const election = new Election();
+      election.setSpec(spec);
+      const a = election.start('web-a');
+      a.attempt();
+      election.wait(10);
+      election.setSpec({ ...spec, ...change });
+      expectTakeover(election, a, [0, 6, 10]);
+    }
+  });
+
+  it('waits for a held Lease that has no renewTime (rule 5)', () => {
+    const election = new Election();
+    election.setSpec({ holderIdentity: 'web-b', leaseDurationSeconds: 15 });
+    expectTakeover(election, election.start('web-a'), [0, 14, 2]);
+  });
+
+  it('counts from a read at time 0 (rule 5)', () => {
+    const election = new Election();
+    election.hold('web-b');
+    expectTakeover(election, election.start('web-a', { startsAtZero: true }), [0, 14, 2]);
+  });
+
   it('counts from the end of a slow read (rule 5)', () => {
     const election = new Election();
     election.hold('web-b');
