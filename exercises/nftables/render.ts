@@ -25,11 +25,13 @@ export function renderBaseTable(): string {
 /** Returns input for `nft -f`. It validates the operations, so that no caller can forget to. */
 export function renderTransaction(operations: readonly NftOperation[]): string {
   return joinLines(
-    validateTransaction(operations).map((each) => `${each.op} ${table} ${renderOperand(each)}`),
+    validateTransaction(operations).map(
+      (each) => `${each.op} ${table} ${renderOperand(escapeNames(each))}`,
+    ),
   );
 }
 
-/** Renders an operation for people to read, without the table's name. */
+/** Renders an operation for people to read, with its names unescaped and without the table's. */
 export function renderOperation(operation: NftOperation): string {
   return `${operation.op} ${renderOperand(operation)}`;
 }
@@ -52,14 +54,14 @@ export function renderKey({ ip, protocol, port }: Destination): string {
 }
 
 function renderOperand(operation: NftOperation): string {
-  const name = renderName('chain' in operation ? operation.chain : operation.map);
+  const name = 'chain' in operation ? operation.chain : operation.map;
   switch (operation.op) {
     case 'add rule':
       return `${name} ${renderRule(operation.rule)}`;
     case 'add map':
       return `${name} { type ipv4_addr . inet_proto . inet_service : verdict; }`;
     case 'add element':
-      return `${name} { ${renderKey(operation.key)} : goto ${renderName(operation.goto)} }`;
+      return `${name} { ${renderKey(operation.key)} : goto ${operation.goto} }`;
     case 'delete element':
       return `${name} { ${renderKey(operation.key)} }`;
     default:
@@ -70,9 +72,9 @@ function renderOperand(operation: NftOperation): string {
 function renderAction(action: NftAction): string {
   switch (action.type) {
     case 'goto':
-      return `goto ${renderName(action.chain)}`;
+      return `goto ${action.chain}`;
     case 'vmap':
-      return `ip daddr . meta l4proto . th dport vmap @${renderName(action.map)}`;
+      return `ip daddr . meta l4proto . th dport vmap @${action.map}`;
     case 'dnat': {
       const targets = Object.entries(action.to).map(
         ([n, to]) => `${n} : ${to.replace(':', ' . ')}`,
@@ -84,11 +86,22 @@ function renderAction(action: NftAction): string {
   }
 }
 
+function escapeNames<T extends NftOperation | NftAction>(value: T): T {
+  const fields: NftOperation | NftAction = value;
+  return {
+    ...value,
+    ...('chain' in fields && { chain: escapeName(fields.chain) }),
+    ...('map' in fields && { map: escapeName(fields.map) }),
+    ...('goto' in fields && { goto: escapeName(fields.goto) }),
+    ...('rule' in fields && { rule: { ...fields.rule, action: escapeNames(fields.rule.action) } }),
+  };
+}
+
 /**
  * nft can't quote names, and its keywords vary by version. A name that could be a keyword or a base
  * chain gets an underscore, as does one that already ends in one, so that names stay distinct.
  */
-function renderName(name: string): string {
+function escapeName(name: string): string {
   const isSafe = /^(services$|service-|no-endpoint|reject-)|\//.test(name) && !name.endsWith('_');
   return isSafe ? name : `${name}_`;
 }

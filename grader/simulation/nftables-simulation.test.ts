@@ -18,8 +18,8 @@ it("only iptables' paths and updates grow with the number of Services", async ()
     narration,
     /iptables checks 1[23] rules.* sent to/,
     /iptables checks 10,00[23] rules.* sent to/,
-    /With 10 Services, iptables needs 35 lines, and nftables 5 lines/,
-    /With 10,000 Services, iptables needs 10,025 lines, and nftables 5 lines/,
+    /With 10 Services, iptables needs 35 lines, and nftables needs 5\./,
+    /With 10,000 Services, iptables needs 10,025 lines, and nftables needs 5\./,
   );
 });
 

@@ -74,7 +74,7 @@ export class ScaleWorld implements SimulationRun {
     this.#pods = pods;
     const updates = this.#clusters.map((cluster) => {
       const { iptables, nftables } = cluster.scaleWeb(pods);
-      return `With ${formatCount(cluster.services, 'Service')}, iptables needs ${formatCount(iptables, 'line')}, and nftables ${formatCount(nftables, 'line')}.`;
+      return `With ${formatCount(cluster.services, 'Service')}, iptables needs ${formatCount(iptables, 'line')}, and nftables needs ${nftables.toLocaleString('en-US')}.`;
     });
     this.#sentences = [
       `web now has ${formatCount(pods, 'Pod')}, so kube-proxy sends an update.`,

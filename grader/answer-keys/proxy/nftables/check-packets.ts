@@ -12,6 +12,7 @@ import { explain } from './load.ts';
 import { report, type Section } from './report.ts';
 
 const maxRules = 8;
+const maxListedEndpoints = 4;
 const roundingError = 1e-9;
 
 /** Numbers in the brief, for each way that a packet can go wrong. */
@@ -30,7 +31,7 @@ interface Mistake {
   readonly outcome: NftOutcome;
 }
 
-/** Requires each packet to end up in the right places, after passing only a few rules. */
+/** Requires each packet to end up in the right places, by a short path. */
 export function checkPackets(
   { table, ports, sections }: Subject,
   packets: readonly Destination[],
@@ -43,12 +44,15 @@ export function checkPackets(
     const port = owners.get(renderKey(packet));
     const outcomes = explain('Your table is too large.', () => traceDestination(table, packet));
     const mistake =
-      findWrongOutcome(outcomes, port) ?? findUnevenShare(outcomes, port) ?? findLongPath(outcomes);
+      findWrongOutcome(outcomes, ports, port) ??
+      findUnevenShare(outcomes, port) ??
+      findLongPath(outcomes);
     if (!mistake) continue;
-    report(...sections, [
-      'The nftables rules that the packet passed:',
+    const path: Section = [
+      'The packet was checked against:',
       () => mistake.outcome.path.map(formatStep),
-    ]);
+    ];
+    report([...sections, path], renderKey(packet));
     throw new BrokenRule(
       `Rule ${rules[mistake.kind]}: a packet for ${renderKey(packet)} (${port?.name ?? 'not a Service port'}) ${mistake.text}.${suggestCause(table, mistake)}`,
     );
@@ -57,6 +61,7 @@ export function checkPackets(
 
 function findWrongOutcome(
   outcomes: readonly NftOutcome[],
+  ports: readonly ProxiedPort[],
   port?: ProxiedPort,
 ): Mistake | undefined {
   const kind = expectedVerdict(port);
@@ -66,12 +71,13 @@ function findWrongOutcome(
   );
   if (!outcome) return undefined;
   const expected = {
-    dnat: "go to one of the port's endpoints",
+    dnat: `go to one of the port's endpoints (${formatEndpoints(port?.endpoints ?? [])})`,
     reject: 'be rejected',
     untouched: 'be left untouched',
   }[kind];
+  const owner = ports.find(({ endpoints }) => endpoints.some((each) => each === outcome.endpoint));
   const actual = {
-    dnat: `sent to ${outcome.endpoint}`,
+    dnat: `sent to ${outcome.endpoint}${owner ? ` (an endpoint of ${owner.name})` : ''}`,
     reject: 'rejected',
     drop: 'silently dropped',
     untouched: 'left untouched',
@@ -106,7 +112,7 @@ function findLongPath(outcomes: readonly NftOutcome[]): Mistake | undefined {
     outcome && {
       kind: 'cost',
       outcome,
-      text: `ends up in the right place, but passes ${outcome.path.length} nftables rules. The limit is ${maxRules}`,
+      text: `ends up in the right place, but is checked against ${outcome.path.length} nftables rules. The limit is ${maxRules}`,
     }
   );
 }
@@ -118,6 +124,12 @@ function suggestCause({ chains }: NftTable, { kind, outcome }: Mistake): string 
   const step = outcome.path.find(({ result }) => result === outcome.endpoint);
   if (!step || chains.get(step.chain)!.at(-1) === step.rule) return '';
   return ` The packet doesn't get to the nftables rules that were appended to ${step.chain} later.`;
+}
+
+function formatEndpoints(endpoints: readonly string[]): string {
+  const listed = endpoints.slice(0, maxListedEndpoints).join(', ');
+  const rest = endpoints.length - maxListedEndpoints;
+  return rest > 0 ? `${listed} and ${rest} more` : listed;
 }
 
 function formatPercent(share: number): string {

@@ -11,11 +11,11 @@ export interface Loaded {
 
 /** Applies the transaction that `call` returns, and fails the test if it doesn't load. */
 export function load(table: NftTable, input: readonly Section[], call: () => unknown): Loaded {
-  report(...input);
+  report(input);
   const value = call();
   const operations = explain("Your result isn't valid.", () => validateTransaction(value));
   const sections = [...input, transactionSection(operations)];
-  report(...sections);
+  report(sections);
   return {
     operations,
     sections,

@@ -18,7 +18,7 @@ export const mutants: Mutant[] = [
     name: 'assumes-tcp',
     find: 'match: { protocol }',
     replace: "match: { protocol: 'tcp' }",
-    fails: ['Load balancing > handles UDP (rule 1)'],
+    fails: ['Load balancing > handles UDP and SCTP (rule 1)'],
   },
   {
     name: 'omits-the-protocol',
@@ -38,6 +38,29 @@ export const mutants: Mutant[] = [
     replace:
       "endpoints.map((each, i) => ({ match: { protocol }, action: { type: 'dnat', mod: endpoints.length - i, to: [each] } }))",
     fails: ['Load balancing > keeps the path short with many endpoints (rule 2)'],
+  },
+  {
+    name: 'reuses-the-first-port-number',
+    find: 'endpoints.entries()',
+    replace:
+      "endpoints.map((each, i) => [i, each.split(':')[0] + ':' + endpoints[0].split(':')[1]])",
+    fails: ['Load balancing > handles endpoints with different port numbers (rule 1)'],
+  },
+  {
+    name: 'looks-up-only-tcp-and-udp',
+    find: "{ op: 'add rule', chain, rule: { action: { type: 'vmap', map } } }",
+    replace:
+      "...['tcp', 'udp'].map((protocol) => ({ op: 'add rule', chain, rule: { match: { protocol }, action: { type: 'vmap', map } } }))",
+    fails: [
+      'The verdict map > serves SCTP ports (rule 3)',
+      'No endpoints > rejects on every port and destination (rule 6)',
+    ],
+  },
+  {
+    name: 'joins-names-with-a-hyphen',
+    find: "replace(':', '/')",
+    replace: "replace(':', '-')",
+    fails: ['The verdict map > keeps ports with similar names apart (rule 3)'],
   },
   {
     name: 'adds-a-rule-per-service',

@@ -12,7 +12,7 @@ export interface App {
 
 export interface AppPort {
   readonly name: string;
-  readonly protocol: 'TCP' | 'UDP';
+  readonly protocol: 'TCP' | 'UDP' | 'SCTP';
   readonly port: number;
   readonly targetPort: number;
 }
@@ -21,6 +21,7 @@ export const http: AppPort = { name: 'http', protocol: 'TCP', port: 80, targetPo
 export const metrics: AppPort = { name: 'metrics', protocol: 'TCP', port: 9090, targetPort: 9090 };
 export const dnsUdp: AppPort = { name: 'dns', protocol: 'UDP', port: 53, targetPort: 5353 };
 export const dnsTcp: AppPort = { name: 'dns-tcp', protocol: 'TCP', port: 53, targetPort: 8080 };
+export const sctp: AppPort = { name: 'sip', protocol: 'SCTP', port: 5060, targetPort: 5060 };
 
 export const ready = { ready: true, serving: true, terminating: false };
 export const starting = { ready: false, serving: false, terminating: false };

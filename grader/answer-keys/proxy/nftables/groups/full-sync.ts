@@ -11,6 +11,7 @@ import {
   manyApps,
   metrics,
   pod,
+  sctp,
   starting,
   toState,
   web,
@@ -33,6 +34,14 @@ export function testVerdictMap(): void {
   it("keeps a Service's ports and protocols apart (rule 3)", () => {
     check({ ...cart, ports: [http, metrics] });
     check({ ...cart, ports: [dnsUdp, dnsTcp] });
+  });
+
+  it('keeps ports with similar names apart (rule 3)', () => {
+    check(web, { ...cart, name: 'shop/web-http', ports: [{ ...http, name: '' }] });
+  });
+
+  it('serves SCTP ports (rule 3)', () => {
+    check({ ...cart, ports: [sctp] });
   });
 
   it('serves external IPs (rule 3)', () => {
@@ -62,7 +71,7 @@ export function testNoEndpoints(): void {
   });
 
   it('rejects on every port and destination (rule 6)', () => {
-    check({ ...web, pods: [], ports: [dnsUdp, http], externalIPs: ['192.0.2.10'] });
+    check({ ...web, pods: [], ports: [dnsUdp, http, sctp], externalIPs: ['192.0.2.10'] });
   });
 
   it('keeps the path short with many ports that have no endpoints (rules 5 and 6)', () => {

@@ -1,11 +1,11 @@
-import { proxiedPorts } from 'course/kit';
+import { type ProxiedPort, proxiedPorts } from 'course/kit';
 import { it } from 'vitest';
 import { balancingRules } from '#exercise/proxy/nftables';
 import { emptyTable, natChain } from '#nftables';
 import { BrokenRule } from '../broken-rule.ts';
 import { checkPackets } from '../check-packets.ts';
 import { load } from '../load.ts';
-import { type App, cart, dnsUdp, pod, toState, web } from '../objects.ts';
+import { type App, cart, dnsUdp, pod, sctp, toState, web } from '../objects.ts';
 import { portsSection } from '../report.ts';
 
 /** Tests `balancingRules` (rules 1 and 2). */
@@ -19,8 +19,14 @@ export function testLoadBalancing(): void {
     for (const count of [3, 7]) checkBalancing(withPods(count));
   });
 
-  it('handles UDP (rule 1)', () => {
+  it('handles UDP and SCTP (rule 1)', () => {
     checkBalancing({ ...web, ports: [dnsUdp] });
+    checkBalancing({ ...web, ports: [sctp] });
+  });
+
+  it('handles endpoints with different port numbers (rule 1)', () => {
+    // A named targetPort can resolve to a different number in each Pod.
+    checkBalancing(web, { endpoints: ['10.244.0.5:8080', '10.244.0.6:3000'] });
   });
 
   it('handles packets for any of the destinations (rule 1)', () => {
@@ -28,7 +34,7 @@ export function testLoadBalancing(): void {
   });
 
   it('keeps the path short with many endpoints (rule 2)', () => {
-    for (const count of [12, 101]) checkBalancing(withPods(count));
+    for (const count of [20, 101]) checkBalancing(withPods(count));
   });
 }
 
@@ -36,9 +42,12 @@ function withPods(count: number): App {
   return { ...web, pods: Array.from({ length: count }, (_, i) => pod(10 + i)) };
 }
 
-function checkBalancing(app: App): void {
-  const ports = proxiedPorts(toState([app]));
-  const input = portsSection(`balancingRules(port), loaded straight into ${natChain}:`, ports);
+function checkBalancing(app: App, changes?: Partial<ProxiedPort>): void {
+  const ports = proxiedPorts(toState([app])).map((port) => ({ ...port, ...changes }));
+  const input = portsSection(
+    `balancingRules(port), whose result the test put into the chain ${natChain}:`,
+    ports,
+  );
   const loaded = load(emptyTable, [input], () => {
     const rules = balancingRules(ports[0]!);
     if (!Array.isArray(rules))
