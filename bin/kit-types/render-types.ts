@@ -36,7 +36,7 @@ function renderComment(comment: string, indent: string, width: number): Line[] {
     .replace(/^ *\* ?/gm, '')
     .replace(/ More info: http\S+/g, '')
     .trim()
-    .split(/\n\s*\n|\n(?=[-|] )/)
+    .split(/\n\s*\n|\n(?=- |\|)/)
     .flatMap((text) =>
       wrapLine([span(text.replace(/\s+/g, ' '), 'muted')], width - prefix.text.length),
     )
