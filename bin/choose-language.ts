@@ -1,10 +1,11 @@
 import type { Wording } from '../content/index.ts';
-import { importWording } from '../content/index.ts';
+import { importWording, readMessages } from '../content/index.ts';
 import { listLanguages } from '../exercises/index.ts';
 import { courseRoot } from '../grader/index.ts';
 import { peekProgress, tryFindWorkspace } from '../learner/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { originalLanguage, pickLanguage } from '../text/index.ts';
+import { setMessages } from '../text/messages.ts';
 import { findCharsetLimitation, listLocaleTags } from './locale.ts';
 
 /**
@@ -78,6 +79,15 @@ export function readLanguageSetting(flag?: string): string | undefined {
  */
 export function getCurrentLanguage(flag?: string): string {
   return chooseLanguage(readLanguageSetting(flag)).language;
+}
+
+/**
+ * Translates this process's messages from now on, and returns the language. Don't call it before
+ * printing machine-readable output.
+ */
+export function activateLanguage(language: string): string {
+  setMessages(readMessages(courseRoot, language));
+  return language;
 }
 
 /**

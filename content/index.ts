@@ -35,8 +35,11 @@ export {
   getChoiceLetter,
 } from './print/format-quiz.ts';
 export { readIndexedHeads } from './read-indexed-heads.ts';
+export { readMessages } from './read-messages.ts';
 export { readWording } from './read-wording.ts';
+export { checkMessages, findMissingMessages } from './translations/check-messages.ts';
 export { checkTranslations } from './translations/check-translations.ts';
+export { extractMessages } from './translations/extract-messages.ts';
 export type { Block } from './typeset/block.ts';
 export { type ListItem, toneLabels } from './typeset/block.ts';
 export { breakCommand, breakOutsideQuotes } from './typeset/break-command.ts';

@@ -36,10 +36,11 @@ const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
   'cluster/browser.ts': ['web'],
   'grader/browser.ts': ['web'],
   'grader/hosting.ts': ['classroom', 'cluster'],
-  // These three are imported by bundles that can't resolve Node's modules, which the layer's index
+  // These are imported by bundles that can't resolve Node's modules, which the layer's index
   // would pull in.
   'grader/compiler-options.ts': ['web'],
   'text/language.ts': ['web'],
+  'text/messages.ts': Object.keys(layers),
   'text/words.ts': Object.keys(layers),
 };
 

@@ -5,6 +5,7 @@ import type { Lesson } from '../../content/index.ts';
 import {
   checkGuessableQuizzes,
   checkLessonSize,
+  checkMessages,
   checkTranslations,
   findEarlyTerms,
   readGlossary,
@@ -78,7 +79,7 @@ export async function authorCheck(
       ...checkLessons(catalog),
       ...(await findOrphanedAnswerKeys(courseRoot, catalog)),
     ]);
-    report('translations', checkTranslations(courseRoot));
+    report('translations', [...checkTranslations(courseRoot), ...checkMessages(courseRoot)]);
   }
   const idleGraders: Grader[] = [];
   const checks = mapConcurrently(selected, availableParallelism(), async (exercise) => {

@@ -38,6 +38,13 @@ export function addAuthorCommands(program: Command, setExitCode: SetExitCode): v
       ),
     );
   author
+    .command('messages <language>')
+    .description("print the messages that a language doesn't translate yet, as JSON")
+    .addHelpText('after', '\nExample:\n  npx course author messages zh-CN')
+    .action(async (language) =>
+      (await import('../commands/author-messages.ts')).authorMessages(language),
+    );
+  author
     .command('mutate [exercises...]')
     .description(
       'mutate the reference solution, count how many mutants the suite catches, and record the score',

@@ -22,10 +22,11 @@ const namePatterns = [
   { kind: 'brief', name: /^(exercises\/.+\/brief)[._-]([^/]+)\.md$/, original: '$1.md' },
   { kind: 'hints', name: /^(exercises\/.+\/hints)[._-]([^/]+)\.md$/, original: '$1.md' },
   { kind: 'guide', name: /^(exercises\/.+\/guide)[._-]([^/]+)\.md$/, original: '$1.md' },
+  { kind: 'goal', name: /^(cluster\/goals\/[^/]+\/goal)[._-]([^/]+)\.md$/, original: '$1.md' },
   { kind: 'manual', name: /^((?:.+\/)?[^./]+)\.([^/]+)\.md$/, original: '$1.md' },
 ] as const;
 
-const folders = ['lessons', 'exercises', 'web', 'docs'];
+const folders = ['lessons', 'exercises', 'cluster/goals', 'web', 'docs'];
 
 /** Finds the translations under `root` in all languages, based only on file names. */
 export function findTranslations(root: string): Translation[] {

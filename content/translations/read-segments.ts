@@ -36,6 +36,7 @@ const keywords: Partial<Record<Translation['kind'], RegExp>> = {
   brief: /^## (?:Upstream source|Out of scope)$|^\*\*.+?\*\*(?: \(step \d+:?)?/gm,
   hints: /^## .*/gm,
   guide: /^## .*/gm,
+  goal: /^## .*/gm,
 };
 
 /**
@@ -137,6 +138,9 @@ export class SegmentReader {
       this.attempt(() => readDiagram(token.text, this.file, 'the diagram'));
       return block;
     }
+    // Plain text may be an explanation, so only its numbers must match.
+    if (!fence || fence === 'text')
+      return { ...block, invariants: [...new Set(token.text.match(/\d+/g))].sort() };
     const parts = token.text
       .split('\n')
       .map((code, i) => ({ kind: 'line of code', line: block.line + i + 1, invariants: [code] }));

@@ -2,6 +2,7 @@
 
 export { type ClusterPicture, describeCluster, shortName } from '#simulation';
 export type { InformerMove, InformerOutcome } from '#small-cluster';
+export * from '../../text/messages.ts';
 export { formatList, pluralize } from '../../text/words.ts';
 export * from './board.ts';
 export * from './call-summaries.ts';

@@ -1,5 +1,6 @@
 // The API that simulations import as `#simulation`.
 
+export * from '../../text/messages.ts';
 export * from '../../text/words.ts';
 export * from './canvas.ts';
 export * from './choices.ts';

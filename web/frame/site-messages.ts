@@ -5,7 +5,7 @@ import { phrase, readWording, readYaml, type Wording } from '../../content/index
 import { validateContent } from '../../exercises/index.ts';
 import { formatMinutes } from '../../learner/index.ts';
 import { Markup, markup, originalLanguage } from '../../text/index.ts';
-import { interpolate } from './interpolate.ts';
+import { interpolate } from '../../text/messages.ts';
 
 type Values = Parameters<typeof interpolate>[1] & object;
 

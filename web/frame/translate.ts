@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-import { interpolate } from './interpolate.ts';
+import { interpolate } from '../../text/messages.ts';
 
 let messages: Readonly<Record<string, string>> | undefined;
 

@@ -2,6 +2,7 @@ import { listLanguages } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { readCourseOutline, setLanguage } from '../../../learner/index.ts';
 import { originalLanguage } from '../../../text/index.ts';
+import { activateLanguage } from '../../choose-language.ts';
 import { findCharsetLimitation } from '../../locale.ts';
 import type { LanguagePort } from '../../tui/ports.ts';
 import type { PreparedContentPort } from './content-port.ts';
@@ -22,6 +23,7 @@ export function createLanguagePort(
       const course = await readCourseOutline(courseRoot, language);
       context.session?.progress.update((before) => setLanguage(before, language));
       context.course = course;
+      activateLanguage(language);
       await context.followAssignment();
       await content.prepare();
       const note = process.env.COURSE_LANGUAGE

@@ -1,0 +1,56 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
+
+const sourceDirs = ['bin', 'cluster', 'content', 'exercises', 'grader', 'learner', 'text', 'web'];
+const sourcePattern = /\.tsx?$|\/exercise\.json$/;
+const testPattern = /\.test\.tsx?$|\/(?:answer-keys|fixture|testing)\//;
+
+const stringLiteral = /'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"/.source;
+/** Captures the id in a call to `t`, `msg` or `plural`. */
+const callPattern = new RegExp(
+  String.raw`\b(?:t\(|msg\(|plural\(\s*(?:${stringLiteral}),)\s*(${stringLiteral})`,
+  'g',
+);
+
+/** The translatable fields of `exercise.json`. An exercise's title comes from its brief. */
+interface ExerciseTexts {
+  readonly does?: string;
+  readonly steps?: object;
+  readonly points?: object;
+}
+
+/** Returns the ids of the messages in the given source files, or in the whole course. */
+export function extractMessages(
+  root: string,
+  paths: readonly string[] = listFiles(root),
+): Set<string> {
+  const sources = paths.filter((path) => sourcePattern.test(path) && !testPattern.test(path));
+  return new Set(
+    sources.flatMap((path) => {
+      const text = readFileSync(join(root, path), 'utf8');
+      return path.endsWith('.json') ? extractFromExercise(JSON.parse(text)) : extractFromCode(text);
+    }),
+  );
+}
+
+function listFiles(root: string): string[] {
+  return sourceDirs
+    .filter((dir) => existsSync(join(root, dir)))
+    .flatMap((dir) =>
+      readdirSync(join(root, dir), { recursive: true, encoding: 'utf8' }).map(
+        (path) => `${dir}/${path.replaceAll(sep, '/')}`,
+      ),
+    )
+    .sort();
+}
+
+function extractFromCode(code: string): string[] {
+  return Array.from(code.matchAll(callPattern), ([, literal]) =>
+    literal!.slice(1, -1).replace(/\\(.)/g, (_, escaped) => (escaped === 'n' ? '\n' : escaped)),
+  );
+}
+
+function extractFromExercise({ does, steps, points }: ExerciseTexts): string[] {
+  const titles = Object.keys({ ...steps, ...points }).map((title) => `step::${title}`);
+  return does ? [does, ...titles] : titles;
+}
