@@ -11,7 +11,8 @@ import {
   readCourseOutline,
   tryFindWorkspace,
 } from '../../learner/index.ts';
-import { getCurrentLanguage } from '../choose-language.ts';
+import { t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { repairClonedWorkspace } from '../session.ts';
 import { printText } from '../terminal.ts';
@@ -32,13 +33,16 @@ export async function launch({ workspace }: LaunchOptions): Promise<ExitCode> {
   }
   repairClonedWorkspace(workspace);
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
-  const course = await readCourseOutline(courseRoot, getCurrentLanguage(workspace));
+  const language = activateLanguage(getCurrentLanguage(workspace));
+  const course = await readCourseOutline(courseRoot, language);
   const { outline } = existingWorkspace
     ? await followAssignment(course, existingWorkspace.dir)
     : course;
   const reason = isTerminal
-    ? "This terminal can't display the UI (TERM=dumb)"
-    : 'No terminal detected';
+    ? t(
+        "This terminal can't display the UI (TERM=dumb), so here is the course as a list of commands.",
+      )
+    : t('No terminal detected, so here is the course as a list of commands.');
   const progress = existingWorkspace ? openProgress(existingWorkspace).read() : noProgress;
   printText(formatPlainOutline(reason, outline, progress, Boolean(existingWorkspace)));
   return exitCode.success;
@@ -62,7 +66,7 @@ function formatPlainOutline(
   const assigned = assignment?.isActive ? [assignment] : [];
   const sections = [
     ...assigned,
-    { title: 'The core path', items: getCorePath(outline) },
+    { title: t('The core path'), items: getCorePath(outline) },
     ...rest,
   ].map(({ title, items }) =>
     [
@@ -70,8 +74,8 @@ function formatPlainOutline(
       ...items.map((item) => `  ${isDone(item, progress) ? '✓' : ' '} ${formatStep(item)}`),
     ].join('\n'),
   );
-  const initHint = hasWorkspace ? [] : ['Create your workspace first:\n    npx course init'];
-  return `${[`${reason}, so here is the course as a list of commands.`, ...initHint, ...sections].join('\n\n')}\n`;
+  const initHint = hasWorkspace ? [] : [t('Create your workspace first:\n    npx course init')];
+  return `${[reason, ...initHint, ...sections].join('\n\n')}\n`;
 }
 
 function formatStep(item: OutlineItem): string {

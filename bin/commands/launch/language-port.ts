@@ -2,6 +2,7 @@ import { listLanguages } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { readCourseOutline, setLanguage } from '../../../learner/index.ts';
 import { originalLanguage } from '../../../text/index.ts';
+import { joinSentences, t } from '../../../text/messages.ts';
 import { activateLanguage } from '../../choose-language.ts';
 import { findCharsetLimitation } from '../../locale.ts';
 import type { LanguagePort } from '../../tui/ports.ts';
@@ -27,9 +28,12 @@ export function createLanguagePort(
       await context.followAssignment();
       await content.prepare();
       const note = process.env.COURSE_LANGUAGE
-        ? ' COURSE_LANGUAGE will override this at the next launch.'
-        : course.wording && ' Untranslated text stays in English.';
-      return `Language: ${course.wording?.name ?? 'English'}.${note ?? ''}`;
+        ? t('COURSE_LANGUAGE will override this at the next launch.')
+        : '';
+      return joinSentences([
+        t('Language: {name}.', { name: course.wording?.name ?? 'English' }),
+        note,
+      ]);
     },
   };
 }

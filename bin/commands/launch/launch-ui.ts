@@ -1,6 +1,6 @@
 import { courseRoot } from '../../../grader/index.ts';
 import { nextItem, noProgress, readCourseOutline, restoreEditor } from '../../../learner/index.ts';
-import { getCurrentLanguage } from '../../choose-language.ts';
+import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { runTerminalUi } from '../../tui/launch.tsx';
@@ -61,11 +61,11 @@ export async function launchUi(flag: string | undefined): Promise<ExitCode> {
 
 /** Loads the course in the learner's language, along with the workspace and its assignment. */
 export async function openLearnerContext(flag: string | undefined): Promise<LearnerContext> {
-  const initialLanguage = getCurrentLanguage(flag);
+  const initialLanguage = activateLanguage(getCurrentLanguage(flag));
   const context = new LearnerContext(await readCourseOutline(courseRoot, initialLanguage), flag);
   // Check again: the constructor repairs a cloned workspace, which restores the progress file and
   // its language setting.
-  const language = getCurrentLanguage(flag);
+  const language = activateLanguage(getCurrentLanguage(flag));
   if (language !== initialLanguage) context.course = await readCourseOutline(courseRoot, language);
   await context.followAssignment();
   return context;

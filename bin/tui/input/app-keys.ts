@@ -1,35 +1,36 @@
+import { msg } from '../../../text/messages.ts';
 import type { SharedKeyBinding } from './key-binding.ts';
 
 export const backKey: SharedKeyBinding = {
   keys: ['esc'],
-  description: 'Back',
-  footer: { rank: 1, label: 'back' },
+  description: msg('Back'),
+  footer: { rank: 1, label: msg('key::back') },
   press: (state) => ({ state, navigation: { to: 'back' } }),
 };
 
 export const helpKey: SharedKeyBinding = {
   keys: ['?'],
-  description: 'Show all keys',
-  footer: { rank: 0, label: 'keys' },
+  description: msg('Show all keys'),
+  footer: { rank: 0, label: msg('key::keys') },
   press: (state) => ({ state, navigation: { to: 'help' } }),
 };
 
 export const languageKey: SharedKeyBinding = {
   keys: ['A'],
-  description: 'Switch the content language',
+  description: msg('Switch the content language'),
   press: (state) => ({ state, effects: [{ effect: 'switch-language' }] }),
 };
 
 export const suspendKey: SharedKeyBinding = {
   keys: ['ctrl+z'],
-  description: 'Suspend to the shell (fg to resume)',
+  description: msg('Suspend to the shell (fg to resume)'),
   press: (state) => ({ state, effects: [{ effect: 'suspend' }] }),
 };
 
 export const quitKey: SharedKeyBinding = {
   keys: ['q', 'ctrl+c'],
-  description: 'Quit (your progress is saved)',
-  footer: { rank: 0, label: 'quit' },
+  description: msg('Quit (your progress is saved)'),
+  footer: { rank: 0, label: msg('key::quit') },
   press: (state) => ({ state, effects: [{ effect: 'quit' }] }),
 };
 

@@ -1,3 +1,4 @@
+import { msg } from '../../../text/messages.ts';
 import type { DisabledReason } from './key-binding.ts';
 import type {
   ContinueKeyContext,
@@ -11,34 +12,34 @@ import type {
 // disabled, or false.
 
 function ifNothingToScroll({ atTop, atEnd }: MoveKeyContext): DisabledReason {
-  return atTop && atEnd && "There's nothing to scroll.";
+  return atTop && atEnd && msg("There's nothing to scroll.");
 }
 
 export function ifAtEnd(keyContext: MoveKeyContext): DisabledReason {
-  return ifNothingToScroll(keyContext) || (keyContext.atEnd && "You're already at the end.");
+  return ifNothingToScroll(keyContext) || (keyContext.atEnd && msg("You're already at the end."));
 }
 
 export function ifAtTop(keyContext: MoveKeyContext): DisabledReason {
-  return ifNothingToScroll(keyContext) || (keyContext.atTop && "You're already at the top.");
+  return ifNothingToScroll(keyContext) || (keyContext.atTop && msg("You're already at the top."));
 }
 
 export function ifNoMatches({ matches }: SearchKeyContext): DisabledReason {
-  if (matches === 0) return 'No matches.';
-  return matches === null && 'No search yet. Press / to start one.';
+  if (matches === 0) return msg('No matches.');
+  return matches === null && msg('No search yet. Press / to start one.');
 }
 
 export function ifLastStep({ hasNext }: StepKeyContext): DisabledReason {
-  return !hasNext && 'This is the last step of the course.';
+  return !hasNext && msg('This is the last step of the course.');
 }
 
 export function ifFirstStep({ hasPrevious }: StepKeyContext): DisabledReason {
-  return !hasPrevious && 'This is the first step of the course.';
+  return !hasPrevious && msg('This is the first step of the course.');
 }
 
 export function ifNoSimulation({ hasSimulation }: PlayKeyContext): DisabledReason {
-  return !hasSimulation && "There's no simulation here.";
+  return !hasSimulation && msg("There's no simulation here.");
 }
 
 export function ifAllFinished({ hasUnfinished }: ContinueKeyContext): DisabledReason {
-  return !hasUnfinished && "You've finished everything.";
+  return !hasUnfinished && msg("You've finished everything.");
 }

@@ -1,3 +1,5 @@
+import { msg } from '../../../text/messages.ts';
+
 /** A 0-based position in the terminal. */
 export interface Cell {
   readonly column: number;
@@ -24,5 +26,6 @@ export const linesPerWheelNotch = 3;
 /**
  * The terminal sends drags to the app instead of selecting text, unless one of these keys is held.
  */
-export const textSelectionHint =
-  'To select text, hold Shift while dragging (Option or Fn on a Mac).';
+export const textSelectionHint = msg(
+  'To select text, hold Shift while dragging (Option or Fn on a Mac).',
+);

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { getScreen } from '../screens.ts';
 import type { Outcome } from '../session/outcome.ts';
@@ -32,7 +33,7 @@ export function getKeyDisabledReason<State extends ScreenState>(
   if (binding) return getDisabledReason(binding, getScreen(state).keyContext(state, context));
   return keymap.onTextInput || keymap.ignoresUnboundKeys
     ? null
-    : `${keyLabel(name)} does nothing here. Press ? for help.`;
+    : t('{key} does nothing here. Press ? for help.', { key: keyLabel(name) });
 }
 
 /** Returns whether the key is bound in the active keymap. */

@@ -15,7 +15,7 @@ export type DisabledReason = string | false;
 
 /**
  * A key binding on a screen. `KeyContext` holds the values that decide whether it's enabled and how
- * it's labeled.
+ * it's labeled. Mark its texts with `msg`: they're translated when they're displayed.
  */
 export interface KeyBinding<State, KeyContext> {
   /** The keys that trigger the binding. The footer shows the first one. */

@@ -1,4 +1,5 @@
 import { clickable, type Line, lineWidth, span } from '../../../text/index.ts';
+import { t } from '../../../text/messages.ts';
 import { keymaps } from '../keys.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { FooterHint, KeyBinding, Keymap } from './key-binding.ts';
@@ -44,7 +45,8 @@ export function getDisabledReason<State, KeyContext>(
   key: KeyBinding<State, KeyContext>,
   keyContext: KeyContext,
 ): string | null {
-  return key.disabledReason?.(keyContext) || null;
+  const reason = key.disabledReason?.(keyContext);
+  return reason ? t(reason) : null;
 }
 
 /** Renders the footer, which lists the currently enabled keys. */
@@ -82,7 +84,7 @@ function toFooterEntries(binding: AnyBinding, keyContext: object): FooterEntry[]
   if (bindings.every((key) => getDisabledReason(key, keyContext))) return [];
   const hint = typeof footer === 'function' ? footer(keyContext) : footer;
   const keys = footerKeys(binding).map(keyLabel).join('');
-  return hint ? [{ binding, footer: { ...hint, keys } }] : [];
+  return hint ? [{ binding, footer: { ...hint, label: t(hint.label), keys } }] : [];
 }
 
 /** Returns the keys that the footer shows for a binding. */
@@ -106,7 +108,7 @@ export function keysAsMarkdown(): string {
 function keymapAsMarkdown({ title, keys }: AnyKeymap): string {
   const rows = keys.map((key) => {
     const labels = formatKeys(key.keys).map((label) => `\`${label}\``);
-    return `| ${labels.join(' ')} | ${key.description} |`;
+    return `| ${labels.join(' ')} | ${t(key.description)} |`;
   });
-  return [`## ${title}`, '', '| Key | Action |', '|---|---|', ...rows, ''].join('\n');
+  return [`## ${t(title)}`, '', '| Key | Action |', '|---|---|', ...rows, ''].join('\n');
 }

@@ -1,3 +1,4 @@
+import { msg } from '../../../text/messages.ts';
 import type { Outcome } from '../session/outcome.ts';
 import type { ScreenContext } from '../session/screen-context.ts';
 import type { Movement } from '../text/page.ts';
@@ -13,17 +14,17 @@ export function listKeys<State>(
   move: MoveHandler<State>,
   rank = 3,
 ): KeyBinding<State, MoveKeyContext>[] {
-  const up = moveKey(move, 'up', ['up', 'k'], 'Move up');
-  const down = moveKey(move, 'down', ['down', 'j'], 'Move down');
+  const up = moveKey(move, 'up', ['up', 'k'], msg('Move up'));
+  const down = moveKey(move, 'down', ['down', 'j'], msg('Move down'));
   return [
-    { ...down, footer: { rank, label: 'move' }, pairedWith: up },
+    { ...down, footer: { rank, label: msg('key::move') }, pairedWith: up },
     up,
-    moveKey(move, 'page-down', ['space', 'pagedown', 'ctrl+f'], 'Page down'),
-    moveKey(move, 'page-up', ['b', 'pageup', 'ctrl+b'], 'Page up'),
-    moveKey(move, 'half-down', ['ctrl+d'], 'Half page down'),
-    moveKey(move, 'half-up', ['ctrl+u'], 'Half page up'),
-    moveKey(move, 'top', ['g', 'home'], 'Go to the top'),
-    moveKey(move, 'bottom', ['G', 'end'], 'Go to the end'),
+    moveKey(move, 'page-down', ['space', 'pagedown', 'ctrl+f'], msg('Page down')),
+    moveKey(move, 'page-up', ['b', 'pageup', 'ctrl+b'], msg('Page up')),
+    moveKey(move, 'half-down', ['ctrl+d'], msg('Half page down')),
+    moveKey(move, 'half-up', ['ctrl+u'], msg('Half page up')),
+    moveKey(move, 'top', ['g', 'home'], msg('Go to the top')),
+    moveKey(move, 'bottom', ['G', 'end'], msg('Go to the end')),
   ];
 }
 
@@ -34,9 +35,9 @@ export function listKeys<State>(
 export function pagerKeys<State>(move: MoveHandler<State>): KeyBinding<State, MoveKeyContext>[] {
   const [down, up, pageDown, ...others] = listKeys(move);
   return [
-    { ...down!, footer: { rank: 7, label: 'move' } },
+    { ...down!, footer: { rank: 7, label: msg('key::move') } },
     up!,
-    { ...pageDown!, footer: { rank: 4, label: 'page' } },
+    { ...pageDown!, footer: { rank: 4, label: msg('key::page') } },
     ...others,
   ];
 }

@@ -1,5 +1,6 @@
 import { storyId } from '../../../cluster/index.ts';
 import { warmUpId } from '../../../content/index.ts';
+import { msg, t } from '../../../text/messages.ts';
 import type { ItemRef } from '../ports.ts';
 import { initialClusterState } from '../screens/cluster/cluster-state.ts';
 import { initialFindState } from '../screens/find/find-state.ts';
@@ -37,8 +38,8 @@ export function findKey<State>(
 ): KeyBinding<State, object> {
   return {
     keys: ['f'],
-    description: 'Search all lessons, exercises and the glossary',
-    footer: { rank, label: 'find' },
+    description: msg('Search all lessons, exercises and the glossary'),
+    footer: { rank, label: msg('key::find') },
     press: (state, context) => leave(state, { to: 'screen', screen: initialFindState }, context),
   };
 }
@@ -50,8 +51,8 @@ export function clusterKey<State>(
 ): KeyBinding<State, object> {
   return {
     keys: ['K'],
-    description: 'Watch your live cluster',
-    footer: { rank, label: 'cluster' },
+    description: msg('Watch your live cluster'),
+    footer: { rank, label: msg('key::cluster') },
     press: (state, context) => leave(state, { to: 'screen', screen: initialClusterState }, context),
   };
 }
@@ -59,8 +60,8 @@ export function clusterKey<State>(
 /** Binds `p` to play the story, a simulation of the whole cluster. */
 export const storyKey: SharedKeyBinding = {
   keys: ['p'],
-  description: 'Play the story: see all the components work together',
-  footer: { rank: 9, label: 'story' },
+  description: msg('Play the story: see all the components work together'),
+  footer: { rank: 9, label: msg('key::story') },
   press: (state, context) => ({ state, ...openSimulation(storyId, context) }),
 };
 
@@ -70,8 +71,8 @@ export function playKey<State>(
 ): KeyBinding<State, PlayKeyContext> {
   return {
     keys: ['p'],
-    description: 'Play the simulation (with your code, once it passes)',
-    footer: { rank: 5, label: 'play' },
+    description: msg('Play the simulation (with your code, once it passes)'),
+    footer: { rank: 5, label: msg('key::play') },
     disabledReason: ifNoSimulation,
     press: play,
   };
@@ -87,8 +88,8 @@ export function nextStepKey<State extends ItemRef>(
 ): KeyBinding<State, StepKeyContext> {
   return {
     keys: [']'],
-    description: 'Next lesson or exercise',
-    footer: ({ done }) => ({ rank: done ? 1 : 8, label: 'next' }),
+    description: msg('Next lesson or exercise'),
+    footer: ({ done }) => ({ rank: done ? 1 : 8, label: msg('key::next') }),
     disabledReason: ifLastStep,
     press: (state, context) =>
       openCompletionSummary(state, context) ??
@@ -107,7 +108,7 @@ function showMapAfterWarmUp<State extends ItemRef>(
 ): Outcome<State> | null {
   const isWarmUp = lookUpExercise(context.outline, state.id)?.component === warmUpId;
   if (!isWarmUp || !hasPassed(context.progress, state.id)) return null;
-  const message = 'This is the map of your cluster. Press ] to continue, or Esc to return here.';
+  const message = t('This is the map of your cluster. Press ] to continue, or Esc to return here.');
   return { state, navigation: { to: 'map', item: getAdjacentItem(context, state, 1)! }, message };
 }
 
@@ -117,7 +118,7 @@ export function previousStepKey<State extends ItemRef>(
 ): KeyBinding<State, StepKeyContext> {
   return {
     keys: ['['],
-    description: 'Previous lesson or exercise',
+    description: msg('Previous lesson or exercise'),
     disabledReason: ifFirstStep,
     press: (state, context) => leave(state, navigateToAdjacent(state, context, -1), context),
   };

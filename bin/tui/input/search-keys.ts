@@ -1,3 +1,4 @@
+import { msg } from '../../../text/messages.ts';
 import type { Outcome } from '../session/outcome.ts';
 import type { ScreenContext } from '../session/screen-context.ts';
 import type { SearchAction } from '../text/page-search.ts';
@@ -17,8 +18,8 @@ type SearchHandler<State> = (
 export function searchKey<State>(search: SearchHandler<State>): KeyBinding<State, object> {
   return {
     keys: ['/'],
-    description: 'Search',
-    footer: { rank: 8, label: 'search' },
+    description: msg('Search'),
+    footer: { rank: 8, label: msg('key::search') },
     press: (state, context) => search(state, context, { type: 'start-search' }),
   };
 }
@@ -30,13 +31,13 @@ export function matchKeys<State>(
   return [
     {
       keys: ['n'],
-      description: 'Next match',
+      description: msg('Next match'),
       disabledReason: ifNoMatches,
       press: (state, context) => search(state, context, { type: 'go-to-match', by: 1 }),
     },
     {
       keys: ['N'],
-      description: 'Previous match',
+      description: msg('Previous match'),
       disabledReason: ifNoMatches,
       press: (state, context) => search(state, context, { type: 'go-to-match', by: -1 }),
     },
@@ -49,18 +50,18 @@ export function searchKeymap<State>(
   getQuery: (state: State) => string | undefined,
 ): Keymap<State, object> {
   return {
-    title: 'Search',
+    title: msg('Search'),
     keys: [
       {
         keys: ['enter'],
-        description: 'Confirm the search (then n and N for more matches)',
-        footer: { rank: 1, label: 'confirm' },
+        description: msg('Confirm the search (then n and N for more matches)'),
+        footer: { rank: 1, label: msg('key::confirm') },
         press: (state, context) => search(state, context, { type: 'accept-search' }),
       },
       {
         keys: ['esc'],
-        description: 'Back to where you started searching',
-        footer: { rank: 1, label: 'cancel' },
+        description: msg('Back to where you started searching'),
+        footer: { rank: 1, label: msg('key::cancel') },
         press: (state, context) => search(state, context, { type: 'cancel-search' }),
       },
       textInputQuitKey,

@@ -1,11 +1,17 @@
-/** Memoizes a function's most recent call. Arguments are compared by identity. */
+import { getMessages } from '../../../text/messages.ts';
+
+/**
+ * Memoizes a function's most recent call. Arguments are compared by identity. The language counts as
+ * an argument, because the result can contain translated text.
+ */
 export function memoizeLast<A extends readonly unknown[], R>(
   compute: (...args: A) => R,
 ): (...args: A) => R {
-  let last: { readonly args: A; readonly result: R } | null = null;
+  let last: { readonly inputs: readonly unknown[]; readonly result: R } | null = null;
   return (...args) => {
-    if (!last || args.some((arg, index) => arg !== last?.args[index]))
-      last = { args, result: compute(...args) };
+    const inputs = [getMessages(), ...args];
+    if (!last || inputs.some((input, index) => input !== last?.inputs[index]))
+      last = { inputs, result: compute(...args) };
     return last.result;
   };
 }

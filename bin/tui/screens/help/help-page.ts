@@ -1,4 +1,5 @@
 import { fitLine, indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
 import { allSymbols } from '../../components/symbols.ts';
@@ -16,9 +17,9 @@ type AnyBinding = KeyBinding<ScreenState, object>;
 const keyColumnWidth = 22;
 
 const mouseRows = [
-  ['Click', 'Select a tab, row, answer or term, or a key in the footer'],
-  ['Wheel', 'Scroll the pane under the pointer'],
-  ['Drag', textSelectionHint],
+  [msg('Click'), msg('Select a tab, row, answer or term, or a key in the footer')],
+  [msg('Wheel'), msg('Scroll the pane under the pointer')],
+  [msg('Drag'), textSelectionHint],
 ] as const;
 
 /**
@@ -34,28 +35,30 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
   const others = keys.filter((key) => !isMove(key));
   const draw = (key: AnyBinding) => keyLines(key, width);
   const blocks = [
-    section(title, others.filter((key) => !isDisabled(key)).flatMap(draw)),
+    section(t(title), others.filter((key) => !isDisabled(key)).flatMap(draw)),
     section(
-      'Currently unavailable',
+      t('Currently unavailable'),
       others
         .filter(isDisabled)
         .flatMap((key) => keyLines(key, width, getDisabledReason(key, keyContext)!)),
     ),
-    section('Navigation', keys.filter(isMove).flatMap(draw)),
+    section(t('Navigation'), keys.filter(isMove).flatMap(draw)),
     section(
-      'Mouse',
+      t('Mouse'),
       context.mouse
-        ? mouseRows.flatMap(([name, description]) => row(span(name, 'key'), description, width))
+        ? mouseRows.flatMap(([name, description]) =>
+            row(span(t(name), 'key'), t(description), width),
+          )
         : [],
     ),
     section(
-      'Symbols',
+      t('Symbols'),
       allSymbols.flatMap(({ symbol, style, description }) =>
-        row(span(symbol, style), description, width),
+        row(span(symbol, style), t(description), width),
       ),
     ),
     wrapLine(
-      [span('Each screen has its own keys. Press ? on any screen to see them.', 'muted')],
+      [span(t('Each screen has its own keys. Press ? on any screen to see them.'), 'muted')],
       width,
     ),
   ];
@@ -75,11 +78,9 @@ function section(title: string, lines: readonly Line[]): Line[] {
 }
 
 function keyLines(key: AnyBinding, width: number, reason?: string): Line[] {
-  return row(
-    span(keysLabel(key), 'key'),
-    reason ? `${key.description}. ${reason}` : key.description,
-    width,
-  );
+  const description = t(key.description);
+  const text = reason ? t('{description}. {reason}', { description, reason }) : description;
+  return row(span(keysLabel(key), 'key'), text, width);
 }
 
 /** Renders a key or symbol, with its description wrapped in a second column. */

@@ -1,4 +1,5 @@
 import { type Line, span } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
@@ -15,13 +16,13 @@ export const helpScreen: Screen<HelpState, MoveKeyContext> = {
   kind: 'help',
   modes: {
     help: {
-      title: 'Help',
+      title: msg('Help'),
       keys: [
         ...pagerKeys((state: HelpState, _, to) => ({
           state: { ...state, top: moveTop(to, state.top, state.page) },
         })),
         backKey,
-        { keys: ['?'], description: 'Back', press: backKey.press },
+        { keys: ['?'], description: msg('Back'), press: backKey.press },
         suspendKey,
         quitKey,
       ],
@@ -36,7 +37,7 @@ function drawHelp({ page, top }: HelpState, { screenReader, size }: ScreenContex
   const first = clampTop(top, page);
   return panel({
     screenReader,
-    title: [span('Keys', 'strong')],
+    title: [span(t('Keys'), 'strong')],
     ...scrollIndicators(page, first, screenReader),
     lines: visibleLines(page, first),
     width: size.columns,
