@@ -1,0 +1,18 @@
+import { t } from '../../text/messages.ts';
+
+/**
+ * Translates the title of a step or test group for display. The English title remains its id.
+ * Exercises that use the same title share a translation, so it has to suit all of them.
+ */
+export function translateStepTitle(title: string): string {
+  return t(`step::${title}`);
+}
+
+/**
+ * Reads the step number from the text after a bold title in a brief, such as ` (step 2: claimOf)`.
+ * Any language's brackets and word order work, as long as the step's number is the first one.
+ */
+export function parseStepNumber(afterTitle: string): number | undefined {
+  const digits = /^\s*\p{Ps}[^\d`\p{Pe}]*(\d+)/u.exec(afterTitle)?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
