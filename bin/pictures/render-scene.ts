@@ -1,13 +1,14 @@
-import { type ClusterPicture, drawCluster, narrateCluster } from '#simulation';
+import { type ClusterPicture, drawCluster, narrateCluster, padText } from '#simulation';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { breakCommand } from '../../content/index.ts';
-import { indentLines, type Line, line, span, wrapLine } from '../../text/index.ts';
+import { indentLines, type Line, line, span, widthOf, wrapLine } from '../../text/index.ts';
+import { joinItems, t } from '../../text/messages.ts';
 import { renderPicture } from './render-picture.ts';
 
 /** Renders the text of one scene event, for both the plain command and the terminal UI. */
 export function renderSceneEvent(event: SceneEvent, columns: number): Line[] {
   const hangingIndent = (head: Line, text: Line): Line[] => {
-    const width = head.reduce((sum, each) => sum + each.text.length, 0);
+    const width = head.reduce((sum, each) => sum + widthOf(each.text), 0);
     const [first = [], ...others] = wrapLine(text, columns - width);
     return [[...head, ...first], ...indentLines(others, ' '.repeat(width))];
   };
@@ -20,14 +21,16 @@ export function renderSceneEvent(event: SceneEvent, columns: number): Line[] {
       return wrapLine(line(event.text, 'strong'), columns);
     case 'call': {
       const { stoodIn } = event;
-      const subject = stoodIn === 'all' ? 'The reference' : 'Your code';
-      const label = (text: string) => line(`  ${text}`.padEnd(subject.length + 12), 'muted');
+      const runs = stoodIn === 'all' ? t('The reference runs') : t('Your code runs');
+      const returns = t('and returns');
+      const labelColumns = Math.max(widthOf(runs), widthOf(returns)) + 5;
+      const label = (text: string) => line(`  ${padText(text, labelColumns)}`, 'muted');
       const fallbackNote = Array.isArray(stoodIn)
-        ? ` (with the reference's ${stoodIn.join(', ')})`
+        ? t(" (with the reference's {functions})", { functions: joinItems(stoodIn) })
         : '';
       return [
-        ...hangingIndent(label(`${subject} runs`), line(event.asked)),
-        ...hangingIndent(label('and returns'), [
+        ...hangingIndent(label(runs), line(event.asked)),
+        ...hangingIndent(label(returns), [
           span(event.answered, 'accent', 'strong'),
           span(fallbackNote, 'muted'),
         ]),

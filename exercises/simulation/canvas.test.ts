@@ -32,6 +32,19 @@ describe('Canvas', () => {
     expect(canvas.lines()).toEqual([[], [span('x')]]);
   });
 
+  it.each([
+    [0, 'x', 'x 点'],
+    [1, 'x', ' x点'],
+    [1, '键', ' 键 '],
+    [4, 'x', '节点x'],
+    [4, '键', '节点'],
+  ])('keeps double-width characters whole when column %i gets %s', (column, text, expected) => {
+    const canvas = new Canvas(5, 1);
+    canvas.put(0, 0, '节点');
+    canvas.put(column, 0, text);
+    expect(canvas.lines()).toEqual([[span(expected)]]);
+  });
+
   it('draws a box', () => {
     const canvas = new Canvas(5, 3);
     canvas.frame([1, 0], [4, 3], '╭╮╰╯─│', 'dim');

@@ -1,4 +1,5 @@
 import { type Cell, pictureSize, type Tone, toSpans } from './picture.ts';
+import { textWidth } from './text-width.ts';
 
 /** A run of text in one tone (style). `plain` is the default. */
 interface Segment<Style> {
@@ -7,8 +8,8 @@ interface Segment<Style> {
 }
 
 /**
- * A grid for drawing text at given positions. Later writes overwrite earlier ones. Every character
- * must be one column wide.
+ * A grid for drawing text at given positions. Later writes overwrite earlier ones. A double-width
+ * character takes two cells, the second of which has no text.
  */
 export class Canvas<Style = Tone> {
   private readonly cells: (Segment<Style> | undefined)[][];
@@ -24,9 +25,17 @@ export class Canvas<Style = Tone> {
   put(column: number, row: number, text: string, tone: Style | 'plain' = 'plain'): void {
     const cells = this.cells[row];
     if (!cells) return;
-    for (const [offset, character] of [...text].entries()) {
-      const x = column + offset;
-      if (x >= 0 && x < this.columns) cells[x] = { text: character, tone };
+    let x = column;
+    for (const character of text) {
+      const end = x + textWidth(character);
+      if (x >= 0 && end <= this.columns) {
+        // Overwriting half of a double-width character erases the other half.
+        if (cells[x]?.text === '') cells[x - 1] = undefined;
+        if (cells[end]?.text === '') cells[end] = undefined;
+        cells[end - 1] = { text: '', tone };
+        cells[x] = { text: character, tone };
+      }
+      x = end;
     }
   }
 
@@ -43,7 +52,7 @@ export class Canvas<Style = Tone> {
         let x = columns[i]!;
         for (const { text, tone } of toSpans(cell)) {
           this.put(x, top + y, text, tone);
-          x += text.length + gap;
+          x += textWidth(text) + gap;
         }
       }
   }

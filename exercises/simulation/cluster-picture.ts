@@ -63,7 +63,7 @@ export interface PodPicture extends Highlightable {
 
 /**
  * A request, an event or a decision. `from` and `to` each name a component, a node or a Pod, or are
- * `you`.
+ * `you`, which is translated when it's displayed.
  */
 export interface CallPicture extends Highlightable {
   readonly from: string;

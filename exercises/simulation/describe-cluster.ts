@@ -1,6 +1,7 @@
 import { type Container, isPodReady, type Node, type Pod, quantityMilliValue } from 'course/kit';
-import { pluralize } from '../../text/words.ts';
+import { plural, t } from '../../text/messages.ts';
 import type { ClusterPicture, NodePicture, PodPicture } from './cluster-picture.ts';
+import { joinClauses } from './join-clauses.ts';
 
 /** What to show in addition to the nodes and their Pods' states. */
 export interface DescribeOptions extends Partial<Pick<ClusterPicture, 'parts' | 'call'>> {
@@ -55,8 +56,8 @@ function describeNode(
     name,
     isReady,
     pods: pods.map((pod) => describePod(pod, isReady, options)),
-    ...(options.showsCpu && node && { load: { used, capacity, unit: 'CPUs' } }),
-    ...(node?.spec?.unschedulable && { note: 'cordoned' }),
+    ...(options.showsCpu && node && { load: { used, capacity, unit: t('unit::CPUs') } }),
+    ...(node?.spec?.unschedulable && { note: t('cordoned') }),
   };
 }
 
@@ -65,9 +66,10 @@ function describePod(pod: Pod, isNodeReady: boolean, options: DescribeOptions): 
   const restarts = sum((pod.status?.containerStatuses ?? []).map((each) => each.restartCount));
   const showsCpu = options.showsCpu === 'briefly' ? !pod.spec?.nodeName : options.showsCpu;
   const cpus = showsCpu ? getPeakMillicores(pod) / 1000 : 0;
-  const note = [cpus > 0 && pluralize(cpus, 'CPU'), restarts > 0 && pluralize(restarts, 'restart')]
-    .filter(Boolean)
-    .join(', ');
+  const note = joinClauses([
+    cpus > 0 && plural('{count} CPU', '{count} CPUs', cpus),
+    restarts > 0 && plural('{count} restart', '{count} restarts', restarts),
+  ]);
   return {
     name: pod.metadata?.name ?? '',
     state: getPodState(pod, isNodeReady),

@@ -1,9 +1,11 @@
+import { t } from '../../text/messages.ts';
 import { Canvas } from './canvas.ts';
 import type { CallPicture, ClusterPicture, PodPicture } from './cluster-picture.ts';
 import { podSymbols } from './draw-pods.ts';
-import { drawNodes, drawPart, drawWaiting } from './draw-rows.ts';
+import { drawNodes, drawPart, drawWaiting, formatCallEnd } from './draw-rows.ts';
 import { highlight, joinLines, maxWidth, padLine, widthOf } from './line-layout.ts';
 import { type Line, span } from './picture.ts';
+import { clipText, textWidth } from './text-width.ts';
 
 /** The available size, and the state of the animation. */
 export interface DrawOptions {
@@ -81,7 +83,11 @@ function buildRows(
   if (waiting.length === 0) return nodes.length > 0 ? [...rows, { names: [], line: [] }] : rows;
   return [
     ...rows,
-    rowOf(formatRowName('waiting'), drawWaiting(waiting, bodyColumns, isBrief), namesOf(waiting)),
+    rowOf(
+      formatRowName(t('row::waiting')),
+      drawWaiting(waiting, bodyColumns, isBrief),
+      namesOf(waiting),
+    ),
   ];
 }
 
@@ -104,7 +110,7 @@ function collapseRows(rows: readonly Row[], height: number): readonly Row[] {
   if (used.length <= height || height < 3) return used.slice(0, height);
   const hidden = used.slice(height - 2, -1);
   const names = hidden.flatMap((row) => row.names);
-  const more = { names, line: [span(`… ${hidden.length} more`, 'dim')] };
+  const more = { names, line: [span(t('… {count} more', { count: hidden.length }), 'dim')] };
   return [...used.slice(0, height - 2), more, used.at(-1)!];
 }
 
@@ -129,7 +135,10 @@ function placeLabel(
       const isUnambiguous = at === endRows[0] || hasOnlyName || at >= partCount;
       if (isUnambiguous && widthOf(combined) <= columns) return [at, combined];
     }
-  return [rows.length, joinLines([[span(`${from} → ${to}`, 'strong')], labelLine], 2)];
+  return [
+    rows.length,
+    joinLines([[span(`${formatCallEnd(from)} → ${formatCallEnd(to)}`, 'strong')], labelLine], 2),
+  ];
 }
 
 function drawArrow(
@@ -168,30 +177,28 @@ function buildLegend({ parts, nodes, waiting, call }: ClusterPicture, columns: n
   const hasNew = items.some(({ state }) => state === 'new');
   const entries = [
     ...states.map(([, { symbol, tone, label }], at) =>
-      entry(true, [span(symbol, tone)], at === 0 ? `Pod ${label}` : label),
+      entry(
+        true,
+        [span(symbol, tone)],
+        at === 0 ? t('legend::Pod {state}', { state: t(label) }) : t(label),
+      ),
     ),
-    entry(areCounted, [span('━', 'accent')], 'requests'),
-    entry(hasNew, [span('+', 'good')], 'new'),
-    entry(isMine, highlight([span(' ')], true), 'your code'),
+    entry(areCounted, [span('━', 'accent')], t('legend::requests')),
+    entry(hasNew, [span('+', 'good')], t('item::new')),
+    entry(isMine, highlight([span(' ')], true), t('your code')),
   ];
   return joinLines(entries, widthOf(joinLines(entries, 3)) <= columns ? 3 : 1);
 }
 
 /** Writes a line, truncating it with an ellipsis if it's too long. */
 function putLine(canvas: Canvas, margin: number, row: number, line: Line, columns: number): void {
-  const end =
-    margin +
-    [
-      ...line
-        .map(({ text }) => text)
-        .join('')
-        .trimEnd(),
-    ].length;
+  const fullText = line.map(({ text }) => text).join('');
+  const end = margin + textWidth(fullText.trimEnd());
   let column = margin;
   for (const { text, tone } of line) {
-    const shown = [...text].slice(0, end - column);
-    canvas.put(column, row, shown.join(''), tone);
-    column += shown.length;
+    const shown = clipText(text, end - column);
+    canvas.put(column, row, shown, tone);
+    column += textWidth(shown);
   }
   if (end > columns) canvas.put(columns - 1, row, '…', 'dim');
 }

@@ -1,19 +1,20 @@
+import { msg } from '../../text/messages.ts';
 import type { PodPicture } from './cluster-picture.ts';
 import { highlight, joinLines, maxWidth, widthOf } from './line-layout.ts';
 import { type Line, span, type Tone } from './picture.ts';
 
 /**
  * The symbol, tone and legend text of each Pod state. The symbols' ASCII fallbacks are distinct
- * too.
+ * too. Display a label with `t`.
  */
 export const podSymbols: Readonly<
   Record<PodPicture['state'], { symbol: string; tone: Tone; label: string }>
 > = {
-  running: { symbol: '■', tone: 'good', label: 'running' },
-  starting: { symbol: '◐', tone: 'warn', label: 'starting' },
-  waiting: { symbol: '○', tone: 'warn', label: 'waiting' },
-  failing: { symbol: '✗', tone: 'bad', label: 'failing' },
-  leaving: { symbol: '◌', tone: 'dim', label: 'stopping' },
+  running: { symbol: '■', tone: 'good', label: msg('pod::running') },
+  starting: { symbol: '◐', tone: 'warn', label: msg('pod::starting') },
+  waiting: { symbol: '○', tone: 'warn', label: msg('pod::waiting') },
+  failing: { symbol: '✗', tone: 'bad', label: msg('pod::failing') },
+  leaving: { symbol: '◌', tone: 'dim', label: msg('pod::stopping') },
 };
 
 /** What to show next to a Pod's symbol. `bar` is the length of the longest request bar. */

@@ -1,6 +1,7 @@
-import { pluralize } from '../../text/words.ts';
+import { msg, plural, t } from '../../text/messages.ts';
 import type { ItemPicture, NodePicture, PartPicture, PodPicture } from './cluster-picture.ts';
 import { drawPods } from './draw-pods.ts';
+import { joinClauses } from './join-clauses.ts';
 import { highlight, joinLines, maxWidth, padLine, widthOf } from './line-layout.ts';
 import { type Line, span, type Tone } from './picture.ts';
 
@@ -12,12 +13,12 @@ const minPodColumns = 11;
 const noteGap = 4;
 const barColumns = 10;
 
-/** The prefix, suffix and tone for each item state. */
-const itemStyles: Readonly<Record<NonNullable<ItemPicture['state']>, [string, string, Tone]>> = {
-  new: ['+', '', 'good'],
-  gone: ['', ' (gone)', 'dim'],
-  missing: ['✗ ', ' (missing)', 'bad'],
-  wrong: ['✗ ', '', 'bad'],
+/** The template and tone for each item state. */
+const itemStyles: Readonly<Record<NonNullable<ItemPicture['state']>, [string, Tone]>> = {
+  new: ['+{item}', 'good'],
+  gone: [msg('{item} (gone)'), 'dim'],
+  missing: [msg('✗ {item} (missing)'), 'bad'],
+  wrong: ['✗ {item}', 'bad'],
 };
 
 /**
@@ -31,7 +32,7 @@ export function drawPart({ items = [], note = '', isWrong }: PartPicture, column
     const shown = new Set(byPriority.slice(hidden));
     const drawn = items.filter((item) => shown.has(item)).map(drawItem);
     const line = joinLines(
-      [...drawn, hidden > 0 ? [span(`… ${hidden} more`, 'dim')] : [], noteLine],
+      [...drawn, hidden > 0 ? [span(t('… {count} more', { count: hidden }), 'dim')] : [], noteLine],
       2,
     );
     if (widthOf(line) <= columns || hidden >= items.length) return line;
@@ -44,8 +45,8 @@ function getPriority({ state, mine }: ItemPicture): number {
 }
 
 function drawItem({ text, state, mine }: ItemPicture): Line {
-  const [prefix, suffix, tone] = state ? itemStyles[state] : (['', '', 'plain'] as const);
-  return highlight([span(`${prefix}${text}${suffix}`, tone)], mine);
+  const [template, tone] = state ? itemStyles[state] : (['{item}', 'plain'] as const);
+  return highlight([span(t(template, { item: text }), tone)], mine);
 }
 
 /** Draws each node's load, Pods and note in three columns. */
@@ -72,7 +73,7 @@ export function drawWaiting(pods: readonly PodPicture[], columns: number, isBrie
   const [line = []] = drawPods([pods], columns, isBrief);
   if (!isBrief) return line;
   const noteAt = Math.max(minPodColumns, widthOf(line)) + noteGap;
-  return [...padLine(line, noteAt), span(pluralize(pods.length, 'Pod'))];
+  return [...padLine(line, noteAt), span(plural('{count} Pod', '{count} Pods', pods.length))];
 }
 
 /** Reports whether a node's usage exceeds its capacity. */
@@ -98,7 +99,12 @@ function drawLoad(node: NodePicture): Line {
 }
 
 function drawNote(node: NodePicture): Line {
-  const problems = [!node.isReady && 'not ready', isOverloaded(node) && 'overloaded'];
-  const text = [...problems, node.note].filter(Boolean).join(', ');
+  const problems = [!node.isReady && t('not ready'), isOverloaded(node) && t('overloaded')];
+  const text = joinClauses([...problems, node.note]);
   return [span(text, node.isWrong || problems.some(Boolean) ? 'bad' : 'plain')];
+}
+
+/** Returns the display name of a call's sender or receiver. */
+export function formatCallEnd(name: string): string {
+  return name === 'you' ? t('you') : name;
 }

@@ -1,8 +1,9 @@
 import { type Line, type Span, span } from './picture.ts';
+import { padText, textWidth } from './text-width.ts';
 
-/** Returns a line's width in columns, assuming that every character is one column wide. */
+/** Returns a line's width in columns. */
 export function widthOf(line: Line): number {
-  return line.reduce((sum, { text }) => sum + [...text].length, 0);
+  return line.reduce((sum, { text }) => sum + textWidth(text), 0);
 }
 
 /** Returns the width of the widest line, or 0 if there are none. */
@@ -24,12 +25,12 @@ export function padLine(line: Line, columns: number): Line {
 
 /** Pads a span with spaces to at least `columns` wide. */
 export function padSpan({ text, tone }: Span, columns: number): Span {
-  return span(text.padEnd(columns), tone);
+  return span(padText(text, columns), tone);
 }
 
 /** Joins texts with padding, so that each starts at its column, counting from the first. */
 export function alignText(columns: readonly number[], texts: readonly string[]): string {
-  return texts.reduce((joined, text, i) => joined.padEnd(columns[i]! - columns[0]!) + text, '');
+  return texts.reduce((joined, text, i) => padText(joined, columns[i]! - columns[0]!) + text, '');
 }
 
 /** Wraps a line in brackets if it shows the learner's code or one of its decisions. */

@@ -1,4 +1,4 @@
-import { formatList, pluralize } from '../../text/words.ts';
+import { joinWithAnd, msg, plural, t } from '../../text/messages.ts';
 import type {
   CallPicture,
   ClusterPicture,
@@ -8,25 +8,38 @@ import type {
   PodPicture,
 } from './cluster-picture.ts';
 import { podSymbols } from './draw-pods.ts';
-import { isOverloaded } from './draw-rows.ts';
+import { formatCallEnd, isOverloaded } from './draw-rows.ts';
+import { joinClauses } from './join-clauses.ts';
 
 /**
  * Larger groups of Pods are counted instead of named, because a long list is tedious to listen to.
  */
 const maxNamedPods = 6;
-const byLearner = 'by your code';
+const byLearner = msg('by your code');
+const itemStates = {
+  new: msg('item::new'),
+  gone: msg('item::gone'),
+  missing: msg('item::missing'),
+  wrong: msg('item::wrong'),
+};
 
 /**
  * Describes what `drawCluster` shows, for screen readers. Returns one sentence per row, and one for
  * the call.
  */
 export function narrateCluster({ parts, nodes, waiting, call }: ClusterPicture): string[] {
-  const have = waiting.length === 1 ? 'has' : 'have';
   return [
     ...parts.flatMap(narratePart),
     ...nodes.map(narrateNode),
     ...(waiting.length > 0
-      ? [`${pluralize(waiting.length, 'Pod')} ${have} no node: ${narratePods(waiting)}.`]
+      ? [
+          plural(
+            '{count} Pod has no node: {pods}.',
+            '{count} Pods have no node: {pods}.',
+            waiting.length,
+            { pods: narratePods(waiting) },
+          ),
+        ]
       : []),
     ...(call ? [narrateCall(call)] : []),
   ];
@@ -34,55 +47,91 @@ export function narrateCluster({ parts, nodes, waiting, call }: ClusterPicture):
 
 function narratePart({ name, items = [], note, isWrong, mine }: PartPicture): string[] {
   const clauses = [
-    items.length > 0 && `has ${formatList(items.map(narrateItem))}`,
-    note && (isWrong ? `${note}, which is wrong` : note),
+    items.length > 0 && t('has {items}', { items: joinWithAnd(items.map(narrateItem)) }),
+    note && (isWrong ? t('{note}, which is wrong', { note }) : note),
   ].filter(Boolean);
-  if (clauses.length === 0) return mine ? [`${name} is your code.`] : [];
-  return [`${name}${parenthesize(mine && 'your code')}: ${clauses.join('; ')}.`];
+  if (clauses.length === 0) return mine ? [t('{name} is your code.', { name })] : [];
+  return [
+    t('{name}{details}: {contents}.', {
+      name,
+      details: parenthesize(mine && t('your code')),
+      contents: clauses.join(t('clauses::; ')),
+    }),
+  ];
 }
 
 function narrateItem({ text, state, mine }: ItemPicture): string {
-  return `${text}${parenthesize(state, mine && byLearner)}`;
+  return `${text}${parenthesize(state && t(itemStates[state]), mine && t(byLearner))}`;
 }
 
 function narrateNode(node: NodePicture): string {
   const { name, isReady, pods, load, note } = node;
   const details = parenthesize(
-    !isReady && 'not ready',
-    load && `${load.used} of ${load.capacity} ${load.unit}`,
-    isOverloaded(node) && 'overloaded',
+    !isReady && t('not ready'),
+    load &&
+      t('{used} of {capacity} {unit}', {
+        used: load.used,
+        capacity: load.capacity,
+        unit: load.unit,
+      }),
+    isOverloaded(node) && t('overloaded'),
     note,
   );
-  if (pods.length === 0) return `${name}${details} has no Pods.`;
-  return `${name}${details} has ${pluralize(pods.length, 'Pod')}: ${narratePods(pods)}.`;
+  if (pods.length === 0) return t('{name}{details} has no Pods.', { name, details });
+  return plural(
+    '{name}{details} has {count} Pod: {pods}.',
+    '{name}{details} has {count} Pods: {pods}.',
+    pods.length,
+    { name, details, pods: narratePods(pods) },
+  );
 }
 
 function narratePods(pods: readonly PodPicture[]): string {
-  if (pods.length <= maxNamedPods) return formatList(pods.map(narratePod));
-  const counts = Object.keys(podSymbols).flatMap((state) => {
+  if (pods.length <= maxNamedPods) return joinWithAnd(pods.map(narratePod));
+  const counts = Object.entries(podSymbols).flatMap(([state, { label }]) => {
     const inState = pods.filter((pod) => pod.state === state);
     const mine = inState.filter((pod) => pod.mine).length;
     const maxRequests = Math.max(0, ...inState.map(({ requests = 0 }) => requests));
     const details = parenthesize(
-      mine > 0 && `${mine} ${byLearner}`,
-      maxRequests > 0 && `the busiest with ${pluralize(maxRequests, 'request')}`,
+      mine > 0 && t('{count} by your code', { count: mine }),
+      maxRequests > 0 &&
+        plural(
+          'the busiest with {count} request',
+          'the busiest with {count} requests',
+          maxRequests,
+        ),
     );
-    return inState.length > 0 ? `${inState.length} ${state}${details}` : [];
+    const values = {
+      count: inState.length,
+      state: state === 'leaving' ? t('pod::leaving') : t(label),
+      details,
+    };
+    return inState.length > 0 ? t('{count} {state}{details}', values) : [];
   });
-  return formatList(counts);
+  return joinWithAnd(counts);
 }
 
 function narratePod({ name, state, requests, note, mine }: PodPicture): string {
-  const requestsText = requests !== undefined && pluralize(requests, 'request');
-  return `${name} is ${podSymbols[state].label}${parenthesize(requestsText, note, mine && byLearner)}`;
+  const requestsText =
+    requests !== undefined && plural('{count} request', '{count} requests', requests);
+  return t('{name} is {state}{details}', {
+    name,
+    state: t(podSymbols[state].label),
+    details: parenthesize(requestsText, note, mine && t(byLearner)),
+  });
 }
 
 function narrateCall({ from, to, label, mine }: CallPicture): string {
-  return `From ${from} to ${to}: ${label}${parenthesize(mine && byLearner)}.`;
+  return t('From {from} to {to}: {label}{details}.', {
+    from: formatCallEnd(from),
+    to: formatCallEnd(to),
+    label,
+    details: parenthesize(mine && t(byLearner)),
+  });
 }
 
 /** Formats the nonempty notes as ` (a, b)`, or returns '' if there are none. */
 function parenthesize(...notes: readonly (string | false | undefined)[]): string {
-  const text = notes.filter(Boolean).join(', ');
-  return text && ` (${text})`;
+  const text = joinClauses(notes);
+  return text && t(' ({details})', { details: text });
 }

@@ -11,9 +11,15 @@ import type { Line } from './picture.ts';
  * the inputs on a new run reproduces any moment.
  */
 export interface Simulation<Part, Others = Record<string, never>> {
+  /** Mark the title and `about` with `msg`. The viewer translates them. */
   readonly title: string;
   /** One or two sentences on what the user will see and what to try. */
   readonly about: string;
+  /**
+   * Set if all of its text goes through `t`. Otherwise it plays in English, so that shared code
+   * can't put translated words into English sentences.
+   */
+  readonly isTranslatable?: true;
   /** The ids of other exercises whose modules it needs, such as `etcd/raft-leader-election`. */
   readonly uses?: readonly string[];
   /**

@@ -1,3 +1,4 @@
+import { t } from '../../text/messages.ts';
 import type { EntryFile } from '../boundary/session.ts';
 import { CurrentSandbox } from '../engine/current-sandbox.ts';
 import type { ThreadRequest, ThreadResponses } from '../engine/thread/protocol.ts';
@@ -64,7 +65,7 @@ export class LearnerPart {
    */
   formatLocation(stack: string): string | null {
     const location = this.files.locate(stack);
-    return location && `${location.file}, line ${location.line}`;
+    return location && t('{file}, line {line}', { file: location.file, line: location.line });
   }
 
   kill(): void {

@@ -1,4 +1,5 @@
 import type { Exercise, SimulationOwner } from '../../exercises/index.ts';
+import { t } from '../../text/messages.ts';
 import type { EntryFile } from '../boundary/session.ts';
 import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { Submission } from '../engine/submission/submission.ts';
@@ -127,8 +128,8 @@ async function requireReadable<T>({ id, file }: Exercise, read: () => Promise<T>
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
     throw new MissingPartError(
-      `${file} can't be run: ${error.message}.`,
-      `Fix the file, or run "npx course grade ${id}" for details.`,
+      t("{file} can't be run: {reason}.", { file, reason: error.message }),
+      t('Fix the file, or run "npx course grade {id}" for details.', { id }),
       true,
     );
   }

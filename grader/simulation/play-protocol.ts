@@ -1,3 +1,4 @@
+import type { MessageCatalog } from '../../text/messages.ts';
 import type { EntryFile } from '../boundary/session.ts';
 import type { ThreadRequest } from '../engine/thread/protocol.ts';
 import type { SimulationFrame, SimulationInput } from './simulation-frame.ts';
@@ -24,6 +25,8 @@ export type PlayCommand<Part = PartSpec> =
         readonly simulation: string | null;
         readonly parts: readonly Part[];
         readonly seed: number;
+        /** The language of the whole run. English if absent. */
+        readonly messages?: MessageCatalog | undefined;
       };
       readonly inputs: readonly SimulationInput[];
     }

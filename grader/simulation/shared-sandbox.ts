@@ -31,7 +31,7 @@ const entryFile = 'stage.js';
  * Packs a simulation and all its parts into one sandbox. A part is one exercise's module: the
  * learner's file or the reference solution. The parts call each other directly, so only the
  * simulation's frames (a snapshot to display per step) leave the sandbox. The entry file exports
- * `begin(seed)`.
+ * `begin(seed)` and `translate(catalogJson)`, which sets the global that text/messages.ts reads.
  */
 export function packSharedSandbox({
   simulation,
@@ -43,6 +43,10 @@ export function packSharedSandbox({
   const parts = ids.map((id) => `${JSON.stringify(id)}: require(${JSON.stringify(id)})`).join(', ');
   const code = `
     const { simulation } = require('simulation');
+    exports.translate = (catalogJson) => {
+      if (simulation.isTranslatable) globalThis.courseMessages = JSON.parse(catalogJson);
+      return simulation.isTranslatable === true;
+    };
     exports.begin = (seed) => {
       const parts = { ${parts} };
       return simulation.begin({}, seed, parts);

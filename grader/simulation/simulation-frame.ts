@@ -1,12 +1,15 @@
 import {
   type Choice,
   type ClusterPicture,
+  clipText,
   type Line,
   type Panel,
   pictureSize,
   type SimulationRun,
+  textWidth,
 } from '../../exercises/simulation/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 
 /** A user action: advance one step, or pick a choice. */
 export type SimulationInput =
@@ -96,8 +99,8 @@ export function createFailureFrame(
 
 function describeUnavailableChoice(id: string, choice: Choice | undefined): string {
   return choice
-    ? `Not available right now: ${choice.label}. ${choice.why}`
-    : `There's no choice named ${id} right now.`;
+    ? t('Not available right now: {label}. {why}', { label: choice.label, why: choice.why! })
+    : t("There's no choice named {id} right now.", { id });
 }
 
 function sanitizeChoice({ id, label, why }: Choice): Choice {
@@ -127,15 +130,17 @@ function sanitizeData<Data>(data: Data): Data {
 function fitLine(line: Line): Line {
   let columnsLeft: number = pictureSize.columns;
   return line.flatMap(({ text, tone }) => {
-    const characters = [
-      ...escapeControlChars(String(text), limits.sentenceChars).replace(/\s/g, ' '),
-    ].slice(0, columnsLeft);
-    columnsLeft -= characters.length;
-    return characters.length > 0 ? [{ text: characters.join(''), tone }] : [];
+    const escaped = escapeControlChars(String(text), limits.sentenceChars).replace(/\s/g, ' ');
+    const shown = clipText(escaped, columnsLeft);
+    columnsLeft -= textWidth(escaped);
+    return shown ? [{ text: shown, tone }] : [];
   });
 }
 
 /** Appends the location in the learner's file where the run failed. */
 export function withLocation(frame: SimulationFrame, location: string): SimulationFrame {
-  return { ...frame, sentences: [...frame.sentences, `This happened in ${location}.`] };
+  return {
+    ...frame,
+    sentences: [...frame.sentences, t('This happened in {location}.', { location })],
+  };
 }

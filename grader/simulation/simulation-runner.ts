@@ -1,4 +1,5 @@
 import type { SimulationRun } from '../../exercises/simulation/index.ts';
+import { type MessageCatalog, withMessages } from '../../text/messages.ts';
 import { loadSimulation } from './load-simulation.ts';
 import type { Part } from './part.ts';
 import type { PlayCommand, PlayEvent } from './play-protocol.ts';
@@ -12,6 +13,8 @@ import { explainStop } from './stop-reason.ts';
 
 /** The entry module of a shared sandbox, which runs a whole simulation. */
 interface SandboxedSimulation {
+  /** Sets the sandbox's language. Returns false if the simulation isn't translatable. */
+  translate(catalogJson: string): boolean;
   begin(seed: number): SimulationRun;
 }
 
@@ -22,6 +25,9 @@ export class SimulationRunner<Spec> {
   private parts: readonly Part[] = [];
   private run: SimulationRun | undefined;
   private currentFrame: SimulationFrame | undefined;
+  /** The user's language. */
+  private messages: MessageCatalog | undefined;
+  private isTranslatable = false;
 
   constructor(private readonly loadPart: (spec: Spec) => Part) {}
 
@@ -32,11 +38,13 @@ export class SimulationRunner<Spec> {
       for (const input of command.inputs) {
         if (this.currentFrame?.over !== null) break;
         const previous = this.currentFrame;
-        frames.push(this.guardFrame(() => applyInput(this.run!, input, previous)));
+        frames.push(
+          this.guardFrame(() => this.inRunLanguage(() => applyInput(this.run!, input, previous))),
+        );
       }
       return { type: 'frames', frames, stack: null };
     } catch (error) {
-      const stopReason = explainStop(error as Error, this.parts);
+      const stopReason = withMessages(this.messages, () => explainStop(error as Error, this.parts));
       if (!stopReason) return { type: 'error', message: (error as Error).stack ?? String(error) };
       this.currentFrame = createFailureFrame(this.currentFrame, stopReason.sentences);
       return { type: 'frames', frames: [...frames, this.currentFrame], stack: stopReason.stack };
@@ -47,19 +55,29 @@ export class SimulationRunner<Spec> {
     simulation,
     parts: specs,
     seed,
+    messages,
   }: Extract<PlayCommand<Spec>, { begin: object }>['begin']) {
     this.currentFrame = undefined;
+    this.messages = messages;
     this.parts = specs.map((spec) => this.loadPart(spec));
     // Start the sandboxes up front. Starting one resets its references, which would lose a callback
     // passed in the first call.
     for (const { sandbox } of this.parts) sandbox?.session.open();
     const first = this.parts[0]!.module;
     const modules = Object.fromEntries(this.parts.map(({ id, module }) => [id, module]));
-    this.run =
-      simulation === null
-        ? (first as SandboxedSimulation).begin(seed)
-        : loadSimulation(simulation).begin(first, seed, modules);
-    return captureFrame(this.run);
+    const sandboxed = first as SandboxedSimulation;
+    const local = simulation === null ? null : loadSimulation(simulation);
+    this.isTranslatable = local
+      ? local.isTranslatable === true
+      : messages !== undefined && sandboxed.translate(JSON.stringify(messages));
+    return this.inRunLanguage(() => {
+      this.run = local ? local.begin(first, seed, modules) : sandboxed.begin(seed);
+      return captureFrame(this.run);
+    });
+  }
+
+  private inRunLanguage(work: () => SimulationFrame): SimulationFrame {
+    return withMessages(this.isTranslatable ? this.messages : undefined, work);
   }
 
   /**

@@ -1,4 +1,5 @@
 import type { Exercise, SimulationOwner } from '../../exercises/index.ts';
+import { getMessages, t } from '../../text/messages.ts';
 import { type SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { SimulationCode } from './built-simulation.ts';
 import { LearnerPart } from './learner-part.ts';
@@ -85,7 +86,7 @@ export class Simulator {
       for (const part of this.placement.learnerParts) part.reset();
       const { simulation } = this.placement;
       return this.waitForFrames({
-        begin: { simulation, parts: this.getPartSpecs(), seed },
+        begin: { simulation, parts: this.getPartSpecs(), seed, messages: getMessages() },
         inputs,
       });
     });
@@ -168,8 +169,9 @@ export class Simulator {
     await this.worker?.stop();
     if (this.placement.learnerParts.length === 0)
       return this.finish?.({ type: 'error', message: 'the simulation never finished' });
-    const reason =
-      'The simulation stopped because what your code returned would make it run forever.';
+    const reason = t(
+      'The simulation stopped because what your code returned would make it run forever.',
+    );
     this.finish?.({
       type: 'frames',
       frames: [createFailureFrame(this.lastFrame, [reason])],

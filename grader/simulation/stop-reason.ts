@@ -1,3 +1,4 @@
+import { t } from '../../text/messages.ts';
 import { SandboxLostError, SandboxUnavailableError } from '../boundary/loss-errors.ts';
 import type { Part } from './part.ts';
 
@@ -16,10 +17,16 @@ export function explainStop(error: Error, parts: readonly Part[]): StopReason | 
   const learnerParts = parts.filter((part) => part.sandbox);
   if (learnerParts.length === 0) return null;
   if (error instanceof SandboxUnavailableError)
-    return { sentences: [`The simulation stopped: ${error.message}.`], stack: null };
+    return {
+      sentences: [t('The simulation stopped: {reason}.', { reason: error.message })],
+      stack: null,
+    };
   if (error instanceof SandboxLostError)
     return {
-      sentences: [`The simulation stopped: ${error.message}.`, ...describeLastCall(learnerParts)],
+      sentences: [
+        t('The simulation stopped: {reason}.', { reason: error.message }),
+        ...describeLastCall(learnerParts),
+      ],
       stack: null,
     };
   const thrower = learnerParts.find((part) => isLearnerStack(part.sandbox?.session.stackOf(error)));
@@ -27,14 +34,16 @@ export function explainStop(error: Error, parts: readonly Part[]): StopReason | 
   if (!thrower)
     return {
       sentences: [
-        `The simulation stopped because it can't use what your code returned (${description}).`,
+        t("The simulation stopped because it can't use what your code returned ({error}).", {
+          error: description,
+        }),
         ...describeLastCall(learnerParts),
       ],
       stack: null,
     };
   return {
     sentences: [
-      `The simulation stopped because your code threw ${description}.`,
+      t('The simulation stopped because your code threw {error}.', { error: description }),
       ...describeLastCall([thrower]),
     ],
     stack: { part: thrower.id, text: thrower.sandbox!.session.stackOf(error)! },
@@ -52,5 +61,5 @@ function isLearnerStack(stack: string | undefined): boolean {
 
 function describeLastCall(learnerParts: readonly Part[]): string[] {
   const calls = learnerParts.flatMap((part) => part.sandbox!.session.log.read().slice(-1));
-  return calls.length === 0 ? [] : [`The last call was ${calls.join(', ')}.`];
+  return calls.length === 0 ? [] : [t('The last call was {calls}.', { calls: calls.join(', ') })];
 }
