@@ -17,18 +17,18 @@ phrases:
   "Was: ": 过去：
   "Now: ": 现在：
   "Diagram: ": 图：
-  Upstream source: 真实的源码
+  Upstream source: 上游源码
   Out of scope: 不在本练习范围内
-  Upstream names: 名称对照
-  Reading the source: 读源码
-  What else upstream does: 真实的实现还做了什么
-  Question: 一个问题
+  Upstream names: 上游名称对照
+  Reading the source: 阅读源码
+  What else upstream does: 上游还做了什么
+  Question: 思考题
   Answer: 答案
   Try it on your cluster.: 在你的集群上试一试。
   " The first command opens a cluster shell.": 第一行命令会打开集群的 shell。
   Practice on a cluster: 在集群上练习
   Goals let you use what you learned here to fix or build something. Start your cluster first with `npx course cluster up`.:
-    在目标（goal）里，你要用本课学到的知识修复或搭建一些东西。请先用 `npx course cluster up` 启动集群。
+    在实战任务中，你可以用这里学到的知识动手排障或搭建。请先用 `npx course cluster up` 启动集群。
   Warm-up: 热身
   The whole picture: 全貌
   kube-proxy and service discovery: kube-proxy 与服务发现
@@ -37,4 +37,4 @@ phrases:
   Keep it running: 让它持续运行
   Send it traffic: 把流量送到 Pod
   Store the cluster's state: 保存集群的状态
-  Watch every change: 不漏掉任何变化
+  Watch every change: watch 每一次变更
