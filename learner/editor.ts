@@ -7,6 +7,7 @@ import {
   windowsAdvice,
   withExecutableExtensions,
 } from '../platform/index.ts';
+import { t } from '../text/messages.ts';
 import { type EditorPosition, lookUpEditor } from './known-editors.ts';
 
 /** The editor that opens the learner's files. */
@@ -46,10 +47,12 @@ export function chooseEditor(
   const fallback = [...fallbackEditors, 'code', ...(isWindows ? ['notepad'] : [])].find(canRun);
   if (fallback) return editor(fallback, [], 'found on PATH');
   throw new UsageError(
-    path ? `Couldn't find an editor to open ${path}.` : "Couldn't find an editor.",
+    path ? t("Couldn't find an editor to open {path}.", { path }) : t("Couldn't find an editor."),
     isWindows
       ? windowsAdvice.editor
-      : 'Set your editor with export EDITOR=nano (or vim, "code --wait", ...), or open the file yourself.',
+      : t(
+          'Set your editor with export EDITOR=nano (or vim, "code --wait", ...), or open the file yourself.',
+        ),
   );
 }
 

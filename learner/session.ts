@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import { courseRoot, courseVersion, kitTypes } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
+import { t } from '../text/messages.ts';
 import { findClonedWorkspace } from './cloned-workspace.ts';
 import { type CourseContents, createWorkspace, refreshWorkspace } from './create-workspace.ts';
 import type { CourseOutline } from './outline/course-outline.ts';
@@ -51,8 +52,10 @@ export function completeClone(
   if (dir === null || (search.flag === undefined && tryFindWorkspace(search))) return null;
   const { workspace, progressFrom } = createWorkspace(dir, courseContents(readExercises()));
   const progressNotice = progressFrom
-    ? `Restored your progress from the copy in ${progressFrom}.`
-    : "Progress isn't stored in git. Run `npx course grade --all` to get credit for what you've solved.";
+    ? t('Restored your progress from the copy in {path}.', { path: progressFrom })
+    : t(
+        "Progress isn't stored in git. Run `npx course grade --all` to get credit for what you've solved.",
+      );
   return { workspace, progressNotice };
 }
 
@@ -80,7 +83,7 @@ export function findCurrentExercise({ outline, progress }: LearnerSession): Exer
   const current = currentExercise(outline, progress.read());
   if (current) return current;
   throw new UsageError(
-    "You've passed every exercise, so there's no current one.",
-    'Specify an exercise. Run "npx course list" to see them.',
+    t("You've passed every exercise, so there's no current one."),
+    t('Specify an exercise. Run "npx course list" to see them.'),
   );
 }

@@ -1,6 +1,7 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { quoteShellArg, UsageError } from '../platform/index.ts';
+import { t } from '../text/messages.ts';
 import { withDiskErrors } from './disk/disk-errors.ts';
 import { checkVersion, readWorkspaceInfo } from './workspace-info.ts';
 
@@ -57,8 +58,11 @@ export function checkLearnerFile(
 ): void {
   if (existsSync(learnerFile(workspace, exercise))) return;
   throw new UsageError(
-    `${exercise.file} is missing from ${workspace.dir}.`,
-    `Run \`npx course reset ${exercise.id}\` to recreate the stub, or \`npx course undo\` to restore a file that a reset replaced.`,
+    t('{file} is missing from {dir}.', { file: exercise.file, dir: workspace.dir }),
+    t(
+      'Run `npx course reset {id}` to recreate the stub, or `npx course undo` to restore a file that a reset replaced.',
+      { id: exercise.id },
+    ),
   );
 }
 
@@ -71,8 +75,13 @@ export function findWorkspace(search: WorkspaceSearch): Workspace {
   const workspace = tryFindWorkspace(search);
   if (workspace) return workspace;
   throw new UsageError(
-    `No workspace found in ${search.from}, its parent directories, or its ${defaultWorkspace}/ subdirectory.`,
-    'Run `npx course init` to create one here. If you already have one, go there or pass --workspace DIR.',
+    t('No workspace found in {dir}, its parent directories, or its {name}/ subdirectory.', {
+      dir: search.from,
+      name: defaultWorkspace,
+    }),
+    t(
+      'Run `npx course init` to create one here. If you already have one, go there or pass --workspace DIR.',
+    ),
   );
 }
 

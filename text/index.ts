@@ -21,6 +21,7 @@ export {
   truncateLine,
 } from './fit-line.ts';
 export { foldForSearch, foldWidth } from './fold-width.ts';
+export { interpolateSpans } from './interpolate-spans.ts';
 export { originalLanguage, pickLanguage } from './language.ts';
 export {
   type Click,
@@ -43,5 +44,5 @@ export { Markup, markup } from './markup.ts';
 export { numberLines } from './number-lines.ts';
 export { type PrintOptions, renderLines } from './render-lines.ts';
 export type { TextStyle } from './text-style.ts';
-export { hasWideChar, splitGraphemes, widthOf } from './width.ts';
+export { hasWideChar, padToWidth, sliceToWidth, splitGraphemes, widthOf } from './width.ts';
 export { splitAtNewlines, wrapLine } from './wrap.ts';

@@ -61,3 +61,8 @@ export function sliceToWidth(text: string, columns: number): string {
   }
   return head;
 }
+
+/** Like `padEnd`, but counts terminal columns. */
+export function padToWidth(text: string, columns: number): string {
+  return text + ' '.repeat(Math.max(0, columns - widthOf(text)));
+}

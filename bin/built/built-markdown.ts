@@ -1,4 +1,5 @@
-import { components } from '../../content/index.ts';
+import type { OutlineComponent } from '../../learner/index.ts';
+import { joinSentences, t } from '../../text/messages.ts';
 import type { BuiltSummary, FileStats, StatsByExercise } from './built.ts';
 import { builtWords as words } from './wording.ts';
 
@@ -9,22 +10,23 @@ import { builtWords as words } from './wording.ts';
 export function formatBuiltMarkdown(
   { passed, referenceCount }: BuiltSummary,
   stats: StatsByExercise,
+  components: readonly OutlineComponent[],
 ): string {
   const files = passed.map(({ id }) => stats[id]!);
   const table = [
-    '| Component | What it does | My file | Passed |',
+    t('| Component | What it does | My file | Passed |'),
     '|---|---|---|---|',
-    ...passed.map((exercise) => formatTableRow(exercise, stats[exercise.id]!)),
+    ...passed.map((exercise) => formatTableRow(exercise, stats[exercise.id]!, components)),
   ];
   const blocks = [
-    `# ${words.pageTitle}`,
+    `# ${t('My Kubernetes cluster')}`,
     words.written('I', passed.length, files),
     table.join('\n'),
-    [
-      ...(referenceCount > 0 ? [words.references(referenceCount)] : []),
+    joinSentences([
+      referenceCount > 0 ? words.references(referenceCount) : '',
       words.providedByCourse,
-    ].join(' '),
-    words.howToRun,
+    ]),
+    t('The cluster runs on a single machine and works with the real `kubectl`:'),
     '```sh\nnpx course cluster up\nnpx course cluster shell\n```',
   ];
   return `${blocks.join('\n\n')}\n`;
@@ -33,12 +35,13 @@ export function formatBuiltMarkdown(
 function formatTableRow(
   { component, does, file }: BuiltSummary['passed'][number],
   stats: FileStats,
+  components: readonly OutlineComponent[],
 ) {
   const componentTitle = components.find(({ id }) => id === component)?.title ?? component;
   const cells = [
     componentTitle,
-    does ?? '',
-    `[${file}](${file}), ${words.lines(stats)}`,
+    t(does ?? ''),
+    t('{file}, {lines}', { file: `[${file}](${file})`, lines: words.lines(stats) }),
     words.tests(stats),
   ];
   return `| ${cells.join(' | ')} |`;

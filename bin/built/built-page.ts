@@ -12,6 +12,7 @@ import {
   withDiskErrors,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import { type FileStats, type StatsByExercise, summarizeBuilt } from './built.ts';
 import { formatBuiltMarkdown } from './built-markdown.ts';
 import { builtWords } from './wording.ts';
@@ -31,9 +32,9 @@ export function renderBuiltPage(session: LearnerSession): string {
   if (built.passed.length === 0)
     throw new UsageError(
       builtWords.nothingBuilt,
-      'Run `npx course launch` to open the next exercise.',
+      t('Run `npx course launch` to open the next exercise.'),
     );
-  return formatBuiltMarkdown(built, measureBuilt(session));
+  return formatBuiltMarkdown(built, measureBuilt(session), session.outline.components);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { sum } from '../../platform/index.ts';
-import { pluralize } from '../../text/words.ts';
+import { plural, t } from '../../text/messages.ts';
 import type { FileStats } from './built.ts';
 
 /**
@@ -7,33 +7,63 @@ import type { FileStats } from './built.ts';
  * commands.
  */
 export const builtWords = {
-  endings: { 'short-way': 'The core path is complete', course: 'Your cluster is complete' },
-  endingTitles: { 'short-way': 'The end of the core path', course: 'The end of the course' },
-  pageTitle: 'My Kubernetes cluster',
-  written: (who: 'I' | 'You', parts: number, files: readonly FileStats[]) =>
-    `${who} wrote ${pluralize(parts, 'component')} of a Kubernetes cluster in TypeScript${formatTotals(files)}.`,
+  get endings() {
+    return { 'short-way': t('The core path is complete'), course: t('Your cluster is complete') };
+  },
+  get endingTitles() {
+    return { 'short-way': t('The end of the core path'), course: t('The end of the course') };
+  },
+  written: describeAuthorship,
   references: (count: number) =>
-    count === 1
-      ? "The other component is the course's reference solution."
-      : `The other ${count} components are the course's reference solutions.`,
-  providedByCourse: 'The course provides the tests and the code that connects the components.',
-  howToRun: 'The cluster runs on a single machine and works with the real `kubectl`:',
-  nothingBuilt: "You haven't built any of your cluster's components yet.",
-  saved: (path: string) => `Saved ${path}`,
-  savedInWorkspace: (name: string) => `Saved as ${name} in your workspace.`,
-  lines: ({ lines }: FileStats) => (lines === null ? 'missing' : pluralize(lines, 'line')),
+    plural(
+      "The other component is the course's reference solution.",
+      "The other {count} components are the course's reference solutions.",
+      count,
+    ),
+  get providedByCourse() {
+    return t('The course provides the tests and the code that connects the components.');
+  },
+  get nothingBuilt() {
+    return t("You haven't built any of your cluster's components yet.");
+  },
+  saved: (path: string) => t('Saved {path}', { path }),
+  lines: ({ lines }: FileStats) => (lines === null ? t('file::missing') : formatLineCount(lines)),
   tests: ({ tests }: FileStats) => {
-    if (!tests) return 'passed earlier';
-    const total = pluralize(tests.total, 'test');
-    return tests.passed === tests.total ? total : `${tests.passed} of ${total}`;
+    if (!tests) return t('passed earlier');
+    const { passed, total } = tests;
+    return passed === total
+      ? plural('{count} test', '{count} tests', total)
+      : plural('{passed} of {count} test', '{passed} of {count} tests', total, { passed });
   },
 } as const;
 
+function describeAuthorship(who: 'I' | 'You', parts: number, files: readonly FileStats[]): string {
+  const summary =
+    who === 'I'
+      ? plural(
+          'I wrote {count} component of a Kubernetes cluster in TypeScript',
+          'I wrote {count} components of a Kubernetes cluster in TypeScript',
+          parts,
+        )
+      : plural(
+          'You wrote {count} component of a Kubernetes cluster in TypeScript',
+          'You wrote {count} components of a Kubernetes cluster in TypeScript',
+          parts,
+        );
+  if (files.length === 0) return t('{summary}.', { summary });
+  return t('{summary}: {totals}.', { summary, totals: formatTotals(files) });
+}
+
 /** Formats the line and test totals. Omits the test total unless every file has a verdict. */
 function formatTotals(files: readonly FileStats[]): string {
-  if (files.length === 0) return '';
-  const lines = pluralize(sum(files.map((file) => file.lines ?? 0)), 'line');
-  if (files.some(({ tests }) => !tests)) return `: ${lines}`;
+  const lines = formatLineCount(sum(files.map((file) => file.lines ?? 0)));
+  if (files.some(({ tests }) => !tests)) return lines;
   const passed = sum(files.map(({ tests }) => tests!.passed));
-  return `: ${lines} that pass ${pluralize(passed, 'test')}`;
+  return plural('{lines} that pass {count} test', '{lines} that pass {count} tests', passed, {
+    lines,
+  });
+}
+
+function formatLineCount(count: number): string {
+  return plural('{count} line', '{count} lines', count);
 }

@@ -1,4 +1,5 @@
 import { type Click, type Span, spanAt } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { drawFrame } from './app-frame.ts';
 import {
   type AppState,
@@ -36,7 +37,7 @@ export function handleGesture(state: AppState, gesture: Gesture): Transition {
     case 'wheel':
       return scroll(state, gesture.at, gesture.by);
     case 'drag':
-      return showMessage(textSelectionHint)(state);
+      return showMessage(t(textSelectionHint))(state);
     case 'paste':
       return paste(state, gesture.text);
   }
@@ -54,7 +55,7 @@ function click(state: AppState, gesture: Extract<Gesture, { type: 'click' }>): T
   if (gesture.isDoubleClick && !(isInFooter && key && repeatableKeys.has(key)))
     return unchanged(state);
   const activate = gesture.focusesWindow
-    ? showMessage('The window is now focused. Click again.')
+    ? showMessage(t('The window is now focused. Click again.'))
     : press(key);
   if (isInFooter) return key ? activate(state) : unchanged(state);
   if (!acceptsClicks(state) || !(key || pick || pane)) return unchanged(state);
@@ -88,12 +89,14 @@ function scroll(state: AppState, at: Cell, by: 1 | -1): Transition {
 
 function paste(state: AppState, text: string): Transition {
   const { onTextInput } = getActiveKeymap(activeScreen(state));
-  if (!onTextInput) return showMessage("Paste ignored: there's no text field here.")(state);
+  if (!onTextInput) return showMessage(t("Paste ignored: there's no text field here."))(state);
   const sanitized = removeControlCharacters(text.replace(/\s+/g, ' ')).trim();
   const truncated = [...sanitized].slice(0, maxPasteLength).join('');
   return chain(state, [
     showMessage(
-      truncated === sanitized ? null : `Only the first ${maxPasteLength} characters were pasted.`,
+      truncated === sanitized
+        ? null
+        : t('Only the first {count} characters were pasted.', { count: maxPasteLength }),
     ),
     updateFrontScreen((front) => onTextInput(front, state.context, (before) => before + truncated)),
   ]);

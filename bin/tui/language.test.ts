@@ -8,10 +8,13 @@ import { readCourseOutline } from '../../learner/outline/course-outline.ts';
 import { itemsOf } from '../../learner/outline/outline.ts';
 import { setLanguage } from '../../learner/progress/progress-state.ts';
 import { lineWidth, plainText } from '../../text/line.ts';
+import { widthOf } from '../../text/width.ts';
+import { activateLanguage } from '../choose-language.ts';
 import { createContentPort } from '../commands/launch/content-port.ts';
 import { createLanguagePort } from '../commands/launch/language-port.ts';
 import { openLearnerContext } from '../commands/launch/launch-ui.ts';
 import { LearnerContext } from '../commands/launch/learner-context.ts';
+import { drawFrame } from './app-frame.ts';
 import { frontScreen } from './app-state.ts';
 import { createFixturePorts } from './fixture/ports.ts';
 import type { ItemRef, Ports, Progress } from './ports.ts';
@@ -20,6 +23,7 @@ import { findKeys } from './screens/find/find-keys.ts';
 import { initialFindState } from './screens/find/find-state.ts';
 import { searchDocuments } from './screens/find/search-documents.ts';
 import { lessonPage } from './screens/lesson/lesson-page.ts';
+import type { SessionSettings } from './session/create-screen-context.ts';
 import { Session } from './session/session.ts';
 import type { Page } from './text/page.ts';
 
@@ -30,6 +34,7 @@ let session: Session;
 
 beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), 'course-language-'));
+  activateLanguage('zh-CN');
   const cwd = process.cwd();
   process.chdir(home);
   workspace = new LearnerContext(await readCourseOutline(courseRoot, 'zh-CN'), undefined);
@@ -43,16 +48,18 @@ beforeEach(async () => {
 
 afterEach(() => {
   session.close();
+  activateLanguage('en');
   rmSync(home, { recursive: true });
 });
 
-function startSession(progress: Progress): Session {
+function startSession(progress: Progress, settings: Partial<SessionSettings> = {}): Session {
   const terminal = { handOver: async () => {}, suspend: async () => {}, quit: () => {} };
   return new Session({ ...createFixturePorts({ progress }), ...ports }, terminal, {
     size: { columns: 80, rows: 24 },
     showBackticks: false,
     screenReader: false,
     reducedMotion: true,
+    ...settings,
   });
 }
 
@@ -71,8 +78,47 @@ function currentPage(): Page {
 
 async function switchLanguage(name: string): Promise<void> {
   session.press('A');
-  await expect.poll(() => session.current().message).toContain(`Language: ${name}.`);
+  await expect.poll(() => session.current().message).toContain(name);
 }
+
+function frameRows(): string[] {
+  return drawFrame(session.current()).parts.flatMap(({ lines }) => lines.map(plainText));
+}
+
+const onMap: Progress = {
+  ...noProgress,
+  place: { screen: 'home', id: 'start/warm-up', kind: 'exercise' },
+};
+
+it.each([
+  { size: { columns: 60, rows: 20 } },
+  { size: { columns: 80, rows: 24 } },
+  { size: { columns: 120, rows: 40 } },
+  { size: { columns: 80, rows: 24 }, screenReader: true },
+])('translates the map, help, summaries, search and quiz, and fits them in %j', (settings) => {
+  for (const keys of ['z', '?', '? G', 'i', 'I', 'f', 'down enter tab 1']) {
+    session.close();
+    session = startSession(onMap, settings);
+    for (const key of keys.split(' ')) session.press(key);
+    const rows = frameRows();
+    expect(rows.join('\n'), keys).not.toMatch(
+      /[a-z]{2} [a-z]+ [a-z]{2}|\d (of|min|h)\b|\{\w+\}|::/,
+    );
+    expect(rows.at(-1), keys).not.toMatch(/ [a-z]{2}/);
+    expect(Math.max(...rows.map(widthOf)), keys).toBeLessThanOrEqual(settings.size.columns);
+  }
+});
+
+it('pressing A redraws the whole map in the other language', async () => {
+  session.close();
+  session = startSession(onMap, { size: { columns: 120, rows: 40 } });
+  const withoutStatus = () => frameRows().toSpliced(-2, 1);
+  const chinese = withoutStatus();
+  await switchLanguage('English');
+  expect(frameRows().join('\n')).not.toMatch(/\p{sc=Han}/u);
+  await switchLanguage('简体中文');
+  expect(withoutStatus()).toEqual(chinese);
+});
 
 it('fits every translated core path text on the screen, with as many blocks as the English original', async () => {
   const items = itemsOf(workspace.course.outline).filter(({ heart }) => heart);

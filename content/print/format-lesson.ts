@@ -1,4 +1,5 @@
 import { joinBlocks, type Line, line, type PrintOptions, renderLines } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { type Lesson, type LessonBlock, listQuestions, type Question } from '../lesson.ts';
 import { lessonBlocks } from '../typeset/lesson-blocks.ts';
 import { inlineMarkdown, parseMarkdown } from '../typeset/parse.ts';
@@ -28,7 +29,7 @@ export function formatLesson(lesson: Lesson, style: PrintOptions, cd?: () => str
 function titleLines({ title, id, minutes, summary }: Lesson, options: TypesetOptions): Line[] {
   return [
     ...headingLines(title, 1, options),
-    line(`${id}, ${minutes} minutes`, 'muted'),
+    line(t('{id}, {minutes} minutes', { id, minutes }), 'muted'),
     [],
     ...withTranslationNotice(typesetText(line(summary), options), options),
   ];
@@ -54,7 +55,9 @@ function blockLines(
 }
 
 function answersHint({ id }: Lesson, options: TypesetOptions): Line[] {
-  const text = `Run \`npx course quiz ${id}\` to check your answers and see the explanations.`;
+  const text = t('Run `npx course quiz {id}` to check your answers and see the explanations.', {
+    id,
+  });
   return typesetAll(parseMarkdown(text), options);
 }
 

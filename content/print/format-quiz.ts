@@ -5,6 +5,7 @@ import {
   type PrintOptions,
   renderLines,
 } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { type Lesson, listQuestions, type Question } from '../lesson.ts';
 import { parseMarkdown } from '../typeset/parse.ts';
 import { withTranslationNotice } from '../typeset/translation-notice.ts';
@@ -71,6 +72,6 @@ export function getChoiceLetter(choice: number): string {
 
 function answerLines(question: Question, choice: number, options: TypesetOptions): Line[] {
   const { correct, why } = question.choices[choice]!;
-  const text = `**${correct ? 'Correct' : 'Incorrect'}:** ${why}`;
+  const text = correct ? t('**Correct:** {why}', { why }) : t('**Incorrect:** {why}', { why });
   return typesetWithMarker(`${getChoiceLetter(choice)}) `, parseMarkdown(text), options);
 }

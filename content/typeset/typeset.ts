@@ -2,6 +2,7 @@ import { storyId } from '../../cluster/index.ts';
 import {
   fitLine,
   indentLines,
+  interpolateSpans,
   joinBlocks,
   type Line,
   line,
@@ -12,6 +13,7 @@ import {
   widthOf,
   withStyle,
 } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { phrase } from '../wording.ts';
 import type { Block, ListItem, Tone } from './block.ts';
 import { toneLabels } from './block.ts';
@@ -148,9 +150,9 @@ function addBar(lines: readonly Line[], bar: Line): Line[] {
 function typesetSimulation(id: string, title: string, options: TypesetOptions): Line[] {
   const { width, screenReader, printed } = options;
   if (printed)
-    return typesetText([span('Simulation: '), span(getSimulationCommand(id), 'code')], options);
-  const text = [span('Simulation: ', 'accent'), span(title, 'strong'), span('   ')];
-  const keyHint = [span('press ', 'muted'), span('p', 'key')];
+    return typesetText([span(t('Simulation: ')), span(getSimulationCommand(id), 'code')], options);
+  const text = [span(t('Simulation: '), 'accent'), span(title, 'strong'), span('   ')];
+  const keyHint = interpolateSpans(t('press {key}'), { key: span('p', 'key') }, 'muted');
   if (screenReader) return typesetText([...text, ...keyHint], options);
   const rule = (left: string, right: string) =>
     line(`${left}${'─'.repeat(width - 2)}${right}`, 'border');

@@ -1,6 +1,7 @@
 import { type Assignment, formatSignature } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
+import { withMessages } from '../../text/messages.ts';
 import { formatEarnedPoints, type Score, scoreAssignment } from '../plan/assignment-status.ts';
 import { assignmentMessages } from '../plan/wording.ts';
 
@@ -21,13 +22,12 @@ export interface HandInDetails {
 }
 
 /** Summarizes what a submission contains and lacks, for both the learner and whoever opens it. */
-export function describeHandIn({
-  assignment,
-  from,
-  parts,
-  now,
-  courseVersion,
-}: HandInDetails): string {
+export function describeHandIn(details: HandInDetails): string {
+  // The text goes into the archive, which must not depend on the learner's language.
+  return withMessages(undefined, () => formatHandIn(details));
+}
+
+function formatHandIn({ assignment, from, parts, now, courseVersion }: HandInDetails): string {
   const width = Math.max(...parts.map(({ exercise }) => exercise.file.length));
   const due = assignment?.dueMs ?? null;
   const verdictOf = (id: string) =>

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { maxSignatureLength } from '../../classroom/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { statePath, type Workspace } from '../workspace.ts';
@@ -38,7 +39,9 @@ async function promptForName(): Promise<string | undefined> {
   const readline = createInterface({ input, output, terminal: false });
   const closed = new Promise<undefined>((done) => readline.once('close', () => done(undefined)));
   const answer = readline.question(
-    'Who is submitting this? Your answer is saved for next time. Press Enter to skip.\nYour full name and student ID: ',
+    t(
+      'Who is submitting this? Your answer is saved for next time. Press Enter to skip.\nYour full name and student ID: ',
+    ),
     { signal: AbortSignal.timeout(promptTimeoutMs) },
   );
   const name = await Promise.race([answer.catch(() => undefined), closed]);

@@ -3,6 +3,7 @@
 // essential exercises, whose items have `heart` set.
 import { warmUpId } from '../../content/index.ts';
 import { sum } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import { exerciseProgress, type Progress } from '../progress/progress-state.ts';
 import { nextMilestone } from './milestones.ts';
 import {
@@ -59,12 +60,21 @@ export function measurePathProgress(outline: Outline, progress: Progress, corePa
 export function formatPathProgress(outline: Outline, progress: Progress): string {
   const corePathOnly = isOnCorePath(outline, progress);
   const { built, parts, minutes } = measurePathProgress(outline, progress, corePathOnly);
-  const left = minutes > 0 ? `, about ${formatMinutes(minutes)} left` : '';
-  const total = `${corePathOnly ? 'Core path' : 'Full course'}: ${built} of ${parts} built${left}.`;
+  const values = {
+    path: corePathOnly ? t('Core path') : t('Full course'),
+    built,
+    parts,
+    time: formatMinutes(minutes),
+  };
+  const total =
+    minutes > 0
+      ? t('{path}: {built} of {parts} built, about {time} left.', values)
+      : t('{path}: {built} of {parts} built.', values);
   const milestone = corePathOnly && nextMilestone(outline, progress);
   if (!milestone) return total;
   const time = formatMinutes(minutesLeft(milestone.items, progress));
-  return `${total}\nNext milestone: ${milestone.title}, about ${time} to go.`;
+  const next = t('Next milestone: {title}, about {time} to go.', { title: milestone.title, time });
+  return `${total}\n${next}`;
 }
 
 /** Returns whether the item is the one that the learner last worked on, and is done. */
@@ -126,8 +136,10 @@ function remainingMinutes(item: OutlineItem, progress: Progress): number {
 
 /** Formats a duration as `40 min`, `3 h 20` or `21 h`, rounding longer ones more coarsely. */
 export function formatMinutes(minutes: number): string {
-  if (minutes < 60) return `${minutes} min`;
+  if (minutes < 60) return t('{minutes} min', { minutes });
   const hours = Math.floor(minutes / 60);
   const rest = 10 * Math.floor((minutes % 60) / 10);
-  return hours >= 10 || rest === 0 ? `${Math.round(minutes / 60)} h` : `${hours} h ${rest}`;
+  return hours >= 10 || rest === 0
+    ? t('{hours} h', { hours: Math.round(minutes / 60) })
+    : t('{hours} h {minutes}', { hours, minutes: rest });
 }

@@ -5,12 +5,13 @@ import {
   readIndexedHeads,
   type Wording,
 } from '../../content/index.ts';
-import { type Exercise, readCatalog } from '../../exercises/index.ts';
+import { type Exercise, readCatalog, readTextFile } from '../../exercises/index.ts';
 import { originalLanguage } from '../../text/index.ts';
 import { buildOutline, type Outline } from './outline.ts';
 
 /** The course's exercise catalog, and its lessons and exercises in teaching order. */
 export interface CourseOutline {
+  /** Always in English. The outline has the translated titles. */
   readonly catalog: readonly Exercise[];
   readonly outline: Outline;
   /** The wording of the requested language. Undefined for English. */
@@ -25,12 +26,26 @@ export async function readCourseOutline(
   const catalog = readCatalog(root);
   const indexed = language === originalLanguage ? readIndexedHeads(root) : null;
   const heads = indexed ?? (await importLessonHeads()).readLessonHeads(root, language);
-  const outline = buildOutline(heads, catalog);
-  if (language === originalLanguage) return { catalog, outline };
+  if (language === originalLanguage) return { catalog, outline: buildOutline(heads, catalog) };
   const wording = (await importWording()).readWording(root, language);
+  const outline = buildOutline(
+    heads,
+    catalog.map((exercise) => translateTitles(exercise, wording)),
+  );
   const components = outline.components.map((component) => ({
     ...component,
     title: phrase(component.title, wording),
   }));
   return { catalog, outline: { ...outline, components }, wording };
+}
+
+/** Takes an exercise's title from its translated brief, and its milestone's from the wording. */
+function translateTitles(exercise: Exercise, wording: Wording): Exercise {
+  const brief = readTextFile(exercise, 'brief', wording.language);
+  const heading = brief.language === wording.language ? /^# (.+)/.exec(brief.text) : null;
+  return {
+    ...exercise,
+    title: heading?.[1]?.replaceAll('`', '') ?? exercise.title,
+    milestone: exercise.milestone && phrase(exercise.milestone, wording),
+  };
 }

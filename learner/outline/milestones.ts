@@ -1,3 +1,4 @@
+import { t } from '../../text/messages.ts';
 import type { Progress } from '../progress/progress-state.ts';
 import { getCorePath, isDone, nextItem, type Outline, type OutlineItem } from './outline.ts';
 
@@ -51,5 +52,6 @@ export function announceMilestone(
   const all = listMilestones(outline);
   const milestone = all.find(({ items }) => items.at(-1)?.id === exercise);
   if (!milestone || !isMilestoneReached(milestone, progress)) return undefined;
-  return `Milestone ${milestone.number} of ${all.length} reached: ${milestone.title}.`;
+  const { number, title } = milestone;
+  return t('Milestone {number} of {total} reached: {title}.', { number, total: all.length, title });
 }

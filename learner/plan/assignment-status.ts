@@ -1,6 +1,7 @@
 import { type Assignment, roundPoints } from '../../classroom/index.ts';
 import { type ResultRecord, scoreFraction } from '../../grader/index.ts';
 import { sum } from '../../platform/index.ts';
+import { getMessages, joinSentences, plural, t } from '../../text/messages.ts';
 import { formatMinutes, minutesLeft } from '../outline/active-path.ts';
 import { listUnfinished, type Outline, type ResolvedAssignment } from '../outline/outline.ts';
 import type { Progress } from '../progress/progress-state.ts';
@@ -63,7 +64,7 @@ export function findAssignmentOf(
 }
 
 export function formatEarnedPoints({ earned, worth }: Score): string {
-  return assignmentMessages.points(earned, worth);
+  return t('{earned} of {worth} points', { earned, worth });
 }
 
 /**
@@ -75,10 +76,9 @@ export function formatDeadline({ dueMs, isPastDue }: ResolvedAssignment): string
   const dateOptions = { weekday: 'short', day: 'numeric', month: 'short' } as const;
   const timeOptions = { hour: '2-digit', minute: '2-digit', timeZoneName: 'short' } as const;
   const year = isPastDue ? 'numeric' : undefined;
-  return assignmentMessages.due(
-    new Date(dueMs).toLocaleString('en-GB', { ...dateOptions, ...timeOptions, year }),
-    isPastDue,
-  );
+  const locale = getMessages()?.language ?? 'en-GB';
+  const time = new Date(dueMs).toLocaleString(locale, { ...dateOptions, ...timeOptions, year });
+  return isPastDue ? t('was due {time}', { time }) : t('due {time}', { time });
 }
 
 /**
@@ -92,13 +92,17 @@ export function isReadyToHandIn({ assignment }: Outline, progress: Progress): bo
 
 /** Returns a sentence that says how much work is left, or what to do next. */
 export function describeRemainingWork(assignment: ResolvedAssignment, progress: Progress): string {
-  if (!assignment.isActive) return assignmentMessages.expired;
+  if (!assignment.isActive)
+    return t('Its deadline has passed, so the course continues without it.');
   const unfinished = listUnfinished(assignment, progress);
   const exercises = unfinished.filter(({ kind }) => kind === 'exercise').length;
   if (exercises === 0) return assignmentMessages.handIn;
-  return assignmentMessages.left(
+  const time = formatMinutes(Math.max(1, minutesLeft(unfinished, progress)));
+  return plural(
+    '{count} exercise left, about {time}.',
+    '{count} exercises left, about {time}.',
     exercises,
-    formatMinutes(Math.max(1, minutesLeft(unfinished, progress))),
+    { time },
   );
 }
 
@@ -113,11 +117,13 @@ export function formatAssignmentLines(
 ): string[] {
   if (!assignment) return assignmentError ? [assignmentError] : [];
   const score = formatEarnedPoints(scoreAssignment(assignment, getVerdict));
+  const { title, count } = assignment;
+  const deadline = formatDeadline(assignment);
   return [
-    [assignmentMessages.title(assignment.title), formatDeadline(assignment)]
-      .filter(Boolean)
-      .join(', '),
-    `You have ${score}. ${assignmentMessages.counts[assignment.count]}`,
+    deadline
+      ? t('Assignment "{title}", {deadline}', { title, deadline })
+      : t('Assignment "{title}"', { title }),
+    joinSentences([t('You have {score}.', { score }), assignmentMessages.counts[count]]),
     describeRemainingWork(assignment, progress),
   ];
 }

@@ -6,10 +6,10 @@ import {
   readAssignment,
   readAssignmentFile,
 } from '../../classroom/index.ts';
+import { t } from '../../text/messages.ts';
 import { listAssignedItems } from '../outline/assigned-items.ts';
 import type { CourseOutline } from '../outline/course-outline.ts';
 import type { Outline } from '../outline/outline.ts';
-import { assignmentMessages } from './wording.ts';
 
 /** The name of the assignment file in a learner's workspace. */
 export const assignmentFileName = 'assignment.json';
@@ -30,7 +30,10 @@ export async function followAssignment(course: CourseOutline, dir: string): Prom
     return { ...course, outline: withAssignment(course.outline, assignment, Date.now()) };
   } catch (error) {
     if (!(error instanceof ClassInputError)) throw error;
-    const assignmentError = assignmentMessages.invalidFile(error.message.replace(`${path}: `, ''));
+    const assignmentError = t(
+      "Can't use assignment.json. Ask your teacher for a new copy. The problem: {problem}",
+      { problem: error.message.replace(`${path}: `, '') },
+    );
     return { ...course, outline: { ...course.outline, assignmentError } };
   }
 }

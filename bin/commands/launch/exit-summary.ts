@@ -13,6 +13,7 @@ import {
   titleOf,
 } from '../../../learner/index.ts';
 import { line, renderLines, wrapLine } from '../../../text/index.ts';
+import { joinSentences, msg, t } from '../../../text/messages.ts';
 import { findDueEnding } from '../../built/built.ts';
 import { builtWords } from '../../built/wording.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
@@ -48,7 +49,10 @@ export function printExitSummary(
     process.exit(128 + reason.signal);
   }
   printText(
-    `The UI crashed: ${reason.crash.message}\nYour work is safe. Please report this bug and include the last lines of\n  ${logPath}\n`,
+    t(
+      'The UI crashed: {reason}\nYour work is safe. Please report this bug and include the last lines of\n  {logPath}\n',
+      { reason: reason.crash.message, logPath },
+    ),
     process.stderr,
   );
   return exitCode.internalError;
@@ -62,7 +66,7 @@ export function printExitSummary(
 export async function getClusterReminder(workspace: string): Promise<string> {
   const cluster = await findCluster(workspace).catch(() => undefined);
   return cluster
-    ? 'Your cluster is still running in the background.\nTo stop it: npx course cluster down\n'
+    ? t('Your cluster is still running in the background.\nTo stop it: npx course cluster down\n')
     : '';
 }
 
@@ -70,12 +74,13 @@ export async function getClusterReminder(workspace: string): Promise<string> {
 export function wrapExitMessage(text: string, columns: number): string {
   const wrap = (message: string) => renderLines(wrapLine(line(message), columns), {});
   const wrapped = wrap(text);
-  return wrapped.includes(resumeHint)
+  const hint = t(resumeHint);
+  return wrapped.includes(hint)
     ? wrapped
-    : wrap(text.replace(` ${resumeHint}`, `\n${resumeHint}`));
+    : wrap(`${text.replace(hint, '').trimEnd()}\n${hint}`.trimStart());
 }
 
-const resumeHint = 'To continue: npx course launch';
+const resumeHint = msg('To continue: npx course launch');
 
 /** Formats one line with the last verdict, what's next and how to resume. */
 export function formatExitMessage(
@@ -83,15 +88,21 @@ export function formatExitMessage(
   next: string | null,
   outline: Outline,
 ): string {
-  const score = verdict && formatEarnedPoints(scoreRecord(outline, verdict));
-  const passedPrefix = verdict?.status === 'passed' ? '✓ passed, ' : '';
-  return [
-    ...(verdict
-      ? [`${verdict.exercise}: ${passedPrefix}${score}${passedPrefix ? '' : ' so far'}.`]
-      : []),
-    ...(next && verdict?.status !== 'failed' ? [`Next: ${next}.`] : []),
-    resumeHint,
-  ].join(' ');
+  return joinSentences([
+    verdict ? describeVerdict(verdict, outline) : '',
+    next && verdict?.status !== 'failed' ? t('Next: {title}.', { title: next }) : '',
+    t(resumeHint),
+  ]);
+}
+
+function describeVerdict(verdict: ResultRecord, outline: Outline): string {
+  const values = {
+    exercise: verdict.exercise,
+    score: formatEarnedPoints(scoreRecord(outline, verdict)),
+  };
+  return verdict.status === 'passed'
+    ? t('{exercise}: ✓ passed, {score}.', values)
+    : t('{exercise}: {score} so far.', values);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { type Line, span } from '../../../text/index.ts';
-import { pluralize } from '../../../text/words.ts';
+import { plural } from '../../../text/messages.ts';
 import { clampTop, type Page } from '../text/page.ts';
 
 /**
@@ -13,12 +13,18 @@ export function scrollIndicators(
 ): { readonly note: Line; readonly below: Line } {
   const linesAbove = clampTop(top, page);
   const linesBelow = page.lines.length - linesAbove - page.height;
-  const describeHidden = (arrow: string, count: number, suffix: string) =>
-    count > 0
-      ? [span(`${screenReader ? '' : arrow}${pluralize(count, 'line')}${suffix}`, 'muted')]
-      : [];
+  const describeHidden = (arrow: string, count: number, text: string) =>
+    count > 0 ? [span(`${screenReader ? '' : arrow}${text}`, 'muted')] : [];
   return {
-    note: describeHidden('▲ ', linesAbove, ' above'),
-    below: describeHidden('▼ ', linesBelow, ' below'),
+    note: describeHidden(
+      '▲ ',
+      linesAbove,
+      plural('{count} line above', '{count} lines above', linesAbove),
+    ),
+    below: describeHidden(
+      '▼ ',
+      linesBelow,
+      plural('{count} line below', '{count} lines below', linesBelow),
+    ),
   };
 }

@@ -1,4 +1,5 @@
 import { type Line, span } from '../../../text/index.ts';
+import { t } from '../../../text/messages.ts';
 import type { Search } from '../text/search.ts';
 
 /**
@@ -6,7 +7,10 @@ import type { Search } from '../text/search.ts';
  * or items.
  */
 export function searchLine(search: Search, count: number): Line {
-  const matchLabel = count === 0 ? 'no matches' : `match ${search.match + 1} of ${count}`;
+  const matchLabel =
+    count === 0
+      ? t('no matches')
+      : t('match {number} of {count}', { number: search.match + 1, count });
   return [
     span('/', 'accent'),
     span(search.query),

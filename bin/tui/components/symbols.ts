@@ -1,5 +1,6 @@
 import type { TextStyle } from '../../../text/index.ts';
 import { type Line, type Span, span } from '../../../text/index.ts';
+import { msg, t } from '../../../text/messages.ts';
 import type { ItemStatus } from '../session/screen-context.ts';
 
 interface SymbolInfo {
@@ -9,27 +10,35 @@ interface SymbolInfo {
 }
 
 const statusLabels: Readonly<Record<ItemStatus, string>> = {
-  open: 'to do',
-  started: 'started',
-  done: 'done',
+  open: msg('status::to do'),
+  started: msg('status::started'),
+  done: msg('status::done'),
 };
 
 /** Returns a status as text, for the legend and for screen readers. */
 export function statusLabel(status: ItemStatus): string {
-  return statusLabels[status];
+  return t(statusLabels[status]);
 }
 
 /**
  * The symbol for each status of a lesson, exercise or goal. They're distinguishable without color.
  */
 const symbolsByStatus: Readonly<Record<ItemStatus, SymbolInfo>> = {
-  open: { symbol: '○', style: 'muted', description: 'not started; test group not implemented yet' },
+  open: {
+    symbol: '○',
+    style: 'muted',
+    description: msg('not started; test group not implemented yet'),
+  },
   started: {
     symbol: '◐',
     style: 'partial',
-    description: 'in progress; exercise with partial credit',
+    description: msg('in progress; exercise with partial credit'),
   },
-  done: { symbol: '●', style: 'pass', description: 'lesson read, exercise passed, goal reached' },
+  done: {
+    symbol: '●',
+    style: 'pass',
+    description: msg('lesson read, exercise passed, goal reached'),
+  },
 };
 
 export function statusSymbol(status: ItemStatus): Span {
@@ -38,19 +47,19 @@ export function statusSymbol(status: ItemStatus): Span {
 }
 
 /** A one-line legend for the item status symbols. */
-export const legend: Line = Object.entries(symbolsByStatus).flatMap(
-  ([status, { symbol, style }], index) => [
+export function statusLegend(): Line {
+  return Object.entries(symbolsByStatus).flatMap(([status, { symbol, style }], index) => [
     span(index > 0 ? '  ' : ''),
     span(symbol, style),
     span(` ${statusLabel(status as ItemStatus)}`, 'muted'),
-  ],
-);
+  ]);
+}
 
 /** Marks items on the core path. */
 export const corePathSymbol: SymbolInfo = {
   symbol: '★',
   style: 'accent',
-  description: "on the core path, which builds a cluster's main components",
+  description: msg("on the core path, which builds a cluster's main components"),
 };
 
 /** All symbols that indicate a status. No two of them may look alike. */
@@ -59,10 +68,14 @@ export const statusSymbols: readonly SymbolInfo[] = [
   {
     symbol: '✓',
     style: 'pass',
-    description: 'test, group or component passed; lesson read; correct answer',
+    description: msg('test, group or component passed; lesson read; correct answer'),
   },
-  { symbol: '✗', style: 'fail', description: 'test or group failed; wrong answer; failed request' },
-  { symbol: '◷', style: 'fail', description: 'test timed out' },
+  {
+    symbol: '✗',
+    style: 'fail',
+    description: msg('test or group failed; wrong answer; failed request'),
+  },
+  { symbol: '◷', style: 'fail', description: msg('test timed out') },
 ];
 
 /** Every symbol and its meaning, for the help screen. */
@@ -72,18 +85,18 @@ export const allSymbols: readonly SymbolInfo[] = [
   {
     symbol: '▸',
     style: 'accent',
-    description: 'selected item; current step; collapsed (Enter to expand)',
+    description: msg('selected item; current step; collapsed (Enter to expand)'),
   },
-  { symbol: '▾', style: 'muted', description: 'expanded (Enter to collapse)' },
+  { symbol: '▾', style: 'muted', description: msg('expanded (Enter to collapse)') },
   {
     symbol: '┃',
     style: 'focus',
-    description: 'marks the selection in a verdict, and quiz questions',
+    description: msg('marks the selection in a verdict, and quiz questions'),
   },
-  { symbol: '▶', style: 'accent', description: 'simulation (press p to play)' },
-  { symbol: '≡', style: 'term', description: 'glossary term' },
-  { symbol: '↪', style: 'muted', description: 'continued from the previous line' },
-  { symbol: '▲', style: 'muted', description: 'more lines above' },
-  { symbol: '▼', style: 'muted', description: 'more lines below' },
-  { symbol: '…', style: 'muted', description: 'text truncated to fit' },
+  { symbol: '▶', style: 'accent', description: msg('simulation (press p to play)') },
+  { symbol: '≡', style: 'term', description: msg('glossary term') },
+  { symbol: '↪', style: 'muted', description: msg('continued from the previous line') },
+  { symbol: '▲', style: 'muted', description: msg('more lines above') },
+  { symbol: '▼', style: 'muted', description: msg('more lines below') },
+  { symbol: '…', style: 'muted', description: msg('text truncated to fit') },
 ];

@@ -1,3 +1,4 @@
+import { joinSentences } from '../../../text/messages.ts';
 import type { AppState } from '../app-state.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { getScreen } from '../screens.ts';
@@ -52,7 +53,7 @@ function isPass(action: Action): boolean {
 
 function getMessage(action: Action): string | null {
   if (action.type === 'show-message') return action.message;
-  return action.type === 'notices-received' ? action.notices.join(' ') : null;
+  return action.type === 'notices-received' ? joinSentences(action.notices) : null;
 }
 
 /**

@@ -1,14 +1,16 @@
 import { UsageError } from '../../../platform/index.ts';
+import { msg, t } from '../../../text/messages.ts';
 import type { LogPort } from '../ports.ts';
 import type { Action } from './action.ts';
 
-const courseUpdatedMessage =
-  'The course was updated. Press q and launch it again. Your work is safe.';
+const courseUpdatedMessage = msg(
+  'The course was updated. Press q and launch it again. Your work is safe.',
+);
 
 /** Logs an error in full and returns a message for the learner. */
 export function logAndDescribeError(error: Error, log: LogPort): string {
   log.write(error.stack ?? error.message);
-  return isStaleChunkError(error) ? courseUpdatedMessage : error.message;
+  return isStaleChunkError(error) ? t(courseUpdatedMessage) : error.message;
 }
 
 /** Detects a lazy import that failed because an update renamed the course's chunks. */
@@ -27,6 +29,9 @@ export function catchDiskErrors(operation: () => void, dispatch: (action: Action
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const summary = error.message.replace(/^\/[^:]*\//, '');
-    dispatch({ type: 'show-message', message: `${summary} Run npx course doctor.` });
+    dispatch({
+      type: 'show-message',
+      message: t('{problem} Run npx course doctor.', { problem: summary }),
+    });
   }
 }

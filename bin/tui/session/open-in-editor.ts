@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { EditorPosition, WorkspacePort } from '../ports.ts';
 import type { Effect } from './effect.ts';
 import { logAndDescribeError } from './error-reporting.ts';
@@ -17,10 +18,16 @@ export async function openInEditor(
     const open = () => editor.open(path, at);
     await (editor.inTerminal ? terminal.handOver(open) : open());
     if (!editor.inTerminal)
-      dispatch({ type: 'show-message', message: `Opened ${path} in ${editor.name}.` });
+      dispatch({
+        type: 'show-message',
+        message: t('Opened {path} in {editor}.', { path, editor: String(editor.name) }),
+      });
   } catch (error) {
     const reason = logAndDescribeError(error as Error, log);
-    dispatch({ type: 'show-message', message: `Couldn't open ${editor.name}: ${reason}` });
+    dispatch({
+      type: 'show-message',
+      message: t("Couldn't open {editor}: {reason}", { editor: String(editor.name), reason }),
+    });
   }
 }
 

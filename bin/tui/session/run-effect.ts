@@ -1,5 +1,5 @@
 import { importHighlighter } from '../../../content/index.ts';
-import { builtWords } from '../../built/wording.ts';
+import { t } from '../../../text/messages.ts';
 import type { Lesson } from '../ports.ts';
 import { messages } from '../screens/exercise/wording.ts';
 import { messages as goalMessages } from '../screens/goal/wording.ts';
@@ -7,6 +7,7 @@ import type { Effect } from './effect.ts';
 import { logAndDescribeError } from './error-reporting.ts';
 import { openInEditor } from './open-in-editor.ts';
 import type { SessionServices } from './session-services.ts';
+import { getWorkspaceNotices } from './workspace-notices.ts';
 
 /**
  * Runs an effect, which is a side effect that a pure reducer has requested. Its handler calls a
@@ -74,14 +75,14 @@ const effectHandlers: EffectHandlers = {
   reset: ({ exercise }, { ports, dispatch }) => {
     ports.workspace.reset(exercise);
     dispatch({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
-    dispatch({ type: 'show-message', message: messages.wasReset });
+    dispatch({ type: 'show-message', message: t(messages.wasReset) });
   },
   undo: ({ exercise }, { ports, dispatch }) => {
     const undone = ports.workspace.undo(exercise);
     dispatch({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
     dispatch({
       type: 'show-message',
-      message: undone ? messages.wasUndone : messages.nothingToUndo,
+      message: t(undone ? messages.wasUndone : messages.nothingToUndo),
     });
   },
   'save-brief-position': ({ exercise, position }, { saver }) =>
@@ -111,7 +112,7 @@ const effectHandlers: EffectHandlers = {
   'export-built': (_, { ports, dispatch }) =>
     dispatch({
       type: 'show-message',
-      message: builtWords.savedInWorkspace(ports.workspace.saveBuilt()),
+      message: t('Saved as {name} in your workspace.', { name: ports.workspace.saveBuilt() }),
     }),
   'follow-cluster': ({ goal }, { clusterWatcher }) => clusterWatcher.follow(goal),
   'leave-cluster': (_, { clusterWatcher }) => clusterWatcher.leave(),
@@ -135,7 +136,7 @@ const effectHandlers: EffectHandlers = {
     openFirstScreen();
     dispatch({
       type: 'show-message',
-      message: `Your code is in ${ports.workspace.path}.`,
+      message: t('Your code is in {path}.', { path: ports.workspace.path }),
     });
   },
   suspend: (_, { terminal, saver }) => {
@@ -150,6 +151,8 @@ async function switchLanguage(services: SessionServices): Promise<void> {
   const { ports, dispatch, screens } = services;
   const message = await ports.language.switchToNext();
   dispatch({ type: 'outline-read', outline: ports.content.outline() });
+  dispatch({ type: 'goals-read', goals: ports.content.goals() });
+  dispatch({ type: 'notices-received', notices: getWorkspaceNotices(ports.workspace) });
   for (const { kind, id } of screens()) {
     if (id && kind === 'lesson') runEffect({ effect: 'read-lesson', id }, services);
     if (id && kind === 'exercise')
@@ -166,7 +169,7 @@ async function replayTest(
   try {
     const trace = await ports.grader.trace(exercise, test);
     if (trace) dispatch({ type: 'trace-ready', exercise, trace });
-    else dispatch({ type: 'show-message', message: messages.noLongerFails });
+    else dispatch({ type: 'show-message', message: t(messages.noLongerFails) });
   } catch (error) {
     dispatch({ type: 'show-message', message: logAndDescribeError(error as Error, ports.log) });
   }

@@ -6,6 +6,7 @@ import type { VerdictLookup } from '../../../learner/index.ts';
 import {
   clusterItems,
   exerciseProgress,
+  formatEarnedPoints,
   formatMinutes,
   getPassedSteps,
   getRecommendedOrder,
@@ -20,6 +21,7 @@ import {
   nextItem,
 } from '../../../learner/index.ts';
 import { sum } from '../../../platform/index.ts';
+import { t } from '../../../text/messages.ts';
 import type { KitTypes } from '../../kit-types/kit-type.ts';
 import type {
   ConformanceScore,
@@ -180,8 +182,12 @@ export function formatExerciseProgress(
   progress: Progress,
 ): string {
   const { worked, all } = countSteps(exercise, progress);
-  if (worked > 0 && !hasPassed(progress, exercise.id)) return `${worked} of ${all} steps`;
-  return `${exerciseProgress(progress, exercise.id).bestPoints} of ${maxPoints(exercise)} points`;
+  if (worked > 0 && !hasPassed(progress, exercise.id))
+    return t('{done} of {total} steps', { done: worked, total: all });
+  return formatEarnedPoints({
+    earned: exerciseProgress(progress, exercise.id).bestPoints,
+    worth: maxPoints(exercise),
+  });
 }
 
 /** Progress and ordering queries, re-exported for the screens. */

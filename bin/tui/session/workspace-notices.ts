@@ -1,3 +1,4 @@
+import { plural, t } from '../../../text/messages.ts';
 import type { WorkspacePort } from '../ports.ts';
 
 /** Returns the notices about the workspace to show at startup, most important first. */
@@ -10,12 +11,18 @@ export function getWorkspaceNotices(workspace: WorkspacePort): string[] {
   ];
 }
 
-function addedText([first, ...others]: readonly string[]): string {
-  if (others.length === 0) return `New in the course: ${first}.`;
-  return `New in the course: ${others.length + 1} exercises, starting with ${first}.`;
+function addedText([first = '', ...others]: readonly string[]): string {
+  if (others.length === 0) return t('New in the course: {first}.', { first });
+  return t('New in the course: {count} exercises, starting with {first}.', {
+    count: others.length + 1,
+    first,
+  });
 }
 
 function outdatedText(count: number): string {
-  const stubs = count === 1 ? 'A newer stub is' : `${count} newer stubs are`;
-  return `${stubs} available. Run npx course update; it keeps your edits.`;
+  return plural(
+    'A newer stub is available. Run npx course update; it keeps your edits.',
+    '{count} newer stubs are available. Run npx course update; it keeps your edits.',
+    count,
+  );
 }

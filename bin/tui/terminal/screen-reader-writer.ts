@@ -1,3 +1,4 @@
+import { msg, t } from '../../../text/messages.ts';
 import type { FrameBuffer } from '../components/frame-buffer.ts';
 
 /**
@@ -38,14 +39,14 @@ export class ScreenReaderWriter implements FrameBuffer {
 function toSpeakableText(line: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern strips escape codes
   const unstyled = line.replace(/\u001b\[[0-9;]*m|\u001b\]8;;[^\u0007]*\u0007/g, '');
-  const text = unstyled.replace(/^[\s┃│]+/, '').replace(/^▸ /, selectedPrefix);
+  const text = unstyled.replace(/^[\s┃│]+/, '').replace(/^▸ /, t(selectedPrefix));
   return decorationOnly.test(text) ? '' : text.trim();
 }
 
 /** Matches lines that only contain borders or rules. */
 const decorationOnly = /^[\s─━═┃│┼]*$/;
 
-const selectedPrefix = 'Selected: ';
+const selectedPrefix = msg('Selected: ');
 
 /**
  * Returns the lines that the previous frame didn't have. A change in the reading percentage alone
@@ -58,11 +59,11 @@ function findNewLines(before: readonly string[], after: readonly string[]): stri
   return after.filter((line) => {
     const count = counts.get(comparisonKey(line)) ?? 0;
     counts.set(comparisonKey(line), count - 1);
-    const nowSelected = line.startsWith(selectedPrefix) && !before.includes(line);
+    const nowSelected = line.startsWith(t(selectedPrefix)) && !before.includes(line);
     return line !== '' && (count <= 0 || nowSelected);
   });
 }
 
 function comparisonKey(line: string): string {
-  return line.replace(selectedPrefix, '').replace(/\d+ %/, '%');
+  return line.replace(t(selectedPrefix), '').replace(/\d+ %/, '%');
 }

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { msg, t } from '../../../text/messages.ts';
 import { disableReports } from './alternate-screen.ts';
 
 /**
@@ -16,8 +17,9 @@ exec 3>&1
 case $(stty -a <&3) in *-isig*) stty brkint icrnl ixon echo icanon iexten isig <&3 ;; esac
 printf '\\033[?25h\\033[0m\\033[?1049l\\n%s\\n' "$1"`;
 
-const killedMessage =
-  'The course was killed, but your work is safe.\nRun npx course launch to pick up where you left off.';
+const killedMessage = msg(
+  'The course was killed, but your work is safe.\nRun npx course launch to pick up where you left off.',
+);
 
 /**
  * Runs a child process that restores the terminal if the UI is killed. It's started when the UI
@@ -30,7 +32,7 @@ export class TerminalWatchdog {
 
   start(): void {
     if (this.child) return;
-    const child = spawn('sh', ['-c', watchdogScript, 'sh', killedMessage, disableReports], {
+    const child = spawn('sh', ['-c', watchdogScript, 'sh', t(killedMessage), disableReports], {
       stdio: ['pipe', this.terminalFd, 'ignore'],
     });
     // The course works without the watchdog, so ignore a missing shell.

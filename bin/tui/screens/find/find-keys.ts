@@ -1,4 +1,5 @@
 import { foldForSearch } from '../../../../text/index.ts';
+import { msg } from '../../../../text/messages.ts';
 import { backKey, suspendKey, textInputQuitKey } from '../../input/app-keys.ts';
 import { ifAtEnd, ifAtTop } from '../../input/disabled-reasons.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
@@ -16,34 +17,35 @@ export interface FindKeyContext extends MoveKeyContext, SearchKeyContext {
   readonly canOpen: boolean;
 }
 
-const up = moveKey('up', ['up', 'ctrl+p'], 'Move up');
+const up = moveKey('up', ['up', 'ctrl+p'], msg('Move up'));
 
 export const findKeys: readonly KeyBinding<FindState, FindKeyContext>[] = [
   {
-    ...moveKey('down', ['down', 'ctrl+n'], 'Move down'),
-    footer: { rank: 2, label: 'move' },
+    ...moveKey('down', ['down', 'ctrl+n'], msg('Move down')),
+    footer: { rank: 2, label: msg('key::move') },
     pairedWith: up,
   },
   up,
-  moveKey('page-down', ['pagedown'], 'Page down'),
-  moveKey('page-up', ['pageup'], 'Page up'),
+  moveKey('page-down', ['pagedown'], msg('Page down')),
+  moveKey('page-up', ['pageup'], msg('Page up')),
   {
     keys: ['enter'],
-    description: 'Open at the match',
-    footer: { rank: 1, label: 'open' },
+    description: msg('Open at the match'),
+    footer: { rank: 1, label: msg('key::open') },
     disabledReason: (keyContext) =>
-      ifNoResults(keyContext) || (!keyContext.canOpen && "That's all the course says about it."),
+      ifNoResults(keyContext) ||
+      (!keyContext.canOpen && msg("That's all the course says about it.")),
     press: openSelected,
   },
   {
     keys: ['ctrl+u'],
-    description: 'Clear the search',
-    footer: { rank: 3, label: 'clear' },
-    disabledReason: ({ matches }) => matches === null && "You haven't typed anything yet.",
+    description: msg('Clear the search'),
+    footer: { rank: 3, label: msg('key::clear') },
+    disabledReason: ({ matches }) => matches === null && msg("You haven't typed anything yet."),
     press: () => ({ state: initialFindState }),
   },
-  { ...backKey, footer: { rank: 0, label: 'back' } },
-  { ...textInputQuitKey, footer: { rank: 4, label: 'quit' } },
+  { ...backKey, footer: { rank: 0, label: msg('key::back') } },
+  { ...textInputQuitKey, footer: { rank: 4, label: msg('key::quit') } },
   suspendKey,
 ];
 
@@ -68,8 +70,8 @@ function moveKey(
 }
 
 function ifNoResults({ matches }: FindKeyContext): DisabledReason {
-  if (matches === 0) return 'No matches.';
-  return matches === null && 'Type something to search for first.';
+  if (matches === 0) return msg('No matches.');
+  return matches === null && msg('Type something to search for first.');
 }
 
 function openSelected(state: FindState, context: ScreenContext): Outcome<FindState> {

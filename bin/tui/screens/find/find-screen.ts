@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Screen } from '../screen.ts';
 import { type FindKeyContext, findKeys, getResults } from './find-keys.ts';
@@ -9,7 +10,7 @@ export const findScreen: Screen<FindState, FindKeyContext> = {
   kind: 'find',
   modes: {
     find: {
-      title: 'Find',
+      title: msg('Find'),
       keys: findKeys,
       onTextInput: ({ query }, _, edit) => ({ state: { ...initialFindState, query: edit(query) } }),
     },

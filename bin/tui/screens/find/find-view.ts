@@ -14,7 +14,8 @@ import {
   withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
-import { pluralize } from '../../../../text/words.ts';
+import { joinSentences, plural, t } from '../../../../text/messages.ts';
+import { kindLabel, paddedKindLabel } from '../../components/item-labels.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import { findItem, getItemStatus, type ScreenContext } from '../../session/screen-context.ts';
@@ -31,9 +32,9 @@ export const findView: ScreenView<FindState> = { header: drawHeader, body: drawB
 /** Renders the title and the number of results. */
 function drawHeader(state: FindState, context: ScreenContext): readonly [Line, Line] {
   const count = getResults(state, context).length;
-  const note = state.query ? pluralize(count, 'result') : '';
+  const note = state.query ? plural('{count} result', '{count} results', count) : '';
   return [
-    [span('Find', 'title'), span('  in lessons, exercises and the glossary', 'muted')],
+    [span(t('Find'), 'title'), span(`  ${t('in lessons, exercises and the glossary')}`, 'muted')],
     [span(note, 'muted')],
   ];
 }
@@ -69,21 +70,23 @@ function noticeLine(results: readonly SearchResult[]): Line {
   if (results.length === 0) return [];
   const { correctedQuery } = results[0]!;
   const notices = [
-    correctedQuery && `Searched for “${correctedQuery}” instead.`,
-    results.every(({ isPartial }) => isPartial) && 'Nothing matches every word.',
+    correctedQuery ? t('Searched for “{query}” instead.', { query: correctedQuery }) : '',
+    results.every(({ isPartial }) => isPartial) ? t('Nothing matches every word.') : '',
   ];
-  return [span(`   ${notices.filter(Boolean).join(' ')}`, 'muted')];
+  return [span(`   ${joinSentences(notices)}`, 'muted')];
 }
 
 function emptyStateLines({ query }: FindState): Line[] {
-  if (query.trim() === '') return [[span('Type a few words or a question to search.', 'muted')]];
+  if (query.trim() === '') return [[span(t('Type a few words or a question to search.'), 'muted')]];
   return [
-    [span(`No results for “${query.trim()}”.`)],
-    [span('Try other words, or just the start of a word.', 'muted')],
+    [span(t('No results for “{query}”.', { query: query.trim() }))],
+    [span(t('Try other words, or just the start of a word.'), 'muted')],
   ];
 }
 
-const kindLabels = { lesson: 'lesson', exercise: 'exercise', term: 'glossary' } as const;
+function sourceLabel(kind: SearchResult['doc']['kind']): string {
+  return kind === 'term' ? t('glossary') : kindLabel(kind);
+}
 
 /** Renders a result's symbol and title, and as much text around the match as fits. */
 function resultLine(
@@ -98,8 +101,8 @@ function resultLine(
     highlightWords([span(doc.title, ...(selected ? ['strong' as const] : []))], words),
     titleWidth,
   );
-  const kind = context.screenReader ? '' : `${doc.kind.padEnd('exercise'.length)}  `;
-  const available = width - titleWidth - kind.length - 7;
+  const kind = context.screenReader ? '' : `${paddedKindLabel(doc.kind)}  `;
+  const available = width - titleWidth - widthOf(kind) - 7;
   const row = [
     span(selected ? '▸ ' : '  ', 'accent'),
     resultSymbol(doc, context),
@@ -115,9 +118,9 @@ function resultLine(
 }
 
 function resultSymbol({ kind, id }: SearchResult['doc'], context: ScreenContext): Span {
-  if (kind === 'term') return span(context.screenReader ? 'glossary:' : '≡', 'term');
+  if (kind === 'term') return span(context.screenReader ? `${sourceLabel(kind)}:` : '≡', 'term');
   const item = findItem(context.outline, { kind, id });
-  if (!item || context.screenReader) return span(`${kindLabels[kind]}:`);
+  if (!item || context.screenReader) return span(`${sourceLabel(kind)}:`);
   return statusSymbol(getItemStatus(item, context.progress));
 }
 
@@ -137,12 +140,14 @@ function excerptPanel(
   width: number,
   height: number,
 ): Line[] {
-  const countLabel = matchCount > 1 ? `, ${matchCount} paragraphs` : '';
+  const source = sourceLabel(doc.kind);
+  const note =
+    matchCount > 1 ? t('{source}, {count} paragraphs', { source, count: matchCount }) : source;
   const innerWidth = width - panelBorder.columns;
   return panel({
     screenReader: context.screenReader,
     title: [span(doc.title, 'strong')],
-    note: [span(`${kindLabels[doc.kind]}${countLabel}`, 'muted')],
+    note: [span(note, 'muted')],
     lines: words.reduce(highlightLines, wrapLine([span(excerpt)], innerWidth)),
     width,
     height,

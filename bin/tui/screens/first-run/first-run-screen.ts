@@ -7,7 +7,7 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
-import { pluralize } from '../../../../text/words.ts';
+import { msg, plural, t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys } from '../../input/app-keys.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -19,12 +19,12 @@ export const firstRunScreen: Screen<FirstRunState> = {
   kind: 'first-run',
   modes: {
     'first-run': {
-      title: 'First launch',
+      title: msg('First launch'),
       keys: [
         {
           keys: ['enter'],
-          description: 'Create the workspace',
-          footer: { rank: 1, label: 'create' },
+          description: msg('Create the workspace'),
+          footer: { rank: 1, label: msg('key::create') },
           press: (state) => ({ state, effects: [{ effect: 'create-workspace' }] }),
         },
         ...appKeys,
@@ -54,12 +54,17 @@ function drawBody(state: FirstRunState, context: ScreenContext): Line[] {
 function textLines(state: FirstRunState, context: ScreenContext, width: number): Line[] {
   const { parts, minutes } = measurePathProgress(context.outline, context.progress, true);
   return [
-    centerLine([span('Build a small Kubernetes, and understand the real one.', 'title')], width),
+    centerLine([span(t('Build a small Kubernetes, and understand the real one.'), 'title')], width),
     [],
     ...wrapLine(
       [
         span(
-          `You write the components in TypeScript, and every save runs the tests. No cluster or Docker required. The core path builds ${pluralize(parts, 'component')} in about ${formatMinutes(minutes)}, and the first milestone fits in an evening.`,
+          plural(
+            'You write the components in TypeScript, and every save runs the tests. No cluster or Docker required. The core path builds {count} component in about {time}, and the first milestone fits in an evening.',
+            'You write the components in TypeScript, and every save runs the tests. No cluster or Docker required. The core path builds {count} components in about {time}, and the first milestone fits in an evening.',
+            parts,
+            { time: formatMinutes(minutes) },
+          ),
         ),
       ],
       width,
@@ -72,20 +77,22 @@ function textLines(state: FirstRunState, context: ScreenContext, width: number):
 
 function folderLines(folder: string, width: number): Line[] {
   return [
-    ...wrapLine([span('Your code needs a directory. Press Enter to create this one:')], width),
+    ...wrapLine([span(t('Your code needs a directory. Press Enter to create this one:'))], width),
     [],
     ...indentLines(wrapLine([span(folder, 'accent', 'strong')], width - 2), '  '),
     [],
     ...wrapLine(
       [
         span(
-          "It will hold one file per exercise, plus your progress in .course/. Existing files won't be changed.",
+          t(
+            "It will hold one file per exercise, plus your progress in .course/. Existing files won't be changed.",
+          ),
         ),
       ],
       width,
     ),
     [],
-    ...wrapLine([span('To use a different directory, press q and run:', 'muted')], width),
+    ...wrapLine([span(t('To use a different directory, press q and run:'), 'muted')], width),
     [span('  npx course init DIR', 'muted')],
   ];
 }

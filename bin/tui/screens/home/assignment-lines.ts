@@ -8,6 +8,7 @@ import {
   scoreAssignment,
 } from '../../../../learner/index.ts';
 import { type Line, span } from '../../../../text/index.ts';
+import { joinSentences, t } from '../../../../text/messages.ts';
 import { minutesLeft, type ScreenContext } from '../../session/screen-context.ts';
 import { memoizeLast } from '../../text/memoize-last.ts';
 
@@ -41,13 +42,15 @@ export function assignedMinutes({ outline: { assignment }, progress }: ScreenCon
 export function assignmentLine({ outline, progress }: ScreenContext): Line {
   const { assignment, assignmentError } = outline;
   if (!assignment)
-    return assignmentError ? [span(assignmentMessages.invalidFileShort, 'note')] : [];
+    return assignmentError
+      ? [span(t("Can't use assignment.json. Run npx course list to see why."), 'note')]
+      : [];
   if (isReadyToHandIn(outline, progress)) return [span(assignmentMessages.handIn, 'pass')];
   const due = formatDeadline(assignment);
   const remaining = assignment.isActive ? describeRemainingWork(assignment, progress) : '';
   return [
     span(
-      `${due && assignmentMessages.duePrefix(due)}${remaining}`,
+      joinSentences([due && t('Assignment {deadline}.', { deadline: due }), remaining]),
       assignment.isActive ? 'note' : 'muted',
     ),
   ];

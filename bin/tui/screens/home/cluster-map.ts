@@ -1,6 +1,14 @@
 import { Canvas } from '#simulation';
 import type { TextStyle } from '../../../../text/index.ts';
-import { fitLine, type Line, pickable, span } from '../../../../text/index.ts';
+import {
+  fitLine,
+  type Line,
+  pickable,
+  sliceToWidth,
+  span,
+  widthOf,
+} from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import type {
   ConformanceScore,
@@ -17,7 +25,7 @@ import {
 } from '../../session/screen-context.ts';
 import { memoizeLast } from '../../text/memoize-last.ts';
 import {
-  componentNames,
+  componentName,
   componentStatus,
   exercisesIn,
   formatConformanceScore,
@@ -99,10 +107,13 @@ function makeComponentsClickable(spans: Line, rowIndex: number): Line {
   let end = 0;
   return spans.flatMap((part) => {
     const start = end;
-    end += part.text.length;
+    end += widthOf(part.text);
+    const offsetAt = (column: number) => sliceToWidth(part.text, column - start).length;
     const cuts = [start, ...edges.filter((edge) => start < edge && edge < end), end];
     return cuts.slice(0, -1).flatMap((from, index) => {
-      const piece = [{ ...part, text: part.text.slice(from - start, cuts[index + 1]! - start) }];
+      const piece = [
+        { ...part, text: part.text.slice(offsetAt(from), offsetAt(cuts[index + 1]!)) },
+      ];
       const box = boxes.find(([, [left, , width]]) => left <= from && from < left + width);
       return box ? pickable(piece, 'part', box[0]) : piece;
     });
@@ -119,7 +130,7 @@ function drawConnections(canvas: Canvas<TextStyle>): void {
   canvas.put(33, 5, '╰─────────────────────────╮', 'border');
   for (let row = 6; row < 10; row++) canvas.put(59, row, '│', 'border');
   canvas.frame([0, 10], [64, 5], borders.started, 'border');
-  canvas.put(2, 10, ' node ', 'muted');
+  canvas.put(2, 10, ` ${t('map::node')} `, 'muted');
 }
 
 function drawTitle(
@@ -133,7 +144,7 @@ function drawTitle(
   const mark = selected ? '▸ ' : '';
   const check = status === 'done' ? ' ✓' : '';
   const style = selected ? 'heading' : status === 'open' ? 'muted' : 'strong';
-  canvas.put(column, row, ` ${mark}${componentNames[id]}${check} `, style);
+  canvas.put(column, row, ` ${mark}${componentName(id)}${check} `, style);
 }
 
 /** Draws each exercise's status symbol, spaced apart if that still leaves space for the count. */
@@ -170,7 +181,12 @@ function drawSteps(
   if (worked === 0) return;
   const { text, as } = statusSymbol('started');
   canvas.put(column, row, ` ${text} `, as?.[0]);
-  canvas.put(column + 3, row, `${worked} of ${all} `, 'muted');
+  canvas.put(
+    column + 3,
+    row,
+    `${t('{number} of {total}', { number: worked, total: all })} `,
+    'muted',
+  );
 }
 
 function drawCount(

@@ -1,6 +1,8 @@
 import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
+import { translateStepTitle } from '../../../../grader/index.ts';
 import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
 import {
+  fitLine,
   indentLines,
   type Line,
   line,
@@ -9,8 +11,10 @@ import {
   truncateLine,
   wrapLine,
 } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { findEnding } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
+import { difficultyLabel } from '../../components/item-labels.ts';
 import type { ExerciseItem, Goal, OutlineItem } from '../../ports.ts';
 import {
   componentOf,
@@ -36,9 +40,10 @@ import { type Entry, entryTitle } from './home-sections.ts';
  * is the essential subset of the course.
  */
 export function detailLines(item: Entry, context: ScreenContext, width: number): Line[] {
+  const metadata = formatMetadata(item, context);
   const head = [
     ...wrapLine([span(entryTitle(item), 'strong')], width),
-    [span(`${formatMetadata(item, context)}${item.heart ? ', on the core path' : ''}`, 'muted')],
+    [span(item.heart ? t('{metadata}, on the core path', { metadata }) : metadata, 'muted')],
     [],
   ];
   if (item.kind === 'goal') return [...head, ...goalLines(item.goal, context, width)];
@@ -64,8 +69,11 @@ function componentProgressLines(item: OutlineItem, context: ScreenContext, width
   const { passed, exercises } = getTotals(component?.items ?? [], context.progress);
   if (!component || exercises === 0) return [];
   const minutes = minutesLeft(component.items, context.progress);
-  const timeLeft = minutes > 0 ? `, about ${formatMinutes(minutes)} left` : '';
-  const text = `${component.title}: ${passed} of ${exercises} built${timeLeft} (i)`;
+  const values = { title: component.title, passed, exercises, time: formatMinutes(minutes) };
+  const text =
+    minutes > 0
+      ? t('{title}: {passed} of {exercises} built, about {time} left (i)', values)
+      : t('{title}: {passed} of {exercises} built (i)', values);
   return [[], ...wrapLine([span(text, 'muted')], width)];
 }
 
@@ -88,8 +96,8 @@ function summaryOf(item: Entry, context: ScreenContext): string {
 export function nextLine(context: ScreenContext): Line {
   const next = nextItem(context.outline, context.progress);
   const title = pendingCompletionTitle(context) ?? (next && titleOf(next));
-  if (!title) return [span('all done', 'pass')];
-  return [span('next: ', 'muted'), span(title, 'accent'), span(' (c)', 'muted')];
+  if (!title) return [span(t('all done'), 'pass')];
+  return [span(t('next: '), 'muted'), span(title, 'accent'), span(' (c)', 'muted')];
 }
 
 /**
@@ -107,28 +115,39 @@ export function pendingCompletionTitle({
 
 function formatMetadata(item: Entry, { progress }: ScreenContext): string {
   if (item.kind === 'goal') return formatGoalSummary(item.goal, progress);
-  if (item.kind === 'lesson') return `lesson, ${item.lesson.minutes} minutes`;
-  return `exercise, ${item.exercise.difficulty}, about ${item.exercise.minutes} minutes`;
+  if (item.kind === 'lesson')
+    return t('lesson, {minutes} minutes', { minutes: item.lesson.minutes });
+  return t('exercise, {difficulty}, about {minutes} minutes', {
+    difficulty: difficultyLabel(item.exercise.difficulty),
+    minutes: item.exercise.minutes,
+  });
 }
 
 function exerciseRows(item: ExerciseItem, context: ScreenContext): [string, string][] {
   const { exercise } = item;
   const lesson = findItem(context.outline, { kind: 'lesson', id: exercise.lesson });
-  const groups = Object.entries(exercise.points).map(([group, points]) => `${group} ${points}`);
+  const groups = Object.entries(exercise.points).map(
+    ([group, points]) => `${translateStepTitle(group)} ${points}`,
+  );
   const score = getAssignmentScores(context)?.exercises.get(exercise.id);
   return [
-    ['your file', exercise.file],
-    ['status', formatStatus(item, context)],
-    ['taught in', lesson ? titleOf(lesson) : exercise.lesson],
-    ['points', score ? `${score.worth} in your assignment` : groups.join(' · ')],
+    [t('detail::your file'), exercise.file],
+    [t('detail::status'), formatStatus(item, context)],
+    [t('detail::taught in'), lesson ? titleOf(lesson) : exercise.lesson],
+    [
+      t('detail::points'),
+      score ? t('{points} in your assignment', { points: score.worth }) : groups.join(' · '),
+    ],
   ];
 }
 
 function formatStatus({ exercise }: ExerciseItem, context: ScreenContext): string {
   if (hasPassed(context.progress, exercise.id))
-    return isClusterPart(exercise.id, context) ? 'passed, and now part of your cluster' : 'passed';
+    return isClusterPart(exercise.id, context)
+      ? t('passed, and now part of your cluster')
+      : t('status::passed');
   const { attempts } = exerciseProgress(context.progress, exercise.id);
-  if (attempts === 0) return 'not started';
+  if (attempts === 0) return t('status::not started');
   const score = getAssignmentScores(context)?.exercises.get(exercise.id);
   return score ? formatEarnedPoints(score) : formatExerciseProgress(exercise, context.progress);
 }
@@ -137,5 +156,5 @@ const labelWidth = 11;
 
 function labelText(label: string, text: string, width: number): Line[] {
   const lines = wrapLine([span(text)], width - labelWidth);
-  return indentLines(lines, line(label.padEnd(labelWidth), 'muted'));
+  return indentLines(lines, fitLine(line(label, 'muted'), labelWidth));
 }

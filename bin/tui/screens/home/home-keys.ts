@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import { appKeys, backKey, languageKey } from '../../input/app-keys.ts';
 import { ifAllFinished } from '../../input/disabled-reasons.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
@@ -39,18 +40,18 @@ export interface HomeKeyContext extends MoveKeyContext, SearchKeyContext, Contin
 
 const previousComponentKey: KeyBinding<HomeState, HomeKeyContext> = {
   keys: ['left', 'h', 'shift+tab'],
-  description: 'Previous component',
-  disabledReason: ({ atFirstComponent }) => atFirstComponent && 'This is the first component.',
+  description: msg('Previous component'),
+  disabledReason: ({ atFirstComponent }) => atFirstComponent && msg('This is the first component.'),
   isMovement: true,
   press: (state, context) => applyHomeAction(state, context, { type: 'go-to-part', by: -1 }),
 };
 
 const nextComponentKey: KeyBinding<HomeState, HomeKeyContext> = {
   keys: ['right', 'l', 'tab'],
-  description: 'Next component',
-  footer: { rank: 6, label: 'component' },
+  description: msg('Next component'),
+  footer: { rank: 6, label: msg('key::component') },
   pairedWith: previousComponentKey,
-  disabledReason: ({ atLastComponent }) => atLastComponent && 'This is the last component.',
+  disabledReason: ({ atLastComponent }) => atLastComponent && msg('This is the last component.'),
   isMovement: true,
   press: (state, context) => applyHomeAction(state, context, { type: 'go-to-part', by: 1 }),
 };
@@ -66,14 +67,14 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
   ),
   {
     keys: ['enter'],
-    description: 'Open the selected lesson, exercise or goal',
-    footer: { rank: 1, label: 'open' },
+    description: msg('Open the selected lesson, exercise or goal'),
+    footer: { rank: 1, label: msg('key::open') },
     press: openSelected,
   },
   {
     keys: ['c', ']'],
-    description: 'Continue with the next lesson or exercise',
-    footer: { rank: 2, label: 'continue' },
+    description: msg('Continue with the next lesson or exercise'),
+    footer: { rank: 2, label: msg('key::continue') },
     disabledReason: ifAllFinished,
     press: (state, context) => {
       const completion = openCompletionSummary(state, context);
@@ -84,9 +85,9 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
   },
   {
     keys: ['w'],
-    description: 'Watch your code from a passed exercise in action',
-    footer: ({ hasScene }) => (hasScene ? { rank: 3, label: 'watch' } : null),
-    disabledReason: ({ hasScene }) => !hasScene && "Select a ★ exercise that you've passed.",
+    description: msg('Watch your code from a passed exercise in action'),
+    footer: ({ hasScene }) => (hasScene ? { rank: 3, label: msg('key::watch') } : null),
+    disabledReason: ({ hasScene }) => !hasScene && msg("Select a ★ exercise that you've passed."),
     press: (state, context) => {
       const screen = createSceneState(findOfferedScene(state, context)!.id, context);
       return { state, navigation: { to: 'screen', screen } };
@@ -94,16 +95,20 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
   },
   {
     keys: ['a'],
-    description: 'Switch between the core path and the full course with its goals',
+    description: msg('Switch between the core path and the full course with its goals'),
     footer: ({ showsAll, hasFinishedPath, isAssigned }) => ({
       rank: hasFinishedPath ? 4 : 2,
-      label: showsAll ? (isAssigned ? 'assignment' : 'core path') : 'show all',
+      label: showsAll
+        ? isAssigned
+          ? msg('key::assignment')
+          : msg('key::core path')
+        : msg('key::show all'),
     }),
     press: toggleFullCourse,
   },
   {
     keys: ['i'],
-    description: "Show what you've built of this component",
+    description: msg("Show what you've built of this component"),
     press: (state, context) => {
       const item = selectedEntry(state, context);
       return openSummary(
@@ -114,14 +119,16 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
   },
   {
     keys: ['I'],
-    description: "Show what you've built of the whole cluster",
-    footer: ({ hasFinishedPath }) => (hasFinishedPath ? { rank: 2, label: 'built' } : null),
+    description: msg("Show what you've built of the whole cluster"),
+    footer: ({ hasFinishedPath }) =>
+      hasFinishedPath ? { rank: 2, label: msg('key::built') } : null,
     press: (state) => openSummary(state),
   },
   {
     keys: ['r'],
-    description: 'List all goals (broken clusters to fix)',
-    footer: ({ isGoalSelected }) => (isGoalSelected ? { rank: 2, label: 'all goals' } : null),
+    description: msg('List all goals (broken clusters to fix)'),
+    footer: ({ isGoalSelected }) =>
+      isGoalSelected ? { rank: 2, label: msg('key::all goals') } : null,
     press: (state, context) => {
       const screen: GoalListState = { kind: 'goals', selected: firstUnreachedIndex(context) };
       return { state, navigation: { to: 'screen', screen } };
@@ -137,7 +144,8 @@ export const homeKeys: readonly KeyBinding<HomeState, HomeKeyContext>[] = [
   languageKey,
   {
     ...backKey,
-    disabledReason: ({ isOutermost }) => isOutermost && 'This is the home screen. Press q to quit.',
+    disabledReason: ({ isOutermost }) =>
+      isOutermost && msg('This is the home screen. Press q to quit.'),
     press: (state, context) => applyHomeAction(state, context, { type: 'clear-search' }),
   },
   ...appKeys,

@@ -14,6 +14,8 @@ import {
   truncateLine,
   withStyle,
 } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
+import { difficultyLabel, kindLabel, paddedKindLabel } from '../../components/item-labels.ts';
 import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symbols.ts';
 import {
   componentOf,
@@ -35,7 +37,7 @@ import {
   type Section,
 } from './home-sections.ts';
 import { type HomeList, type HomeState, selectedIndex } from './home-state.ts';
-import { componentNames } from './map-components.ts';
+import { componentName } from './map-components.ts';
 
 /**
  * Computes the line of every list entry. Each section has a title line with a blank line above it.
@@ -120,11 +122,13 @@ function sectionLine(
   { context, width, showsAll }: RowOptions,
 ): Line {
   if (milestone && isMilestoneReached(milestone, context.progress))
-    return justifyLine([span(title, 'heading')], [span('✓ reached', 'pass')], width);
+    return justifyLine([span(title, 'heading')], [span(t('milestone::✓ reached'), 'pass')], width);
   const tasks = entries.filter(({ kind }) => kind !== 'lesson');
   const done = tasks.filter((task) => entryStatus(task, context) === 'done').length;
   const count =
-    tasks[0]?.kind === 'goal' ? formatReachedCount(context) : `${done} of ${tasks.length} built`;
+    tasks[0]?.kind === 'goal'
+      ? formatReachedCount(context)
+      : t('{built} of {total} built', { built: done, total: tasks.length });
   const note = showsAll && tasks.length > 0 ? [span(count, 'muted')] : [];
   return justifyLine([span(title, 'heading')], note, width);
 }
@@ -148,20 +152,25 @@ function entryLine(entry: Entry, options: RowOptions): Line {
 
 /** Narrower lists leave out extras to make space for the titles. */
 const wideListWidth = 56;
-const kindWidth = 'exercise'.length;
 
 /** Renders an entry's status symbol and kind. Screen readers get words only. */
 function entryPrefix(entry: Entry, { context, showsAll }: RowOptions): Line {
   const status = entryStatus(entry, context);
   const isStarred = showsAll && entry.heart;
-  if (context.screenReader)
-    return [span(`${isStarred ? 'core path, ' : ''}${entry.kind}, ${statusLabel(status)}: `)];
+  if (context.screenReader) {
+    const values = { kind: kindLabel(entry.kind), status: statusLabel(status) };
+    return [
+      span(
+        isStarred ? t('core path, {kind}, {status}: ', values) : t('{kind}, {status}: ', values),
+      ),
+    ];
+  }
   return [
     ...(showsAll
       ? [span(isStarred ? `${corePathSymbol.symbol} ` : '  ', corePathSymbol.style)]
       : []),
     statusSymbol(status),
-    span(` ${entry.kind.padEnd(kindWidth)}  `, entry.kind === 'lesson' ? 'muted' : 'accent'),
+    span(` ${paddedKindLabel(entry.kind)}  `, entry.kind === 'lesson' ? 'muted' : 'accent'),
   ];
 }
 
@@ -171,15 +180,15 @@ function componentSuffix(entry: Entry, { showsAll, width }: RowOptions): Line {
     !showsAll &&
     width >= wideListWidth &&
     entry.kind === 'exercise' &&
-    componentNames[entry.exercise.component];
+    componentName(entry.exercise.component);
   return name ? [span(`  (${name})`, 'muted')] : [];
 }
 
 function noteOf(entry: Entry, { context, width }: RowOptions): string {
-  if (entry.kind === 'goal') return entry.goal.level;
+  if (entry.kind === 'goal') return difficultyLabel(entry.goal.level);
   const score = entry.kind === 'exercise' && getAssignmentScores(context)?.exercises.get(entry.id);
   if (score) return formatEarnedPoints(score);
   if (entry.kind === 'lesson' || entryStatus(entry, context) === 'open')
-    return width >= wideListWidth ? `${minutesOf(entry)} min` : '';
+    return width >= wideListWidth ? t('{minutes} min', { minutes: minutesOf(entry) }) : '';
   return formatExerciseProgress(entry.exercise, context.progress);
 }

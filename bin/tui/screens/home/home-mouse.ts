@@ -1,9 +1,10 @@
+import { t } from '../../../../text/messages.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { applyHomeAction } from './home-actions.ts';
 import { homeList } from './home-list.ts';
 import { entryStatus } from './home-sections.ts';
 import type { HomeState } from './home-state.ts';
-import { componentNames } from './map-components.ts';
+import { componentName } from './map-components.ts';
 
 /** Clicking a row selects it. Clicking a component on the map selects its next unfinished item. */
 export const homeMouse: MouseHandlers<HomeState> = {
@@ -23,7 +24,9 @@ export const homeMouse: MouseHandlers<HomeState> = {
       if (!next)
         return {
           state,
-          message: `Nothing from ${componentNames[componentId]} in this list. Press a to show all.`,
+          message: t('Nothing from {component} in this list. Press a to show all.', {
+            component: componentName(componentId),
+          }),
         };
       return applyHomeAction(state, context, { type: 'select', item: next.item });
     },

@@ -1,4 +1,5 @@
 import { isOnFocusedPath } from '../../../../learner/index.ts';
+import { msg } from '../../../../text/messages.ts';
 import { findEnding } from '../../../built/built.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
 import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
@@ -15,7 +16,7 @@ import { homeView } from './home-view.ts';
 export const homeScreen: Screen<HomeState, HomeKeyContext, 'home' | 'search'> = {
   kind: 'home',
   modes: {
-    home: { title: 'Home', keys: homeKeys },
+    home: { title: msg('screen::Home'), keys: homeKeys },
     search: searchKeymap(applyHomeAction, ({ search }) => search?.query),
   },
   mode: ({ search }) => (search?.typing ? 'search' : 'home'),

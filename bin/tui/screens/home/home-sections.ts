@@ -1,5 +1,4 @@
 import {
-  assignmentMessages,
   getCorePath,
   listMilestones,
   type Milestone,
@@ -7,6 +6,7 @@ import {
   titleOf,
 } from '../../../../learner/index.ts';
 import { escapeControlChars } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
 import {
   getItemStatus,
@@ -64,26 +64,26 @@ export function getSections(
     return [
       { title: escapeControlChars(assignment.title), entries: assignment.items },
       {
-        title: assignmentMessages.goals,
+        title: t('Goals for this assignment (no points)'),
         entries: entries.filter(({ id }) => assignment.goals?.includes(id)),
       },
     ].filter((section) => section.entries.length > 0);
   if (!includeAll) return corePathSections(outline);
   return [
     ...outline.components.map(({ title, items }) => ({ title, entries: items })),
-    ...(entries.length > 0 ? [{ title: 'Hands-on goals with kubectl', entries }] : []),
+    ...(entries.length > 0 ? [{ title: t('Hands-on goals with kubectl'), entries }] : []),
   ];
 }
 
 function corePathSections(outline: ScreenContext['outline']): Section[] {
   const sections = listMilestones(outline).map((milestone) => ({
-    title: `Milestone ${milestone.number}: ${milestone.title}`,
+    title: t('Milestone {number}: {title}', { number: milestone.number, title: milestone.title }),
     entries: milestone.items,
     milestone,
   }));
   return sections.length > 0
     ? sections
-    : [{ title: 'The core path', entries: getCorePath(outline) }];
+    : [{ title: t('The core path'), entries: getCorePath(outline) }];
 }
 
 /**

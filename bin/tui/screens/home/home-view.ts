@@ -16,10 +16,11 @@ import {
   lineWidth,
   span,
 } from '../../../../text/index.ts';
+import { joinSentences, t } from '../../../../text/messages.ts';
 import { isWide } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
-import { corePathSymbol, legend } from '../../components/symbols.ts';
+import { corePathSymbol, statusLegend } from '../../components/symbols.ts';
 import { componentOf, formatMinutes, type ScreenContext } from '../../session/screen-context.ts';
 import type { ScreenView } from '../screen.ts';
 import { assignedMinutes, assignmentLine, getAssignmentScores } from './assignment-lines.ts';
@@ -49,11 +50,12 @@ function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, L
   const { name, reached, total, text, minutes } = measureProgress(state, context);
   const wide = isWide(size);
   const narrow = size.columns < 76;
-  const timeLeft = `  ${narrow ? '' : 'about '}${formatMinutes(minutes)} left`;
+  const time = formatMinutes(minutes);
+  const timeLeft = narrow ? t('{time} left', { time }) : t('about {time} left', { time });
   return [
     [
       span('my-cluster', 'title'),
-      ...(wide ? [span('  learn Kubernetes by building it', 'muted')] : []),
+      ...(wide ? [span(`  ${t('learn Kubernetes by building it')}`, 'muted')] : []),
     ],
     [
       span(`${name}  `),
@@ -61,7 +63,7 @@ function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, L
         ? []
         : [...progressBar(reached, total, wide ? 16 : 8), span('  ')]),
       span(text),
-      span(minutes > 0 ? timeLeft : '', 'muted'),
+      span(minutes > 0 ? `  ${timeLeft}` : '', 'muted'),
     ],
   ];
 }
@@ -76,7 +78,7 @@ function measureProgress(state: HomeState, context: ScreenContext) {
   if (scores) {
     const { earned: reached, worth: total } = scores;
     return {
-      name: 'assignment',
+      name: t('assignment'),
       reached,
       total,
       text: formatEarnedPoints(scores),
@@ -89,16 +91,22 @@ function measureProgress(state: HomeState, context: ScreenContext) {
     const { number, items } = milestone;
     const done = items.filter((item) => isDone(item, progress)).length;
     return {
-      name: `milestone ${number} of ${listMilestones(outline).length}`,
+      name: t('milestone {number} of {total}', { number, total: listMilestones(outline).length }),
       reached: done,
       total: items.length,
-      text: `${done} of ${items.length} done`,
+      text: t('{done} of {total} done', { done, total: items.length }),
       minutes: minutesLeft(items, progress),
     };
   }
   const { built, parts, minutes } = measurePathProgress(outline, progress, isCorePath);
-  const name = isCorePath ? 'core path' : 'full course';
-  return { name, reached: built, total: parts, text: `${built} of ${parts} built`, minutes };
+  const name = isCorePath ? t('core path') : t('full course');
+  return {
+    name,
+    reached: built,
+    total: parts,
+    text: t('{built} of {total} built', { built, total: parts }),
+    minutes,
+  };
 }
 
 function progressBar(done: number, total: number, width: number): Line {
@@ -115,14 +123,20 @@ function drawStatus(state: HomeState, context: ScreenContext): Line {
   const { search } = state;
   if (search)
     return searchLine(search, findListMatches(search.query, homeList(state, context)).length);
-  if (context.notices.length > 0) return [span(context.notices.join(' '), 'note')];
+  if (context.notices.length > 0) return [span(joinSentences(context.notices), 'note')];
   const completionTitle =
     !isReadyToHandIn(context.outline, context.progress) && pendingCompletionTitle(context);
-  if (completionTitle) return [span(`Next: ${completionTitle} (press c)`, 'pass')];
+  if (completionTitle)
+    return [span(t('Next: {title} (press {key})', { title: completionTitle, key: 'c' }), 'pass')];
   const assignment = assignmentLine(context);
   const scene = assignment.length === 0 && findOfferedScene(state, context);
   return scene
-    ? [span(`New scene: press w to watch "${scene.title}" in action.`, 'accent')]
+    ? [
+        span(
+          t('New scene: press w to watch "{title}" in action.', { title: scene.title }),
+          'accent',
+        ),
+      ]
     : assignment;
 }
 
@@ -165,7 +179,7 @@ function arrangePanels(
     ];
   const cluster = panel({
     screenReader: context.screenReader,
-    title: [span('Your cluster', 'strong')],
+    title: [span(t('Your cluster'), 'strong')],
     lines: drawMap(visibleContext, component).map((row) =>
       centerLine(row, map.width - panelBorder.columns),
     ),
@@ -173,7 +187,7 @@ function arrangePanels(
   });
   const contents = panel({
     screenReader: context.screenReader,
-    title: [span('Contents', 'strong')],
+    title: [span(t('Contents'), 'strong')],
     note: moreIndicator(state, context),
     below: legendOf(state, context),
     lines: listLines(state, context, list.width - 4),
@@ -182,7 +196,7 @@ function arrangePanels(
   });
   const detailsPanel = panel({
     screenReader: context.screenReader,
-    title: [span('Selected', 'strong')],
+    title: [span(t('Selected'), 'strong')],
     note: nextLine(context),
     lines: details,
     ...layout.details,
@@ -205,17 +219,17 @@ function listBottomRule(state: HomeState, context: ScreenContext, width: number)
 
 /** Returns the legend for the symbols in the list. */
 function legendOf(state: HomeState, context: ScreenContext): Line {
-  if (!isAllShown(state, context)) return legend;
+  if (!isAllShown(state, context)) return statusLegend();
   return [
-    ...legend,
+    ...statusLegend(),
     span(`  ${corePathSymbol.symbol}`, corePathSymbol.style),
-    span(' core path', 'muted'),
+    span(` ${t('core path')}`, 'muted'),
   ];
 }
 
 function moreIndicator(state: HomeState, context: ScreenContext): Line {
   const { length, height } = homeList(state, context);
-  return state.top + height < length ? [span('▼ more', 'muted')] : [];
+  return state.top + height < length ? [span(t('▼ more'), 'muted')] : [];
 }
 
 function gap(height: number): Line[] {

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../text/messages.ts';
 import type { ConformanceScore, ExerciseItem, OutlineItem } from '../../ports.ts';
 import {
   getItemStatus,
@@ -14,12 +15,17 @@ export const componentNames: Readonly<Record<string, string>> = {
   controllers: 'controller-manager',
   kubelet: 'kubelet',
   proxy: 'kube-proxy',
-  addons: 'add-ons',
+  addons: msg('add-ons'),
 };
+
+/** Returns a component's translated name, or '' if it isn't on the map. */
+export function componentName(id: string): string {
+  return t(componentNames[id] ?? '');
+}
 
 /** Formats the cluster's latest conformance test score. */
 export function formatConformanceScore({ passed, all }: ConformanceScore): string {
-  return `${passed} of ${all} official tests`;
+  return t('{passed} of {all} official tests', { passed, all });
 }
 
 /** Returns a component's exercises. */

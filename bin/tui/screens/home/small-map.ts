@@ -1,9 +1,11 @@
 import type { TextStyle } from '../../../../text/index.ts';
 import { type Line, pickable, type Span, span } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import type { OutlineItem } from '../../ports.ts';
 import { getItemStatus, type ScreenContext } from '../../session/screen-context.ts';
 import {
+  componentName,
   componentNames,
   componentStatus,
   exercisesIn,
@@ -53,7 +55,8 @@ function describeComponent(id: string, context: ScreenContext): Line[] {
   const exercises = exercisesIn(context, id);
   if (exercises.length === 0) return [];
   const passed = countPassed(exercises, context);
-  return [[span(`${componentNames[id]}: ${passed} of ${exercises.length} exercises passed.`)]];
+  const values = { component: componentName(id), passed, total: exercises.length };
+  return [[span(t('{component}: {passed} of {total} exercises passed.', values))]];
 }
 
 function componentLabel(
@@ -68,7 +71,7 @@ function componentLabel(
     id === selected ? ['accent', 'strong'] : status === 'open' ? ['muted'] : ['strong'];
   const check = status === 'done' ? '✓' : '';
   return [
-    span(`${id === selected ? '▸' : ''}${componentNames[id]}${check}`, ...styles),
+    span(`${id === selected ? '▸' : ''}${componentName(id)}${check}`, ...styles),
     span(exercises.length > 0 ? ' ' : ''),
     ...(narrow ? [passedCountLabel(exercises, context)] : exerciseStatuses(exercises, context)),
   ];

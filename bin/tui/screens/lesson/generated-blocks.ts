@@ -1,6 +1,7 @@
 import type { Block } from '../../../../content/index.ts';
 import { inlineMarkdown, moreTitle, phrase } from '../../../../content/index.ts';
-import { clickable, line, span } from '../../../../text/index.ts';
+import { clickable, interpolateSpans, line, span } from '../../../../text/index.ts';
+import { joinItems, t } from '../../../../text/messages.ts';
 import type { Lesson } from '../../ports.ts';
 import { exercisesOf, type ScreenContext } from '../../session/screen-context.ts';
 
@@ -22,9 +23,7 @@ export function collapsedMoreBlocks(topics: readonly string[], { wording }: Less
   const text = [
     span('▸ ', 'accent'),
     span(topics.join(phrase(', ', wording)) + phrase('. ', wording)),
-    span('Press '),
-    span('m', 'key'),
-    span(' to expand.'),
+    ...interpolateSpans(t('Press {key} to expand.'), { key: span('m', 'key') }),
   ];
   return topics.length === 0
     ? []
@@ -74,13 +73,10 @@ export function exercisePromptBlocks(
 ): Block[] {
   const titles = exercisesOf(context.outline, lesson.id).map((exercise) => exercise.title);
   if (titles.length === 0) return [];
-  const text = [
-    span('Build it yourself: '),
-    span(titles.join(', '), 'strong'),
-    span('. Press '),
-    span('x', 'key'),
-    span('.'),
-  ];
+  const text = interpolateSpans(t('Build it yourself: {titles}. Press {key}.'), {
+    titles: span(joinItems(titles), 'strong'),
+    key: span('x', 'key'),
+  });
   return [{ kind: 'rule' }, { kind: 'paragraph', text: clickable(text, { key: 'x' }) }];
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import { appKeys, backKey, languageKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import { pagerKeys } from '../../input/move-keys.ts';
@@ -17,24 +18,25 @@ export const lessonKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = 
   ...matchKeys(applyLessonAction),
   {
     keys: ['tab', 'enter'],
-    description: 'Go to the next unanswered question',
-    footer: { rank: 4, label: 'quiz' },
-    disabledReason: ({ questionCount }) => questionCount === 0 && 'This lesson has no quiz.',
+    description: msg('Go to the next unanswered question'),
+    footer: { rank: 4, label: msg('key::quiz') },
+    disabledReason: ({ questionCount }) => questionCount === 0 && msg('This lesson has no quiz.'),
     press: (state, context) => goToQuestion(state, context, 1),
   },
   previousQuestionKey,
   answerInViewKey,
   {
     keys: ['t'],
-    description: 'Define the terms on screen',
-    footer: { rank: 6, label: 'terms' },
-    disabledReason: ({ termCount }) => termCount === 0 && 'There are no glossary terms on screen.',
+    description: msg('Define the terms on screen'),
+    footer: { rank: 6, label: msg('key::terms') },
+    disabledReason: ({ termCount }) =>
+      termCount === 0 && msg('There are no glossary terms on screen.'),
     press: (state) => ({ state: { ...state, termsPopup: true } }),
   },
   {
     keys: ['m'],
-    description: 'Expand or collapse the More section',
-    footer: { rank: 9, label: 'more' },
+    description: msg('Expand or collapse the More section'),
+    footer: { rank: 9, label: msg('key::more') },
     press: toggleMore,
   },
   ...lessonNavigationKeys,

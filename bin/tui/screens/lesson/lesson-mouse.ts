@@ -1,3 +1,4 @@
+import { t } from '../../../../text/messages.ts';
 import { topLineAt } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
@@ -12,7 +13,7 @@ export const lessonMouse: MouseHandlers<LessonState> = {
     term: (state, context, term) =>
       context.definition(term)
         ? { state: { ...state, termsPopup: term } }
-        : { state, message: `“${term}” isn't in the glossary.` },
+        : { state, message: t("“{term}” isn't in the glossary.", { term }) },
     question: (state, context, index) =>
       applyLessonAction(state, context, {
         type: 'quiz',

@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import {
   clusterKey,
@@ -19,9 +20,9 @@ import { type LessonState, simulationsOf } from './lesson-state.ts';
 export const lessonNavigationKeys: readonly KeyBinding<LessonState, LessonKeyContext>[] = [
   {
     keys: ['x'],
-    description: "Open the lesson's exercise",
-    footer: { rank: 3, label: 'exercise' },
-    disabledReason: ({ hasExercise }) => !hasExercise && 'This lesson has no exercise.',
+    description: msg("Open the lesson's exercise"),
+    footer: { rank: 3, label: msg('key::exercise') },
+    disabledReason: ({ hasExercise }) => !hasExercise && msg('This lesson has no exercise.'),
     press: (state, context) => {
       const { id } = exercisesOf(context.outline, state.id)[0]!;
       return finishLesson(state, { to: 'item', item: { kind: 'exercise', id } }, context);

@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
 import { lessonProgress, type ScreenContext } from '../../session/screen-context.ts';
 import { scrollToPhrase } from '../../text/page-search.ts';
@@ -17,9 +18,9 @@ type LessonMode = 'lesson' | 'quiz' | 'terms' | 'search';
 export const lessonScreen: Screen<LessonState, LessonKeyContext, LessonMode> = {
   kind: 'lesson',
   modes: {
-    lesson: { title: 'Lesson', keys: lessonKeys },
-    quiz: { title: 'Quiz', keys: quizKeys },
-    terms: { title: 'Terms', keys: termsKeys },
+    lesson: { title: msg('Lesson'), keys: lessonKeys },
+    quiz: { title: msg('Quiz'), keys: quizKeys },
+    terms: { title: msg('Terms'), keys: termsKeys },
     search: searchKeymap(applyLessonAction, ({ search }) => search?.query),
   },
   mode: ({ search, termsPopup, quiz }) => {

@@ -9,6 +9,7 @@ import {
   pickable,
   span,
 } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { joinHorizontally, panel } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import {
@@ -45,7 +46,7 @@ function drawHeader(state: LessonState, context: ScreenContext): readonly [Line,
   return [
     [span(`${component?.title ?? ''} › `, 'muted'), span(state.lesson?.title ?? '', 'title')],
     [
-      ...(isRead(context.progress, state.id) ? [span('✓ read', 'pass'), span('  ')] : []),
+      ...(isRead(context.progress, state.id) ? [span(t('✓ read'), 'pass'), span('  ')] : []),
       span(`${scrollPercent(page, topLineAt(state.position, page))}%`, 'muted'),
     ],
   ];
@@ -66,7 +67,12 @@ function drawStatus(state: LessonState, context: ScreenContext): Line {
 /** Names the next item, for a reader who has reached the end. */
 function nextStep(state: LessonState, context: ScreenContext): Line {
   const next = getAdjacentItem(context, { kind: 'lesson', id: state.id }, 1);
-  return next ? clickable([span(`Next: ${titleOf(next)} (press ])`, 'muted')], { key: ']' }) : [];
+  return next
+    ? clickable(
+        [span(t('Next: {title} (press {key})', { title: titleOf(next), key: ']' }), 'muted')],
+        { key: ']' },
+      )
+    : [];
 }
 
 function drawBody(state: LessonState, context: ScreenContext): Line[] {
@@ -108,7 +114,7 @@ function withGlossaryPopup(
   const lines = termLines(termsInView(page, state, context), textWidth - 4);
   const popup = panel({
     screenReader: context.screenReader,
-    title: [span(state.termsPopup === true ? 'Terms on screen' : 'Glossary', 'strong')],
+    title: [span(state.termsPopup === true ? t('Terms on screen') : t('Glossary'), 'strong')],
     lines,
     width: textWidth,
     height: Math.min(lines.length + 2, height),
@@ -130,7 +136,7 @@ function outlineLines(
   const currentSection = page.sections.findLastIndex((section) => section.start <= readingLine);
   return [
     [],
-    [span('In this lesson', 'muted')],
+    [span(t('In this lesson'), 'muted')],
     [],
     ...page.sections.map((section, index) =>
       pickable(
@@ -155,9 +161,9 @@ function quizLines(state: LessonState): Line[] {
   const correct = countCorrectAnswers(allQuestions, state.quiz);
   return [
     [],
-    [span('Quiz (first try)', 'muted')],
+    [span(t('Quiz (first try)'), 'muted')],
     [],
-    [span(`  ${correct} of ${allQuestions.length} correct`)],
+    [span(`  ${t('{correct} of {total} correct', { correct, total: allQuestions.length })}`)],
   ];
 }
 
@@ -172,5 +178,5 @@ function exerciseLines(state: LessonState, context: ScreenContext): Line[] {
     };
     return [span('  '), span(exercise.title), span(`  ${formatEarnedPoints(score)}`, 'muted')];
   });
-  return [[], [span('Exercise', 'muted')], [], ...lines];
+  return [[], [span(t('Exercise'), 'muted')], [], ...lines];
 }

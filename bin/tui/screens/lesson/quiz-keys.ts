@@ -1,6 +1,8 @@
 // Key bindings for the quiz questions in a lesson's text. Tab moves the focus from the text to a
 // question, where `quizKeys` apply until the reader leaves it. When the footer is short of space,
 // the highest `rank` is dropped first.
+
+import { msg, t } from '../../../../text/messages.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
@@ -17,8 +19,8 @@ type QuizKey = KeyBinding<LessonState, LessonKeyContext>;
 
 export const previousQuestionKey: QuizKey = {
   keys: ['shift+tab'],
-  description: 'Previous question',
-  disabledReason: ({ questionCount }) => questionCount === 0 && 'This lesson has no quiz.',
+  description: msg('Previous question'),
+  disabledReason: ({ questionCount }) => questionCount === 0 && msg('This lesson has no quiz.'),
   press: (state, context) => goToQuestion(state, context, -1),
 };
 
@@ -27,14 +29,14 @@ const digits = ['1', '2', '3', '4', '5', '6'];
 /** Lets the reader answer a visible question without focusing it first. */
 export const answerInViewKey: QuizKey = {
   keys: digits,
-  description: 'Answer the question on screen by number',
-  disabledReason: ({ questionCount }) => questionCount === 0 && 'This lesson has no quiz.',
+  description: msg('Answer the question on screen by number'),
+  disabledReason: ({ questionCount }) => questionCount === 0 && msg('This lesson has no quiz.'),
   press: answerInView,
 };
 
 const chooseUpKey: QuizKey = {
   keys: ['up', 'k'],
-  description: 'Previous choice',
+  description: msg('quiz::Previous choice'),
   disabledReason: isAnswered,
   press: (state, context) => applyQuizAction(state, context, { type: 'choose-next', by: -1 }),
 };
@@ -43,18 +45,18 @@ const chooseUpKey: QuizKey = {
 export const quizKeys: readonly QuizKey[] = [
   {
     keys: ['tab'],
-    description: 'Next question, or back to the text after the last one',
+    description: msg('Next question, or back to the text after the last one'),
     footer: ({ isLastQuestion }) => ({
       rank: 3,
-      label: isLastQuestion ? 'continue' : 'next question',
+      label: isLastQuestion ? msg('key::continue') : msg('key::next question'),
     }),
     press: (state, context) => goToQuestion(state, context, 1),
   },
   previousQuestionKey,
   {
     keys: ['down', 'j'],
-    description: 'Next choice',
-    footer: { rank: 1, label: 'choose' },
+    description: msg('quiz::Next choice'),
+    footer: { rank: 1, label: msg('key::choose') },
     pairedWith: chooseUpKey,
     disabledReason: isAnswered,
     press: (state, context) => applyQuizAction(state, context, { type: 'choose-next', by: 1 }),
@@ -62,23 +64,24 @@ export const quizKeys: readonly QuizKey[] = [
   chooseUpKey,
   {
     keys: digits,
-    description: 'Answer by number',
+    description: msg('Answer by number'),
     disabledReason: (keyContext) => keyContext.isCorrect && isAnswered(keyContext),
     press: answerByDigit,
   },
   {
     keys: ['enter', 'space'],
-    description: 'Submit the selected answer',
-    footer: { rank: 1, label: 'answer' },
+    description: msg('Submit the selected answer'),
+    footer: { rank: 1, label: msg('quiz::answer') },
     disabledReason: isAnswered,
     press: answerQuestion,
   },
   {
     keys: ['r'],
-    description: 'Try this question again',
+    description: msg('Try this question again'),
     // Retrying a correct answer works, but the footer doesn't suggest it.
-    footer: ({ isCorrect }) => (isCorrect ? null : { rank: 2, label: 'try again' }),
-    disabledReason: ({ isAnswered }) => !isAnswered && "You haven't answered this question yet.",
+    footer: ({ isCorrect }) => (isCorrect ? null : { rank: 2, label: msg('key::try again') }),
+    disabledReason: ({ isAnswered }) =>
+      !isAnswered && msg("You haven't answered this question yet."),
     press: (state, context) => applyQuizAction(state, context, { type: 'try-again' }),
   },
   ...lessonNavigationKeys,
@@ -95,7 +98,9 @@ export const quizKeys: readonly QuizKey[] = [
  * false.
  */
 function isAnswered(keyContext: LessonKeyContext): DisabledReason {
-  return keyContext.isAnswered && 'Already answered. Press r to try again, or Tab to continue.';
+  return (
+    keyContext.isAnswered && msg('Already answered. Press r to try again, or Tab to continue.')
+  );
 }
 
 /**
@@ -109,7 +114,7 @@ export function goToQuestion(
   const page = lessonPage(state, context);
   const index = state.quiz.focused === null ? chooseQuestion(state, page) : state.quiz.focused + by;
   if (index >= page.questions.length) return goPastQuestions(state, context);
-  if (index < 0) return { state, message: 'This is the first question.' };
+  if (index < 0) return { state, message: t('This is the first question.') };
   return applyQuizAction(state, context, { type: 'enter-question', at: index });
 }
 
@@ -155,7 +160,8 @@ function answerByDigit(
 ): Outcome<LessonState> {
   const { length } = getQuestions(state)[state.quiz.focused!]!.choices;
   const choice = Number(digit) - 1;
-  if (choice >= length) return { state, message: `Choose a number from 1 to ${length}.` };
+  if (choice >= length)
+    return { state, message: t('Choose a number from 1 to {count}.', { count: length }) };
   return answerQuestion(applyQuizAction(state, context, { type: 'choose', choice }).state, context);
 }
 
@@ -175,7 +181,7 @@ function answerInView(
       : [],
   );
   if (index === undefined || others.length > 0)
-    return { state, message: 'Press Tab to go to a question, then a number to answer it.' };
+    return { state, message: t('Press Tab to go to a question, then a number to answer it.') };
   return answerByDigit(
     applyQuizAction(state, context, { type: 'enter-question', at: index }).state,
     context,

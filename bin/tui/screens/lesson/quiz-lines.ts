@@ -7,6 +7,7 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { Question } from '../../ports.ts';
 import {
   getAnswer,
@@ -27,7 +28,12 @@ export function drawQuestion(
   const active = quiz.focused === index;
   const bar = span('┃ ', active ? 'focus' : 'border');
   const lines = [
-    [span(`Question ${index + 1} of ${total}`, active ? 'accent' : 'muted')],
+    [
+      span(
+        t('Question {number} of {total}', { number: index + 1, total }),
+        active ? 'accent' : 'muted',
+      ),
+    ],
     ...wrapLine(
       inlineMarkdown(question.question).map((part) => ({
         ...part,
@@ -88,8 +94,10 @@ function explanationLines(why: string, width: number): Line[] {
 function resultLines(question: Question, quiz: QuizState, active: boolean): Line[] {
   if (getAnswer(question, quiz) === undefined) return [];
   if (isAnsweredCorrectly(question, quiz)) return [[], correctLine(question, quiz)];
-  const retryPrompt = active ? ' Press r to try again.' : ' Press Tab to come back and try again.';
-  return [[], [span('✗ Not quite.', 'fail'), span(retryPrompt, 'muted')]];
+  const retryPrompt = active
+    ? t(' Press r to try again.')
+    : t(' Press Tab to come back and try again.');
+  return [[], [span(t('✗ Not quite.'), 'fail'), span(retryPrompt, 'muted')]];
 }
 
 function correctLine(question: Question, quiz: QuizState): Line {
@@ -97,7 +105,7 @@ function correctLine(question: Question, quiz: QuizState): Line {
     ({ correct }, choice) => !correct && wasTried(question, choice, quiz),
   );
   return [
-    span('✓ Correct.', 'pass'),
-    ...(hadWrongAnswer ? [span(' ✗ marks what you chose earlier.', 'muted')] : []),
+    span(t('✓ Correct.'), 'pass'),
+    ...(hadWrongAnswer ? [span(t(' ✗ marks what you chose earlier.'), 'muted')] : []),
   ];
 }

@@ -1,11 +1,11 @@
 import { finaleId } from '../../../../cluster/index.ts';
 import { type Line, span } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createSceneState } from '../scene/scene-state.ts';
 import { summaryTitle } from './summary-page.ts';
 import { createSummaryState } from './summary-state.ts';
-import { messages } from './wording.ts';
 
 /**
  * Announces that a pass just completed a component, and which key shows the summary. Returns null
@@ -15,7 +15,12 @@ export function completionNotice(context: ScreenContext): Line | null {
   const { completed } = context;
   return (
     completed && [
-      span(messages.completed(summaryTitle(completed.component, true, context)), 'pass'),
+      span(
+        t('{title}. Press ] for a summary.', {
+          title: summaryTitle(completed.component, true, context),
+        }),
+        'pass',
+      ),
     ]
   );
 }
@@ -52,6 +57,9 @@ export function goBackWithReminder<State>(state: State, context: ScreenContext):
   if (!completed) return leaving;
   const { component } = completed;
   const key = component === null ? 'I' : 'i';
-  const message = messages.summaryReminder(summaryTitle(component, true, context), key);
+  const message = t('{title}. Press {key} on the map for a summary.', {
+    title: summaryTitle(component, true, context),
+    key,
+  });
   return { ...leaving, message, context: { completed: component === null ? completed : null } };
 }

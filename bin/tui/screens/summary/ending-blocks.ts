@@ -7,12 +7,12 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
+import { joinItems, t } from '../../../../text/messages.ts';
 import type { BuiltSummary, FileStats, StatsByExercise } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { commandLines } from '../cluster/pane-texts.ts';
 import { suggestions } from './suggestions.ts';
-import { messages } from './wording.ts';
 
 /** Describes how much of the cluster the learner wrote and how much the course provides. */
 export function authorshipLines(
@@ -24,7 +24,7 @@ export function authorshipLines(
   const others =
     referenceCount > 0 ? builtWords.references(referenceCount) : builtWords.providedByCourse;
   const written = builtWords.written('You', passed.length, files);
-  return wrapLine([span(written), span(` ${others}`, 'muted')], width);
+  return wrapLine([span(written), span(t('sentences:: ') + others, 'muted')], width);
 }
 
 /** Lists each file that the learner wrote and what it does. */
@@ -35,7 +35,7 @@ export function learnerFileLines(
 ): Line[] {
   return passed.flatMap((exercise) => [
     ...fileNameLines(exercise, stats[exercise.id], width),
-    ...(exercise.does ? indentLines(wrapLine(line(exercise.does), width - 2), '  ') : []),
+    ...(exercise.does ? indentLines(wrapLine(line(t(exercise.does)), width - 2), '  ') : []),
   ]);
 }
 
@@ -47,7 +47,7 @@ function fileNameLines(
 ) {
   const name = [span('● ', 'pass'), span(file, 'strong')];
   if (!stats) return [name];
-  const note = line(`${builtWords.lines(stats)}, ${builtWords.tests(stats)}`, 'muted');
+  const note = line(joinItems([builtWords.lines(stats), builtWords.tests(stats)]), 'muted');
   const fits = lineWidth(name) + lineWidth(note) + 2 <= width;
   return fits ? [justifyLine(name, note, width)] : [name, [span('  '), ...note]];
 }
@@ -57,8 +57,11 @@ export function suggestionLines(context: ScreenContext, width: number): Line[] {
   const items = suggestions.flatMap(({ title, text, command }) => {
     const description = text(context);
     if (description === null) return [];
-    const lines = wrapLine([span(title, 'strong'), span(` ${description}`)], width - 2);
+    const lines = wrapLine(
+      [span(t(title), 'strong'), span(t('sentences:: ') + description)],
+      width - 2,
+    );
     return [...indentLines(lines, '• '), ...(command ? commandLines(command, width) : [])];
   });
-  return [line(messages.suggestionsHeading, 'heading'), ...items];
+  return [line(t('Where to go next'), 'heading'), ...items];
 }

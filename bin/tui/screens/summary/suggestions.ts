@@ -1,4 +1,5 @@
 import { titleOf } from '../../../../learner/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { findEnding } from '../../../built/built.ts';
 import { nextItem, type ScreenContext } from '../../session/screen-context.ts';
 
@@ -17,32 +18,32 @@ export interface Suggestion {
  */
 export const suggestions: readonly Suggestion[] = [
   {
-    title: 'Continue the course.',
+    title: msg('Continue the course.'),
     text: ({ outline, progress }) => {
       const next = nextItem(outline, progress);
-      return next ? `Press Enter to open “${titleOf(next)}”.` : null;
+      return next ? t('Press Enter to open “{title}”.', { title: titleOf(next) }) : null;
     },
   },
   {
-    title: 'Fix a broken cluster.',
-    text: () => 'Each goal is a small puzzle to solve with kubectl.',
+    title: msg('Fix a broken cluster.'),
+    text: () => t('Each goal is a small puzzle to solve with kubectl.'),
     command: 'npx course cluster goal',
   },
   {
-    title: 'Use your own cluster.',
-    text: () => 'Press K to watch it live. For kubectl, run:',
+    title: msg('Use your own cluster.'),
+    text: () => t('Press K to watch it live. For kubectl, run:'),
     command: 'npx course cluster up && npx course cluster shell',
   },
   {
-    title: 'Try real Kubernetes.',
-    text: () => 'The last lesson runs your code in a real cluster.',
+    title: msg('Try real Kubernetes.'),
+    text: () => t('The last lesson runs your code in a real cluster.'),
     command: 'npx course read addons/the-real-one',
   },
   {
-    title: 'Test your cluster.',
+    title: msg('Test your cluster.'),
     text: ({ outline, progress }) =>
       findEnding(outline, progress) === 'course'
-        ? 'See how much of the behavior in the official conformance tests it supports.'
+        ? t('See how much of the behavior in the official conformance tests it supports.')
         : null,
     command: 'npx course cluster check',
   },

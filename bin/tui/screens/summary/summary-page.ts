@@ -1,5 +1,5 @@
 import { warmUpId } from '../../../../content/index.ts';
-import { titleOf } from '../../../../learner/index.ts';
+import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
 import { sum } from '../../../../platform/index.ts';
 import {
   fitLine,
@@ -7,9 +7,10 @@ import {
   type Span,
   span,
   truncateLine,
+  widthOf,
   wrapLine,
 } from '../../../../text/index.ts';
-import { pluralize } from '../../../../text/words.ts';
+import { joinItems, plural, t } from '../../../../text/messages.ts';
 import {
   areAllExercisesPassed,
   findEnding,
@@ -34,9 +35,9 @@ import {
 import { createPage, type Page } from '../../text/page.ts';
 import { drawMap, largeMapSize } from '../home/cluster-map.ts';
 import { drawSmallMap } from '../home/small-map.ts';
+import { componentDescriptions } from './component-descriptions.ts';
 import { authorshipLines, learnerFileLines, suggestionLines } from './ending-blocks.ts';
 import type { SummaryState } from './summary-state.ts';
-import { componentDescriptions, messages } from './wording.ts';
 
 const maxTextWidth = 76;
 
@@ -86,8 +87,10 @@ function finalSummaryBlocks(files: StatsByExercise, context: ScreenContext): Lin
   const summary = summarizeBuilt(context.outline, context.progress);
   const items = summary.ending === 'course' ? clusterItems(context.outline) : [];
   const notes = [
-    ...(items.length > 0 ? [`${formatStats(items, context)}.`] : []),
-    messages.files(context.workspace),
+    ...(items.length > 0 ? [t('{summary}.', { summary: formatStats(items, context) })] : []),
+    t('Your code is in {path}. To see this page again, press I on the map.', {
+      path: context.workspace,
+    }),
   ];
   return [
     [titleLine(null, true, context), ...authorshipLines(summary, files, width)],
@@ -121,7 +124,9 @@ function headerLines(
 ): Line[] {
   const isComplete = areAllExercisesPassed(items, context.progress);
   const description =
-    component === null ? describeCluster(items, context) : (componentDescriptions[component] ?? '');
+    component === null
+      ? describeCluster(items, context)
+      : t(componentDescriptions[component] ?? '');
   return [
     titleLine(component, isComplete, context),
     ...wrapLine([span(description)], width),
@@ -134,7 +139,14 @@ function headerLines(
 function describeCluster(items: readonly OutlineItem[], context: ScreenContext): string {
   const parts = items.filter(({ id }) => isClusterPart(id, context));
   const { passed, exercises } = getTotals(parts, context.progress);
-  return messages.clusterProgress(passed, exercises);
+  return passed === 0
+    ? t(
+        "You haven't built any components yet. Each exercise you pass becomes part of your cluster.",
+      )
+    : t(
+        "You've written {passed} of its {exercises} components. Each exercise you pass adds another.",
+        { passed, exercises },
+      );
 }
 
 /** Returns the title of a component or the cluster, or of its completion if `isComplete` is set. */
@@ -145,10 +157,10 @@ export function summaryTitle(
 ): string {
   if (component === null) {
     const end = isComplete && findEnding(outline, progress);
-    return end ? builtWords.endings[end] : 'Your cluster';
+    return end ? builtWords.endings[end] : t('Your cluster');
   }
   const title = outline.components.find(({ id }) => id === component)?.title ?? component;
-  return isComplete ? messages.componentComplete(title) : title;
+  return isComplete ? t('{title} is complete', { title }) : title;
 }
 
 function formatStats(items: readonly OutlineItem[], { progress }: ScreenContext): string {
@@ -159,23 +171,27 @@ function formatStats(items: readonly OutlineItem[], { progress }: ScreenContext)
     .filter(({ kind }) => kind === 'exercise')
     .map(({ id }) => exerciseProgress(progress, id));
   const hints = sum(exerciseProgresses.flatMap((entry) => Object.values(entry.hints)));
-  return [
-    `${passed} of ${exercises} exercises`,
-    `${points} of ${totalPoints} points`,
-    `${read} of ${lessons.length} lessons read`,
-    pluralize(sum(exerciseProgresses.map(({ attempts }) => attempts)), 'attempt'),
-    hints === 0 ? 'no hints' : pluralize(hints, 'hint'),
+  const attempts = sum(exerciseProgresses.map((entry) => entry.attempts));
+  return joinItems([
+    t('{passed} of {exercises} exercises', { passed, exercises }),
+    formatEarnedPoints({ earned: points, worth: totalPoints }),
+    t('{read} of {total} lessons read', { read, total: lessons.length }),
+    plural('{count} attempt', '{count} attempts', attempts),
+    hints === 0 ? t('no hints') : plural('{count} hint', '{count} hints', hints),
     ...formatDateRange(exerciseProgresses.flatMap(({ firstPassedAt }) => firstPassedAt ?? [])),
-  ].join(', ');
+  ]);
 }
 
 /** Formats the date range from the first pass to the last. */
 function formatDateRange(passes: readonly number[]): string[] {
   if (passes.length === 0) return [];
-  const [first, last] = [Math.min(...passes), Math.max(...passes)].map((time) =>
-    new Date(time).toISOString().slice(0, 10),
-  );
-  return [first === last ? `on ${first}` : `from ${first} to ${last}`];
+  const formatDay = (time: number) => new Date(time).toISOString().slice(0, 10);
+  const [first, last] = [formatDay(Math.min(...passes)), formatDay(Math.max(...passes))];
+  return [
+    first === last
+      ? t('on {date}', { date: first })
+      : t('dates::from {first} to {last}', { first, last }),
+  ];
 }
 
 function exerciseLines(
@@ -190,7 +206,7 @@ function exerciseLines(
 
 function exerciseLine(item: ExerciseItem, context: ScreenContext, width: number): Line {
   const { bestPoints } = exerciseProgress(context.progress, item.id);
-  const points = `${bestPoints} of ${maxPoints(item.exercise)}`;
+  const points = t('{number} of {total}', { number: bestPoints, total: maxPoints(item.exercise) });
   const symbol = statusSymbol(getItemStatus(item, context.progress));
   return tableLine(symbol, [titleOf(item), item.exercise.file, points], width);
 }
@@ -207,7 +223,11 @@ function componentLines(context: ScreenContext, width: number): Line[] {
     return [
       tableLine(
         statusSymbol(areAllExercisesPassed(items, context.progress) ? 'done' : 'open'),
-        [title, `${passed} of ${exercises} built`, `${points} of ${totalPoints}`],
+        [
+          title,
+          t('{built} of {total} built', { built: passed, total: exercises }),
+          t('{number} of {total}', { number: points, total: totalPoints }),
+        ],
         width,
       ),
     ];
@@ -226,7 +246,7 @@ function tableLine(
     ...fitLine([span(title)], titleWidth - 1),
     span(' '),
     ...fitLine([span(note, 'muted')], width - titleWidth - 14),
-    span(points.padStart(12), 'muted'),
+    span(' '.repeat(Math.max(0, 12 - widthOf(points))) + points, 'muted'),
   ];
 }
 
@@ -239,8 +259,8 @@ function nextLines(items: readonly OutlineItem[], context: ScreenContext, width:
     ...(next
       ? [
           isComplete && unread.length > 0 && next.id === unread[0]!.id
-            ? messages.keepReading
-            : messages.next(titleOf(next)),
+            ? t('Press Enter to keep reading.')
+            : t('Next: {title} (press {key})', { title: titleOf(next), key: 'Enter' }),
         ]
       : []),
   ];
@@ -250,6 +270,6 @@ function nextLines(items: readonly OutlineItem[], context: ScreenContext, width:
 /** Lists up to three unread lessons by title, and counts them if there are more. */
 function unreadText(titles: readonly string[]): string {
   return titles.length > 3
-    ? messages.unreadMany(titles.length, titles[0]!)
-    : messages.unread(titles);
+    ? t('Still unread: {title} and {count} more.', { title: titles[0]!, count: titles.length - 1 })
+    : t('Still unread: {titles}.', { titles: joinItems(titles) });
 }

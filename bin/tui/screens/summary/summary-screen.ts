@@ -1,5 +1,6 @@
 import { finaleId } from '../../../../cluster/index.ts';
 import { fitBlock, indentLines, type Line, span } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { findEnding, summarizeBuilt } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { bodyRows } from '../../components/layout.ts';
@@ -15,7 +16,6 @@ import { createSceneState } from '../scene/scene-state.ts';
 import type { Screen } from '../screen.ts';
 import { isFinalSummary, summaryPage, summaryTitle, summaryWidth } from './summary-page.ts';
 import type { SummaryState } from './summary-state.ts';
-import { messages } from './wording.ts';
 
 interface SummaryKeyContext extends MoveKeyContext, ContinueKeyContext {
   /** Whether this is the final summary, and whether any exercise has passed. */
@@ -32,13 +32,13 @@ export const summaryScreen: Screen<SummaryState, SummaryKeyContext> = {
   kind: 'part',
   modes: {
     part: {
-      title: "What you've built",
+      title: msg("What you've built"),
       keys: [
         ...pagerKeys(scroll),
         {
           keys: ['enter', 'c'],
-          description: 'Continue with the next lesson or exercise',
-          footer: { rank: 1, label: 'next' },
+          description: msg('Continue with the next lesson or exercise'),
+          footer: { rank: 1, label: msg('key::next') },
           disabledReason: ifAllFinished,
           press: (state, { outline, progress }) => {
             const item = nextItem(outline, progress)!;
@@ -47,16 +47,17 @@ export const summaryScreen: Screen<SummaryState, SummaryKeyContext> = {
         },
         {
           keys: ['s'],
-          description: 'Save this page as Markdown for a README',
-          footer: ({ isFinal }) => ({ rank: isFinal ? 2 : 8, label: 'save' }),
+          description: msg('Save this page as Markdown for a README'),
+          footer: ({ isFinal }) => ({ rank: isFinal ? 2 : 8, label: msg('key::save') }),
           disabledReason: ({ hasPassedAny }) => !hasPassedAny && builtWords.nothingBuilt,
           press: (state) => ({ state, effects: [{ effect: 'export-built' }] }),
         },
         {
           keys: ['w'],
-          description: 'Watch a Pod travel through your components (after the last ★)',
-          footer: { rank: 3, label: 'watch' },
-          disabledReason: ({ isFinal }) => !isFinal && messages.sceneUnavailable,
+          description: msg('Watch a Pod travel through your components (after the last ★)'),
+          footer: { rank: 3, label: msg('key::watch') },
+          disabledReason: ({ isFinal }) =>
+            !isFinal && t("This scene plays from the whole cluster's page, after the last ★."),
           press: (state, context) => ({
             state,
             navigation: { to: 'screen', screen: createSceneState(finaleId, context) },
@@ -109,7 +110,14 @@ function markSeen({ component }: SummaryState) {
 function drawStatus(state: SummaryState, context: ScreenContext): Line {
   if (!isFinalSummary(state, context)) return [];
   const { atEnd } = scrollEdges(summaryPage(state, context), state.top);
-  return [span(atEnd ? messages.save : messages.scrollPrompt, 'accent')];
+  return [
+    span(
+      atEnd
+        ? t('Press s to save this page as Markdown for a README.')
+        : t('Press Space for next steps, or s to save this page.'),
+      'accent',
+    ),
+  ];
 }
 
 function scroll(state: SummaryState, context: ScreenContext, to: Movement) {

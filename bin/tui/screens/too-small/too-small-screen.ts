@@ -1,4 +1,5 @@
 import { centerLine, fitBlock, type Line, span, wrapLine } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { minTerminalSize } from '../../components/layout.ts';
 import { quitKey, suspendKey } from '../../input/app-keys.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -12,7 +13,7 @@ export const tooSmallScreen: Screen = {
   kind: 'too-small',
   modes: {
     'too-small': {
-      title: 'Terminal too small',
+      title: msg('Terminal too small'),
       ignoresUnboundKeys: true,
       keys: [suspendKey, quitKey],
     },
@@ -23,7 +24,10 @@ export const tooSmallScreen: Screen = {
 };
 
 function drawMessage(_: ScreenState, { size }: ScreenContext): Line[] {
-  const text = `This terminal is ${size.columns}×${size.rows}. Resize it to at least ${minTerminalSize.columns}×${minTerminalSize.rows}, or press q to quit.`;
+  const text = t('This terminal is {size}. Resize it to at least {minimum}, or press q to quit.', {
+    size: `${size.columns}×${size.rows}`,
+    minimum: `${minTerminalSize.columns}×${minTerminalSize.rows}`,
+  });
   const rows = Math.max(1, size.rows - 1);
   const lines = wrapLine([span(text)], Math.max(10, size.columns - 4)).map((row) =>
     centerLine(row, size.columns),

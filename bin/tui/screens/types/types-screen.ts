@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import { appKeys, backKey, suspendKey, textInputQuitKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
@@ -31,26 +32,26 @@ const stepBackKey: TypesKey = {
   },
 };
 
-const up = moveKey(move, 'up', ['up', 'ctrl+p'], 'Move up');
+const up = moveKey(move, 'up', ['up', 'ctrl+p'], msg('Move up'));
 
 const listKeys: readonly TypesKey[] = [
   {
-    ...moveKey(move, 'down', ['down', 'ctrl+n'], 'Move down'),
-    footer: { rank: 2, label: 'move' },
+    ...moveKey(move, 'down', ['down', 'ctrl+n'], msg('Move down')),
+    footer: { rank: 2, label: msg('key::move') },
     pairedWith: up,
   },
   up,
-  moveKey(move, 'page-down', ['pagedown'], 'Page down'),
-  moveKey(move, 'page-up', ['pageup'], 'Page up'),
+  moveKey(move, 'page-down', ['pagedown'], msg('Page down')),
+  moveKey(move, 'page-up', ['pageup'], msg('Page up')),
   {
     keys: ['enter'],
-    description: 'Show the declaration',
-    footer: { rank: 1, label: 'open' },
-    disabledReason: ({ canOpen }) => !canOpen && 'The list is empty.',
+    description: msg('Show the declaration'),
+    footer: { rank: 1, label: msg('key::open') },
+    disabledReason: ({ canOpen }) => !canOpen && msg('The list is empty.'),
     press: drillDown,
   },
   stepBackKey,
-  { ...textInputQuitKey, footer: { rank: 4, label: 'quit' } },
+  { ...textInputQuitKey, footer: { rank: 4, label: msg('key::quit') } },
   suspendKey,
 ];
 
@@ -58,15 +59,15 @@ const typeKeys: readonly TypesKey[] = [
   ...pagerKeys(move),
   {
     keys: ['enter'],
-    description: 'List the types this one uses',
-    footer: { rank: 1, label: 'related types' },
-    disabledReason: ({ canOpen }) => !canOpen && "This type doesn't use any other kit types.",
+    description: msg('List the types this one uses'),
+    footer: { rank: 1, label: msg('key::related types') },
+    disabledReason: ({ canOpen }) => !canOpen && msg("This type doesn't use any other kit types."),
     press: drillDown,
   },
   {
     keys: ['/'],
-    description: 'Search the whole kit',
-    footer: { rank: 3, label: 'search' },
+    description: msg('Search the whole kit'),
+    footer: { rank: 3, label: msg('key::search') },
     press: (state) => ({ state: pushView(state, listView(null)) }),
   },
   stepBackKey,
@@ -82,14 +83,14 @@ export const typesScreen: Screen<TypesState, TypesKeyContext> = {
   kind: 'types',
   modes: {
     'types-list': {
-      title: 'Kit types',
+      title: msg('Kit types'),
       keys: listKeys,
       onTextInput: (state, _, edit) => {
         const view = state.view as ListView;
         return { state: { ...state, view: { ...view, query: edit(view.query), selected: 0 } } };
       },
     },
-    'types-type': { title: 'Type details', keys: typeKeys },
+    'types-type': { title: msg('Type details'), keys: typeKeys },
   },
   mode: ({ view }) => `types-${view.kind}`,
   keyContext: getTypesKeyContext,

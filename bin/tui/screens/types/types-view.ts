@@ -1,4 +1,5 @@
 import { fitBlock, fitLine, type Line, pickable, span, withStyle } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
 import { renderDeclaration, renderTypeSummaries } from '../../../kit-types/render-types.ts';
 import { bodyRows } from '../../components/layout.ts';
@@ -12,7 +13,7 @@ import type { ListView, TypesState, TypeView } from './types-state.ts';
 /** Renders the kit types screen, which shows either a list of types or one declaration. */
 export const typesView: ScreenView<TypesState> = {
   header: ({ exercise }) => [
-    [span('Types', 'title'), span('  in course/kit', 'muted')],
+    [span(t('Types'), 'title'), span(`  ${t('in course/kit')}`, 'muted')],
     [span(exercise, 'muted')],
   ],
   body: (state, context) =>
@@ -67,11 +68,18 @@ function drawList(state: TypesState, view: ListView, context: ScreenContext): Li
     ...panel({
       screenReader,
       title: [span(titleOf(view), 'strong')],
-      note: [span(types.length > 0 ? `${view.selected + 1} of ${types.length}` : '', 'muted')],
+      note: [
+        span(
+          types.length > 0
+            ? t('{number} of {total}', { number: view.selected + 1, total: types.length })
+            : '',
+          'muted',
+        ),
+      ],
       lines:
         types.length > 0
           ? lines
-          : [[span('No matches. Type part of a name, or a full field name.')]],
+          : [[span(t('No matches. Type part of a name, or a full field name.'))]],
       width: size.columns,
       height: rows + panelBorder.rows,
       focused: true,
@@ -80,7 +88,7 @@ function drawList(state: TypesState, view: ListView, context: ScreenContext): Li
 }
 
 function queryLine({ query }: ListView): Line {
-  const placeholder = query === '' ? 'Type a name or a field to search the whole kit.' : '';
+  const placeholder = query === '' ? t('Type a name or a field to search the whole kit.') : '';
   return [
     span(' › ', 'accent'),
     span(query, 'strong'),
@@ -90,8 +98,8 @@ function queryLine({ query }: ListView): Line {
 }
 
 function titleOf({ usedBy, query }: ListView): string {
-  if (query.trim() !== '') return 'Matches in the kit';
-  return usedBy === null ? 'Imported by the stub' : `Types used by ${usedBy}`;
+  if (query.trim() !== '') return t('Matches in the kit');
+  return usedBy === null ? t('Imported by the stub') : t('Types used by {name}', { name: usedBy });
 }
 
 function drawType(view: TypeView, context: ScreenContext): Line[] {
