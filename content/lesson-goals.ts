@@ -1,4 +1,5 @@
 import type { Goal } from '../cluster/index.ts';
+import { t } from '../text/messages.ts';
 import { moreTitle } from './lesson.ts';
 import { phrase, type Wording } from './wording.ts';
 
@@ -19,7 +20,7 @@ export function addGoals(
     .filter(({ lesson }) => lesson === id)
     .map(
       ({ name, title, level }) =>
-        `${title} (${level}):\n\n\`\`\`sh\nnpx course cluster goal ${name}\n\`\`\``,
+        `${t('{title} ({level}):', { title, level: t(`difficulty::${level}`) })}\n\n\`\`\`sh\nnpx course cluster goal ${name}\n\`\`\``,
     );
   if (items.length === 0) return body;
   const section = [

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { originalLanguage } from '../text/index.ts';
 import { type Exercise, publicFiles } from './catalog.ts';
 
-/** The Markdown of a brief, hints or a guide, without the comment that starts a translated file. */
+/** The Markdown of a text such as a brief, without the comment that starts a translated file. */
 export interface TextFile {
   readonly text: string;
   /** The requested language, or English if there is no such translation. */
@@ -26,9 +26,13 @@ export function listLanguages(root: string): string[] {
 export function readTextFile(
   { dir }: Pick<Exercise, 'dir'>,
   kind: 'brief' | 'hints' | 'guide',
-  language: string = originalLanguage,
+  language?: string,
 ): TextFile {
-  const original = join(dir, publicFiles[kind]);
+  return readTranslation(join(dir, publicFiles[kind]), language);
+}
+
+/** Reads the translation of the Markdown file at `original`, or that file if there is none. */
+export function readTranslation(original: string, language: string = originalLanguage): TextFile {
   const path = original.replace(/md$/, `${language}.md`);
   if (language === originalLanguage || !existsSync(path))
     return { text: readFileSync(original, 'utf8'), language: originalLanguage, path: original };

@@ -39,7 +39,7 @@ export function createContentPort(
   return {
     prepare: () => cache().prepare(),
     outline: () => context.course.outline,
-    goals: () => readGoals(courseRoot),
+    goals: () => readGoals(courseRoot, context.course.wording?.language),
     lesson: (id) => cache().open(id),
     exercise: (id) => readExerciseText(context.exercise(id), context.course.wording),
     texts: () => texts(context.course.outline, cache().glossary, context.course.wording?.language),
@@ -104,7 +104,7 @@ class LessonCache {
     );
     const header = findLesson(lessonHeaders, id);
     const lesson = withSimulationTitles(
-      this.readLesson(header, this.glossary!, readGoals(courseRoot)),
+      this.readLesson(header, this.glossary!, readGoals(courseRoot, header.wording?.language)),
     );
     this.lessons.set(id, lesson);
     return lesson;

@@ -23,6 +23,8 @@ export interface Goal {
   readonly hints: readonly string[];
   /** Explains what happened under the hood. Shown once the goal is reached. */
   readonly explanation: string;
+  /** Whether the texts are a model's translation, which the learner must be told. */
+  readonly isTranslated?: boolean;
   /** The exercises that implement the components mentioned in the explanation. */
   readonly exercises: readonly string[];
   /** The ID of the lesson that teaches the background. That lesson links back to the goal. */

@@ -1,7 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { AuthorError, parseContentJson, parseHints } from '../../../exercises/index.ts';
+import {
+  AuthorError,
+  parseContentJson,
+  parseHints,
+  readTranslation,
+} from '../../../exercises/index.ts';
 import { domainsOf, type Exam } from './domains.ts';
 import { type Goal, goalNeeds } from './goal.ts';
 
@@ -23,25 +28,27 @@ const GoalMetadataSchema = v.strictObject({
 });
 
 /**
- * Reads all goals under the course's `root` directory, sorted from easy to hard. Throws
- * AuthorError.
+ * Reads all goals under the course's `root` directory, sorted from easy to hard. A goal that
+ * isn't available in `language` stays English. Throws AuthorError.
  */
-export function readGoals(root: string): Goal[] {
+export function readGoals(root: string, language?: string): Goal[] {
   const dir = join(root, 'cluster', 'goals');
   return readdirSync(dir)
     .filter((name) => existsSync(join(dir, name, 'goal.json')))
-    .map((name) => readGoal(join(dir, name), name))
+    .map((name) => readGoal(join(dir, name), name, language))
     .sort((a, b) => a.order - b.order);
 }
 
-function readGoal(dir: string, name: string): Goal {
+function readGoal(dir: string, name: string, language?: string): Goal {
   const [metadataPath, markdownPath, objectsPath] = ['goal.json', 'goal.md', 'objects.yaml'].map(
     (file) => join(dir, file),
   ) as [string, string, string];
+  const { text, path } = readTranslation(markdownPath, language);
   return {
     name,
     ...parseContentJson(GoalMetadataSchema, readFileSync(metadataPath, 'utf8'), metadataPath),
-    ...parseGoalMarkdown(readFileSync(markdownPath, 'utf8'), markdownPath),
+    ...parseGoalMarkdown(text, path),
+    isTranslated: path !== markdownPath,
     objects: existsSync(objectsPath) ? readFileSync(objectsPath, 'utf8') : '',
   };
 }
