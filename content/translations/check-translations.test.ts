@@ -154,9 +154,9 @@ it.each<[string, string, string | RegExp, string, string]>([
   ['a changed question id', lesson, 'id: ends', 'id: end', ':39: this question has "id: end" and lacks "id: ends"'],
   ['a changed correct answer', lesson, /Early(.*\n.*), correct: true/, 'Early, correct: true$1', ':42: this choice has "correct: true"'],
   ['a changed rule number', brief, '2. Two', '3. Two', ':10: this list item has "3." and lacks "2."'],
-  ['a changed step number', brief, 'step 1', 'step 2', ':5: this paragraph has "**Granting** (step 2:"'],
-  ['a translated step', brief, 'Granting', '授予', ':5: this paragraph has "**授予** (step 1:"'],
-  ['bold text that separates rules from their step', brief, 'Begin', '**开始**', ':7: this paragraph has "**开始**", unlike brief.md:5. Fix: start a line with bold text only'],
+  ['a changed step number', brief, 'step 1', 'step 2', ':5: this paragraph has "**Granting** (step 2)"'],
+  ['a step title that is not in the catalog', brief, 'Granting', '授予', ':5: this paragraph has "**授予** (step 1)"'],
+  ['bold text that separates rules from their step', brief, 'Begin', '**开始**', ':7: this paragraph has "**…**", unlike brief.md:5. Fix: start a line with bold text only'],
   ['a translated keyword', brief, 'Out of scope', '范围', ':12: this heading ## lacks "## Out of scope"'],
   ['a translated group', hints, 'Granting', '授予', ':3: this heading ## has "## 授予"'],
   ['a missing hint', hints, '3. Three\n', '', ': is missing the list item at hints.md:5'],
@@ -170,6 +170,24 @@ it.each<[string, string, string | RegExp, string, string]>([
 ])('reports %s', (_, path, from, to, finding) => {
   edit(path, from, to);
   expect(check()[0]).toContain(path + finding);
+});
+
+it.each([
+  ['**授予**（第 1 步：`grant`）', '**过期**', '**自由发挥**', ''],
+  ['**授予** (1. lépés: `grant`)', '**Expiry**', '**Your choice**', ''],
+  ['**Granting** (step 1: `grant`)', '**Expiry**', '**Your choice**', ''],
+  ['**发放**（第 1 步：`grant`）', '**过期**', '**自由发挥**', 'lacks "**授予** (step 1)"'],
+  ['**授予**（第 2 步：`grant`）', '**过期**', '**自由发挥**', 'lacks "**授予** (step 1)"'],
+  ['**授予** 第 1 步：`grant`', '**过期**', '**自由发挥**', 'lacks "**授予** (step 1)"'],
+  ['**授予**（第 1 步：`grant`）', '**到期**', '**自由发挥**', 'lacks "**过期**"'],
+  ['**授予**（第 1 步：`grant`）', '**过期**', '自由发挥', 'lacks "**…**"'],
+])('compares the headings %s, %s and %s with the catalog', (step, group, other, finding) => {
+  write('exercises/etcd/lease/exercise.json', '{ "points": { "Granting": 1, "Expiry": 1 } }');
+  write('locales/zh-CN/steps.json', '{ "step::Granting": "授予", "step::Expiry": "过期" }');
+  edit('exercises/etcd/lease/brief.md', 'Begin.', '**Expiry**\n\n**Your choice**');
+  edit(brief, /\*\*Granting.*Begin\./s, [step, group, other].join('\n\n'));
+  const findings = check().filter((message) => !message.includes('is stale'));
+  expect(findings).toEqual(finding ? [expect.stringContaining(finding)] : []);
 });
 
 it('reports all problems at once, and a missing paragraph only once', () => {

@@ -1,10 +1,14 @@
-import { existsSync } from 'node:fs';
-import { basename, sep } from 'node:path';
-import { AuthorError, listLanguages } from '../../exercises/index.ts';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, sep } from 'node:path';
+import * as v from 'valibot';
+import { AuthorError, listLanguages, parseContentJson } from '../../exercises/index.ts';
 import { originalLanguage } from '../../text/index.ts';
 import { type Glossary, readGlossary } from '../glossary.ts';
+import { readMessages } from '../read-messages.ts';
 import { readWording } from '../read-wording.ts';
+import { BriefHeadings } from './brief-headings.ts';
 import { compareSegments } from './compare-segments.ts';
+import { listStepTitles } from './extract-messages.ts';
 import { findTranslations, type Translation } from './find-translations.ts';
 import { SegmentReader } from './read-segments.ts';
 import { checkStamp } from './stamp.ts';
@@ -29,7 +33,7 @@ export function checkTranslations(root: string, folder = root): AuthorError[] {
       const stale = checkStamp(translation);
       try {
         if (translation.kind === 'wording') readWording(root, translation.language);
-        return [...stale, ...checkContent(translation, getGlossary)];
+        return [...stale, ...checkContent(root, translation, getGlossary)];
       } catch (error) {
         if (error instanceof AuthorError) return [...stale, error];
         throw error;
@@ -74,13 +78,22 @@ function isCanonicalTag(tag: string): boolean {
  * is checked.
  */
 function checkContent(
+  root: string,
   translation: Translation,
   getGlossary: (language: string) => Glossary,
 ): AuthorError[] {
   const { kind, file, original, language } = translation;
   if (kind === 'manual') return [];
-  const english = new SegmentReader(original, kind, getGlossary(originalLanguage));
-  const translated = new SegmentReader(file, kind, getGlossary(language));
+  const headings = kind === 'brief' ? readBriefHeadings(root, translation) : undefined;
+  const english = new SegmentReader(original, kind, getGlossary(originalLanguage), headings);
+  const translated = new SegmentReader(file, kind, getGlossary(language), headings);
   const differences = compareSegments(translation, english.read(true), translated.read(false));
   return [...translated.errors, ...differences];
+}
+
+function readBriefHeadings(root: string, { original, language }: Translation): BriefHeadings {
+  const file = join(dirname(original), 'exercise.json');
+  const json = existsSync(file) ? readFileSync(file, 'utf8') : '{}';
+  const exercise: object = parseContentJson(v.looseObject({}), json, file);
+  return new BriefHeadings(listStepTitles(exercise), readMessages(root, language));
 }

@@ -17,7 +17,7 @@ const byInvariants: MatchKey = ({ kind, invariants, parts = [] }) =>
 const citationPattern = /\b(?:rule|step)s? \d+(?:(?:,| and| or| to) \d+)*/gi;
 
 const boldTitleFix =
-  'start a line with bold text only where the original does, and keep that text in English: it names the tests for the rules below';
+  'start a line with bold text only where the original does, and give a step or test group its step:: title from locales/, or its English title';
 
 /**
  * Reports where a translation's structure differs from its original. Skips anything that couldn't

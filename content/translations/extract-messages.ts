@@ -50,7 +50,12 @@ function extractFromCode(code: string): string[] {
   );
 }
 
-function extractFromExercise({ does, steps, points }: ExerciseTexts): string[] {
-  const titles = Object.keys({ ...steps, ...points }).map((title) => `step::${title}`);
-  return does ? [does, ...titles] : titles;
+function extractFromExercise(exercise: ExerciseTexts): string[] {
+  const titles = listStepTitles(exercise).map((title) => `step::${title}`);
+  return exercise.does ? [exercise.does, ...titles] : titles;
+}
+
+/** Returns the English titles of an exercise's steps and test groups. */
+export function listStepTitles({ steps, points }: ExerciseTexts): string[] {
+  return Object.keys({ ...steps, ...points });
 }

@@ -7,6 +7,7 @@ import { getFenceLanguage, isMoreHeading, lex } from '../markdown/markdown.ts';
 import { toPlainText } from '../markdown/prose.ts';
 import { readQuiz } from '../markdown/quiz.ts';
 import { readYaml } from '../yaml.ts';
+import type { BriefHeadings } from './brief-headings.ts';
 import type { Translation } from './find-translations.ts';
 import { readText } from './stamp.ts';
 
@@ -28,12 +29,9 @@ export interface Segment {
   readonly parts?: readonly Segment[];
 }
 
-/**
- * Patterns that the course parses, so they must stay in English. In a brief, bold text at the start
- * of a line names the tests for the rules below it.
- */
+/** Patterns that the course parses, so they must stay in English. */
 const keywords: Partial<Record<Translation['kind'], RegExp>> = {
-  brief: /^## (?:Upstream source|Out of scope)$|^\*\*.+?\*\*(?: \(step \d+:?)?/gm,
+  brief: /^## (?:Upstream source|Out of scope)$/gm,
   hints: /^## .*/gm,
   guide: /^## .*/gm,
   goal: /^## .*/gm,
@@ -53,6 +51,7 @@ export class SegmentReader {
     private readonly file: string,
     private readonly kind: Translation['kind'],
     private readonly glossary: Glossary,
+    private readonly headings?: BriefHeadings,
   ) {
     this.lines = readText(file).split('\n');
   }
@@ -114,9 +113,15 @@ export class SegmentReader {
     }
     if (type === 'table') return this.readTable(token as Tokens.Table);
     const kind = type === 'heading' ? `heading ${'#'.repeat(token.depth)}` : 'paragraph';
-    const pattern = type === 'text' ? undefined : keywords[this.kind];
-    const invariants = isMoreHeading(token) ? [raw.trim()] : pattern && raw.match(pattern);
-    return this.readProse(kind, [token], raw, invariants);
+    return this.readProse(kind, [token], raw, this.readKeywords(token));
+  }
+
+  private readKeywords(token: Token): string[] {
+    const { type, raw } = token;
+    if (isMoreHeading(token)) return [raw.trim()];
+    const pattern = keywords[this.kind];
+    if (!pattern || type === 'text') return [];
+    return [...(raw.match(pattern) ?? []), ...(this.headings?.read(raw) ?? [])];
   }
 
   private readTable({ header, rows, raw }: Tokens.Table): Segment {

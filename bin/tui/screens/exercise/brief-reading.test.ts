@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { EvaluatedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/line.ts';
+import { withMessages } from '../../../../text/messages.ts';
 import { createFixturePorts } from '../../fixture/ports.ts';
 import { createScreenContext } from '../../session/create-screen-context.ts';
 import { topLineAt } from '../../text/page.ts';
@@ -38,6 +39,18 @@ function topLine(state: ExerciseState): string {
 
 it('scrolls the brief to the next step once a step passes', () => {
   expect(topLine(scrollToCurrentStep(opened, firstStep, context))).toMatch(/^Get \(step 2/);
+});
+
+it.each([
+  ['**读取**（第 2 步：`get`）', '读取（第 2 步'],
+  ['**Get** (step 2: `get`)', 'Get (step 2'],
+])('finds the heading %s in a translated brief', (heading, expected) => {
+  const text = { brief: brief.replace(/\*\*Get.*/, heading), hints: [] };
+  withMessages({ language: 'zh-CN', messages: { 'step::Get': '读取' } }, () => {
+    expect(topLine(scrollToCurrentStep({ ...opened, text }, firstStep, context))).toContain(
+      expected,
+    );
+  });
 });
 
 it('keeps the scroll position while the current step stays the same', () => {

@@ -1,4 +1,8 @@
-import type { EvaluatedStep } from '../../../../grader/index.ts';
+import {
+  type EvaluatedStep,
+  parseStepNumber,
+  translateStepTitle,
+} from '../../../../grader/index.ts';
 import { plainText } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
@@ -40,9 +44,16 @@ export function scrollToCurrentStep(
   const step = getFocusedStep(state);
   if (!state.text || !step || step.number === (previousStep?.number ?? 1)) return state;
   const { brief } = exercisePages(state, context);
-  const line = brief.lines.findIndex((row) => plainText(row).startsWith(`${step.title} (step `));
+  const line = brief.lines.findIndex((row) => isStepHeading(plainText(row), step));
   if (line < 0) return state;
   return { ...state, reading: { ...state.reading, position: positionAt(line, brief) } };
+}
+
+/** A translated brief may have either the translated title or the English one. */
+function isStepHeading(text: string, { title, number }: EvaluatedStep): boolean {
+  return [title, translateStepTitle(title)].some(
+    (each) => text.startsWith(each) && parseStepNumber(text.slice(each.length)) === number,
+  );
 }
 
 /**
