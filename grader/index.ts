@@ -16,6 +16,7 @@ export { maxFileBytes } from './max-file-size.ts';
 export { listModulePaths } from './module-paths.ts';
 export {
   formatRuleNumbers,
+  formatRuleRange,
   getGroupRules,
   parseRules,
   type Rule,
@@ -40,7 +41,7 @@ export { withReadablePath } from './report/readable-path.ts';
 export { type Reporter, reporters } from './report/reporters.ts';
 export { formatResultsJson } from './report/results-json.ts';
 export { formatStepReport } from './report/step-report.ts';
-export { parseStepNumber, translateStepTitle } from './report/step-title.ts';
+export { parseStepNumber, translateAwaitedStep, translateStepTitle } from './report/step-title.ts';
 export { formatTextReport, formatTypeErrors } from './report/text.ts';
 export { findLikelyTypeError, formatTypeError } from './report/type-errors.ts';
 export { wording } from './report/wording.ts';

@@ -1,4 +1,4 @@
-import { formatList } from '../../text/words.ts';
+import { joinWithAnd, t } from '../../text/messages.ts';
 import type { Step } from '../verdict/rules/steps.ts';
 
 /** A numbered rule in an exercise's brief. */
@@ -48,9 +48,16 @@ function stripMarkup(text: string): string {
 export function formatRuleNumbers(rules: readonly Rule[]): string {
   const numbers = rules.map(({ number }) => number);
   const [first, last] = [numbers[0]!, numbers.at(-1)!];
-  if (numbers.length === 1) return `rule ${first}`;
-  if (numbers.length > 2 && last - first === numbers.length - 1) return `rules ${first} to ${last}`;
-  return `rules ${formatList(numbers.map(String))}`;
+  if (numbers.length === 1) return t('rule {number}', { number: first });
+  if (numbers.length > 2 && last - first === numbers.length - 1)
+    return t('rules {first} to {last}', { first, last });
+  return t('rules {numbers}', { numbers: joinWithAnd(numbers.map(String)) });
+}
+
+/** Formats consecutive rules compactly, as `rule 6` or `rules 5–9`. */
+export function formatRuleRange(rules: readonly Rule[]): string {
+  if (rules.length === 1) return formatRuleNumbers(rules);
+  return t('rules {numbers}', { numbers: `${rules[0]!.number}–${rules.at(-1)!.number}` });
 }
 
 /** Returns the rules under a test group's heading. */

@@ -1,3 +1,5 @@
+import { padToWidth } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import type { Difference, TestResult } from '../verdict/record.ts';
 import { formatRuleNumbers, type Rule } from './brief-rules.ts';
 import { chooseCalls } from './choose-calls.ts';
@@ -6,6 +8,7 @@ import { addLineNumbers } from './line-numbers.ts';
 import { mergeDifferences } from './merge-differences.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
 import { withReadablePath } from './readable-path.ts';
+import { translateStepTitle } from './step-title.ts';
 import { wording } from './wording.ts';
 import { wrapValueLines } from './wrap-value.ts';
 
@@ -47,7 +50,7 @@ export function formatFailure(
   const style = { paint, fold };
   const blocks = [
     [
-      paint('bad', `✗ ${test.group}: `) + paint('strong', parts.name),
+      paint('bad', `✗ ${translateStepTitle(test.group)}: `) + paint('strong', parts.name),
       ...indent(parts.cause),
       ...ruleLines(parts),
       ...(parts.rules.length > 0 && note.length > 0 ? [''] : []),
@@ -58,7 +61,9 @@ export function formatFailure(
     ...fullValues.map(([label, value, tone]) => valueLines(label, value, tone, style)),
     [...(isLong ? indent(parts.note) : []), ...indent(parts.input)],
     callLines(test.did, style),
-    test.output ? [`  ${wording.output}`, ...indent(paint('quiet', test.output.trimEnd()), 4)] : [],
+    test.output
+      ? [`  ${t(wording.output)}`, ...indent(paint('quiet', test.output.trimEnd()), 4)]
+      : [],
     test.seed === null ? [] : [`  ${wording.seed(test.seed)}`],
   ];
   return blocks
@@ -88,9 +93,9 @@ function differenceLines(all: readonly Difference[], style: Style): string[] {
   const omitted = all.length - shown.length;
   return [
     ...shown.flatMap(({ at, expected, received }) => [
-      ...(at ? valueLines(wording.differs, at, 'strong', style) : []),
-      ...valueLines(wording.expected, expected ?? wording.mustBeMissing, 'good', style),
-      ...valueLines(wording.received, received ?? wording.isMissing, 'bad', style),
+      ...(at ? valueLines(t('failure::differs'), at, 'strong', style) : []),
+      ...valueLines(t('failure::expected'), expected ?? t(wording.mustBeMissing), 'good', style),
+      ...valueLines(t('failure::received'), received ?? t(wording.isMissing), 'bad', style),
     ]),
     ...(omitted > 0 ? [`  ${wording.moreDifferences(omitted)}`] : []),
   ];
@@ -100,7 +105,7 @@ function differenceLines(all: readonly Difference[], style: Style): string[] {
 function locationLines({ at, code, calledFrom }: TestResult, paint: Paint): string[] {
   if (!at) return [];
   return [
-    `  ${wording.at.padEnd(labelWidth)}${paint('link', `${at.file}:${at.line}:${at.column}`)}${formatCallers(calledFrom)}`,
+    `  ${padToWidth(t('failure::at'), labelWidth)}${paint('link', `${at.file}:${at.line}:${at.column}`)}${formatCallers(calledFrom)}`,
     ...(code ? indent(addLineNumbers(code, at.line), 4) : []),
   ];
 }
@@ -125,19 +130,21 @@ function getFullValues(test: TestResult): LabeledValue[] {
   const { expected, received, differences = [] } = test;
   const [first] = differences;
   if (first?.at === '' && first.expected === expected && first.received === received) return [];
-  const fullLabel = (label: string) => (first ? `${label}${wording.inFull}` : label);
+  const [expectedLabel, receivedLabel] = first
+    ? [t('expected, in full'), t('received, in full')]
+    : [t('failure::expected'), t('failure::received')];
   return [
-    ...(expected === null ? [] : [[fullLabel(wording.expected), expected, 'good'] as const]),
+    ...(expected === null ? [] : [[expectedLabel, expected, 'good'] as const]),
     ...(received === null || isReceivedInMessage(test)
       ? []
-      : [[fullLabel(wording.received), received, 'bad'] as const]),
+      : [[receivedLabel, received, 'bad'] as const]),
   ];
 }
 
 function valueLines(label: string, value: string, tone: Tone, { paint, fold }: Style): string[] {
   const rows = fold ? wrapValueLines(value, columns - labelWidth - 2) : value.split('\n');
   if (rows.length > 1) return [`  ${label}`, ...indent(paint(tone, rows.join('\n')), 4)];
-  return [`  ${label.padEnd(labelWidth - 1)} ${paint(tone, value)}`];
+  return [`  ${padToWidth(label, labelWidth - 1)} ${paint(tone, value)}`];
 }
 
 const labelWidth = 10;
@@ -148,7 +155,10 @@ function callLines(calls: readonly string[], { paint, fold }: Style): string[] {
     if (typeof call === 'number') return wording.moreCalls(call);
     return fold ? wrapValueLines(call, columns - 4) : call;
   });
-  return [`  ${wording.callsHeading}`, ...lines.flatMap((call) => indent(paint('quiet', call), 4))];
+  return [
+    `  ${t('What the test did')}`,
+    ...lines.flatMap((call) => indent(paint('quiet', call), 4)),
+  ];
 }
 
 function indent(text: string, by = 2): string[] {

@@ -1,3 +1,4 @@
+import { padToWidth } from '../../text/index.ts';
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
@@ -11,6 +12,7 @@ import {
 import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { formatFailure } from './format-failure.ts';
 import { type Paint, plainPaint } from './paint.ts';
+import { translateStepTitle } from './step-title.ts';
 import { formatTypeErrors, type TextOptions } from './text.ts';
 import { wording } from './wording.ts';
 
@@ -40,7 +42,7 @@ export function formatStepReport(
   const failures = findFailures(evaluated, record.tests);
   const shown = unfold ? failures : failures.slice(0, 1);
   const blocks = [
-    `${paint('strong', record.exercise)}  ${record.points} of ${record.maxPoints} points`,
+    `${paint('strong', record.exercise)}  ${wording.points(record.points, record.maxPoints)}`,
     shown.length > 0 && !unfold
       ? formatPassedSteps(evaluated, paint)
       : formatStepTable(evaluated, record, paint),
@@ -88,9 +90,9 @@ function formatStepRow(
 ) {
   const tests = record.tests.filter(({ group }) => groups.includes(group));
   const passed = tests.filter(({ status }) => status === 'passed').length;
-  const testCounts = state === 'later' ? '' : `${passed} of ${tests.length} tests`;
-  const counts = `  ${testCounts.padEnd(14)}${formatStepPoints(groups, record)}`.trimEnd();
-  const row = `  ${symbols[state]} ${String(number).padStart(2)}  ${title.padEnd(30)}`;
+  const testCounts = state === 'later' ? '' : wording.tests(passed, tests.length);
+  const counts = `  ${padToWidth(testCounts, 14)}${formatStepPoints(groups, record)}`.trimEnd();
+  const row = `  ${symbols[state]} ${String(number).padStart(2)}  ${padToWidth(translateStepTitle(title), 30)}`;
   if (state === 'later') return paint('quiet', (row + counts).trimEnd());
   const tone = { works: 'good', broken: 'bad', now: 'strong' } as const;
   return paint(tone[state], row) + paint('quiet', counts);
@@ -105,7 +107,7 @@ function formatStepPoints(groups: readonly string[], record: ResultRecord): stri
   const sum = (field: 'earned' | 'worth') =>
     stepGroups.reduce((total, each) => total + each[field], 0);
   if (stepGroups.length === 0) return '';
-  return `  ${String(sum('earned')).padStart(3)} of ${String(sum('worth')).padStart(2)} points`;
+  return `  ${wording.points(String(sum('earned')).padStart(3), String(sum('worth')).padStart(2))}`;
 }
 
 /** Leads with what passes, unless a step that used to pass now fails. */
@@ -124,10 +126,9 @@ function formatHeadline(
 
 function formatNextAction(record: ResultRecord, current: EvaluatedStep | undefined): string {
   if (!current) return wording.afterPass(record.exercise);
-  const { number, title, groups } = current;
   const waiting = record.tests.find(
-    (test) => groups.includes(test.group) && getAwaitedStep(test) !== null,
+    (test) => current.groups.includes(test.group) && getAwaitedStep(test) !== null,
   );
   const at = waiting?.at ? ` (${waiting.at.file}:${waiting.at.line})` : '';
-  return `${wording.nextStep(number, title)}${at}.\n${wording.briefAndHint(record.exercise)}`;
+  return `${wording.nextStep(current, at)}\n${wording.briefAndHint(record.exercise)}`;
 }

@@ -8,6 +8,15 @@ export function translateStepTitle(title: string): string {
   return t(`step::${title}`);
 }
 
+/** Translates the number in a stub's name for a step, such as `step 4` or `step 4: deleteRange`. */
+export function translateAwaitedStep(step: string): string {
+  const [, number, functions] = /^step (\d+)(?:: (.+))?$/.exec(step) ?? [];
+  if (!number) return step;
+  return functions
+    ? t('step {number}: {functions}', { number, functions })
+    : t('step {number}', { number });
+}
+
 /**
  * Reads the step number from the text after a bold title in a brief, such as ` (step 2: claimOf)`.
  * Any language's brackets and word order work, as long as the step's number is the first one.

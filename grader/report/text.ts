@@ -1,3 +1,5 @@
+import { padToWidth, widthOf } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
@@ -7,6 +9,7 @@ import { formatFailure } from './format-failure.ts';
 import { getGroupRows, isInProgress, type ReportedExercise } from './graded-exercise.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';
+import { translateStepTitle } from './step-title.ts';
 import { findLikelyTypeError, formatTypeError } from './type-errors.ts';
 import { getVerdictLabel, getVerdictSymbol } from './verdict-label.ts';
 import { wording } from './wording.ts';
@@ -54,9 +57,9 @@ export function formatTextReport(
 function formatHeadline(record: ResultRecord, paint: Paint): string {
   const passed = record.tests.filter(({ status }) => status === 'passed').length;
   const counts =
-    record.tests.length > 0 ? `${passed} of ${record.tests.length} tests` : 'no tests ran';
+    record.tests.length > 0 ? wording.tests(passed, record.tests.length) : t('no tests ran');
   const verdict = formatVerdict(record, paint);
-  return `${paint('strong', record.exercise)}  ${verdict}  ${record.points} of ${record.maxPoints} points  ${paint('quiet', `${counts}, ${record.durationMs} ms`)}`;
+  return `${paint('strong', record.exercise)}  ${verdict}  ${wording.points(record.points, record.maxPoints)}  ${paint('quiet', `${counts}, ${record.durationMs} ms`)}`;
 }
 
 function formatVerdict(record: ResultRecord, paint: Paint): string {
@@ -66,7 +69,9 @@ function formatVerdict(record: ResultRecord, paint: Paint): string {
 }
 
 function formatGroupTable(record: ResultRecord, exercise: ReportedExercise, paint: Paint): string {
-  const width = Math.max(...Object.keys(exercise.points).map((group) => group.length));
+  const width = Math.max(
+    ...Object.keys(exercise.points).map((group) => widthOf(translateStepTitle(group))),
+  );
   const rows = getGroupRows({ exercise, record }).map(
     ({ group, state, passedCount, testCount, earned, worth }) => {
       const symbol = wording.symbols[state];
@@ -75,7 +80,12 @@ function formatGroupTable(record: ResultRecord, exercise: ReportedExercise, pain
         waiting: symbol,
         wrong: paint('bad', symbol),
       };
-      return `  ${painted[state]} ${group.padEnd(width)}  ${String(earned).padStart(3)} of ${String(worth).padStart(3)}  ${paint('quiet', `${passedCount} of ${testCount} tests`)}`;
+      const title = padToWidth(translateStepTitle(group), width);
+      const points = t('points::{earned} of {worth}', {
+        earned: String(earned).padStart(3),
+        worth: String(worth).padStart(3),
+      });
+      return `  ${painted[state]} ${title}  ${points}  ${paint('quiet', wording.tests(passedCount, testCount))}`;
     },
   );
   const notes = findBlockingTests(record.tests).slice(0, 1).map(wording.blockingTest);
@@ -90,7 +100,7 @@ function formatFailureNames(failed: readonly TestResult[], paint: Paint): string
   if (failed.length === 0) return '';
   const named = failed
     .slice(0, maxNamedFailures)
-    .map(({ group, name }) => `  ${paint('bad', '✗')} ${group}: ${name}`);
+    .map(({ group, name }) => `  ${paint('bad', '✗')} ${translateStepTitle(group)}: ${name}`);
   const rest = failed.length - named.length;
   return [
     wording.moreFailuresHeading(failed.length),

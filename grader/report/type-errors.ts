@@ -1,3 +1,4 @@
+import { t } from '../../text/messages.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 
 /** A diagnostic from the type checker. */
@@ -52,5 +53,5 @@ function isInCalledFunction({ within }: TypeDiagnostic, { did }: Failure): boole
  * `line 48: Property 'x' does not exist`.
  */
 export function formatTypeError({ at, message }: TypeDiagnostic): string {
-  return `line ${at.line}: ${message.replace(/^TS\d+: /, '')}`;
+  return t('line {line}: {message}', { line: at.line, message: message.replace(/^TS\d+: /, '') });
 }

@@ -1,3 +1,4 @@
+import { t } from '../../text/messages.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { isInProgress } from './graded-exercise.ts';
 import { wording } from './wording.ts';
@@ -10,5 +11,5 @@ export function getVerdictSymbol(record: ResultRecord): string {
 
 /** Returns a short label for the verdict. */
 export function getVerdictLabel(record: ResultRecord): string {
-  return isInProgress(record) ? wording.inProgress : wording.status[record.status];
+  return t(isInProgress(record) ? wording.inProgress : wording.status[record.status]);
 }

@@ -1,88 +1,154 @@
-import { pluralize } from '../../text/words.ts';
+import { joinItems, msg, plural, t } from '../../text/messages.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import type { Step } from '../verdict/rules/steps.ts';
 import type { TestsState } from '../verdict/rules/test-state.ts';
 import { addLineNumbers } from './line-numbers.ts';
+import { translateAwaitedStep, translateStepTitle } from './step-title.ts';
 
-/** All the text that reports use to describe a verdict. */
+/**
+ * The text that reports use to describe a verdict. Constants are English until they're passed to `t`.
+ * Machine-readable reports share this text, so their commands never activate a language.
+ */
 export const wording = {
   status: {
-    passed: 'passed',
-    failed: 'not passing yet',
-    'timed-out': 'timed out',
-    error: "couldn't be graded: internal error",
-    'not-gradable': "couldn't be graded",
+    passed: msg('passed'),
+    failed: msg('not passing yet'),
+    'timed-out': msg('timed out'),
+    error: msg("couldn't be graded: internal error"),
+    'not-gradable': msg("couldn't be graded"),
   } satisfies Record<ResultRecord['status'], string>,
-  inProgress: 'in progress',
+  inProgress: msg('in progress'),
   symbols: { passed: '✓', waiting: '○', wrong: '✗' } satisfies Record<TestsState, string>,
   notImplemented: (step: string) => `Not implemented yet: ${step}`,
+  points: (earned: number | string, worth: number | string) =>
+    t('{earned} of {worth} points', { earned, worth }),
+  tests: (passed: number, total: number) => t('{passed} of {total} tests', { passed, total }),
   waiting: (count: number, next: string, at: string) =>
-    `${count} ${count === 1 ? 'test needs' : 'tests need'} code that you haven't written yet. Next: ${next}${at}.`,
-  callsHeading: 'What the test did',
-  differs: 'differs',
-  expected: 'expected',
-  received: 'received',
-  mustBeMissing: 'nothing (should be absent)',
-  isMissing: 'nothing (missing)',
+    plural(
+      "{count} test needs code that you haven't written yet. Next: {step}{location}.",
+      "{count} tests need code that you haven't written yet. Next: {step}{location}.",
+      count,
+      { step: translateAwaitedStep(next), location: at },
+    ),
+  mustBeMissing: msg('nothing (should be absent)'),
+  isMissing: msg('nothing (missing)'),
   moreDifferences: (count: number) =>
-    `${count === 1 ? '1 more difference' : `${count} more differences`}. Use --unfold to see both values in full.`,
-  inFull: ', in full',
-  at: 'at',
+    plural(
+      '{count} more difference. Use --unfold to see both values in full.',
+      '{count} more differences. Use --unfold to see both values in full.',
+      count,
+    ),
   calledFrom: (lines: readonly number[]) =>
-    `, called from ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`,
-  rule: (number: number, text: string) => `Rule ${number}: ${text}`,
-  checksRules: (rules: string) => `This test checks ${rules} of the brief.`,
+    plural(', called from line {lines}', ', called from lines {lines}', lines.length, {
+      lines: joinItems(lines.map(String)),
+    }),
+  rule: (number: number, text: string) => t('Rule {number}: {text}', { number, text }),
+  checksRules: (rules: string) => t('This test checks {rules} of the brief.', { rules }),
   typeError: (error: string, others: number) =>
-    `Type error on ${error}${others > 0 ? ` (${others} more with --unfold)` : ''}`,
+    others > 0
+      ? t('Type error on {error} ({others} more with --unfold)', { error, others })
+      : t('Type error on {error}', { error }),
   otherTypeErrors: (count: number) =>
-    `Found ${pluralize(count, 'type error')}. Use --unfold to see ${count === 1 ? 'it' : 'them'}.`,
+    plural(
+      'Found {count} type error. Use --unfold to see it.',
+      'Found {count} type errors. Use --unfold to see them.',
+      count,
+    ),
   moreCalls: (count: number) =>
-    `... ${pluralize(count, 'more call')} (use --unfold to see all) ...`,
+    plural(
+      '... {count} more call (use --unfold to see all) ...',
+      '... {count} more calls (use --unfold to see all) ...',
+      count,
+    ),
   blockingTest: ({ group, name }: TestResult) =>
-    `“${group}” earns no points until this test passes: ${name}`,
-  output: 'Your code printed',
-  seed: (seed: number) => `This test used random input. Reproduce it with --seed ${seed}.`,
+    t('“{group}” earns no points until this test passes: {name}', {
+      group: translateStepTitle(group),
+      name,
+    }),
+  output: msg('Your code printed'),
+  seed: (seed: number) =>
+    t('This test used random input. Reproduce it with --seed {seed}.', { seed }),
   moreFailuresHeading: (count: number) =>
-    count === 1 ? '1 more test failed:' : `${count} more tests failed:`,
+    plural('{count} more test failed:', '{count} more tests failed:', count),
   notRun: (count: number) =>
-    `${count} ${count === 1 ? 'test was' : 'tests were'} skipped because your code crashed or timed out too often, or took too long.`,
-  andMore: (count: number) => `... and ${count} more (use --unfold to see all)`,
+    plural(
+      '{count} test was skipped because your code crashed or timed out too often, or took too long.',
+      '{count} tests were skipped because your code crashed or timed out too often, or took too long.',
+      count,
+    ),
+  andMore: (count: number) => t('... and {count} more (use --unfold to see all)', { count }),
   typeErrors: (count: number, isPassed: boolean) =>
-    `Found ${pluralize(count, 'type error')}${isPassed ? " (type errors don't affect the verdict)" : ', which may point to the cause'}:`,
+    isPassed
+      ? plural(
+          "Found {count} type error (type errors don't affect the verdict):",
+          "Found {count} type errors (type errors don't affect the verdict):",
+          count,
+        )
+      : plural(
+          'Found {count} type error, which may point to the cause:',
+          'Found {count} type errors, which may point to the cause:',
+          count,
+        ),
   briefAndHint: (exercise: string) =>
-    `Read the brief: npx course brief ${exercise}. Get a hint: npx course hint ${exercise}`,
-  advice: (text: string) => `Tip (no points lost): ${text}`,
+    t('Read the brief: npx course brief {exercise}. Get a hint: npx course hint {exercise}', {
+      exercise,
+    }),
+  advice: (text: string) => t('Tip (no points lost): {text}', { text }),
   afterPass: (exercise: string) =>
-    `Compare with the reference solution: npx course diff ${exercise} or npx course solution ${exercise}`,
+    t(
+      'Compare with the reference solution: npx course diff {exercise} or npx course solution {exercise}',
+      { exercise },
+    ),
   stepPasses: ({ number, title }: Step, total: number) =>
-    `✓ Step ${number} of ${total} passes: ${title}.`,
-  stepsPass: (last: number) =>
-    last === 1 ? '✓ Step 1 passes.' : `✓ Steps 1 ${last === 2 ? 'and' : 'to'} ${last} pass.`,
-  stepFails: ({ number, title }: Step, total: number) => `Step ${number} of ${total}: ${title}.`,
+    t('✓ Step {number} of {total} passes: {title}.', {
+      number,
+      total,
+      title: translateStepTitle(title),
+    }),
+  stepsPass: (last: number) => {
+    if (last === 1) return t('✓ Step 1 passes.');
+    return last === 2 ? t('✓ Steps 1 and 2 pass.') : t('✓ Steps 1 to {last} pass.', { last });
+  },
+  stepFails: ({ number, title }: Step, total: number) =>
+    t('Step {number} of {total}: {title}.', { number, total, title: translateStepTitle(title) }),
   stepRegressed: ({ number, title }: Step) =>
-    `✗ Step ${number} used to pass but now fails: ${title}.`,
-  allStepsPass: (total: number) => `✓ All ${total} steps pass. Exercise complete.`,
-  nextStep: (number: number, title: string) => `Next: step ${number}, ${title}`,
+    t('✗ Step {number} used to pass but now fails: {title}.', {
+      number,
+      title: translateStepTitle(title),
+    }),
+  allStepsPass: (total: number) => t('✓ All {total} steps pass. Exercise complete.', { total }),
+  nextStep: ({ number, title }: Step, location: string) =>
+    t('Next: step {number}, {title}{location}.', {
+      number,
+      title: translateStepTitle(title),
+      location,
+    }),
   moreFailures: (count: number) =>
-    `${count === 1 ? '1 more test' : `${count} more tests`} failed. Use --unfold to see ${count === 1 ? 'it' : 'them'}.`,
+    plural(
+      '{count} more test failed. Use --unfold to see it.',
+      '{count} more tests failed. Use --unfold to see them.',
+      count,
+    ),
   problem: (problem: NonNullable<ResultRecord['problem']>): string => {
     const { kind, message, at, code, output } = problem;
     const quoted = at && code ? `\n${indentText(indentText(addLineNumbers(code, at.line)))}` : '';
-    const location = at ? `\n  at ${at.file}:${at.line}:${at.column}${quoted}` : '';
+    const location = at
+      ? `\n  ${t('failure::at')} ${at.file}:${at.line}:${at.column}${quoted}`
+      : '';
     const printed = output
-      ? `\n  Your code printed:\n${indentText(indentText(output.trimEnd()))}`
+      ? `\n  ${t('Your code printed:')}\n${indentText(indentText(output.trimEnd()))}`
       : '';
     switch (kind) {
       case 'syntax':
-        return `Your code has a syntax error, so no tests ran.\n${indentText(message)}`;
+        return `${t('Your code has a syntax error, so no tests ran.')}\n${indentText(message)}`;
       case 'missing':
-        return `${message}.\n  Run "npx course reset" to restore the stub.`;
+        return `${message}.\n  ${t('Run "npx course reset" to restore the stub.')}`;
       case 'load':
-        return `Your file failed to load, so no tests ran.\n  ${message}${location}${printed}`;
+        return `${t('Your file failed to load, so no tests ran.')}\n  ${message}${location}${printed}`;
       case 'timed-out':
-        return `Your file timed out while loading, so no tests ran.\n  ${message}${location}${printed}`;
+        return `${t('Your file timed out while loading, so no tests ran.')}\n  ${message}${location}${printed}`;
       case 'engine':
-        return `This is a bug in the course, not in your code. Please report it.\n  ${message}`;
+        return `${t('This is a bug in the course, not in your code. Please report it.')}\n  ${message}`;
       default:
         return message;
     }

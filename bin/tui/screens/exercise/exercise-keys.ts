@@ -2,6 +2,9 @@
 // verdict (the test results), and hints, diffs and the solution open in an overlay. When the footer
 // is short of space, the highest `rank` is dropped first, so ranks change once the exercise passes
 // (`done`).
+
+import { translateStepTitle } from '../../../../grader/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { backKey, helpKey, languageKey, quitKey, suspendKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import { listKeys, pagerKeys } from '../../input/move-keys.ts';
@@ -33,35 +36,39 @@ type ExerciseKey = KeyBinding<ExerciseState, ExerciseKeyContext>;
 
 const hintKey: ExerciseKey = {
   keys: ['h'],
-  description: 'Show the next hint',
+  description: msg('Show the next hint'),
   footer: ({ done, overlay }) =>
-    done ? null : { rank: 3, label: overlay === 'hints' ? 'next hint' : 'hint' },
+    done
+      ? null
+      : { rank: 3, label: overlay === 'hints' ? msg('key::next hint') : msg('key::hint') },
   disabledReason: ifNoMoreHints,
   press: showNextHint,
 };
 
 const solutionKey: ExerciseKey = {
   keys: ['s'],
-  description: 'Show the solution (once you pass)',
-  footer: ({ done }) => ({ rank: done ? 3 : 7, label: 'solution' }),
+  description: msg('Show the solution (once you pass)'),
+  footer: ({ done }) => ({ rank: done ? 3 : 7, label: msg('key::solution') }),
   disabledReason: ({ overlay, passed }) => {
-    if (overlay === 'solution') return "You're already viewing the solution.";
-    return !passed && 'The solution unlocks once your code passes.';
+    if (overlay === 'solution') return msg("You're already viewing the solution.");
+    return !passed && msg('The solution unlocks once your code passes.');
   },
   press: (state) => ({ state, effects: [{ effect: 'solution', exercise: state.id }] }),
 };
 
 const diffKey: ExerciseKey = {
   keys: ['d'],
-  description: 'Diff against the stub, or against the solution once you pass',
+  description: msg('Diff against the stub, or against the solution once you pass'),
   footer: ({ untouched, comparesWithSolution, done }) => {
     if (untouched) return null;
     return comparesWithSolution
-      ? { rank: 4, label: 'compare' }
-      : { rank: done ? 4 : 5, label: 'my changes' };
+      ? { rank: 4, label: msg('key::compare') }
+      : { rank: done ? 4 : 5, label: msg('key::my changes') };
   },
   disabledReason: ({ overlay, passed }) =>
-    overlay === 'diff' && !passed && 'Once you pass, d also compares your file with the solution.',
+    overlay === 'diff' &&
+    !passed &&
+    msg('Once you pass, d also compares your file with the solution.'),
   press: (state, context) => ({
     state,
     effects: [{ effect: 'diff', exercise: state.id, against: nextDiffTarget(state, context) }],
@@ -78,7 +85,7 @@ const commonKeys: readonly ExerciseKey[] = [
   suspendKey,
   {
     ...quitKey,
-    footer: ({ pane }) => ({ rank: pane === 'verdict' ? 6 : 0, label: 'quit' }),
+    footer: ({ pane }) => ({ rank: pane === 'verdict' ? 6 : 0, label: msg('key::quit') }),
   },
 ];
 
@@ -87,35 +94,41 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   ...listKeys(move, 7),
   {
     ...searchKey(searchBrief),
-    description: 'Search the brief',
-    footer: { rank: 9, label: 'search' },
+    description: msg('Search the brief'),
+    footer: { rank: 9, label: msg('key::search') },
     disabledReason: ({ pane }) =>
-      pane === 'verdict' && 'Search only works in the brief. Press Tab to switch to it.',
+      pane === 'verdict' && msg('Search only works in the brief. Press Tab to switch to it.'),
   },
   ...matchKeys(searchBrief),
   {
     keys: ['tab', 'left', 'right', 'l'],
-    description: 'Switch between the brief and the verdict',
-    footer: ({ pane }) => ({ rank: 3, label: pane === 'verdict' ? 'brief' : 'verdict' }),
+    description: msg('Switch between the brief and the verdict'),
+    footer: ({ pane }) => ({
+      rank: 3,
+      label: pane === 'verdict' ? msg('key::brief') : msg('key::verdict'),
+    }),
     press: (state) => ({
       state: { ...state, pane: state.pane === 'verdict' ? 'brief' : 'verdict' },
     }),
   },
   {
     keys: ['enter'],
-    description: 'Expand or collapse details',
-    footer: ({ isExpanded }) => ({ rank: 1, label: isExpanded ? 'hide' : 'expand' }),
-    disabledReason: ({ canExpand }) => !canExpand && 'Nothing to expand here.',
+    description: msg('Expand or collapse details'),
+    footer: ({ isExpanded }) => ({
+      rank: 1,
+      label: isExpanded ? msg('key::hide') : msg('key::expand'),
+    }),
+    disabledReason: ({ canExpand }) => !canExpand && msg('Nothing to expand here.'),
     press: toggleFold,
   },
   watchKey(),
   nextStepKey(),
   {
     keys: ['e'],
-    description: 'Open your file in your editor',
-    footer: ({ done }) => ({ rank: done ? 6 : 2, label: 'edit' }),
+    description: msg('Open your file in your editor'),
+    footer: ({ done }) => ({ rank: done ? 6 : 2, label: msg('key::edit') }),
     disabledReason: ({ hasEditor }) =>
-      !hasEditor && 'No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.',
+      !hasEditor && msg('No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.'),
     press: (state, context) => ({
       state,
       effects: [{ effect: 'edit', exercise: state.id, place: getEditTarget(state, context) }],
@@ -124,17 +137,17 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   hintKey,
   {
     keys: ['T'],
-    description: "Look up the kit's types and functions",
+    description: msg("Look up the kit's types and functions"),
     footer: ({ done, pane }) =>
-      done ? null : { rank: pane === 'verdict' ? 8 : 5, label: 'types' },
+      done ? null : { rank: pane === 'verdict' ? 8 : 5, label: msg('key::types') },
     press: (state) => ({ state, navigation: { to: 'screen', screen: createTypesState(state.id) } }),
   },
   {
     keys: ['t'],
-    description: 'Replay the failing test step by step',
-    footer: { rank: 4, label: 'trace' },
+    description: msg('Replay the failing test step by step'),
+    footer: { rank: 4, label: msg('key::trace') },
     disabledReason: ({ hasFailingTest }) =>
-      !hasFailingTest && "No tests are failing, so there's nothing to replay.",
+      !hasFailingTest && msg("No tests are failing, so there's nothing to replay."),
     press: (state) => ({
       state,
       effects: [{ effect: 'trace', exercise: state.id, test: testToReplay(state)! }],
@@ -142,10 +155,10 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   },
   {
     keys: ['D'],
-    description: 'Run the failing test in your debugger, with your breakpoints',
-    footer: { rank: 8, label: 'debug' },
+    description: msg('Run the failing test in your debugger, with your breakpoints'),
+    footer: { rank: 8, label: msg('key::debug') },
     disabledReason: ({ hasFailingTest }) =>
-      !hasFailingTest && "No tests are failing, so there's nothing to debug.",
+      !hasFailingTest && msg("No tests are failing, so there's nothing to debug."),
     press: (state) => ({
       state,
       effects: [{ effect: 'debug', exercise: state.id, test: testToReplay(state)! }],
@@ -155,7 +168,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     ...playKey(playSimulation),
     footer: ({ pane, done }) => ({
       rank: done ? 5 : pane === 'verdict' ? 8 : 5,
-      label: 'play',
+      label: msg('key::play'),
     }),
   },
   guideKey,
@@ -163,29 +176,30 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   diffKey,
   {
     keys: ['r'],
-    description: 'Run the tests now (they also run on every save)',
-    footer: ({ done }) => ({ rank: done ? 9 : 7, label: 'grade' }),
+    description: msg('Run the tests now (they also run on every save)'),
+    footer: ({ done }) => ({ rank: done ? 9 : 7, label: msg('key::grade') }),
     press: gradeNow,
   },
   {
     keys: ['R'],
-    description: 'Reset to the stub (your file is backed up first)',
+    description: msg('Reset to the stub (your file is backed up first)'),
     press: (state) => ({
       state: { ...state, isConfirmingReset: true },
-      message: messages.confirmReset,
+      message: t(messages.confirmReset),
     }),
   },
   {
     keys: ['u'],
-    description: 'Undo the last reset',
+    description: msg('Undo the last reset'),
     disabledReason: ({ canUndo }) =>
-      !canUndo && "Nothing to undo: this exercise hasn't been reset.",
+      !canUndo && msg("Nothing to undo: this exercise hasn't been reset."),
     press: (state) => ({ state, effects: [{ effect: 'undo', exercise: state.id }] }),
   },
   {
     keys: ['L'],
-    description: "Open the exercise's lesson",
-    disabledReason: ({ hasLesson }) => !hasLesson && "This exercise's lesson isn't in the course.",
+    description: msg("Open the exercise's lesson"),
+    disabledReason: ({ hasLesson }) =>
+      !hasLesson && msg("This exercise's lesson isn't in the course."),
     press: (state, { outline }) => {
       const { lesson } = lookUpExercise(outline, state.id)!;
       return { state, navigation: { to: 'item', item: { kind: 'lesson', id: lesson } } };
@@ -223,8 +237,8 @@ export const overlayKeys: readonly ExerciseKey[] = [
 export const confirmResetKeys: readonly ExerciseKey[] = [
   {
     keys: ['y', 'enter'],
-    description: 'Yes',
-    footer: { rank: 1, label: 'yes' },
+    description: msg('Yes'),
+    footer: { rank: 1, label: msg('key::yes') },
     press: (state) => ({
       state: { ...state, isConfirmingReset: false },
       effects: [{ effect: 'reset', exercise: state.id }],
@@ -232,11 +246,11 @@ export const confirmResetKeys: readonly ExerciseKey[] = [
   },
   {
     keys: ['esc', 'n'],
-    description: 'No',
-    footer: { rank: 1, label: 'no' },
+    description: msg('No'),
+    footer: { rank: 1, label: msg('key::no') },
     press: (state) => ({
       state: { ...state, isConfirmingReset: false },
-      message: 'Nothing was changed.',
+      message: t('Nothing was changed.'),
     }),
   },
   ...commonKeys,
@@ -248,9 +262,10 @@ function ifNoMoreHints({
   overlay,
   hasMoreHints,
 }: ExerciseKeyContext): DisabledReason {
-  if (!hasHints) return 'This exercise has no hints.';
-  if (groupWithoutHints) return `There are no hints for “${groupWithoutHints}”.`;
-  return overlay === 'hints' && !hasMoreHints && 'That was the last hint for this group.';
+  if (!hasHints) return msg('This exercise has no hints.');
+  if (groupWithoutHints)
+    return t('There are no hints for “{group}”.', { group: translateStepTitle(groupWithoutHints) });
+  return overlay === 'hints' && !hasMoreHints && msg('That was the last hint for this group.');
 }
 
 function move(state: ExerciseState, context: ScreenContext, to: Movement): Outcome<ExerciseState> {

@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import { searchKeymap } from '../../input/search-keys.ts';
 import { exerciseProgress } from '../../session/screen-context.ts';
 import type { Screen } from '../screen.ts';
@@ -17,9 +18,9 @@ type ExerciseMode = 'exercise' | 'sheet' | 'confirm' | 'search';
 export const exerciseScreen: Screen<ExerciseState, ExerciseKeyContext, ExerciseMode> = {
   kind: 'exercise',
   modes: {
-    exercise: { title: 'Exercise', keys: exerciseKeys },
-    sheet: { title: 'Hints, changes, solution, guide', keys: overlayKeys },
-    confirm: { title: 'Confirmation', keys: confirmResetKeys, ignoresUnboundKeys: true },
+    exercise: { title: msg('Exercise'), keys: exerciseKeys },
+    sheet: { title: msg('Hints, changes, solution, guide'), keys: overlayKeys },
+    confirm: { title: msg('Confirmation'), keys: confirmResetKeys, ignoresUnboundKeys: true },
     search: searchKeymap(searchBrief, ({ reading }) => reading.search?.query),
   },
   mode: ({ isConfirmingReset, reading, overlay }) => {

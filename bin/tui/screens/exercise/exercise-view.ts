@@ -1,3 +1,4 @@
+import { translateStepTitle } from '../../../../grader/index.ts';
 import {
   assignmentMessages as assignmentWords,
   findAssignmentOf,
@@ -14,16 +15,20 @@ import {
   indentLines,
   inPane,
   type Line,
+  padToWidth,
   pickable,
   type Span,
   span,
+  widthOf,
   withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
+import { difficultyLabel } from '../../components/item-labels.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
 import { scrollIndicators } from '../../components/scroll-indicators.ts';
 import { searchLine } from '../../components/search-line.ts';
-import type { ResultRecord } from '../../ports.ts';
+import type { ExerciseItem, ResultRecord } from '../../ports.ts';
 import {
   componentOf,
   exerciseProgress,
@@ -63,9 +68,16 @@ function drawHeader(state: ExerciseState, context: ScreenContext): readonly [Lin
   const title = [
     span(`${component?.title ?? ''} › `, 'muted'),
     span(exercise?.title ?? state.id, 'title'),
-    span(exercise ? `  ${exercise.difficulty}, ${exercise.minutes} minutes` : '', 'muted'),
+    span(exercise ? `  ${describeEffort(exercise)}` : '', 'muted'),
   ];
   return [title, exercise ? [fileSpan(exercise.file, context)] : []];
+}
+
+function describeEffort({ difficulty, minutes }: ExerciseItem['exercise']): string {
+  return t('{difficulty}, {minutes} minutes', {
+    difficulty: difficultyLabel(difficulty),
+    minutes,
+  });
 }
 
 function fileSpan(file: string, context: ScreenContext): Span {
@@ -77,7 +89,7 @@ function fileSpan(file: string, context: ScreenContext): Span {
  * what to do next.
  */
 function drawStatus(state: ExerciseState, context: ScreenContext): Line {
-  if (state.isConfirmingReset) return [span(messages.confirmReset, 'warning')];
+  if (state.isConfirmingReset) return [span(t(messages.confirmReset), 'warning')];
   if (state.error) return [span(state.error, 'warning')];
   if (state.hasUnseenVerdict && state.record) return unseenVerdictLine(state.record, context);
   const { search } = state.reading;
@@ -104,7 +116,7 @@ function editInstructions({ id }: ExerciseState, context: ScreenContext): Line {
   const exercise = lookUpExercise(context.outline, id);
   if (!exercise) return [];
   const texts = messages.howToEdit(exercise.file, context.editor());
-  const fitting = texts.find((text) => text.length <= context.size.columns - 2);
+  const fitting = texts.find((text) => widthOf(text) <= context.size.columns - 2);
   return [span(fitting ?? texts.at(-1)!, 'muted')];
 }
 
@@ -142,7 +154,7 @@ function briefPanel(
   const query = state.reading.search?.query ?? '';
   return panel({
     screenReader: context.screenReader,
-    title: tabs(state, 'Brief', context),
+    title: tabs(state, 'brief', context),
     ...scrollIndicators(brief, top, context.screenReader),
     lines: highlightLines(visibleLines(brief, top), query),
     width: layout.brief,
@@ -159,7 +171,7 @@ function verdictPanel(
   const layout = exerciseLayout(context);
   return panel({
     screenReader: context.screenReader,
-    title: tabs(state, 'Verdict', context),
+    title: tabs(state, 'verdict', context),
     ...verdictBorderLabels(state, verdict, context),
     lines: state.record
       ? [
@@ -173,25 +185,31 @@ function verdictPanel(
   });
 }
 
+type Pane = ExerciseState['pane'];
+
+const paneTitles: Readonly<Record<Pane, string>> = {
+  brief: msg('tab::Brief'),
+  verdict: msg('tab::Verdict'),
+};
+
 /** Renders a panel's title. If only one panel fits, the title has a tab for each. */
-function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', context: ScreenContext): Line {
+function tabs(state: ExerciseState, pane: Pane, context: ScreenContext): Line {
   if (exerciseLayout(context).sideBySide)
     return [
-      span(title, 'strong'),
-      ...(title === 'Verdict' ? scoreBadge(state, title, context) : []),
+      span(t(paneTitles[pane]), 'strong'),
+      ...(pane === 'verdict' ? scoreBadge(state, pane, context) : []),
     ];
-  const tab = (name: 'Brief' | 'Verdict') =>
-    pickable(
-      [name === title ? span(`[${name}]`, 'strong') : span(` ${name} `, 'muted')],
-      'tab',
-      name.toLowerCase(),
-    );
-  const grading = title === 'Brief' && state.grading === 'slow';
+  const tab = (name: Pane): Line => {
+    const title = t(paneTitles[name]);
+    const label = name === pane ? span(`[${title}]`, 'strong') : span(` ${title} `, 'muted');
+    return pickable([label], 'tab', name);
+  };
+  const grading = pane === 'brief' && state.grading === 'slow';
   return [
-    ...tab('Brief'),
+    ...tab('brief'),
     span(' '),
-    ...tab('Verdict'),
-    ...(grading ? [span(` ${messages.grading}`, 'accent')] : scoreBadge(state, title, context)),
+    ...tab('verdict'),
+    ...(grading ? [span(` ${t('grading …')}`, 'accent')] : scoreBadge(state, pane, context)),
   ];
 }
 
@@ -201,28 +219,29 @@ function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', context: ScreenC
  */
 function scoreBadge(
   { record, steps }: ExerciseState,
-  above: 'Brief' | 'Verdict',
+  above: Pane,
   { outline }: ScreenContext,
 ): Line {
   if (!record) return [];
   const [symbol, style] = verdictSymbol(record, steps);
-  if (record.tests.length === 0) return [span(` ${symbol} ${messages.noTestRan}`, style)];
+  if (record.tests.length === 0) return [span(` ${symbol} ${t('no tests ran')}`, style)];
   const { earned, worth } = scoreRecord(outline, record);
-  const points = span(` ${symbol} ${earned} of ${worth}`, style);
-  if (above === 'Verdict') return [points, span(' points', style)];
+  if (above === 'verdict')
+    return [span(` ${symbol} ${t('{earned} of {worth} points', { earned, worth })}`, style)];
+  const points = span(` ${symbol} ${t('points::{earned} of {worth}', { earned, worth })}`, style);
   const passingSteps = steps.filter(({ state }) => state === 'works').length;
   if (passingSteps === 0 || passingSteps === steps.length) return [points];
-  return [points, span(`, ${messages.stepsPass(passingSteps, steps.length)}`, 'pass')];
+  return [points, span(messages.stepsPass(passingSteps, steps.length), 'pass')];
 }
 
 function ungradedLines(state: ExerciseState, context: ScreenContext, width: number): Line[] {
   const exercise = lookUpExercise(context.outline, state.id);
-  const instructions = messages.howToStart(exercise?.file ?? 'your file', context.editor());
+  const instructions = messages.howToStart(exercise?.file ?? t('your file'), context.editor());
   const assignment = findAssignmentOf(context.outline, state.id);
   const preview = state.preview ? warmUpLines(state.preview, width) : [];
   return [
     ...preview,
-    ...(preview.length > 0 ? [] : [[span(messages.notStarted, 'strong')], []]),
+    ...(preview.length > 0 ? [] : [[span(t('Not started'), 'strong')], []]),
     ...wrapLine([span(instructions)], width),
     [],
     ...(exercise ? groupOverviewLines(exercise.points, !assignment) : []),
@@ -237,12 +256,13 @@ function groupOverviewLines(
   points: Readonly<Record<string, number>>,
   showsPoints: boolean,
 ): Line[] {
-  const titles = Object.keys(points);
-  const column = Math.max(...titles.map((title) => title.length));
-  return titles.map((title) => [
+  const column = Math.max(...Object.keys(points).map(translateStepTitle).map(widthOf));
+  return Object.entries(points).map(([group, worth]) => [
     span('○ ', 'muted'),
-    span(title.padEnd(column)),
-    ...(showsPoints ? [span(`  ${String(points[title]).padStart(3)} points`, 'muted')] : []),
+    span(padToWidth(translateStepTitle(group), column)),
+    ...(showsPoints
+      ? [span(`  ${t('{worth} points', { worth: String(worth).padStart(3) })}`, 'muted')]
+      : []),
   ]);
 }
 
@@ -291,7 +311,7 @@ function screenReaderRow(row: Line, selected: boolean): Line {
 }
 
 function spellOutFoldMarker(part: Span): Span {
-  const replacement = { '▸ ': 'collapsed: ', '▾ ': '' }[part.text];
+  const replacement = { '▸ ': t('collapsed: '), '▾ ': '' }[part.text];
   return replacement === undefined ? part : { ...part, text: replacement };
 }
 
@@ -310,7 +330,7 @@ function verdictBorderLabels(
   const note = showsAttempt ? [span(messages.attempt(attempts), 'muted')] : above;
   const failures = record ? countFailuresBelow(record, folds, page) : 0;
   return {
-    note: grading === 'slow' ? [span(messages.grading, 'accent')] : note,
+    note: grading === 'slow' ? [span(t('grading …'), 'accent')] : note,
     below: failures > 0 ? [...below, span(messages.failuresBelow(failures), 'muted')] : below,
   };
 }
@@ -337,15 +357,21 @@ function overlayPanel(
 function overlayTitle(overlay: Overlay, { text }: ExerciseState): string {
   switch (overlay.kind) {
     case 'hints':
-      return `Hints for “${overlay.group}”, ${overlay.revealed} of ${getGroupHints(text, overlay.group).length}`;
+      return t('Hints for “{group}”, {revealed} of {total}', {
+        group: translateStepTitle(overlay.group),
+        revealed: overlay.revealed,
+        total: getGroupHints(text, overlay.group).length,
+      });
     case 'term':
       return overlay.term;
     case 'diff':
-      return overlay.against === 'stub' ? 'Your changes' : 'Your file compared with the solution';
+      return overlay.against === 'stub'
+        ? t('Your changes')
+        : t('Your file compared with the solution');
     case 'solution':
-      return 'Reference solution';
+      return t('Reference solution');
     case 'guide':
-      return 'A guide to the real code';
+      return t('A guide to the real code');
     case 'trace':
       return messages.replayOf(overlay.test.name);
   }

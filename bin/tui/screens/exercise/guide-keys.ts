@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import { clampTop } from '../../text/page.ts';
 import type { ExerciseKeyContext } from './exercise-key-context.ts';
@@ -7,12 +8,12 @@ import type { ExerciseState } from './exercise-state.ts';
 /** Opens the guide, with the answer to its question hidden. */
 export const guideKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
   keys: ['o'],
-  description: 'Show the guide to the real code (once you pass)',
-  footer: ({ done }) => ({ rank: done ? 5 : 7, label: 'guide' }),
+  description: msg('Show the guide to the real code (once you pass)'),
+  footer: ({ done }) => ({ rank: done ? 5 : 7, label: msg('key::guide') }),
   disabledReason: ({ hasGuide, overlay, passed }) => {
-    if (!hasGuide) return 'This exercise has no guide.';
-    if (overlay === 'guide') return "You're already viewing the guide.";
-    return !passed && 'The guide unlocks once your code passes.';
+    if (!hasGuide) return msg('This exercise has no guide.');
+    if (overlay === 'guide') return msg("You're already viewing the guide.");
+    return !passed && msg('The guide unlocks once your code passes.');
   },
   press: (state) => ({
     state: {
@@ -26,11 +27,11 @@ export const guideKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
 /** Reveals the answer in the open guide and scrolls to it. */
 export const answerKey: KeyBinding<ExerciseState, ExerciseKeyContext> = {
   keys: ['a'],
-  description: "Show the answer to the guide's question",
-  footer: { rank: 1, label: 'answer' },
+  description: msg("Show the answer to the guide's question"),
+  footer: { rank: 1, label: msg('guide::answer') },
   disabledReason: ({ overlay, isAnswerShown }) => {
-    if (overlay !== 'guide') return 'Only guides have a question.';
-    return isAnswerShown && 'The answer is at the end of the guide.';
+    if (overlay !== 'guide') return msg('Only guides have a question.');
+    return isAnswerShown && msg('The answer is at the end of the guide.');
   },
   press: (state, context) => {
     const promptLine = exercisePages(state, context).overlay.lines.length - 1;

@@ -10,6 +10,7 @@ import {
   span,
   wrapLine,
 } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { DiffLine, ExerciseText } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import type { Overlay } from './exercise-state.ts';
@@ -45,7 +46,7 @@ export function overlayBlocks(
 }
 
 function explainTerm(term: string, { definition }: ScreenContext): string {
-  return definition(term) ?? "This term isn't in the glossary.";
+  return definition(term) ?? t("This term isn't in the glossary.");
 }
 
 function hintBlocks(
@@ -63,7 +64,9 @@ function hintBlocks(
     );
   const remaining = hints.length - overlay.revealed;
   const footer =
-    remaining > 0 ? `${remaining} more. Press h for the next hint.` : 'That was the last hint.';
+    remaining > 0
+      ? t('{count} more. Press h for the next hint.', { count: remaining })
+      : t('That was the last hint.');
   const [first = [], ...others] = shown;
   return [withTranslationNotice(first, setting), ...others, [line(footer, 'muted')]];
 }
@@ -82,7 +85,7 @@ function guideBlocks(
     wrapLine(line(messages.guideUrlHint(id), 'muted'), setting.width),
     isAnswerShown
       ? typeset(answer)
-      : [clickable(line(messages.answerPrompt, 'accent'), { key: 'a' })],
+      : [clickable(line(t('Press a to see the answer.'), 'accent'), { key: 'a' })],
   ];
 }
 
@@ -95,7 +98,14 @@ const diffPrefixes: Readonly<Record<DiffLine['kind'], readonly [string, ...TextS
 
 function diffLines({ lines, against }: Extract<Overlay, { kind: 'diff' }>): Line[] {
   if (lines.every(({ kind }) => kind === 'same'))
-    return [line(against === 'stub' ? messages.noChanges : messages.sameAsReference, 'muted')];
+    return [
+      line(
+        against === 'stub'
+          ? t("You haven't changed the stub yet.")
+          : t('Your file is identical to the solution.'),
+        'muted',
+      ),
+    ];
   return lines.map(({ kind, text }) => {
     const [prefix, ...as] = diffPrefixes[kind];
     return [span(`${prefix}${text.replaceAll('\t', '  ')}`, ...as)];
@@ -108,13 +118,13 @@ function traceBlocks(
   width: number,
 ): Line[][] {
   const values = [
-    ['expected', test.expected],
-    ['received', test.received],
+    [t('failure::expected'), test.expected],
+    [t('failure::received'), test.received],
   ].flatMap(([label, value]) => (value ? [`${label}  ${value}`] : []));
   const outcome = [...values, test.message]
     .filter(Boolean)
     .flatMap((text) => wrapLine([span(text)], width));
-  return [numberLines(steps, width), [line(messages.resultHeading, 'heading'), ...outcome]];
+  return [numberLines(steps, width), [line(t('Result'), 'heading'), ...outcome]];
 }
 
 function solutionLines(text: string, context: ScreenContext): Line[] {

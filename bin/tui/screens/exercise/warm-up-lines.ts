@@ -1,7 +1,7 @@
 import { type Line, span, wrapLine } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { renderPicture } from '../../../pictures/render-picture.ts';
 import type { SimulationPreview } from './exercise-state.ts';
-import { messages } from './wording.ts';
 
 /**
  * Renders the preview of the learner's code in the small cluster: a picture, then the outcome. A
@@ -10,7 +10,9 @@ import { messages } from './wording.ts';
 export function warmUpLines(preview: SimulationPreview, width: number, isCompact = false): Line[] {
   const lines = previewLines(preview, width, isCompact ? [] : [[]]);
   if (!preview.isStale) return lines;
-  return lines.map((_, row) => (row === 0 ? [span(` ${messages.running}`, 'muted')] : []));
+  return lines.map((_, row) =>
+    row === 0 ? [span(` ${t('Running your code in a small cluster …')}`, 'muted')] : [],
+  );
 }
 
 function previewLines(preview: SimulationPreview, width: number, spacing: readonly Line[]): Line[] {

@@ -1,113 +1,156 @@
-import type { Step } from '../../../../grader/index.ts';
-import { pluralize } from '../../../../text/words.ts';
+import { type Step, translateAwaitedStep, translateStepTitle } from '../../../../grader/index.ts';
+import { joinItems, msg, plural, t } from '../../../../text/messages.ts';
 import type { ResultRecord } from '../../ports.ts';
 import { classifyVerdict, type VerdictKind } from './verdict/classify-verdict.ts';
 
-/** User-facing text for the exercise screen. */
+/** User-facing text for the exercise screen. Pass the constants to `t`. */
 export const messages = {
-  notStarted: 'Not started',
   howToStart: (file: string, editor: string | null) =>
     editor
-      ? `Press e to open ${file} in ${editor}. Every save runs the tests, and the verdict appears here.`
-      : `Open ${file} in your editor. Every save runs the tests, and the verdict appears here.`,
-  passedSteps: (last: number) =>
-    last === 1 ? 'Step 1 passes' : `Steps 1 ${last === 2 ? 'and' : 'to'} ${last} pass`,
-  passedGroups: (count: number) => (count === 1 ? '1 group passes' : `${count} groups pass`),
+      ? t(
+          'Press e to open {file} in {editor}. Every save runs the tests, and the verdict appears here.',
+          { file, editor },
+        )
+      : t('Open {file} in your editor. Every save runs the tests, and the verdict appears here.', {
+          file,
+        }),
+  passedSteps: (last: number) => {
+    if (last === 1) return t('Step 1 passes');
+    return last === 2 ? t('Steps 1 and 2 pass') : t('Steps 1 to {last} pass', { last });
+  },
+  passedGroups: (count: number) => plural('{count} group passes', '{count} groups pass', count),
   groupOfStep: (group: string, { number }: Step, total: number) =>
-    `Step ${number} of ${total}: ${group}`,
-  passedBefore: '(passed before)',
-  attempt: (count: number) => `attempt ${count}`,
-  rulesOfBrief: (rules: string) => `${rules} in the brief (Tab)`,
+    t('Step {number} of {total}: {title}', { number, total, title: translateStepTitle(group) }),
+  attempt: (number: number) => t('attempt {number}', { number }),
+  rulesOfBrief: (rules: string) => t('{rules} in the brief (Tab)', { rules }),
   helpSources: (hasLesson: boolean, hasHint: boolean) =>
-    ['the brief (Tab)', hasLesson && 'the lesson (L)', hasHint && 'a hint (h)']
-      .filter(Boolean)
-      .join(', '),
-  grading: 'grading …',
-  running: 'Running your code in a small cluster …',
+    joinItems([
+      t('the brief (Tab)'),
+      ...(hasLesson ? [t('the lesson (L)')] : []),
+      ...(hasHint ? [t('a hint (h)')] : []),
+    ]),
   /** Alternatives, from longest to shortest. */
   howToEdit: (file: string, editor: string | null) =>
     editor
       ? [
-          `Press e to open ${file} in ${editor}, or use any editor. Save to run the tests.`,
-          `Press e to open ${file} in ${editor}. Save to run the tests.`,
-          `Press e to open ${file} in ${editor}. Save to test.`,
-          `Press e to edit in ${editor}. Save to run the tests.`,
+          t('Press e to open {file} in {editor}, or use any editor. Save to run the tests.', {
+            file,
+            editor,
+          }),
+          t('Press e to open {file} in {editor}. Save to run the tests.', { file, editor }),
+          t('Press e to open {file} in {editor}. Save to test.', { file, editor }),
+          t('Press e to edit in {editor}. Save to run the tests.', { editor }),
         ]
-      : [`Open ${file} in your editor. Save to run the tests.`, 'Save your file to run the tests.'],
-  failuresBelow: (count: number) => `, ${pluralize(count, 'more failure')}`,
+      : [
+          t('Open {file} in your editor. Save to run the tests.', { file }),
+          t('Save your file to run the tests.'),
+        ],
+  failuresBelow: (count: number) =>
+    plural(', {count} more failure', ', {count} more failures', count),
   typeError: (error: string, others: number) =>
-    `Type error on ${error}${others > 0 ? ` (${others} more: G, Enter)` : ''}`,
-  typeErrors: (count: number) => `${pluralize(count, 'type error')} (no effect on the verdict)`,
-  printed: (count: number) => `your code printed output in ${pluralize(count, 'test')}`,
-  printedBefore: 'Output before the error:',
-  seed: (seed: number) => `${seed}; reproduce with npx course grade --seed ${seed}`,
-  mustBeMissing: 'nothing (should be absent)',
-  isMissing: 'nothing (missing)',
-  moreDifferences: (count: number) => `, and ${pluralize(count, 'more place')}`,
-  bothValues: 'both values in full',
-  moreCalls: (count: number) => `… ${pluralize(count, 'more call')}; press t to see all`,
-  earlierItems: (count: number) => `… ${pluralize(count, 'earlier item')},`,
-  errorNotedAbove: 'the error noted above',
-  earlierCalls: (count: number) => `… ${pluralize(count, 'earlier call')}; press t to see all`,
-  gradedInBackground: (points: string) => `Graded: ${points}. Press Esc to see the verdict.`,
-  noLongerFails: 'That test no longer fails.',
-  replayOf: (test: string) => `Replay of “${test}”`,
-  resultHeading: 'Result',
-  waiting: (count: number, step: string) => `${pluralize(count, 'test')} waiting for ${step}`,
-  nextStep: ({ number, title }: Step) => `Next: step ${number}, ${title}. Press e to edit.`,
-  implementNext: (step: string) => `Next, implement ${step}. Press e to edit.`,
+    others > 0
+      ? t('Type error on {error} ({others} more: G, Enter)', { error, others })
+      : t('Type error on {error}', { error }),
+  typeErrors: (count: number) =>
+    plural(
+      '{count} type error (no effect on the verdict)',
+      '{count} type errors (no effect on the verdict)',
+      count,
+    ),
+  printed: (count: number) =>
+    plural(
+      'your code printed output in {count} test',
+      'your code printed output in {count} tests',
+      count,
+    ),
+  seed: (seed: number) => t('{seed}; reproduce with npx course grade --seed {seed}', { seed }),
+  moreDifferences: (count: number) =>
+    plural(', and {count} more place', ', and {count} more places', count),
+  moreCalls: (count: number) =>
+    plural(
+      '… {count} more call; press t to see all',
+      '… {count} more calls; press t to see all',
+      count,
+    ),
+  earlierItems: (count: number) =>
+    plural('… {count} earlier item,', '… {count} earlier items,', count),
+  earlierCalls: (count: number) =>
+    plural(
+      '… {count} earlier call; press t to see all',
+      '… {count} earlier calls; press t to see all',
+      count,
+    ),
+  gradedInBackground: (points: string) =>
+    t('Graded: {points}. Press Esc to see the verdict.', { points }),
+  noLongerFails: msg('That test no longer fails.'),
+  replayOf: (test: string) => t('Replay of “{test}”', { test }),
+  waiting: (count: number, step: string) =>
+    plural('{count} test waiting for {step}', '{count} tests waiting for {step}', count, {
+      step: translateAwaitedStep(step),
+    }),
+  nextStep: ({ number, title }: Step) =>
+    t('Next: step {number}, {title}. Press e to edit.', {
+      number,
+      title: translateStepTitle(title),
+    }),
+  implementNext: (step: string) =>
+    t('Next, implement {step}. Press e to edit.', { step: translateAwaitedStep(step) }),
   stepPasses: ({ number, title }: Step, total: number) =>
-    `Step ${number} of ${total} passes: ${title}`,
-  stepsPass: (count: number, total: number) => `${count} of ${total} steps pass`,
-  noTestRan: 'no tests ran',
+    t('Step {number} of {total} passes: {title}', {
+      number,
+      total,
+      title: translateStepTitle(title),
+    }),
+  stepsPass: (count: number, total: number) =>
+    t(', {count} of {total} steps pass', { count, total }),
   stepRegressed: (broken: Step, first: Step) =>
-    `Step ${broken.number} used to pass but now fails too. Fix step ${first.number} first.`,
-  notRun: (count: number) => `${pluralize(count, 'test')} not run`,
-  confirmReset: 'Reset to the stub? Your file is backed up; u restores it.',
-  wasReset: 'Reset to the stub. Your file was backed up; press u to restore it.',
-  wasUndone: 'Your file has been restored.',
-  nothingToUndo: 'There was nothing to restore.',
-  noChanges: "You haven't changed the stub yet.",
-  sameAsReference: 'Your file is identical to the solution.',
-  advice: (text: string) => `Tip (no points lost): ${text}`,
-  guidePrompt: 'Press o to see the real code for what you just wrote.',
-  answerPrompt: 'Press a to see the answer.',
+    t('Step {broken} used to pass but now fails too. Fix step {first} first.', {
+      broken: broken.number,
+      first: first.number,
+    }),
+  notRun: (count: number) => plural('{count} test not run', '{count} tests not run', count),
+  confirmReset: msg('Reset to the stub? Your file is backed up; u restores it.'),
+  wasReset: msg('Reset to the stub. Your file was backed up; press u to restore it.'),
+  wasUndone: msg('Your file has been restored.'),
+  nothingToUndo: msg('There was nothing to restore.'),
+  advice: (text: string) => t('Tip (no points lost): {text}', { text }),
   guideUrlHint: (id: string) =>
-    `If a link doesn't open, run npx course guide ${id} to print its URL.`,
-  afterPass: 'Press s to see the solution, or d to compare it with yours.',
-  next: (title: string) => `Next: ${title} (press ])`,
+    t("If a link doesn't open, run npx course guide {id} to print its URL.", { id }),
+  next: (title: string) => t('Next: {title} (press ])', { title }),
 } as const;
 
 const headlines: Readonly<Record<VerdictKind, string>> = {
-  passed: 'Passed',
-  partial: 'Passing so far',
-  starting: 'Just getting started',
-  failed: 'Not passing yet',
-  'cannot-run': "Your code can't run yet",
-  'timed-out': 'Timed out',
-  error: "Couldn't be graded: internal error",
-  'not-gradable': "Couldn't be graded",
+  passed: msg('Passed'),
+  partial: msg('Passing so far'),
+  starting: msg('Just getting started'),
+  failed: msg('Not passing yet'),
+  'cannot-run': msg("Your code can't run yet"),
+  'timed-out': msg('Timed out'),
+  error: msg("Couldn't be graded: internal error"),
+  'not-gradable': msg("Couldn't be graded"),
 };
 
 /** Summarizes a verdict in a few words. */
 export function verdictHeadline(record: ResultRecord): string {
-  return headlines[classifyVerdict(record)];
+  return t(headlines[classifyVerdict(record)]);
 }
 
 /** Explains a problem that stopped the whole grading, and what to do about it. */
 export function problemAdvice(kind: string): string {
   switch (kind) {
     case 'syntax':
-      return 'Your file has a syntax error, so no tests ran.';
+      return t('Your file has a syntax error, so no tests ran.');
     case 'missing':
-      return 'No tests ran. Press R to restore the stub.';
+      return t('No tests ran. Press R to restore the stub.');
     case 'load':
-      return 'Your file failed to load, so no tests ran.';
+      return t('Your file failed to load, so no tests ran.');
     case 'timed-out':
-      return 'Your file timed out while loading, so no tests ran.';
+      return t('Your file timed out while loading, so no tests ran.');
     case 'engine':
-      return 'This is a bug in the course, not in your code. Your points are unchanged. Please report it.';
+      return t(
+        'This is a bug in the course, not in your code. Your points are unchanged. Please report it.',
+      );
     default:
-      return 'No tests ran.';
+      return t('No tests ran.');
   }
 }

@@ -4,6 +4,7 @@
 // of the preceding calls as fit.
 import { type CallEntry, chooseCalls, countCalls } from '../../../../../grader/index.ts';
 import { type Line, span } from '../../../../../text/index.ts';
+import { t } from '../../../../../text/messages.ts';
 import type { TestResult } from '../../../ports.ts';
 import { messages } from '../wording.ts';
 import { wrapValueText } from './label-lines.ts';
@@ -87,7 +88,7 @@ function elideLongResult(call: CallEntry, width: number): CallEntry {
 
 function elideRepeatedError(call: string, message: string): string {
   return call.replace(/(?<=-> threw )\w+: .+/, (error) =>
-    message.includes(`threw ${error}`) ? messages.errorNotedAbove : error,
+    message.includes(`threw ${error}`) ? t('the error noted above') : error,
   );
 }
 

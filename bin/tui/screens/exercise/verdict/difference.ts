@@ -1,6 +1,7 @@
 import { diffArrays } from 'diff';
 import type { Line, Span } from '../../../../../text/index.ts';
 import { span } from '../../../../../text/index.ts';
+import { t } from '../../../../../text/messages.ts';
 
 /** A line in the diff of two values. `left-out` stands for a run of omitted identical lines. */
 export interface ComparedLine {
@@ -34,7 +35,7 @@ function collapseUnchanged(
   if (omitted < 2) return lines.map(both);
   return [
     ...lines.slice(0, before).map(both),
-    { side: 'left-out', text: `… ${omitted} identical lines …` },
+    { side: 'left-out', text: t('… {count} identical lines …', { count: omitted }) },
     ...lines.slice(lines.length - after).map(both),
   ];
 }

@@ -7,6 +7,7 @@ import {
   withStyle,
   wrapLine,
 } from '../../../../../text/index.ts';
+import { t } from '../../../../../text/messages.ts';
 import type { SourceLocation, TestResult } from '../../../ports.ts';
 import { toFileUrl } from '../file-url.ts';
 import { messages } from '../wording.ts';
@@ -80,7 +81,7 @@ export function failureLines(
   const { summary, note } = cutsOffCall ? chooseLayout(1) : fullLayout;
   const optionalSections = [
     note,
-    labelLines('input', parts.input ? wrapValueText(parts.input, width) : []),
+    labelLines(t('failure::input'), parts.input ? wrapValueText(parts.input, width) : []),
   ];
   const fittingSectionCount = optionalSections.filter((_, i) =>
     fits(summary, ...optionalSections.slice(0, i + 1)),
@@ -90,11 +91,11 @@ export function failureLines(
   const seed = test.seed === null ? '' : messages.seed(test.seed);
   const lines = [
     ...above,
-    ...labelLines('calls', callRows(test, width, visibleRows - above.length)),
+    ...labelLines(t('failure::calls'), callRows(test, width, visibleRows - above.length)),
     ...optionalSections.slice(fittingSectionCount).flat(),
-    ...labelLines('your log', wrapRecordText(test.output, width)),
-    ...labelLines('seed', wrapRecordText(seed, width)),
-    ...labelLines('help', wrapRecordText(help, width), 'muted'),
+    ...labelLines(t('failure::your log'), wrapRecordText(test.output, width)),
+    ...labelLines(t('failure::seed'), wrapRecordText(seed, width)),
+    ...labelLines(t('failure::help'), wrapRecordText(help, width), 'muted'),
   ];
   return indentLines(lines, margin);
 }
@@ -111,7 +112,7 @@ function layOutSummary(
   budget: RowBudget,
 ): { summary: Line[]; note: Line[] } {
   const width = options.width - margin.length - labelWidth;
-  const note = labelLines('note', wrapRecordText(parts.note, width));
+  const note = labelLines(t('failure::note'), wrapRecordText(parts.note, width));
   // Without values, the note is the only explanation of the failure.
   const isNoteInSummary = values.length === 0 || note.length <= budget.note;
   const summary = [
@@ -121,7 +122,7 @@ function layOutSummary(
     ...ruleRows(parts, width, budget.rules),
     ...(isNoteInSummary ? note : []),
     ...values,
-    ...labelLines('at', locationRows(test, options, width, budget.code)),
+    ...labelLines(t('failure::at'), locationRows(test, options, width, budget.code)),
   ];
   return { summary, note: isNoteInSummary ? [] : note };
 }

@@ -1,5 +1,6 @@
 import { getAwaitedStep, isFailure, splitFailure } from '../../../../../grader/index.ts';
 import { indentLines, type Line, span, wrapLine } from '../../../../../text/index.ts';
+import { t } from '../../../../../text/messages.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { messages } from '../wording.ts';
 import { failureLines, fullValueLines } from './failure-lines.ts';
@@ -112,6 +113,6 @@ function failureEntries(
 
 function fullValuesEntry(id: string, values: readonly Line[], { expanded }: FoldState): Fold {
   const isExpanded = expanded.includes(id);
-  const head = [span('    '), foldMarker(isExpanded), span(messages.bothValues, 'muted')];
+  const head = [span('    '), foldMarker(isExpanded), span(t('both values in full'), 'muted')];
   return { id, lines: [head, ...(isExpanded ? values : []), []] };
 }

@@ -1,13 +1,18 @@
 import {
   findNextStep,
   formatRuleNumbers,
+  formatRuleRange,
   type GroupPoints,
   getGroupRules,
   getTestsState,
   listGroupPoints,
+  type Rule,
   type TestsState,
+  translateAwaitedStep,
+  translateStepTitle,
 } from '../../../../../grader/index.ts';
-import { widthOf } from '../../../../../text/index.ts';
+import { padToWidth, widthOf } from '../../../../../text/index.ts';
+import { msg, t } from '../../../../../text/messages.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { canWatchBeforePass } from '../../scene/watch-key.ts';
 import { messages as sceneMessages } from '../../scene/wording.ts';
@@ -34,7 +39,7 @@ interface GroupStats {
   readonly points: GroupPoints | null;
   /** The step that the group is waiting for, such as `step 2`. */
   readonly step: string | null;
-  readonly rules: string | null;
+  readonly rules: readonly Rule[];
 }
 
 /**
@@ -56,13 +61,15 @@ export function compactGroupSummaries(
   const summaries = listGroupPoints(record, options.points).map(({ group }) => {
     const status = getTestsState(record.tests.filter((test) => test.group === group));
     const step = options.steps.find(({ groups }) => groups.includes(group));
-    const title = step ? messages.groupOfStep(group, step, options.steps.length) : group;
+    const title = step
+      ? messages.groupOfStep(group, step, options.steps.length)
+      : translateStepTitle(group);
     const hasRegressed = status === 'wrong' && step?.state === 'broken';
     return {
       group,
       status,
       title,
-      text: hasRegressed ? ` ${messages.passedBefore}` : '',
+      text: hasRegressed ? ` ${t('(passed before)')}` : '',
     };
   });
   const passedCount = summaries.findIndex(({ status }) => status !== 'passed');
@@ -72,7 +79,7 @@ export function compactGroupSummaries(
     passedStepCount > 0
       ? messages.passedSteps(passedStepCount)
       : messages.passedGroups(passedCount);
-  const text = passedStepCount > 0 && offersScene(options) ? ` ${sceneMessages.watchHint}` : '';
+  const text = passedStepCount > 0 && offersScene(options) ? ` ${t(sceneMessages.watchHint)}` : '';
   return [{ ...summaries[0]!, title, text }, ...summaries.slice(passedCount)];
 }
 
@@ -83,16 +90,16 @@ export function groupSummaries(record: ResultRecord, options: VerdictOptions): G
     const tests = record.tests.filter((test) => test.group === group);
     return { group, status: getTestsState(tests), stats: getGroupStats(points, tests, options) };
   });
-  const titleWidth = Math.max(...groups.map(({ group }) => widthOf(group)));
+  const titleWidth = Math.max(...groups.map(({ group }) => widthOf(translateStepTitle(group))));
   const available = options.width - markerWidth - titleWidth;
   const format =
     formats.find((candidate) =>
-      groups.every(({ stats }) => candidate(stats).length <= available),
+      groups.every(({ stats }) => widthOf(candidate(stats)) <= available),
     ) ?? formats.at(-1)!;
   return groups.map(({ group, status, stats }) => ({
     group,
     status,
-    title: group + ' '.repeat(titleWidth - widthOf(group)),
+    title: padToWidth(translateStepTitle(group), titleWidth),
     text: format(stats),
   }));
 }
@@ -106,13 +113,12 @@ function getGroupStats(
   { rules, isAssigned }: VerdictOptions,
 ): GroupStats {
   const status = getTestsState(tests);
-  const groupRules = getGroupRules(points.group, rules);
   return {
     passed: tests.filter(({ status }) => status === 'passed').length,
     total: tests.length,
     points: isAssigned ? null : points,
     step: status === 'waiting' ? (findNextStep(tests)?.split(':')[0] ?? null) : null,
-    rules: groupRules.length > 0 ? formatRuleNumbers(groupRules) : null,
+    rules: getGroupRules(points.group, rules),
   };
 }
 
@@ -122,10 +128,12 @@ function getGroupStats(
  */
 const formats: readonly ((stats: GroupStats) => string)[] = [
   (stats) =>
-    `${waitingText(stats, 25) ?? (testsText(stats) + pointsText(stats)).padEnd(25)} ${rulesNote(stats)}`.trimEnd(),
+    `${waitingText(stats, 25) ?? padToWidth(testsText(stats) + pointsText(stats), 25)} ${rulesNote(stats)}`.trimEnd(),
   (stats) =>
-    `${waitingText(stats, 7) ?? testsText(stats)} ${rulesNote(stats).replace(/ to | and /, '–')}`.trimEnd(),
-  (stats) => waitingText(stats, 18) ?? testsText(stats) + pointsText(stats).replace(' points', ''),
+    `${waitingText(stats, 7) ?? testsText(stats)} ${rulesNote(stats, formatRuleRange)}`.trimEnd(),
+  (stats) =>
+    waitingText(stats, 18) ??
+    testsText(stats) + pointsText(stats, msg('points::{earned} of {worth}')),
   (stats) => waitingText(stats, 7) ?? testsText(stats),
 ];
 
@@ -133,23 +141,27 @@ function testsText({ passed: passedCount, total }: GroupStats): string {
   return `  ${`${passedCount}/${total}`.padStart(5)}`;
 }
 
-function pointsText({ points }: GroupStats): string {
+function pointsText(
+  { points }: GroupStats,
+  message: string = msg('{earned} of {worth} points'),
+): string {
   if (!points) return '';
   const { earned, worth } = points;
-  return `  ${String(earned).padStart(3)} of ${String(worth).padStart(2)} points`;
+  return `  ${t(message, { earned: String(earned).padStart(3), worth: String(worth).padStart(2) })}`;
 }
 
 /**
  * Formats the step that a group is waiting for to fit `columns`. Returns null if it isn't waiting.
  */
-function waitingText({ step }: GroupStats, columns: number): string | null {
-  if (step === null) return null;
-  const text = [`${step} not implemented`, `${step} to do`, step].find(
-    (each) => each.length + 2 <= columns,
+function waitingText(stats: GroupStats, columns: number): string | null {
+  if (stats.step === null) return null;
+  const step = translateAwaitedStep(stats.step);
+  const text = [t('{step} not implemented', { step }), t('{step} to do', { step })].find(
+    (each) => widthOf(each) + 2 <= columns,
   );
-  return `  ${text ?? step}`.padEnd(columns);
+  return padToWidth(`  ${text ?? step}`, columns);
 }
 
-function rulesNote({ rules }: GroupStats): string {
-  return rules === null ? '' : ` ${rules}`;
+function rulesNote({ rules }: GroupStats, format = formatRuleNumbers): string {
+  return rules.length === 0 ? '' : ` ${format(rules)}`;
 }

@@ -4,6 +4,7 @@ import {
   indentLines,
   type Line,
   line,
+  padToWidth,
   plainText,
   type Span,
   span,
@@ -19,7 +20,7 @@ export function labelLines(label: string, lines: readonly Line[], as?: TextStyle
   const text = lines.map((row) =>
     as ? row.map((part): Span => ({ ...part, as: [as, ...(part.as ?? [])] })) : row,
   );
-  return indentLines(text, line(label.padEnd(labelWidth), 'muted'));
+  return indentLines(text, line(padToWidth(label, labelWidth), 'muted'));
 }
 
 /** Wraps prose from a result record. An empty string produces no rows. */

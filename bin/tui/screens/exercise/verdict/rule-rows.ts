@@ -1,5 +1,6 @@
 import { type FailureParts, formatRuleNumbers, type Rule } from '../../../../../grader/index.ts';
 import { type Line, line, markCode, wrapLine } from '../../../../../text/index.ts';
+import { t } from '../../../../../text/messages.ts';
 import { messages } from '../wording.ts';
 import { labelLines, truncateRows } from './label-lines.ts';
 
@@ -18,7 +19,7 @@ export function ruleRows(
     const others = rules.filter((rule) => !quoted.includes(rule));
     if (others.length === 0) return [];
     return labelLines(
-      'see',
+      t('failure::see'),
       wrapLine(line(messages.rulesOfBrief(formatRuleNumbers(others))), width),
     );
   };

@@ -4,6 +4,7 @@ import {
   withReadablePath,
 } from '../../../../../grader/index.ts';
 import { type Line, plainText, span, wrapLine } from '../../../../../text/index.ts';
+import { t } from '../../../../../text/messages.ts';
 import type { Difference, TestResult } from '../../../ports.ts';
 import { messages } from '../wording.ts';
 import { compareLines, compareSpans } from './difference.ts';
@@ -56,16 +57,21 @@ export function createValueRenderer(test: TestResult, width: number): ValueRende
  * Prepares to render one difference. `more` is the number of further differences that aren't shown.
  */
 function createDifferenceRenderer({ at, expected, received }: Difference, width: number) {
-  const rows = wrapBoth(expected ?? messages.mustBeMissing, received ?? messages.isMissing, width, {
-    highlight: expected !== null && received !== null,
-  });
+  const rows = wrapBoth(
+    expected ?? t('nothing (should be absent)'),
+    received ?? t('nothing (missing)'),
+    width,
+    {
+      highlight: expected !== null && received !== null,
+    },
+  );
   return (maxRows: number, more: number): Line[] => {
     const path = [
       span(at, 'strong'),
       span(more > 0 ? messages.moreDifferences(more) : '', 'muted'),
     ];
     return [
-      ...labelLines('differs', at || more > 0 ? wrapLine(path, width) : []),
+      ...labelLines(t('failure::differs'), at || more > 0 ? wrapLine(path, width) : []),
       ...pairRows(rows, width, maxRows),
     ];
   };
@@ -123,8 +129,8 @@ function pairRows([expected, received]: Pair, width: number, maxRows: number): L
     return sliceWithEllipsis(rows, from, share, width);
   };
   return [
-    ...labelLines('expected', truncate(expected, received)),
-    ...labelLines('received', truncate(received, expected), 'fail'),
+    ...labelLines(t('failure::expected'), truncate(expected, received)),
+    ...labelLines(t('failure::received'), truncate(received, expected), 'fail'),
   ];
 }
 
@@ -157,6 +163,8 @@ function diffRows(expected: string, received: string, width: number): Line[] {
     if (side === 'left-out') return labelLines('', [[span(text, 'muted')]]);
     const lines = wrapValueText(text, width);
     if (side === 'both') return labelLines('', lines, 'muted');
-    return labelLines(side, lines, side === 'received' ? 'fail' : 'strong');
+    return side === 'received'
+      ? labelLines(t('failure::received'), lines, 'fail')
+      : labelLines(t('failure::expected'), lines, 'strong');
   });
 }

@@ -14,6 +14,7 @@ import {
   span,
   wrapLine,
 } from '../../../../../text/index.ts';
+import { t } from '../../../../../text/messages.ts';
 import type { ResultRecord } from '../../../ports.ts';
 import { watchPromptLines } from '../../scene/watch-key.ts';
 import { messages as sceneMessages } from '../../scene/wording.ts';
@@ -73,12 +74,12 @@ function headerLines(record: ResultRecord, options: VerdictOptions): Line[] {
   const passed = record.status === 'passed';
   const next = getTestsState(record.tests) === 'waiting' ? nextText(record, options.steps) : null;
   const texts = [
-    ...(passed ? [span(sceneMessages.byWatchMode[watchMode].passMessage)] : []),
+    ...(passed ? [span(t(sceneMessages.byWatchMode[watchMode].passMessage))] : []),
     ...(passed && options.milestone ? [span(options.milestone, 'pass', 'strong')] : []),
     ...listAdvice(record).map((text) => span(messages.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
     ...(next && suggestsWatchingEarly(record, options)
-      ? [span(sceneMessages.watchSoFar, 'accent')]
+      ? [span(t(sceneMessages.watchSoFar), 'accent')]
       : []),
   ];
   return [
@@ -100,9 +101,11 @@ function suggestsWatchingEarly(record: ResultRecord, options: VerdictOptions): b
 function afterPassLines(options: VerdictOptions): Line[] {
   const { width, watchMode, screenReader, preview } = options;
   const watchPrompt = watchPromptLines(watchMode, width, screenReader);
-  const keys = line(messages.afterPass, 'muted');
+  const keys = line(t('Press s to see the solution, or d to compare it with yours.'), 'muted');
   const solution = indentLines(wrapLine(keys, width - 2), '  ');
-  const offer = clickable(line(messages.guidePrompt), { key: 'o' });
+  const offer = clickable(line(t('Press o to see the real code for what you just wrote.')), {
+    key: 'o',
+  });
   const guide = options.hasGuide ? indentLines(wrapLine(offer, width - 2), '  ') : [];
   // There is no space for a blank line below a preview.
   return [
@@ -149,7 +152,9 @@ function problemEntries({ problem }: ResultRecord, options: VerdictOptions): Fol
   if (!problem) return [];
   const { code } = problem;
   const quoted = code && problem.at ? addLineNumbers(code, problem.at.line).split('\n') : [];
-  const at = problem.at ? [[span('at  ', 'muted'), locationLink(problem.at, options)]] : [];
+  const at = problem.at
+    ? [[span(`${t('failure::at')}  `, 'muted'), locationLink(problem.at, options)]]
+    : [];
   const lines = [
     ...wrapLine([span(problemAdvice(problem.kind), 'strong')], options.width - 2),
     ...wrapLine([span(problem.message)], options.width - 2),
@@ -164,7 +169,7 @@ function problemEntries({ problem }: ResultRecord, options: VerdictOptions): Fol
 function printedLines(output: string, width: number): Line[] {
   const rows = output.trimEnd().split('\n').slice(-10);
   return [
-    [span(messages.printedBefore, 'muted')],
+    [span(t('Output before the error:'), 'muted')],
     ...indentLines(
       rows.flatMap((row) => wrapLine([span(row)], width)),
       '  ',

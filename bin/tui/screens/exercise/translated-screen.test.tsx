@@ -1,0 +1,57 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { widthOf } from '../../../../text/index.ts';
+import { activateLanguage } from '../../../choose-language.ts';
+import { partialProgress } from '../../fixture/ports.ts';
+import {
+  brokenRecord,
+  failedRecord,
+  firstStepRecord,
+  halfRecord,
+  passedRecord,
+} from '../../fixture/records.ts';
+import type { ResultRecord } from '../../ports.ts';
+import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
+
+/** Words that the screen uses in English, and the fixture's texts don't. */
+const englishPattern =
+  /\b(Press|Brief|Verdict|[Ss]teps? \d|(?<!at )rules? \d|\d of +\d|points|minutes|attempt|expected|received|stub|solution|hint|edit)\b|::|\{\w+\}/;
+
+let app: TestApp;
+beforeEach(() => {
+  activateLanguage('zh-CN');
+  const place = { screen: 'exercise', id: 'etcd/mvcc-store' } as const;
+  app = renderApp({ progress: { ...partialProgress, exercises: {}, place } }, small);
+  app.press('tab');
+});
+afterEach(() => {
+  app.unmount();
+  activateLanguage('en');
+});
+
+function saveAndGrade(record: ResultRecord): void {
+  app.ports.save();
+  app.ports.finishGrading(record);
+}
+
+it.each<[string, ResultRecord[], string[]]>([
+  ['an untouched exercise', [], []],
+  ['the first step', [firstStepRecord], []],
+  ['a half-written file', [halfRecord], []],
+  ['a failure', [failedRecord], []],
+  ['a syntax error', [brokenRecord], []],
+  ['a pass', [failedRecord, passedRecord], []],
+  ['a hint', [failedRecord], ['h']],
+  ['a replay', [failedRecord], ['t']],
+  ['the reset prompt', [failedRecord], ['R']],
+])('translates %s', async (_, records, keys) => {
+  for (const record of records) saveAndGrade(record);
+  app.press(...keys);
+  await app.lastFrame();
+  expect(await app.lastFrame()).not.toMatch(englishPattern);
+});
+
+it('aligns the values next to labels of different widths', async () => {
+  saveAndGrade(failedRecord);
+  const labels = (await app.lastFrame()).match(/(?<= {4})(预期|实际|调用|规则 \d+) +/g)!;
+  expect(new Set(labels.map(widthOf))).toEqual(new Set([10]));
+});
