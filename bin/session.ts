@@ -9,19 +9,23 @@ import {
   readCourseOutline,
 } from '../learner/index.ts';
 import { UsageError } from '../platform/index.ts';
+import { t } from '../text/messages.ts';
 import { printText } from './terminal.ts';
 
 /**
  * Finds the workspace, adds any new exercises to it and opens its progress. Prints notices to
- * stderr. Throws UsageError.
+ * stderr. The outline's titles are in `language`, or else in English. Throws UsageError.
  */
-export async function openSession(flag: string | undefined): Promise<LearnerSession> {
-  const course = await readCourseOutline(courseRoot);
+export async function openSession(
+  flag: string | undefined,
+  language?: string,
+): Promise<LearnerSession> {
+  const course = await readCourseOutline(courseRoot, language);
   const search = { from: process.cwd(), flag, courseVersion };
   const workspace = findWorkspace(search);
   const session = createLearnerSession(await followAssignment(course, workspace.dir), workspace);
   const { created, notice } = session.notices;
-  for (const file of created) printNotice(`New in this version of the course: ${file}`);
+  for (const file of created) printNotice(t('New in this version of the course: {file}', { file }));
   if (notice) printNotice(notice);
   return session;
 }

@@ -13,6 +13,7 @@ import {
   readLastVerdict,
   scoreAssignment,
 } from '../../learner/index.ts';
+import { t } from '../../text/messages.ts';
 import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
 import { addWorkspaceFlag } from './cluster/current-cluster.ts';
@@ -71,22 +72,24 @@ export function formatAssignmentStatus(
 }
 
 function suggestWatching({ id, hasScene }: Exercise): string[] {
-  if (hasScene) return [`Watch your code in action: npx course scene ${id}`];
+  if (hasScene) return [t('Watch your code in action: npx course scene {id}', { id })];
   return listSimulationParts(storyId).includes(id)
-    ? ['Run your code in your cluster: npx course cluster up']
+    ? [t('Run your code in your cluster: npx course cluster up')]
     : [];
 }
 
 function suggestGuide(exercise: Exercise): string[] {
-  return readGuide(exercise) ? [`Read the real code: npx course guide ${exercise.id}`] : [];
+  return readGuide(exercise)
+    ? [t('Read the real code: npx course guide {id}', { id: exercise.id })]
+    : [];
 }
 
 function announceEnding({ outline, progress }: LearnerSession): string[] {
   const ending = findDueEnding(outline, progress.read());
   if (!ending) return [];
   return [
-    `\n${builtWords.endings[ending]}.`,
-    'Follow a Pod through your components: npx course scene finale',
-    "See what you've built: npx course built",
+    `\n${t('{achievement}.', { achievement: builtWords.endings[ending] })}`,
+    t('Follow a Pod through your components: npx course scene finale'),
+    t("See what you've built: npx course built"),
   ];
 }

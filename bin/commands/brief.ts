@@ -7,14 +7,18 @@ import {
 import { readCatalog, readTextFile } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { renderLines } from '../../text/index.ts';
-import { getCurrentLanguage, loadWording } from '../choose-language.ts';
+import { activateLanguage, getCurrentLanguage, loadWording } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
 
 /** Prints an exercise's brief, for pagers and pipes. Throws UsageError. */
 export async function brief(name: string): Promise<void> {
   const exercise = findExercise(readCatalog(courseRoot), name);
-  const { text, language } = readTextFile(exercise, 'brief', getCurrentLanguage());
+  const { text, language } = readTextFile(
+    exercise,
+    'brief',
+    activateLanguage(getCurrentLanguage()),
+  );
   await printMarkdown(text, language);
 }
 

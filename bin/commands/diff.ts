@@ -7,6 +7,8 @@ import {
   hasPassed,
 } from '../../learner/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 import { printColored, shouldUseColor } from '../terminal.ts';
@@ -23,23 +25,25 @@ const tones = { added: 'good', removed: 'bad', 'hunk-header': 'link', same: null
  * the reference solution.
  */
 export async function diff(id: string, options: DiffOptions): Promise<void> {
+  activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace, catalog, progress } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id);
   const { file } = exercise;
   const changes = formatUnifiedDiff(
     diffWithStub(workspace, exercise),
-    { before: `stub ${file}`, after: `yours ${file}` },
+    { before: t('diff::stub {file}', { file }), after: t('diff::yours {file}', { file }) },
     colorDiffLine,
   );
-  printColored(changes || `${file} is identical to the stub.\n`);
+  printColored(changes || `${t('{file} is identical to the stub.', { file })}\n`);
   if (!hasPassed(progress.read(), exercise.id)) return;
   const referenceDiff = diffWithText(workspace, exercise, readReferenceSolution(exercise));
   const referenceOutput = formatUnifiedDiff(
     referenceDiff,
-    { before: `reference ${file}`, after: `yours ${file}` },
+    { before: t('diff::reference {file}', { file }), after: t('diff::yours {file}', { file }) },
     colorDiffLine,
   );
-  printColored(`\n${referenceOutput || 'Your file is identical to the reference solution.\n'}`);
+  const identical = `${t('Your file is identical to the reference solution.')}\n`;
+  printColored(`\n${referenceOutput || identical}`);
 }
 
 function colorDiffLine(kind: DiffLine['kind'], line: string): string {

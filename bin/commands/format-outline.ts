@@ -16,9 +16,11 @@ import {
   scoreAssignment,
   type VerdictLookup,
 } from '../../learner/index.ts';
-import { escapeControlChars, plainText, span, truncateLine } from '../../text/index.ts';
+import { escapeControlChars, plainText, span, truncateLine, widthOf } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { findDueEnding } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
+import { difficultyLabel, paddedKindLabel } from '../tui/components/item-labels.ts';
 
 /**
  * Formats the output of `course list`: what's done, what's next and the estimated time left. With
@@ -37,7 +39,7 @@ export function formatOutline(
   const next = pendingFinalSummary ? undefined : nextItem(outline, progress);
   const mark = (item: OutlineItem) => formatMarker(item, progress, item === next, paint);
   const line = (item: OutlineItem) =>
-    `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${formatDetails(item, progress)}${item === next ? paint('warning', '  <- next') : ''}`;
+    `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${formatDetails(item, progress)}${item === next ? paint('warning', t('  <- next')) : ''}`;
   const assigned = formatAssignment(outline, progress, mark, getVerdict);
   const isAssignmentActive = outline.assignment?.isActive;
   const sections = showAll
@@ -46,12 +48,20 @@ export function formatOutline(
       ? []
       : formatCorePath(outline, mark, paint);
   const footer = [
-    `✓ done  > next${showAll ? `  ${star} the core path, which builds a cluster's main components` : ''}`,
+    showAll
+      ? t("✓ done  > next  ★ the core path, which builds a cluster's main components")
+      : t('✓ done  > next'),
     ...(isAssignmentActive ? [] : [formatPathProgress(outline, progress)]),
     ...(pendingFinalSummary
-      ? [`Next: ${builtWords.endingTitles[pendingFinalSummary]}. Run npx course launch to see it.`]
+      ? [
+          t('Next: {title}. Run npx course launch to see it.', {
+            title: builtWords.endingTitles[pendingFinalSummary],
+          }),
+        ]
       : []),
-    showAll ? 'More practice: npx course cluster goal' : 'The full course: npx course list --all',
+    showAll
+      ? t('More practice: npx course cluster goal')
+      : t('The full course: npx course list --all'),
   ];
   return `${[...sections, assigned, footer]
     .filter((lines) => lines.length > 0)
@@ -68,10 +78,10 @@ function formatCorePath(
   const path = getCorePath(outline);
   const lines = formatCompactRows(path, mark);
   const blocks = listMilestones(outline).map(({ number, title, items }) => [
-    paint('strong', `Milestone ${number}: ${title}`),
+    paint('strong', t('Milestone {number}: {title}', { number, title })),
     ...items.map((item) => lines[path.indexOf(item)]!),
   ]);
-  return blocks.length > 0 ? blocks : [[paint('strong', 'The core path'), ...lines]];
+  return blocks.length > 0 ? blocks : [[paint('strong', t('The core path')), ...lines]];
 }
 
 /**
@@ -111,14 +121,15 @@ function formatCompactRows(
   const idWidth = Math.max(...items.map(({ id }) => id.length));
   return items.map((item) => {
     const { title, minutes } = item.kind === 'lesson' ? item.lesson : item.exercise;
-    const details = `${item.id.padEnd(idWidth)}  ${String(minutes).padStart(2)} min  ${note?.(item) ?? title}`;
-    return `${mark(item)}  ${plainText(truncateLine([span(details)], 80 - '✓ exercise  '.length))}`;
+    const duration = t('{minutes} min', { minutes: String(minutes).padStart(2) });
+    const details = `${item.id.padEnd(idWidth)}  ${duration}  ${note?.(item) ?? title}`;
+    return `${mark(item)}  ${plainText(truncateLine([span(details)], 80 - widthOf(`✓ ${paddedKindLabel(item.kind)}  `)))}`;
   });
 }
 
 function formatMarker(item: OutlineItem, progress: Progress, next: boolean, paint: Paint): string {
   const symbol = isDone(item, progress) ? paint('good', '✓') : next ? paint('warning', '>') : '·';
-  return `${symbol} ${paint('quiet', item.kind.padEnd('exercise'.length))}`;
+  return `${symbol} ${paint('quiet', paddedKindLabel(item.kind))}`;
 }
 
 function formatDetails(item: OutlineItem, progress: Progress): string {
@@ -126,7 +137,7 @@ function formatDetails(item: OutlineItem, progress: Progress): string {
 }
 
 function formatLessonDetails({ lesson }: Extract<OutlineItem, { kind: 'lesson' }>): string {
-  return `${lesson.title}, ${lesson.minutes} min`;
+  return t('{title}, {minutes} min', { title: lesson.title, minutes: lesson.minutes });
 }
 
 function formatExerciseDetails(
@@ -134,6 +145,16 @@ function formatExerciseDetails(
   progress: Progress,
 ): string {
   const { bestPoints, attempts } = exerciseProgress(progress, id);
-  const score = attempts > 0 ? `, ${bestPoints} of ${maxPoints(exercise)} points` : '';
-  return `${exercise.title}, ${exercise.difficulty}, ${exercise.minutes} min${score}`;
+  const { title, difficulty, minutes } = exercise;
+  const details = t('{title}, {difficulty}, {minutes} min', {
+    title,
+    difficulty: difficultyLabel(difficulty),
+    minutes,
+  });
+  if (attempts === 0) return details;
+  return t('{details}, {earned} of {worth} points', {
+    details,
+    earned: bestPoints,
+    worth: maxPoints(exercise),
+  });
 }

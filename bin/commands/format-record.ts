@@ -12,9 +12,11 @@ import {
   type Rule,
   redactForClass,
   translateRules,
+  translateStepTitle,
 } from '../../grader/index.ts';
 import { getPassedSteps, type Progress } from '../../learner/index.ts';
 import { line, plainText, wrapLine } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { chooseLanguage } from '../choose-language.ts';
 import { shouldUseColor } from '../terminal.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
@@ -45,13 +47,14 @@ export function formatEarlyFailure(
   const { group, name, status, message, at, code } =
     tests.find((test) => test.status === 'timed-out') ??
     tests.findLast((test) => test.status === 'failed')!;
-  const outcome =
-    status === 'failed' ? `failed. ${message}`.trim() : 'timed out. Check for an infinite loop.';
+  const test = `${translateStepTitle(group)}: ${name}`;
   const lines = [
-    `The test "${group}: ${name}" ${outcome}`,
-    ...(at ? [`  Your code was at ${at.file}:${at.line}`] : []),
+    status === 'failed'
+      ? t('The test "{test}" failed. {message}', { test, message }).trim()
+      : t('The test "{test}" timed out. Check for an infinite loop.', { test }),
+    ...(at ? [`  ${t('Your code was at {file}:{line}', { file: at.file, line: at.line })}`] : []),
     ...(code ? [`    ${code.split('\n')[0]!.trim()}`] : []),
-    'The other tests are still running.',
+    t('The other tests are still running.'),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -8,6 +8,7 @@ import {
 import type { LearnerSession } from '../../learner/index.ts';
 import { saveGrading } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import { printText } from '../terminal.ts';
 
 export interface GradeOptions {
@@ -36,7 +37,8 @@ export async function gradeExercise(
   } catch (error) {
     // The learner still wants the verdict, so a failure to save it is only a warning.
     if (!(error instanceof UsageError)) throw error;
-    printText(`Couldn't save this verdict. ${error.message}\n${error.fix}\n`, process.stderr);
+    const warning = t("Couldn't save this verdict. {reason}", { reason: error.message });
+    printText(`${warning}\n${error.fix}\n`, process.stderr);
   }
   return record;
 }

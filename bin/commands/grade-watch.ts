@@ -2,6 +2,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { formatResultsJson, type Grader, type ResultRecord } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import { learnerFile, watchGrading } from '../../learner/index.ts';
+import { t } from '../../text/messages.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { exitWithSighup } from '../exit-with-sighup.ts';
 import { isInBackground } from '../job-control.ts';
@@ -29,7 +30,7 @@ export async function gradeOnSave(
   const show = (text: string, print = printColored) => {
     const { stdout } = process;
     if (stdout.isTTY && !isInBackground(stdout.fd)) stdout.write(clearScreen);
-    print(`${text}\n${paint('quiet', `Watching ${path}. Press Ctrl+C to stop.`)}\n`);
+    print(`${text}\n${paint('quiet', t('Watching {path}. Press Ctrl+C to stop.', { path }))}\n`);
   };
   const showRecord = (record: ResultRecord) =>
     options.reporter === 'json'
@@ -55,7 +56,7 @@ export async function gradeOnSave(
       showRecord(record);
     },
     typed: showRecord,
-    failed: (error) => show(`Grading failed: ${error.message}`),
+    failed: (error) => show(t('Grading failed: {reason}', { reason: error.message })),
   });
   await waitForInterrupt();
   await watch.stop();

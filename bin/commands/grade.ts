@@ -9,7 +9,7 @@ import {
 } from '../../grader/index.ts';
 import { findCurrentExercise, type LearnerSession } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { chooseLanguage } from '../choose-language.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
@@ -29,9 +29,12 @@ export async function grade(ids: readonly string[], flags: GradeCommandOptions):
   try {
     // Start the grader's thread and sandbox while the workspace is being read.
     grader.warmUp();
-    const session = await openSession(options.workspace);
-    // Reject an unknown language before grading anything.
-    if (options.reporter === 'text') chooseLanguage(undefined);
+    // Every other reporter is read by programs, so it stays English.
+    const language =
+      options.reporter === 'text'
+        ? activateLanguage(getCurrentLanguage(options.workspace))
+        : undefined;
+    const session = await openSession(options.workspace, language);
     const exercises = chooseExercises(session, ids, options);
     if (options.watch && options.reporter === 'lines')
       return await watchWithLinesReporter(grader, session, exercises);

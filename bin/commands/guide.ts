@@ -6,7 +6,8 @@ import {
 } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { getCurrentLanguage } from '../choose-language.ts';
+import { t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { printMarkdown } from './brief.ts';
 
@@ -17,14 +18,14 @@ import { printMarkdown } from './brief.ts';
 export async function guide(name: string, options: { readonly answer?: boolean }): Promise<void> {
   const catalog = readCatalog(courseRoot);
   const exercise = findExercise(catalog, name);
-  const preferredLanguage = getCurrentLanguage();
+  const preferredLanguage = activateLanguage(getCurrentLanguage());
   const content = readGuide(exercise, preferredLanguage);
   if (!content)
     throw new UsageError(
       `${exercise.id} has no guide.`,
       `Exercises with a guide: ${listExercisesWithGuide(catalog).join(', ')}.`,
     );
-  const answerHint = `To see the answer: \`npx course guide ${exercise.id} --answer\``;
+  const answerHint = t('To see the answer: `npx course guide {id} --answer`', { id: exercise.id });
   const { language } = readTextFile(exercise, 'guide', preferredLanguage);
   await printMarkdown(`${content.text}\n${options.answer ? content.answer : answerHint}`, language);
 }

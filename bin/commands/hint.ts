@@ -7,7 +7,7 @@ import {
 } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import { type HintLadder, readHints, readTextFile, resolveGroup } from '../../exercises/index.ts';
-import { isGroupPassed } from '../../grader/index.ts';
+import { isGroupPassed, translateStepTitle } from '../../grader/index.ts';
 import {
   exerciseProgress,
   type LearnerSession,
@@ -16,7 +16,8 @@ import {
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { joinBlocks, line, renderLines } from '../../text/index.ts';
-import { getCurrentLanguage, loadWording } from '../choose-language.ts';
+import { t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage, loadWording } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
@@ -32,9 +33,10 @@ export async function hint(
   levelArg: string | undefined,
   options: HintOptions,
 ): Promise<void> {
+  const preferredLanguage = activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
   const exercise = findExercise(session.catalog, id);
-  const { language } = readTextFile(exercise, 'hints', getCurrentLanguage(options.workspace));
+  const { language } = readTextFile(exercise, 'hints', preferredLanguage);
   const groupHints = chooseGroupHints(session, exercise, language, options.group);
   const seen = exerciseProgress(session.progress.read(), exercise.id).hints[groupHints.group] ?? 0;
   const level =
@@ -75,7 +77,11 @@ function chooseGroupHints(
 }
 
 function findGroupHints(allHints: readonly HintLadder[], requestedGroup: string): HintLadder {
-  const found = allHints.find(({ group }) => group.toLowerCase() === requestedGroup.toLowerCase());
+  const found = allHints.find(({ group }) =>
+    [group, translateStepTitle(group)].some(
+      (title) => title.toLowerCase() === requestedGroup.toLowerCase(),
+    ),
+  );
   if (found) return found;
   throw new UsageError(
     `There's no test group named "${requestedGroup}".`,
@@ -105,9 +111,17 @@ function formatHint(
 ): string {
   const style = getPageStyle();
   const footer =
-    level < levels.length ? `Next hint: ${next}` : 'That was the last hint for this group.';
+    level < levels.length
+      ? t('Next hint: {command}', { command: next })
+      : t('That was the last hint for this group.');
   const layout = createPrintOptions(style, wording);
   const text = withTranslationNotice(typesetAll(parseMarkdown(levels[level - 1]!), layout), layout);
-  const title = line(`${group}, hint ${level} of ${levels.length}`);
+  const title = line(
+    t('{group}, hint {level} of {total}', {
+      group: translateStepTitle(group),
+      level,
+      total: levels.length,
+    }),
+  );
   return renderLines(joinBlocks([[title], text, [line(footer)]]), style);
 }

@@ -2,26 +2,37 @@ import { relative, resolve } from 'node:path';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { courseContents, createWorkspace, defaultWorkspace } from '../../learner/index.ts';
-import { pluralize } from '../../text/words.ts';
+import { joinItems, plural, t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { printText } from '../terminal.ts';
 
 /**
  * Creates the workspace, or adds the missing files to an existing one. Never overwrites anything.
  */
 export function init(dir: string = defaultWorkspace): void {
+  activateLanguage(getCurrentLanguage(dir));
   const { workspace, created, unchanged, progressFrom } = createWorkspace(
     resolve(dir),
     courseContents(readCatalog(courseRoot)),
   );
   const lines = [
     created.length > 0
-      ? `Created ${pluralize(created.length, 'file')} in ${workspace.dir}:`
-      : `${workspace.dir} is already set up.`,
+      ? plural(
+          'Created {count} file in {dir}:',
+          'Created {count} files in {dir}:',
+          created.length,
+          { dir: workspace.dir },
+        )
+      : t('{dir} is already set up.', { dir: workspace.dir }),
     ...created.map((file) => `  ${file}`),
-    ...(unchanged.length > 0 ? [`Left unchanged: ${unchanged.join(', ')}`] : []),
-    ...(progressFrom ? [`Restored your progress from the copy in ${progressFrom}.`] : []),
+    ...(unchanged.length > 0
+      ? [t('Left unchanged: {files}', { files: joinItems(unchanged) })]
+      : []),
+    ...(progressFrom
+      ? [t('Restored your progress from the copy in {path}.', { path: progressFrom })]
+      : []),
     '',
-    `Next: npx course launch${formatWorkspaceFlag(workspace.dir)}`,
+    t('Next: {command}', { command: `npx course launch${formatWorkspaceFlag(workspace.dir)}` }),
   ];
   printText(`${lines.join('\n')}\n`);
 }

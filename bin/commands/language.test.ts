@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readWording } from '../../content/read-wording.ts';
-import { courseRoot } from '../../grader/index.ts';
+import { courseRoot, reporters } from '../../grader/index.ts';
+import { widthOf } from '../../text/index.ts';
 import { course } from '../testing/course-process.ts';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
@@ -14,6 +15,9 @@ const { notice } = readWording(courseRoot, 'zh-CN');
 const han = /\p{sc=Han}/u;
 const run = async (commandLine: string, env: Record<string, string> = chinese) =>
   (await runCourseInProcess(folder, commandLine.split(' '), env)).out;
+
+const removeTimes = (text: string): string =>
+  text.replace(/((?:Ms|At|_time)": ?|time=")[\d.]+/g, '$1');
 
 beforeAll(() => {
   course(folder, ['init']);
@@ -38,23 +42,33 @@ it.each([
   expect(await run(commandLine, english)).not.toMatch(han);
 });
 
-it.each(['read etcd/raft-logs', 'brief etcd/raft-log-replication'])(
-  '%s has no translation, so it prints English without a notice',
-  async (commandLine) => {
-    const text = await run(commandLine);
-    expect(text).toMatch(/Raft/);
-    expect(text).toBe(await run(commandLine, english));
-  },
-);
+it.each([
+  'init',
+  'language',
+  'hint etcd/mvcc-store 1 --group 压缩',
+  'diff etcd/watch',
+  'reset etcd/watch --yes',
+])('%s prints no English sentences', async (commandLine) => {
+  const text = await run(commandLine);
+  expect(text).toMatch(han);
+  expect(text).not.toMatch(/\b(the|is|of|Next|Left|Available)\b/);
+});
+
+it('grade aligns its table of translated steps within 80 columns', () => {
+  const { out } = course(folder, ['grade', 'etcd/watch'], chinese);
+  const rows = out.split('\n');
+  const stepWidths = rows.filter((row) => /^ {2}[▸·]/.test(row)).map(widthOf);
+  expect(stepWidths).toEqual(Array(4).fill(stepWidths[0]));
+  expect(Math.max(...rows.map(widthOf))).toBeLessThanOrEqual(80);
+  expect(out).not.toMatch(/\b(the|of|step|tests|points|Next)\b/);
+});
 
 it('list translates the titles of parts', async () => {
   expect(await run('list')).toMatch(/^热身.*^全貌.*^etcd.*^附加组件/ms);
 });
 
 it("keeps the chosen language until it's reset with auto", async () => {
-  expect(await run('language zh', english)).toContain(
-    "简体中文 (zh-CN), because that's your workspace",
-  );
+  expect(await run('language zh', english)).toContain('简体中文 (zh-CN)，来自工作区的设置');
   expect(await run('brief etcd/mvcc-store', english)).toContain(notice);
   await run('language auto', english);
   expect(await run('brief etcd/mvcc-store', english)).not.toMatch(han);
@@ -71,25 +85,41 @@ it.each([
   expect(err).toMatch(/isn't available in "fr"[\s\S]*en, zh-CN/);
 });
 
-it('quotes the same rules from the translated brief, and saves no translated text', () => {
+it('quotes the same rules from the translated brief', () => {
   const grade = (env: Record<string, string>) =>
     course(folder, ['grade', 'etcd/mvcc-store', '--seed', '1'], env).out;
   const [original, translated] = [grade(english), grade(chinese)];
-  expect(translated).toMatch(/Rule \d+: .*\p{sc=Han}/u);
-  expect(translated.match(/^ +Rule \d+:/gm)).toEqual(original.match(/^ +Rule \d+:/gm));
-  const state = join(folder, 'my-cluster/.course');
-  for (const file of ['progress.json', 'verdicts/etcd/mvcc-store.json'])
-    expect(readFileSync(join(state, file), 'utf8')).not.toMatch(han);
+  expect(translated).toMatch(/规则 \d+：.*\p{sc=Han}/u);
+  expect(translated.match(/(?<=^ +规则 )\d+(?=：)/gm)).toEqual(
+    original.match(/(?<=^ +Rule )\d+(?=:)/gm),
+  );
+});
+
+it('stores the same results and progress in every language', () => {
+  const [original, translated] = [english, chinese].map((env) => {
+    const home = mkdtempSync(join(folder, 'learner-'));
+    const file = 'my-cluster/etcd/mvcc-store.ts';
+    course(home, ['init'], env);
+    cpSync(join(folder, file), join(home, file));
+    course(home, ['grade', 'etcd/mvcc-store', '--seed', '1'], env);
+    course(home, ['hint', 'etcd/mvcc-store'], env);
+    return ['progress.json', 'verdicts/etcd/mvcc-store.json'].map((name) =>
+      removeTimes(readFileSync(join(home, 'my-cluster/.course', name), 'utf8')),
+    );
+  });
+  expect(translated).toEqual(original);
 });
 
 it.each([
   'list --json',
-  ...['json', 'junit', 'lines'].map(
-    (reporter) => `grade etcd/mvcc-store --seed 1 --reporter ${reporter}`,
-  ),
+  'grade etcd/mvcc-store --seed 1 --json',
+  'trace etcd/mvcc-store --seed 1 --json',
+  ...reporters
+    .filter((reporter) => reporter !== 'text')
+    .map((reporter) => `grade etcd/mvcc-store --seed 1 --reporter ${reporter}`),
 ])('%s prints the same output in every locale', (commandLine) => {
   const run = (env: Record<string, string>) =>
-    course(folder, commandLine.split(' '), env).out.replace(/(Ms": |time=")[\d.]+/g, '');
+    removeTimes(course(folder, commandLine.split(' '), env).out);
   const original = run(english);
   expect(original).not.toBe('');
   expect(run({ ...chinese, COURSE_LANGUAGE: 'zh-CN' })).toBe(original);

@@ -2,7 +2,9 @@ import { readWording } from '../../content/index.ts';
 import { listLanguages } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { setLanguage } from '../../learner/index.ts';
+import { joinItems, msg, t } from '../../text/messages.ts';
 import {
+  activateLanguage,
   chooseLanguage,
   findLanguage,
   type LanguageChoice,
@@ -25,23 +27,27 @@ export async function language(
     (await openSession(workspace)).progress.update((before) => setLanguage(before, setting));
   }
   const choice = chooseLanguage(readLanguageSetting(workspace));
-  const available = listLanguages(courseRoot).map(formatLanguage).join(', ');
-  printText(
-    `${describeChoice(choice)}\nAvailable languages: ${available}. To switch: npx course language TAG (or auto)\n`,
+  activateLanguage(choice.language);
+  const available = t(
+    'Available languages: {languages}. To switch: npx course language TAG (or auto)',
+    { languages: joinItems(listLanguages(courseRoot).map(formatLanguage)) },
   );
+  printText(`${describeChoice(choice)}\n${available}\n`);
 }
 
-const reasons: Readonly<Record<LanguageChoice['source'], string>> = {
-  variable: 'COURSE_LANGUAGE is set, which overrides the workspace setting',
-  setting: "that's your workspace setting",
-  locale: 'it follows your locale',
+const explanations: Readonly<Record<LanguageChoice['source'], string>> = {
+  variable: msg(
+    'The course is shown in {language}, because COURSE_LANGUAGE is set, which overrides the workspace setting.',
+  ),
+  setting: msg("The course is shown in {language}, because that's your workspace setting."),
+  locale: msg('The course is shown in {language}, because it follows your locale.'),
 };
 
 function describeChoice({ language, source, fallbackReason }: LanguageChoice): string {
-  const summary = `The course is shown in ${formatLanguage(language)}, because ${fallbackReason ?? reasons[source]}.`;
-  return fallbackReason
-    ? `${summary}\nIf your terminal can display non-Latin characters, set COURSE_ASCII=0.`
-    : summary;
+  const name = formatLanguage(language);
+  if (!fallbackReason) return t(explanations[source], { language: name });
+  // The fallback is English, so this needs no translation.
+  return `The course is shown in ${name}, because ${fallbackReason}.\nIf your terminal can display non-Latin characters, set COURSE_ASCII=0.`;
 }
 
 function formatLanguage(tag: string): string {

@@ -18,7 +18,7 @@ import {
   tryFindWorkspace,
   type VerdictLookup,
 } from '../../learner/index.ts';
-import { getCurrentLanguage } from '../choose-language.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { printColored, printJson, shouldUseColor } from '../terminal.ts';
 import { formatOutline } from './format-outline.ts';
 
@@ -35,7 +35,7 @@ interface ListOptions {
 export async function list({ all, json, workspace }: ListOptions): Promise<void> {
   const course = await readCourseOutline(
     courseRoot,
-    json ? undefined : getCurrentLanguage(workspace),
+    json ? undefined : activateLanguage(getCurrentLanguage(workspace)),
   );
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
   const { outline } = existingWorkspace

@@ -11,6 +11,7 @@ import {
   setCurrent,
   setPlace,
 } from '../../learner/index.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 
@@ -23,6 +24,7 @@ interface OpenOptions {
  * current exercise.
  */
 export async function open(id: string, options: OpenOptions): Promise<void> {
+  activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace, catalog, progress } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id);
   checkLearnerFile(workspace, exercise);

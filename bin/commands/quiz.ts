@@ -18,7 +18,8 @@ import type { ProgressFile } from '../../learner/index.ts';
 import { answerQuestion } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import type { PrintOptions } from '../../text/index.ts';
-import { getCurrentLanguage } from '../choose-language.ts';
+import { joinItems, t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { handleSuspend } from '../suspend-prompt.ts';
 import { getPageStyle, printColored, printText } from '../terminal.ts';
@@ -35,7 +36,7 @@ type Ask = (prompt: string) => Promise<string>;
  * questions instead.
  */
 export async function quiz(id: string, { answers, workspace }: QuizOptions): Promise<void> {
-  const language = getCurrentLanguage(workspace);
+  const language = activateLanguage(getCurrentLanguage(workspace));
   const head = findLesson(readLessonHeads(courseRoot, language), id);
   const lesson = readLesson(head, readGlossary(courseRoot, language));
   if (listQuestions(lesson).length === 0)
@@ -74,18 +75,22 @@ async function askQuestions(
     if (question.choices[choice]!.correct) correctCount += 1;
     printColored(`\n${formatChoiceFeedback(question, choice, style)}\n`);
   }
-  printText(
-    `${correctCount} of ${questions.length} correct. To try again: npx course quiz ${lesson.id}\n`,
-  );
+  const score = t('{correct} of {total} correct. To try again: npx course quiz {id}', {
+    correct: correctCount,
+    total: questions.length,
+    id: lesson.id,
+  });
+  printText(`${score}\n`);
 }
 
 /** Prompts until the answer is the letter of one of the choices, and returns its index. */
 async function promptForChoice({ choices }: Question, ask: Ask): Promise<number> {
   const letters = choices.map((_, index) => getChoiceLetter(index));
+  const prompt = t('Your answer ({letters}): ', { letters: joinItems(letters) });
   for (;;) {
-    const answer = (await ask(`Your answer (${letters.join(', ')}): `)).trim().toLowerCase();
+    const answer = (await ask(prompt)).trim().toLowerCase();
     const choice = letters.indexOf(answer);
     if (choice >= 0) return choice;
-    printText(`"${answer}" isn't one of the choices.\n`);
+    printText(`${t('"{answer}" isn\'t one of the choices.', { answer })}\n`);
   }
 }

@@ -8,12 +8,12 @@ import {
 } from '../../content/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { formatCd } from '../../learner/index.ts';
-import { getCurrentLanguage } from '../choose-language.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
 
 /** Prints a lesson as text, for pagers and pipes. */
 export function read(id: string): void {
-  const language = getCurrentLanguage();
+  const language = activateLanguage(getCurrentLanguage());
   const head = findLesson(readLessonHeads(courseRoot, language), id);
   const lesson = readLesson(head, readGlossary(courseRoot, language), readGoals(courseRoot));
   printColored(formatLesson(lesson, getPageStyle(), () => formatCd(process.cwd())));

@@ -1,5 +1,7 @@
 import { resetExercise } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
@@ -12,19 +14,25 @@ interface ResetOptions {
 
 /** Asks for confirmation, backs up the learner's file and restores the stub. */
 export async function reset(id: string, { yes, workspace: flag }: ResetOptions): Promise<void> {
+  activateLanguage(getCurrentLanguage(flag));
   const { workspace, catalog } = await openSession(flag);
   const exercise = findExercise(catalog, id);
   if (!yes && !(await confirmReset(exercise.file))) {
-    printText('Nothing was changed.\n');
+    printText(`${t('Nothing was changed.')}\n`);
     return;
   }
-  const backup = resetExercise(workspace, exercise);
-  if (!backup) printText(`${exercise.file} is already identical to the stub.\n`);
-  else if (backup.backupPath)
-    printText(
-      `Reset ${exercise.file} to the stub. Your version is backed up; run "npx course undo" to restore it.\n  ${backup.backupPath}\n`,
-    );
-  else printText(`${exercise.file} was missing, so it was recreated from the stub.\n`);
+  printText(`${describeReset(exercise.file, resetExercise(workspace, exercise))}\n`);
+}
+
+function describeReset(file: string, backup: ReturnType<typeof resetExercise>): string {
+  if (!backup) return t('{file} is already identical to the stub.', { file });
+  if (!backup.backupPath)
+    return t('{file} was missing, so it was recreated from the stub.', { file });
+  const summary = t(
+    'Reset {file} to the stub. Your version is backed up; run "npx course undo" to restore it.',
+    { file },
+  );
+  return `${summary}\n  ${backup.backupPath}`;
 }
 
 async function confirmReset(file: string): Promise<boolean> {
@@ -33,5 +41,5 @@ async function confirmReset(file: string): Promise<boolean> {
       `Resetting ${file} needs your confirmation, but there's no terminal to prompt in.`,
       'Add --yes to confirm.',
     );
-  return confirm(`Reset ${file} to the stub? Your version will be backed up.`);
+  return confirm(t('Reset {file} to the stub? Your version will be backed up.', { file }));
 }

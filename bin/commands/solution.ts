@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { hasPassed, markSolutionSeen } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
 
@@ -13,6 +14,7 @@ interface SolutionOptions {
 
 /** Prints the reference solution once the learner has passed. */
 export async function solution(id: string, { unlock, workspace }: SolutionOptions): Promise<void> {
+  activateLanguage(getCurrentLanguage(workspace));
   const { catalog, progress } = await openSession(workspace);
   const exercise = findExercise(catalog, id);
   if (!unlock && !hasPassed(progress.read(), exercise.id))

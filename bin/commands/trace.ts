@@ -2,6 +2,8 @@ import { formatTextReport, openGrader, type ResultRecord } from '../../grader/in
 import { type Trace, traceTest } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { indentLines, type Line, line, numberLines, renderLines } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
@@ -25,6 +27,7 @@ interface TraceOptions {
  * because a test failed.
  */
 export async function trace(id: string, options: TraceOptions): Promise<ExitCode> {
+  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace, catalog } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id);
   const { test, seed } = options;
@@ -53,7 +56,7 @@ export async function trace(id: string, options: TraceOptions): Promise<ExitCode
  */
 function explainNoTrace(record: ResultRecord, { test }: TraceOptions, report: string): ExitCode {
   if (record.problem) {
-    printText(`No tests ran, so there's nothing to replay.\n\n${report}`, process.stderr);
+    printText(`${t("No tests ran, so there's nothing to replay.")}\n\n${report}`, process.stderr);
     return exitCode.notPassed;
   }
   const failing = record.tests.filter(({ status }) => status !== 'passed').map(({ id }) => id);
@@ -62,7 +65,10 @@ function explainNoTrace(record: ResultRecord, { test }: TraceOptions, report: st
       `No failing test in ${record.exercise} matches "${test}".`,
       `Failing tests:\n${failing.map((each) => `  ${each}`).join('\n')}`,
     );
-  printText(`All tests in ${record.exercise} pass, so there's no failure to replay.\n`);
+  const message = t("All tests in {exercise} pass, so there's no failure to replay.", {
+    exercise: record.exercise,
+  });
+  printText(`${message}\n`);
   return exitCode.success;
 }
 
@@ -76,13 +82,13 @@ function formatTraceText({ exercise, seed, test, steps }: Trace): string {
   const style = { width: Math.min(getTerminalInfo().columns, 100), color: shouldUseColor() };
   const digits = String(steps.length).length + 1;
   const lines = [
-    line(`${exercise}: your run of “${test.id}”, seed ${seed}`),
+    line(t('{exercise}: your run of “{test}”, seed {seed}', { exercise, test: test.id, seed })),
     [],
     ...numberLines(steps, style.width, { digits }),
     [],
-    line('Result'),
-    ...formatValue('expected', test.expected),
-    ...formatValue('received', test.received),
+    line(t('Result')),
+    ...formatValue(t('failure::expected'), test.expected),
+    ...formatValue(t('failure::received'), test.received),
     ...test.message.split('\n').map((row) => line(`  ${row}`)),
   ];
   return renderLines(lines, style);

@@ -1,5 +1,7 @@
 import { redo, undo as undoReset } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { joinSentences, t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 
@@ -13,6 +15,7 @@ interface UndoOptions {
  * before that.
  */
 export async function undo(options: UndoOptions): Promise<void> {
+  activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace } = await openSession(options.workspace);
   const backup = options.redo ? redo(workspace) : undoReset(workspace);
   if (!backup)
@@ -20,7 +23,7 @@ export async function undo(options: UndoOptions): Promise<void> {
       `Nothing to ${options.redo ? 'redo' : 'undo'} in ${workspace.dir}.`,
       '"npx course reset" and "npx course update" back up your file whenever they replace it.',
     );
-  printText(
-    `Restored ${backup.file}.${options.redo ? '' : ' To reverse this, run "npx course undo --redo".'}\n`,
-  );
+  const restored = t('Restored {file}.', { file: backup.file });
+  const advice = options.redo ? '' : t('To reverse this, run "npx course undo --redo".');
+  printText(`${joinSentences([restored, advice])}\n`);
 }

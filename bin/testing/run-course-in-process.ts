@@ -1,4 +1,5 @@
 import { vi } from 'vitest';
+import { setMessages } from '../../text/messages.ts';
 import { run } from '../run.ts';
 import type { CourseRun } from './course-process.ts';
 
@@ -19,6 +20,7 @@ export async function runCourseInProcess(
   try {
     return { code: await run(args), out: out.end(), err: err.end() };
   } finally {
+    setMessages(undefined);
     process.env = originalEnv;
     process.chdir(originalCwd);
   }

@@ -1,5 +1,6 @@
 // The Services that `npx course nftables` asks the learner's proxy to serve.
 import type { EndpointSlice, ProxyState, Service } from 'course/kit';
+import { msg } from '../../text/messages.ts';
 
 const clusterIPs = { web: '10.96.0.20', cart: '10.96.0.21', search: '10.96.0.22' } as const;
 
@@ -17,9 +18,9 @@ export const after: ProxyState = createState({
 
 /** What each of the learner's functions is given. */
 export const descriptions = {
-  balancingRules: 'web has three Pods. Until fullSync works, the course supplies the chain.',
-  fullSync: 'web has three Pods, cart has none, and search has one.',
-  partialSync: "web loses a Pod, cart gets its first, and search doesn't change.",
+  balancingRules: msg('web has three Pods. Until fullSync works, the course supplies the chain.'),
+  fullSync: msg('web has three Pods, cart has none, and search has one.'),
+  partialSync: msg("web loses a Pod, cart gets its first, and search doesn't change."),
 } as const;
 
 function createState(pods: Record<keyof typeof clusterIPs, readonly string[]>): ProxyState {

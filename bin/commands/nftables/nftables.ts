@@ -4,6 +4,7 @@ import { courseRoot, courseVersion, MissingPartError } from '../../../grader/ind
 import { findWorkspace } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { renderLines } from '../../../text/index.ts';
+import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { findExercise } from '../../find-exercise.ts';
 import { getPageStyle, printColored, printJson, printText } from '../../terminal.ts';
@@ -17,6 +18,7 @@ interface NftablesOptions {
 
 /** Sends real connections through the learner's nftables rules and prints where they went. */
 export async function nftables(options: NftablesOptions): Promise<ExitCode> {
+  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const exercise = findExercise(readCatalog(courseRoot), 'proxy/nftables');
   const search = { from: process.cwd(), flag: options.workspace, courseVersion };
   const root = options.references ? null : findWorkspace(search).dir;

@@ -9,7 +9,7 @@ import {
   span,
   wrapLine,
 } from '../../../text/index.ts';
-import { formatList, pluralize } from '../../../text/words.ts';
+import { joinSentences, joinWithAnd, msg, plural, t } from '../../../text/messages.ts';
 
 /** Several times what a solution needs, so that only runaway output is cut. */
 const maxOperationLines = 80;
@@ -17,9 +17,9 @@ const barColumns = 30;
 const outcomeColumns = '10.244.0.5:8080'.length;
 
 const explanations: Readonly<Record<string, string>> = {
-  untouched: 'Untouched means that no rule translated or rejected the connection.',
-  refused: 'A connection is refused if a rule rejects it or sends it where nothing listens.',
-  timeout: 'A connection times out if its packets are dropped.',
+  untouched: msg('Untouched means that no rule translated or rejected the connection.'),
+  refused: msg('A connection is refused if a rule rejects it or sends it where nothing listens.'),
+  timeout: msg('A connection times out if its packets are dropped.'),
 };
 
 /** Renders each transaction and the connections that followed it. `file` is null for the reference. */
@@ -28,7 +28,10 @@ export function renderReport(
   file: string | null,
   width: number,
 ): Line[] {
-  const intro = `The rules from ${file ?? 'the reference solution'} ran in a throwaway network namespace.`;
+  const intro =
+    file === null
+      ? t('The rules from the reference solution ran in a throwaway network namespace.')
+      : t('The rules from {file} ran in a throwaway network namespace.', { file });
   return joinBlocks([
     syncs.length > 0 ? wrapLine(line(intro), width) : [],
     ...syncs.map((sync) => renderSync(sync, width)),
@@ -38,7 +41,11 @@ export function renderReport(
 
 /** Returns the commands to suggest when the learner's rules don't work yet. */
 export function formatAdvice(id: string): string {
-  return `\nTo see what fails: npx course grade ${id}\nTo see working rules: npx course nftables --references\n`;
+  const lines = [
+    t('To see what fails: npx course grade {id}', { id }),
+    t('To see working rules: npx course nftables --references'),
+  ];
+  return `\n${lines.join('\n')}\n`;
 }
 
 function renderSync(
@@ -50,18 +57,22 @@ function renderSync(
     services.flatMap((service) => renderService(service, width - 2)),
   ];
   return joinBlocks([
-    wrapLine([span(`${name}:`, 'heading'), span(` ${description}`)], width),
+    wrapLine([span(`${name}:`, 'heading'), span(` ${t(description)}`)], width),
     ...body.map((block) => indentLines(block, '  ')),
   ]);
 }
 
 function renderOperations(operations: readonly string[], width: number): Line[] {
-  if (operations.length === 0) return [line('(no operations)', 'muted')];
+  if (operations.length === 0) return [line(t('(no operations)'), 'muted')];
   const lines = operations
     .slice(0, maxOperationLines + 1)
     .flatMap((each) => wrapOperation(each, width));
   if (lines.length <= maxOperationLines) return lines;
-  const note = `(cut short; --json lists all ${pluralize(operations.length, 'operation')})`;
+  const note = plural(
+    '(cut short; --json lists all {count} operation)',
+    '(cut short; --json lists all {count} operations)',
+    operations.length,
+  );
   return [...lines.slice(0, maxOperationLines), line(note, 'muted')];
 }
 
@@ -87,17 +98,22 @@ function renderService(service: ServiceReport, width: number): Line[] {
   );
   const explanation = ok ? [] : wrapLine(line(explainMismatch(service)), width - 4);
   return [
-    ...renderVerdict(ok, `${total} connections to ${name} at ${address}`, width),
+    ...renderVerdict(
+      ok,
+      t('{total} connections to {name} at {address}', { total, name, address }),
+      width,
+    ),
     ...indentLines([...bars, ...explanation], '    '),
   ];
 }
 
 function explainMismatch({ outcomes, expected }: ServiceReport): string {
   const goal = expected.includes('refused')
-    ? 'They should all be refused, because there are no endpoints.'
-    : `They should go to ${formatList(expected)}.`;
+    ? t('They should all be refused, because there are no endpoints.')
+    : t('They should go to {endpoints}.', { endpoints: joinWithAnd(expected) });
   const unexpected = Object.keys(outcomes).filter((outcome) => !expected.includes(outcome));
-  return [goal, ...unexpected.flatMap((outcome) => explanations[outcome] ?? [])].join(' ');
+  const notes = unexpected.flatMap((outcome) => explanations[outcome] ?? []);
+  return joinSentences([goal, ...notes.map((note) => t(note))]);
 }
 
 function renderVerdict(ok: boolean, text: string, width: number): Line[] {
