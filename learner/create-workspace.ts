@@ -3,6 +3,7 @@ import { cpSync, existsSync, readFileSync, renameSync, rmSync, statSync } from '
 import { dirname, join, resolve } from 'node:path';
 import { publicFiles } from '../exercises/index.ts';
 import { UsageError } from '../platform/index.ts';
+import { t } from '../text/messages.ts';
 import { findClonedWorkspace } from './cloned-workspace.ts';
 import { createFile } from './disk/create-file.ts';
 import { withDiskErrors } from './disk/disk-errors.ts';
@@ -132,20 +133,20 @@ function assertCourseFilesExist({ exercises, kitTypesDir }: CourseContents): voi
 function validateLocation(dir: string): void {
   if (existsSync(dir) && !statSync(dir).isDirectory())
     throw new UsageError(
-      `${dir} is a file.`,
-      'Pass a different name to `npx course init`, or move that file.',
+      t('{path} is a file.', { path: dir }),
+      t('Pass a different name to `npx course init`, or move that file.'),
     );
   const state = statePath(dir);
   if (existsSync(state) && !statSync(state).isDirectory())
     throw new UsageError(
-      `${state} is a file.`,
-      'Move it somewhere else. The course needs that name for its own directory.',
+      t('{path} is a file.', { path: state }),
+      t('Move it somewhere else. The course needs that name for its own directory.'),
     );
   const enclosing = enclosingWorkspace(dirname(dir));
   if (enclosing)
     throw new UsageError(
-      `${dir} would be inside the existing workspace ${enclosing}.`,
-      'Choose a directory outside it, or use that workspace.',
+      t('{dir} would be inside the existing workspace {enclosing}.', { dir, enclosing }),
+      t('Choose a directory outside it, or use that workspace.'),
     );
 }
 

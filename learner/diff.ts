@@ -3,6 +3,7 @@ import { structuredPatch } from 'diff';
 import { maxFileBytes } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { removeSourceLinks } from '../text/index.ts';
+import { t } from '../text/messages.ts';
 import { readSavedStub } from './saved-stub.ts';
 import { checkLearnerFile, learnerFile, type Workspace } from './workspace.ts';
 
@@ -98,8 +99,15 @@ function readLearnerFile(workspace: Workspace, exercise: ExerciseRef): string {
   const { size } = statSync(path);
   if (size > maxFileBytes)
     throw new UsageError(
-      `${exercise.file} is ${size} bytes, but the limit for an exercise file is ${maxFileBytes}.`,
-      `Did you save something else there? Run \`npx course reset ${exercise.id}\` to back up your file and restore the stub.`,
+      t('{file} is {size} bytes, but the limit for an exercise file is {limit}.', {
+        file: exercise.file,
+        size,
+        limit: maxFileBytes,
+      }),
+      t(
+        'Did you save something else there? Run `npx course reset {id}` to back up your file and restore the stub.',
+        { id: exercise.id },
+      ),
     );
   return readFileSync(path, 'utf8');
 }

@@ -114,8 +114,13 @@ function assertStarted(
 ): void {
   if (result.code === undefined) return;
   throw new UsageError(
-    `Couldn't start ${editor.name} (${editor.command}, ${editor.reason}): ${result.code}.`,
-    `Set $EDITOR to your editor, or open ${path} yourself.`,
+    t("Couldn't start {editor} ({command}, {reason}): {code}.", {
+      editor: editor.name,
+      command: editor.command,
+      reason: editor.reason,
+      code: result.code,
+    }),
+    t('Set $EDITOR to your editor, or open {path} yourself.', { path }),
   );
 }
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { UsageError } from '../platform/index.ts';
 import { isSameCode } from '../text/index.ts';
+import { t } from '../text/messages.ts';
 import { unlessMissing } from './disk/disk-errors.ts';
 import { learnerFile, savedStubPath, type Workspace } from './workspace.ts';
 
@@ -15,8 +16,13 @@ export function readSavedStub(
   const stub = unlessMissing(() => readFileSync(savedStubPath(workspace, exercise)), null);
   if (stub) return stub;
   throw new UsageError(
-    `The stub for ${exercise.id} is missing from the workspace ${workspace.dir}.`,
-    `Run \`npx course init '${workspace.dir}'\` to restore missing files. It won't overwrite anything.`,
+    t('The stub for {id} is missing from the workspace {dir}.', {
+      id: exercise.id,
+      dir: workspace.dir,
+    }),
+    t("Run `npx course init '{dir}'` to restore missing files. It won't overwrite anything.", {
+      dir: workspace.dir,
+    }),
   );
 }
 

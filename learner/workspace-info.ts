@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { UsageError } from '../platform/index.ts';
+import { t } from '../text/messages.ts';
 import { unlessMissing } from './disk/disk-errors.ts';
 
 const InfoSchema = v.looseObject({
@@ -38,8 +39,12 @@ export function readWorkspaceInfo(path: string): WorkspaceInfo | null {
 export function checkVersion(dir: string, info: WorkspaceInfo, courseVersion: string): void {
   if (!isNewer(info.courseVersion, courseVersion)) return;
   throw new UsageError(
-    `${dir} is for course version ${info.courseVersion}, but you're running ${courseVersion}.`,
-    'Use the newer version of the course, or another workspace.',
+    t("{dir} is for course version {required}, but you're running {running}.", {
+      dir,
+      required: info.courseVersion,
+      running: courseVersion,
+    }),
+    t('Use the newer version of the course, or another workspace.'),
   );
 }
 

@@ -115,18 +115,22 @@ export function infoPath(dir: string): string {
 function openNamedWorkspace(dir: string, search: WorkspaceSearch): Workspace {
   if (!existsSync(dir))
     throw new UsageError(
-      `The directory ${dir} doesn't exist.`,
-      `Did you move it? To create a new workspace, run \`npx course init ${quotePath(dir, search.from)}\`.`,
+      t("The directory {dir} doesn't exist.", { dir }),
+      t('Did you move it? To create a new workspace, run `npx course init {dir}`.', {
+        dir: quotePath(dir, search.from),
+      }),
     );
   if (!isFolder(dir))
     throw new UsageError(
-      `${dir} is a file, not a workspace.`,
-      'Point --workspace to the directory that `npx course init` created.',
+      t('{dir} is a file, not a workspace.', { dir }),
+      t('Point --workspace to the directory that `npx course init` created.'),
     );
   if (!isFolder(statePath(dir)))
     throw new UsageError(
-      `${dir} isn't a workspace: it has no ${stateFolder}/ directory.`,
-      `Run \`npx course init ${quotePath(dir, search.from)}\` to turn it into one. It won't overwrite anything.`,
+      t("{dir} isn't a workspace: it has no {stateFolder}/ directory.", { dir, stateFolder }),
+      t("Run `npx course init {dir}` to turn it into one. It won't overwrite anything.", {
+        dir: quotePath(dir, search.from),
+      }),
     );
   return openWorkspace(dir, search);
 }
@@ -135,8 +139,13 @@ function openWorkspace(dir: string, { from, courseVersion }: WorkspaceSearch): W
   const info = readWorkspaceInfo(infoPath(dir));
   if (!info)
     throw new UsageError(
-      `${dir} is an incomplete workspace: ${stateFolder}/workspace.json is missing or unreadable.`,
-      `Run \`npx course init ${quotePath(dir, from)}\` to repair it. It won't overwrite your files.`,
+      t(
+        '{dir} is an incomplete workspace: {stateFolder}/workspace.json is missing or unreadable.',
+        { dir, stateFolder },
+      ),
+      t("Run `npx course init {dir}` to repair it. It won't overwrite your files.", {
+        dir: quotePath(dir, from),
+      }),
     );
   if (courseVersion !== undefined) checkVersion(dir, info, courseVersion);
   withDiskErrors(dir, () => accessSync(statePath(dir), constants.W_OK));

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { noProgress } from '../../learner/index.ts';
 import { readCourseOutline } from '../../learner/outline/course-outline.ts';
@@ -29,7 +29,7 @@ import type { Page } from './text/page.ts';
 
 let home: string;
 let workspace: LearnerContext;
-let ports: Pick<Ports, 'content' | 'language'>;
+let ports: Partial<Ports>;
 let session: Session;
 
 beforeEach(async () => {
@@ -107,6 +107,16 @@ it.each([
     expect(rows.at(-1), keys).not.toMatch(/ [a-z]{2}/);
     expect(Math.max(...rows.map(widthOf)), keys).toBeLessThanOrEqual(settings.size.columns);
   }
+});
+
+it("pressing A renders the warm-up's preview again", async () => {
+  const { simulator } = createFixturePorts();
+  const openSimulation = vi.spyOn(simulator, 'open');
+  ports = { ...ports, simulator };
+  open({ kind: 'exercise', id: 'start/warm-up' });
+  openSimulation.mockClear();
+  await switchLanguage('English');
+  expect(openSimulation).toHaveBeenCalledOnce();
 });
 
 it('pressing A redraws the whole map in the other language', async () => {

@@ -1,4 +1,5 @@
 import { UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import { getPermissionFixCommand } from './permissions.ts';
 
 type Advice = (dir: string, path: string) => { problem: string; fix: string };
@@ -7,16 +8,16 @@ const adviceByCode: Readonly<Record<string, Advice>> = {
   EACCES: adviseOnReadOnly,
   EPERM: adviseOnReadOnly,
   EROFS: () => ({
-    problem: 'read-only file system',
-    fix: 'Copy the workspace to another disk, or make this one writable.',
+    problem: t('read-only file system'),
+    fix: t('Copy the workspace to another disk, or make this one writable.'),
   }),
   ENOSPC: () => ({
-    problem: 'the disk is full',
-    fix: 'Free up some space. Everything you saved earlier is still there.',
+    problem: t('the disk is full'),
+    fix: t('Free up some space. Everything you saved earlier is still there.'),
   }),
   EDQUOT: () => ({
-    problem: 'disk quota exceeded',
-    fix: 'Free up some space. Everything you saved earlier is still there.',
+    problem: t('disk quota exceeded'),
+    fix: t('Free up some space. Everything you saved earlier is still there.'),
   }),
   ENOENT: adviseOnMissing,
   ENOTDIR: adviseOnMissing,
@@ -60,14 +61,16 @@ export function unlessMissing<T, U>(action: () => T, fallback: U): T | U {
 
 function adviseOnReadOnly(dir: string, path: string): { problem: string; fix: string } {
   return {
-    problem: 'not writable',
-    fix: `Fix the permissions (${getPermissionFixCommand(path, dir)}), or copy the workspace to a directory that you own.`,
+    problem: t('not writable'),
+    fix: t('Fix the permissions ({command}), or copy the workspace to a directory that you own.', {
+      command: getPermissionFixCommand(path, dir),
+    }),
   };
 }
 
 function adviseOnMissing(dir: string): { problem: string; fix: string } {
   return {
-    problem: 'not found',
-    fix: `If ${dir} was moved or deleted, point to your workspace with --workspace DIR.`,
+    problem: t('file::not found'),
+    fix: t('If {dir} was moved or deleted, point to your workspace with --workspace DIR.', { dir }),
   };
 }

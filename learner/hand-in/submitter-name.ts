@@ -23,8 +23,11 @@ export async function resolveSubmitterName(
   const from = name.replace(/[\s\p{Cc}]+/gu, ' ').trim();
   if (from.length > maxSignatureLength)
     throw new UsageError(
-      `Your name is ${from.length} characters long, but the limit is ${maxSignatureLength}.`,
-      'Pass only your name and student ID to --from.',
+      t('Your name is {length} characters long, but the limit is {limit}.', {
+        length: from.length,
+        limit: maxSignatureLength,
+      }),
+      t('Pass only your name and student ID to --from.'),
     );
   if (from !== savedName) withDiskErrors(dir, () => replaceManagedFile(path, from));
   return from;

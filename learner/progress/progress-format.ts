@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { resolveGroup, resolveGroupKeys } from '../../exercises/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import type { Progress } from './progress-state.ts';
 
 const format = 'course/progress/v1';
@@ -75,8 +76,12 @@ export function parseProgress(text: string, path: string): Progress | { readonly
   if (!json.success) return { broken: "it isn't JSON, or has no format field" };
   if (/^course\/progress\/v\d+$/.test(json.output.format) && json.output.format !== format)
     throw new UsageError(
-      `${path} uses the format ${json.output.format}, but this version of the course uses ${format}.`,
-      'Use the newer version of the course that wrote it.',
+      t('{path} uses the format {found}, but this version of the course uses {format}.', {
+        path,
+        found: json.output.format,
+        format,
+      }),
+      t('Use the newer version of the course that wrote it.'),
     );
   const { format: fileFormat, ...rest } = json.output;
   if (fileFormat !== format) return { broken: `its format is "${fileFormat}"` };

@@ -1,4 +1,5 @@
 import { copyFileSync, readFileSync, renameSync } from 'node:fs';
+import { t } from '../../text/messages.ts';
 import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { withLock } from '../disk/lock.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
@@ -101,7 +102,12 @@ function readOrRepair(paths: ProgressPaths, notify: Notify): Progress {
   if (state === 'missing') return restoreFromBackup(paths, notify);
   if (!('broken' in state)) return state;
   const movedTo = setAside(paths.path);
-  notify(`Couldn't read your progress file (${state.broken}). It was moved to ${movedTo}.`);
+  notify(
+    t("Couldn't read your progress file ({reason}). It was moved to {path}.", {
+      reason: state.broken,
+      path: movedTo,
+    }),
+  );
   return restoreFromBackup(paths, notify);
 }
 
@@ -111,11 +117,14 @@ function restoreFromBackup({ path, backup }: ProgressPaths, notify: Notify): Pro
   if (state === 'missing') return noProgress;
   if ('broken' in state) {
     notify(
-      `Couldn't read its backup either. It was moved to ${setAside(backup)}. Your progress has been reset, but your files are untouched.`,
+      t(
+        "Couldn't read its backup either. It was moved to {path}. Your progress has been reset, but your files are untouched.",
+        { path: setAside(backup) },
+      ),
     );
     return noProgress;
   }
-  notify('Restored your progress from a backup. Your most recent step may be missing.');
+  notify(t('Restored your progress from a backup. Your most recent step may be missing.'));
   replaceManagedFile(path, serializeProgress(state));
   return state;
 }

@@ -13,6 +13,7 @@ export async function openInEditor(
   { ports, terminal, dispatch }: SessionServices,
 ): Promise<void> {
   const { editor, workspace, log } = ports;
+  const name = editor.name ?? t('your editor');
   try {
     const { path, at } = resolveTarget(exercise, place, workspace);
     const open = () => editor.open(path, at);
@@ -20,13 +21,13 @@ export async function openInEditor(
     if (!editor.inTerminal)
       dispatch({
         type: 'show-message',
-        message: t('Opened {path} in {editor}.', { path, editor: String(editor.name) }),
+        message: t('Opened {path} in {editor}.', { path, editor: name }),
       });
   } catch (error) {
     const reason = logAndDescribeError(error as Error, log);
     dispatch({
       type: 'show-message',
-      message: t("Couldn't open {editor}: {reason}", { editor: String(editor.name), reason }),
+      message: t("Couldn't open {editor}: {reason}", { editor: name, reason }),
     });
   }
 }

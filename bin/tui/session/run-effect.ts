@@ -126,7 +126,7 @@ const effectHandlers: EffectHandlers = {
     terminal.handOver(() => ports.goals.runShell(goal)),
   'open-pane': async (_, { ports, dispatch }) => {
     await ports.goals.openPane();
-    dispatch({ type: 'show-message', message: goalMessages.paneOpened });
+    dispatch({ type: 'show-message', message: t(goalMessages.paneOpened) });
   },
   'save-goal-hint': ({ goal, hints }, { saver }) =>
     saver.save((progress) => progress.saveGoalHint(goal, hints)),
@@ -148,15 +148,17 @@ const effectHandlers: EffectHandlers = {
 
 /** Switches the language and reloads the open screens, which stay at the same paragraph. */
 async function switchLanguage(services: SessionServices): Promise<void> {
-  const { ports, dispatch, screens } = services;
+  const { ports, dispatch, screens, previews } = services;
   const message = await ports.language.switchToNext();
   dispatch({ type: 'outline-read', outline: ports.content.outline() });
   dispatch({ type: 'goals-read', goals: ports.content.goals() });
   dispatch({ type: 'notices-received', notices: getWorkspaceNotices(ports.workspace) });
   for (const { kind, id } of screens()) {
     if (id && kind === 'lesson') runEffect({ effect: 'read-lesson', id }, services);
-    if (id && kind === 'exercise')
+    if (id && kind === 'exercise') {
       dispatch({ type: 'text-read', exercise: id, text: ports.content.exercise(id) });
+      void previews.render(id);
+    }
   }
   dispatch({ type: 'show-message', message });
 }

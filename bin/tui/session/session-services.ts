@@ -4,6 +4,7 @@ import type { Action } from './action.ts';
 import type { ClusterWatcher } from './cluster-watcher.ts';
 import type { GoalRunner } from './goal-runner.ts';
 import type { GradingRunner } from './grading-runner.ts';
+import type { PreviewRenderer } from './preview-renderer.ts';
 import type { ProgressSaver } from './progress-saver.ts';
 import type { ScenePlayer } from './scene-player.ts';
 import type { SimulationRunner } from './simulation-runner.ts';
@@ -22,6 +23,7 @@ export interface SessionServices {
   readonly ports: Ports;
   readonly terminal: SessionTerminal;
   readonly gradings: GradingRunner;
+  readonly previews: PreviewRenderer;
   readonly saver: ProgressSaver;
   readonly simulations: SimulationRunner;
   readonly scenes: ScenePlayer;

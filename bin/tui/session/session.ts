@@ -53,6 +53,7 @@ export class Session {
       ports,
       terminal,
       dispatch,
+      previews,
       gradings: new GradingRunner(ports, dispatchGradingAction),
       saver,
       goals: new GoalRunner(ports, saver, dispatch),

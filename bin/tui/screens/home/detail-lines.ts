@@ -60,7 +60,7 @@ export function detailLines(item: Entry, context: ScreenContext, width: number):
 
 function goalLines(goal: Goal, context: ScreenContext, width: number): Line[] {
   const task = typesetAll(parseMarkdown(goal.task), { ...context, width });
-  return [...wrapLine([span(goalMessages.onMap, 'muted')], width), [], ...task];
+  return [...wrapLine([span(t(goalMessages.onMap), 'muted')], width), [], ...task];
 }
 
 /** Renders the progress of the item's component, and the key that shows more. */
@@ -88,7 +88,7 @@ export function shortDetailLines(item: Entry, context: ScreenContext, width: num
 }
 
 function summaryOf(item: Entry, context: ScreenContext): string {
-  if (item.kind === 'goal') return goalMessages.onMap;
+  if (item.kind === 'goal') return t(goalMessages.onMap);
   return item.kind === 'lesson' ? item.lesson.summary : formatStatus(item, context);
 }
 
