@@ -64,7 +64,7 @@ describe('import rules', () => {
     [
       'exercises/small-cluster/x.ts',
       "import { x } from '../catalog.ts';",
-      'the small cluster imports only the kit, apimachinery, exercise types, text/words.ts and its own files',
+      'the small cluster imports only the kit, apimachinery, exercise types, text/words.ts, text/messages.ts and its own files',
     ],
     [
       'bin/commands/x.ts',
@@ -110,7 +110,7 @@ describe('import rules', () => {
     [
       'cluster/kubernetes/etcd/x.ts',
       "import { x } from '../../story/names.ts';",
-      'the parts of the cluster import only the kit, exercise types, text/words.ts, apimachinery, the small cluster, each other, and libraries that use no OS APIs',
+      'the parts of the cluster import only the kit, exercise types, text/words.ts, text/messages.ts, apimachinery, the small cluster, each other, and libraries that use no OS APIs',
     ],
     [
       'grader/boundary/sandbox-x.ts',

@@ -153,19 +153,19 @@ const rules: readonly Rule[] = [
   },
   {
     description:
-      'the small cluster imports only the kit, apimachinery, exercise types, text/words.ts and its own files',
+      'the small cluster imports only the kit, apimachinery, exercise types, text/words.ts, text/messages.ts and its own files',
     isViolatedBy: (from, to) =>
       from.startsWith('exercises/small-cluster/') &&
-      !/^(course\/kit$|#apimachinery$|#exercise\/|exercises\/small-cluster\/|text\/words\.ts$)/.test(
+      !/^(course\/kit$|#apimachinery$|#exercise\/|exercises\/small-cluster\/|text\/(words|messages)\.ts$)/.test(
         to,
       ),
   },
   {
     description:
-      'the parts of the cluster import only the kit, exercise types, text/words.ts, apimachinery, the small cluster, each other, and libraries that use no OS APIs',
+      'the parts of the cluster import only the kit, exercise types, text/words.ts, text/messages.ts, apimachinery, the small cluster, each other, and libraries that use no OS APIs',
     isViolatedBy: (from, to) =>
       from.startsWith('cluster/kubernetes/') &&
-      !/^(course\/kit$|#exercise\/|#apimachinery$|#small-cluster$|kubernetes-types\/|re2js$|valibot$|yaml$|text\/words\.ts$|cluster\/kubernetes\/)/.test(
+      !/^(course\/kit$|#exercise\/|#apimachinery$|#small-cluster$|kubernetes-types\/|re2js$|valibot$|yaml$|text\/(words|messages)\.ts$|cluster\/kubernetes\/)/.test(
         to,
       ),
   },

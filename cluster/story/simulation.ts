@@ -1,5 +1,5 @@
 import { type ClusterParts, partNames } from '#cluster';
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import { StoryRun } from './story-run.ts';
 
 /**
@@ -7,9 +7,11 @@ import { StoryRun } from './story-run.ts';
  * belongs to no exercise, so `parts` holds all of them.
  */
 export const simulation: Simulation<object, ClusterParts> = {
-  title: 'The story of a cluster',
-  about:
+  title: msg('The story of a cluster'),
+  about: msg(
     'Every component you build in this course, working together in one cluster. The arrow shows who talks to whom.',
+  ),
+  isTranslatable: true,
   uses: partNames,
   needsSingleSandbox: true,
   begin: (_, seed, parts) => new StoryRun(parts, seed),

@@ -9,24 +9,32 @@ import {
   type CallPicture,
   type ClusterPicture,
   describeCluster,
+  msg,
   type PartPicture,
-  pluralize,
+  plural,
+  t,
 } from '#simulation';
 import { imageOf, shortNameOf, type Write } from '#small-cluster';
 import { getProcessName } from './get-process-name.ts';
 
 const roles = {
-  apiserver: 'stores all data',
-  controllers: "create what's missing",
-  scheduler: 'picks a node for each Pod',
+  apiserver: msg('stores all data'),
+  controllers: msg("create what's missing"),
+  scheduler: msg('picks a node for each Pod'),
 };
 
-/** The phrase for each verb. `%` is replaced with the objects. */
+/** The phrase for each verb. */
 const phrases: Readonly<Record<string, string>> = {
-  status: 'report on %',
-  updateStatus: 'report on %',
-  update: 'change %',
-  bind: 'assign %',
+  status: msg('report on {objects}'),
+  updateStatus: msg('report on {objects}'),
+  update: msg('change {objects}'),
+  bind: msg('assign {objects}'),
+  create: msg('create {objects}'),
+  delete: msg('delete {objects}'),
+  scale: msg('scale {objects}'),
+  reserve: msg('reserve {objects}'),
+  taint: msg('taint {objects}'),
+  untaint: msg('untaint {objects}'),
 };
 
 /**
@@ -35,12 +43,15 @@ const phrases: Readonly<Record<string, string>> = {
  */
 export function toRequestArrow(by: string, label: string, count: number): CallPicture {
   const [verb = '', resource] = label.split(' ');
-  const kind =
-    Object.values(apiResources).find((each) => each.resource === resource)?.kind ?? 'object';
-  const objects =
-    count > 1 ? pluralize(count, kind) : `${/^[AEIOUo]/.test(kind) ? 'an' : 'a'} ${kind}`;
-  const phrase = (phrases[verb] ?? `${verb} %`).replace('%', objects);
+  const kind = Object.values(apiResources).find((each) => each.resource === resource)?.kind;
+  const phrase = t(phrases[verb] ?? `${verb} {objects}`, { objects: formatObjects(kind, count) });
   return { from: getProcessName(by), to: 'apiserver', label: phrase };
+}
+
+function formatObjects(kind: string | undefined, count: number): string {
+  if (!kind) return plural('an object', '{count} objects', count);
+  if (count > 1) return t('{count} {kind}s', { count, kind });
+  return /^[AEIOU]/.test(kind) ? t('an {kind}', { kind }) : t('a {kind}', { kind });
 }
 
 /**
@@ -90,10 +101,17 @@ export class StoryPicture {
     const [deployment] = this.#list<Deployment>('deployments');
     const desiredState =
       deployment &&
-      `want ${pluralize(deployment.spec?.replicas ?? 0, 'Pod')} of ${imageOf(deployment)}`;
+      plural(
+        'want {count} Pod of {image}',
+        'want {count} Pods of {image}',
+        deployment.spec?.replicas ?? 0,
+        { image: imageOf(deployment) },
+      );
     return [
       { name: 'you', ...(desiredState && { items: [{ text: desiredState }] }) },
-      ...Object.entries(roles).map(([name, note]) => (name === sender ? { name } : { name, note })),
+      ...Object.entries(roles).map(([name, note]) =>
+        name === sender ? { name } : { name, note: t(note) },
+      ),
     ];
   }
 

@@ -5,8 +5,10 @@ import {
   type Choice,
   type ClusterPicture,
   type Frame,
+  msg,
   type SimulationRun,
   showCluster,
+  t,
 } from '#simulation';
 import type { Write } from '#small-cluster';
 import type { Chapter } from './chapters/chapter.ts';
@@ -54,7 +56,7 @@ export class StoryRun implements SimulationRun {
     if (this.#endMessage === undefined) {
       this.#queue.length = 0;
       this.#queue.push(
-        this.#createStep(['The cluster has two nodes, node-1 and node-2, and no Pods yet.']),
+        this.#createStep([t('The cluster has two nodes, node-1 and node-2, and no Pods yet.')]),
       );
     }
     this.#current = this.#queue.shift()!;
@@ -100,7 +102,8 @@ export class StoryRun implements SimulationRun {
     const seconds = (clock.now() - this.#chapterStartedAt) / 1000;
     if (violation !== undefined) this.#abort(violation);
     else if (pending === undefined) this.#endChapter(chapter);
-    else if (seconds >= chapter.timeoutSeconds) this.#abort(`after ${seconds} seconds, ${pending}`);
+    else if (seconds >= chapter.timeoutSeconds)
+      this.#abort(t('after {seconds} seconds, {pending}', { seconds, pending }));
     // While components are writing, a round takes one second. Otherwise the narration would report
     // a pause that didn't happen.
     else clock.advance((writes.length > 0 ? 1 : (chapter.idleRoundSeconds ?? 1)) * 1000);
@@ -109,7 +112,7 @@ export class StoryRun implements SimulationRun {
   #startChapter(): void {
     this.#chapter = this.#remaining.shift();
     if (!this.#chapter) {
-      this.#endMessage = "That's the end of the story.";
+      this.#endMessage = t("That's the end of the story.");
       this.#queue.push(this.#createStep(describeOutcome(this.#cluster)));
       return;
     }
@@ -130,7 +133,7 @@ export class StoryRun implements SimulationRun {
   }
 
   #abort(reason: string): void {
-    this.#endMessage = `The story stops here: ${reason}.`;
+    this.#endMessage = t('The story stops here: {reason}.', { reason });
     this.#broken = true;
     this.#queue.push(this.#createStep([this.#endMessage]));
   }
@@ -162,8 +165,8 @@ export class StoryRun implements SimulationRun {
 
   #createStep(sentences: readonly string[], call?: CallPicture): StoryStep {
     this.#lastNarratedAt = this.#cluster.clock.now();
-    const fallbackTitle = this.#remaining.length > 0 ? 'The beginning' : 'The end';
-    const chapter = this.#chapter?.title ?? fallbackTitle;
+    const fallbackTitle = this.#remaining.length > 0 ? msg('The beginning') : msg('The end');
+    const chapter = t(this.#chapter?.title ?? fallbackTitle);
     return { sentences, cluster: this.#picture.describe(call), chapter };
   }
 }
@@ -179,5 +182,5 @@ function describePending(chapter: Chapter, cluster: StoryCluster): string | unde
 }
 
 function describeApiError({ message }: ApiError): string {
-  return `the apiserver responded with "${message}"`;
+  return t('the apiserver responded with "{message}"', { message });
 }

@@ -65,7 +65,7 @@ function buildRows(
   isBrief: boolean,
 ): Row[] {
   const heads = [...parts, ...nodes].map((each) =>
-    formatRowName(each.name, 'mine' in each && each.mine),
+    formatRowName(formatCallEnd(each.name), 'mine' in each && each.mine),
   );
   const headColumns = Math.max(minNameColumns, maxWidth(heads)) + 2;
   const bodyColumns = columns - headColumns;

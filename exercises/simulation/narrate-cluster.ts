@@ -45,7 +45,9 @@ export function narrateCluster({ parts, nodes, waiting, call }: ClusterPicture):
   ];
 }
 
-function narratePart({ name, items = [], note, isWrong, mine }: PartPicture): string[] {
+function narratePart(part: PartPicture): string[] {
+  const { items = [], note, isWrong, mine } = part;
+  const name = formatCallEnd(part.name);
   const clauses = [
     items.length > 0 && t('has {items}', { items: joinWithAnd(items.map(narrateItem)) }),
     note && (isWrong ? t('{note}, which is wrong', { note }) : note),

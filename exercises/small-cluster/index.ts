@@ -32,7 +32,7 @@ export {
 export * from './node/container-runtime.ts';
 export * from './node/fake-runtime.ts';
 export { imageName } from './node/image-name.ts';
-export type { KubeletEvent, PodEvent } from './node/kubelet-event.ts';
+export { type KubeletEvent, type PodEvent, probeNames } from './node/kubelet-event.ts';
 export type * from './node/kubelet-parts.ts';
 export {
   type ContainerFiles,

@@ -1,5 +1,6 @@
 import type { Write } from '#small-cluster';
 import { canMergeSummaries, formatSummaries, type WriteSummary } from '#small-cluster';
+import { msg, t } from '../../../text/messages.ts';
 import type { ComponentDefinition } from '../component.ts';
 import type { PartName } from '../parts.ts';
 
@@ -55,11 +56,29 @@ export function narrateWrites(writes: readonly Write[], findSender: FindSender):
     revisions,
     revision: revisions.at(-1)!,
     label: summaries[0]!.label,
-    sentence: `The ${formatSender(by, sender)} ${formatSummaries(summaries)}.`,
+    sentence: formatSentence(by, sender, formatSummaries(summaries)),
   }));
 }
 
-/** Formats a component's name, adding the node for a kubelet. */
-function formatSender(by: string, { name }: ComponentDefinition): string {
-  return by === name ? name : `${name} on ${by}`;
+/** The components that act in the story. Any other keeps its English name. */
+const translatableNames: readonly string[] = [
+  msg('component::daemonset controller'),
+  msg('component::deployment controller'),
+  msg('component::endpointslice controller'),
+  msg('component::garbage collector'),
+  msg('component::job controller'),
+  msg('component::node lifecycle controller'),
+  msg('component::replicaset controller'),
+  msg('component::scheduler'),
+  msg('component::statefulset controller'),
+  msg('component::taint eviction controller'),
+  msg('component::volume controller'),
+];
+
+/** Says what a component did, naming the node for a kubelet. */
+function formatSentence(by: string, { name }: ComponentDefinition, action: string): string {
+  const component = t(translatableNames.find((id) => id === `component::${name}`) ?? name);
+  return by === name
+    ? t('The {component} {action}.', { component, action })
+    : t('The {component} on {node} {action}.', { component, node: by, action });
 }

@@ -1,4 +1,5 @@
 import type { Job, Pod } from 'course/kit';
+import { msg, t } from '#simulation';
 import type { StoryCluster } from '../story-cluster.ts';
 import type { Chapter } from './chapter.ts';
 
@@ -17,31 +18,45 @@ const job: Job = {
 };
 
 export const backup: Chapter = {
-  title: 'A Job runs to completion',
+  title: msg('A Job runs to completion'),
   start({ you }) {
     you.create('jobs', job);
     return [
-      `You create a Job named ${name}. It needs ${completions} Pods to succeed, and may run ${parallelism} at a time. Each Pod copies part of the data and then exits.`,
+      t(
+        'You create a Job named {name}. It needs {completions} Pods to succeed, and may run {parallelism} at a time. Each Pod copies part of the data and then exits.',
+        { name, completions, parallelism },
+      ),
     ];
   },
   describePending({ you }) {
     const { status = {} } = you.get('jobs', 'default', name);
     const { succeeded = 0, conditions = [] } = status;
     if (succeeded !== completions)
-      return `the Job ${name} reports ${succeeded} successful Pods instead of ${completions}`;
+      return t('the Job {name} reports {succeeded} successful Pods instead of {completions}', {
+        name,
+        succeeded,
+        completions,
+      });
     const isComplete = conditions.some(({ type }) => type === 'Complete');
-    return isComplete ? undefined : `the Job ${name} hasn't completed`;
+    return isComplete ? undefined : t("the Job {name} hasn't completed", { name });
   },
   findViolation(cluster) {
     const active = listJobPods(cluster).filter(
       ({ status }) => status?.phase !== 'Succeeded',
     ).length;
     return active > parallelism
-      ? `the Job ${name} is running ${active} Pods at once, but its limit is ${parallelism}`
+      ? t('the Job {name} is running {active} Pods at once, but its limit is {parallelism}', {
+          name,
+          active,
+          parallelism,
+        })
       : undefined;
   },
   summarize: (cluster) => [
-    `All ${listJobPods(cluster).length} Pods have finished, and nothing restarts them. They're kept so that you can read their logs.`,
+    t(
+      "All {count} Pods have finished, and nothing restarts them. They're kept so that you can read their logs.",
+      { count: listJobPods(cluster).length },
+    ),
   ],
   timeoutSeconds: 60,
 };

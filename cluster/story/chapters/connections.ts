@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import { formatList } from '#simulation';
+import { joinWithAnd, t } from '#simulation';
 import { shortNameOf } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
 import { describePendingPods, listReadyPods, listWebPods, webName } from './web-state.ts';
@@ -35,10 +35,15 @@ function getProbabilities(cluster: StoryCluster): Map<string, number> {
 /** Describes where connections go. Assumes that they're spread evenly. */
 export function describeConnections(cluster: StoryCluster): string {
   const reached = listDestinations(cluster);
-  const opened = 'A client on node-1 connects to the Service.';
+  const opened = t('A client on node-1 connects to the Service.');
   if (reached.includes('REJECT'))
-    return `${opened} The kernel rejects the connection because the Service has no Pods.`;
-  return `${opened} The rules that kube-proxy wrote send each connection to a random Pod, with an equal chance for ${formatList(reached)}.`;
+    return t('{opened} The kernel rejects the connection because the Service has no Pods.', {
+      opened,
+    });
+  return t(
+    '{opened} The rules that kube-proxy wrote send each connection to a random Pod, with an equal chance for {pods}.',
+    { opened, pods: joinWithAnd(reached) },
+  );
 }
 
 /**
@@ -62,7 +67,12 @@ export function describePendingConnections(
   const names = pods.map(shortNameOf).sort();
   const reached = listDestinations(cluster);
   if (reached.join() !== names.join())
-    return `connections to the Service go to ${formatList(reached)} instead of ${formatList(names)}`;
+    return t('connections to the Service go to {reached} instead of {expected}', {
+      reached: joinWithAnd(reached),
+      expected: joinWithAnd(names),
+    });
   if (haveEqualChances(cluster)) return undefined;
-  return `connections to the Service reach ${formatList(names)}, but aren't spread evenly`;
+  return t("connections to the Service reach {pods}, but aren't spread evenly", {
+    pods: joinWithAnd(names),
+  });
 }

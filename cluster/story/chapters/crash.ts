@@ -1,4 +1,5 @@
 import type { Pod } from 'course/kit';
+import { msg, t } from '#simulation';
 import { shortNameOf } from '#small-cluster';
 import type { Chapter } from './chapter.ts';
 import { describePendingDeployment } from './connections.ts';
@@ -7,18 +8,24 @@ import { getMachine, listWebPods } from './web-state.ts';
 const crashes = 3;
 
 export const crash: Chapter = {
-  title: 'A container keeps crashing',
+  title: msg('A container keeps crashing'),
   start(cluster) {
     const pod = listWebPods(cluster)[0]!;
     getMachine(cluster, pod).crash(pod, crashes - 1);
     return [
-      `The container in ${shortNameOf(pod)} crashes. It will crash ${crashes - 1} more times, each time shortly after it starts.`,
+      t(
+        'The container in {pod} crashes. It will crash {count} more times, each time shortly after it starts.',
+        { pod: shortNameOf(pod), count: crashes - 1 },
+      ),
     ];
   },
   describePending(cluster) {
     const maxRestarts = Math.max(...listWebPods(cluster).map(getRestartCount));
     if (maxRestarts < crashes)
-      return `the container was restarted ${maxRestarts} times instead of ${crashes}`;
+      return t('the container was restarted {count} times instead of {expected}', {
+        count: maxRestarts,
+        expected: crashes,
+      });
     return describePendingDeployment(cluster);
   },
   timeoutSeconds: 120,

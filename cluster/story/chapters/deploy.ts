@@ -1,14 +1,17 @@
+import { msg, t } from '#simulation';
 import type { Chapter } from './chapter.ts';
 import { describeConnections, describePendingDeployment } from './connections.ts';
 import { webDeployment, webService } from './web-objects.ts';
 import { describePendingPods } from './web-state.ts';
 
 export const deploy: Chapter = {
-  title: 'You want three Pods',
+  title: msg('You want three Pods'),
   start({ you }) {
     you.create('deployments', webDeployment('nginx:1.27'));
     return [
-      'You want 3 Pods running nginx:1.27. You send this desired state to the apiserver as a Deployment named web.',
+      t(
+        'You want 3 Pods running nginx:1.27. You send this desired state to the apiserver as a Deployment named web.',
+      ),
     ];
   },
   describePending: describePendingPods,
@@ -16,10 +19,14 @@ export const deploy: Chapter = {
 };
 
 export const expose: Chapter = {
-  title: 'One address for three Pods',
+  title: msg('One address for three Pods'),
   start({ you }) {
     const { spec } = you.create('services', webService());
-    return [`You create a Service named web, and it gets the IP address ${spec?.clusterIP}.`];
+    return [
+      t('You create a Service named web, and it gets the IP address {clusterIP}.', {
+        clusterIP: String(spec?.clusterIP),
+      }),
+    ];
   },
   describePending: describePendingDeployment,
   summarize: (cluster) => [describeConnections(cluster)],

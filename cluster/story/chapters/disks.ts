@@ -1,10 +1,11 @@
 import type { PersistentVolume } from 'course/kit';
+import { msg, t } from '#simulation';
 import type { Chapter } from './chapter.ts';
 
 const accessModes = ['ReadWriteOnce'];
 
 export const disks: Chapter = {
-  title: 'A claim finds its disk',
+  title: msg('A claim finds its disk'),
   start({ you }) {
     for (const size of ['20Gi', '1Gi', '5Gi']) you.create('persistentvolumes', createVolume(size));
     const resources = { requests: { storage: '3Gi' } };
@@ -13,18 +14,22 @@ export const disks: Chapter = {
       spec: { accessModes, resources },
     });
     return [
-      'You add three disks to the cluster: 20Gi, 1Gi and 5Gi. Then you create a claim named data that requests 3Gi.',
+      t(
+        'You add three disks to the cluster: 20Gi, 1Gi and 5Gi. Then you create a claim named data that requests 3Gi.',
+      ),
     ];
   },
   describePending({ you }) {
     const { spec, status } = you.get('persistentvolumeclaims', 'default', 'data');
-    if (status?.phase !== 'Bound') return "the data claim isn't Bound";
+    if (status?.phase !== 'Bound') return t("the data claim isn't Bound");
     return spec?.volumeName === 'disk-5gi'
       ? undefined
-      : `the claim is bound to ${spec?.volumeName}`;
+      : t('the claim is bound to {volume}', { volume: String(spec?.volumeName) });
   },
   summarize: () => [
-    'The claim is bound to the smallest disk that is large enough. Pods can now store data on it.',
+    t(
+      'The claim is bound to the smallest disk that is large enough. Pods can now store data on it.',
+    ),
   ],
   timeoutSeconds: 60,
 };

@@ -1,4 +1,5 @@
 import { type DaemonSet, isPodReady, type Pod } from 'course/kit';
+import { joinWithAnd, msg, t } from '#simulation';
 import type { StoryCluster } from '../story-cluster.ts';
 import type { Chapter } from './chapter.ts';
 
@@ -16,26 +17,30 @@ const daemonSet: DaemonSet = {
 };
 
 export const everyNode: Chapter = {
-  title: 'One Pod on every node',
+  title: msg('One Pod on every node'),
   start({ you }) {
     const node = you.get('nodes', '', 'node-2');
     you.update('nodes', { ...node, spec: { ...node.spec, taints: [] } });
     you.create('daemonsets', daemonSet);
     return [
-      'You remove the taint from node-2. Then you create a DaemonSet named logs that runs fluentd:1, without saying how many Pods you want.',
+      t(
+        'You remove the taint from node-2. Then you create a DaemonSet named logs that runs fluentd:1, without saying how many Pods you want.',
+      ),
     ];
   },
   describePending(cluster) {
-    const nodes = listNodeNames(cluster, isPodReady).join(' and ');
-    return nodes === 'node-1 and node-2'
+    const nodes = listNodeNames(cluster, isPodReady).map(String);
+    return nodes.join() === 'node-1,node-2'
       ? undefined
-      : `the logs Pods are ready on ${nodes || 'no node'} instead of node-1 and node-2`;
+      : t('the logs Pods are ready on {nodes} instead of node-1 and node-2', {
+          nodes: joinWithAnd(nodes) || t('nodes::no node'),
+        });
   },
   findViolation(cluster) {
     const nodes = listNodeNames(cluster, ({ spec }) => Boolean(spec?.nodeName));
-    return new Set(nodes).size < nodes.length ? 'two logs Pods are on the same node' : undefined;
+    return new Set(nodes).size < nodes.length ? t('two logs Pods are on the same node') : undefined;
   },
-  summarize: () => ['Each of the two nodes now runs one logs Pod.'],
+  summarize: () => [t('Each of the two nodes now runs one logs Pod.')],
   timeoutSeconds: 60,
 };
 

@@ -1,3 +1,4 @@
+import { msg, t } from '#simulation';
 import { shortNameOf } from '#small-cluster';
 import type { Chapter } from './chapter.ts';
 import {
@@ -8,17 +9,21 @@ import {
 import { getMachine, listReadyPods, listWebPods } from './web-state.ts';
 
 export const hanging: Chapter = {
-  title: 'A container hangs',
+  title: msg('A container hangs'),
   start(cluster) {
     const pod = listWebPods(cluster)[0]!;
     getMachine(cluster, pod).hang(pod);
     return [
-      `nginx hangs in ${shortNameOf(pod)}. The process is still running, but it has stopped responding. A readiness probe checks it every second.`,
+      t(
+        'nginx hangs in {pod}. The process is still running, but it has stopped responding. A readiness probe checks it every second.',
+        { pod: shortNameOf(pod) },
+      ),
     ];
   },
   describePending(cluster) {
     const ready = listReadyPods(cluster);
-    if (ready.length !== 2) return `the number of ready Pods is ${ready.length} instead of 2`;
+    if (ready.length !== 2)
+      return t('the number of ready Pods is {count} instead of 2', { count: ready.length });
     return describePendingConnections(cluster, ready);
   },
   findViolation(cluster) {
@@ -26,7 +31,7 @@ export const hanging: Chapter = {
       status?.containerStatuses?.some(({ restartCount }) => restartCount > 0),
     );
     return restarted
-      ? 'a container was restarted, although only its readiness probe failed'
+      ? t('a container was restarted, although only its readiness probe failed')
       : undefined;
   },
   summarize: (cluster) => [describeConnections(cluster)],
@@ -34,10 +39,10 @@ export const hanging: Chapter = {
 };
 
 export const recovered: Chapter = {
-  title: 'The container recovers',
+  title: msg('The container recovers'),
   start({ machines }) {
     for (const machine of machines) machine.recover();
-    return ['nginx starts responding again.'];
+    return [t('nginx starts responding again.')];
   },
   describePending: describePendingDeployment,
   timeoutSeconds: 30,

@@ -1,3 +1,4 @@
+import { joinSentences, msg, plural, t } from '#simulation';
 import type { Chapter } from './chapter.ts';
 import {
   describeConnections,
@@ -9,41 +10,45 @@ import { listReadyPods, listWebPods } from './web-state.ts';
 const lostNode = 'node-2';
 
 export const nodePartition: Chapter = {
-  title: 'A node loses its network',
+  title: msg('A node loses its network'),
   start({ machines }) {
     machines.find(({ name }) => name === lostNode)!.disconnect();
     return [
-      `You unplug ${lostNode}'s network cable. Its containers keep running, but the rest of the cluster stops hearing from it.`,
+      t(
+        "You unplug {node}'s network cable. Its containers keep running, but the rest of the cluster stops hearing from it.",
+        { node: lostNode },
+      ),
     ];
   },
   describePending(cluster) {
     const elsewhere = listReadyPods(cluster).filter(({ spec }) => spec?.nodeName !== lostNode);
-    if (elsewhere.length !== 3) return `${elsewhere.length} of 3 Pods are ready on the other node`;
+    if (elsewhere.length !== 3)
+      return t('{count} of 3 Pods are ready on the other node', { count: elsewhere.length });
     return describePendingConnections(cluster, elsewhere);
   },
   summarize(cluster) {
     const stuck = listWebPods(cluster).filter(({ metadata }) => metadata.deletionTimestamp);
-    const [pods, ended] =
-      stuck.length === 1
-        ? [`Pod on ${lostNode} is`, 'its kubelet can confirm that it has']
-        : [`${stuck.length} Pods on ${lostNode} are`, 'their kubelet can confirm that they have'];
-    return [
-      `${describeConnections(cluster)} The ${pods} still listed as Terminating, because only ${ended} stopped.`,
-    ];
+    const terminating = plural(
+      'The Pod on {node} is still listed as Terminating, because only its kubelet can confirm that it has stopped.',
+      'The {count} Pods on {node} are still listed as Terminating, because only their kubelet can confirm that they have stopped.',
+      stuck.length,
+      { node: lostNode },
+    );
+    return [joinSentences([describeConnections(cluster), terminating])];
   },
   timeoutSeconds: 600,
   idleRoundSeconds: 5,
 };
 
 export const nodeReturns: Chapter = {
-  title: 'The node comes back',
+  title: msg('The node comes back'),
   start({ machines }) {
     machines.find(({ name }) => name === lostNode)!.reconnect();
-    return [`You plug ${lostNode} back in.`];
+    return [t('You plug {node} back in.', { node: lostNode })];
   },
   describePending(cluster) {
     const { spec } = cluster.you.get('nodes', '', lostNode);
-    if (spec?.taints?.length) return `${lostNode} still has taints`;
+    if (spec?.taints?.length) return t('{node} still has taints', { node: lostNode });
     return describePendingDeployment(cluster);
   },
   timeoutSeconds: 120,

@@ -1,3 +1,4 @@
+import { msg, t } from '#simulation';
 import type { Chapter } from './chapter.ts';
 import { describePendingDeployment } from './connections.ts';
 import { editDeployment, listReadyPods, listWebPods } from './web-state.ts';
@@ -7,28 +8,36 @@ const replicas = 9;
 const capacity = 8;
 
 export const outOfCapacity: Chapter = {
-  title: 'The cluster runs out of room',
+  title: msg('The cluster runs out of room'),
   start(cluster) {
     editDeployment(cluster, { replicas });
     return [
-      `You scale up to ${replicas} Pods, each requesting half a CPU. The two nodes have two CPUs each, so only ${capacity} Pods fit.`,
+      t(
+        'You scale up to {replicas} Pods, each requesting half a CPU. The two nodes have two CPUs each, so only {capacity} Pods fit.',
+        { replicas, capacity },
+      ),
     ];
   },
   describePending(cluster) {
     const waiting = listWebPods(cluster).filter(({ spec }) => !spec?.nodeName);
     const ready = listReadyPods(cluster).length;
     if (ready === capacity && waiting.length === 1) return undefined;
-    return `the cluster has ${ready} ready and ${waiting.length} unscheduled Pods instead of ${capacity} and 1`;
+    return t(
+      'the cluster has {ready} ready and {waiting} unscheduled Pods instead of {capacity} and 1',
+      { ready, waiting: waiting.length, capacity },
+    );
   },
   timeoutSeconds: 60,
 };
 
 export const scaleDown: Chapter = {
-  title: 'Scaling back down',
+  title: msg('Scaling back down'),
   start(cluster) {
     editDeployment(cluster, { replicas: 3 });
     return [
-      'You scale back down to 3 Pods, so 6 have to go. The Pod without a node goes first. Since both nodes are equally full, the Pods that became ready most recently go next.',
+      t(
+        'You scale back down to 3 Pods, so 6 have to go. The Pod without a node goes first. Since both nodes are equally full, the Pods that became ready most recently go next.',
+      ),
     ];
   },
   describePending: describePendingDeployment,

@@ -1,4 +1,4 @@
-import { formatList, pluralize } from '#simulation';
+import { joinClausesWithAnd, joinSentences, joinWithAnd, plural, t } from '#simulation';
 import { getReadyStatus, imageOf } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
 import { listDestinations } from './connections.ts';
@@ -12,14 +12,37 @@ export function describeOutcome(cluster: StoryCluster): string[] {
   const { you } = cluster;
   const nodes = you
     .list('nodes')
-    .items.map((node) => `${getReadyStatus(node)} for ${node.metadata.name}`);
+    .items.map((node) =>
+      t('{status} for {node}', { status: getReadyStatus(node), node: node.metadata.name }),
+    );
   const sets = you
     .list('replicasets')
-    .items.map((set) => `${pluralize(set.spec?.replicas ?? 0, 'Pod')} running ${imageOf(set)}`)
+    .items.map((set) =>
+      plural(
+        '{count} Pod running {image}',
+        '{count} Pods running {image}',
+        set.spec?.replicas ?? 0,
+        { image: imageOf(set) },
+      ),
+    )
     .sort();
   const { status } = you.get('deployments', 'default', webName);
-  const reached = formatList(listDestinations(cluster));
+  const reached = joinWithAnd(listDestinations(cluster));
   return [
-    `Here's how the cluster ends up. The Ready condition is ${formatList(nodes)}. The ReplicaSets want ${formatList(sets)}. The web Deployment has ${pluralize(listWebPods(cluster).length, 'Pod')}, ${listReadyPods(cluster).length} of them ready, and its status reports ${status?.availableReplicas ?? 0} available. Connections to the Service ${reached === 'REJECT' ? 'are rejected' : `go to ${reached}`}.`,
+    joinSentences([
+      t(
+        "Here's how the cluster ends up. The Ready condition is {nodes}. The ReplicaSets want {pods}.",
+        { nodes: joinClausesWithAnd(nodes), pods: joinWithAnd(sets) },
+      ),
+      plural(
+        'The web Deployment has {count} Pod, {ready} of them ready, and its status reports {available} available.',
+        'The web Deployment has {count} Pods, {ready} of them ready, and its status reports {available} available.',
+        listWebPods(cluster).length,
+        { ready: listReadyPods(cluster).length, available: status?.availableReplicas ?? 0 },
+      ),
+      reached === 'REJECT'
+        ? t('Connections to the Service are rejected.')
+        : t('Connections to the Service go to {reached}.', { reached }),
+    ]),
   ];
 }

@@ -1,6 +1,6 @@
 import { type Deployment, isPodReady, type Pod, type PodSpec } from 'course/kit';
+import { joinClausesWithAnd, msg, t } from '#simulation';
 import { getUnschedulableMessage } from '#small-cluster';
-import type { StoryCluster } from '../story-cluster.ts';
 import type { Chapter } from './chapter.ts';
 
 const labels = { app: 'db' };
@@ -30,37 +30,39 @@ const deployment: Deployment = {
 };
 
 export const schedulingConstraints: Chapter = {
-  title: 'A database needs a special node',
+  title: msg('A database needs a special node'),
   start({ you }) {
     const node = you.get('nodes', '', 'node-2');
     const metadata = { ...node.metadata, labels: { ...node.metadata.labels, disk: 'ssd' } };
     you.update('nodes', { ...node, metadata, spec: { ...node.spec, taints: [dedicatedTaint] } });
     you.create('deployments', deployment);
     return [
-      'node-2 has a fast disk. You label it disk=ssd and add a taint to keep other Pods away.',
-      'You create a Deployment named db with 2 Pods running redis:7. They require a node with that label and tolerate the taint, but they must not share a node.',
+      t('node-2 has a fast disk. You label it disk=ssd and add a taint to keep other Pods away.'),
+      t(
+        'You create a Deployment named db with 2 Pods running redis:7. They require a node with that label and tolerate the taint, but they must not share a node.',
+      ),
     ];
   },
-  describePending(cluster) {
-    const placed = listPlacements(cluster).join(' and ');
-    return placed === 'ready on node-2 and unschedulable'
-      ? undefined
-      : `the db Pods should be ready on node-2 and unschedulable, but they are ${placed || 'missing'}`;
+  describePending({ you }) {
+    const { items: pods } = you.list('pods', 'default', { labelSelector: 'app=db' });
+    const isOneReady = pods.some((pod) => pod.spec?.nodeName === 'node-2' && isPodReady(pod));
+    const isOneStuck = pods.some((pod) => !pod.spec?.nodeName && getUnschedulableMessage(pod));
+    if (pods.length === 2 && isOneReady && isOneStuck) return undefined;
+    return t('the db Pods should be ready on node-2 and unschedulable, but they are {states}', {
+      states: joinClausesWithAnd(pods.map(describePlacement).sort()) || t('item::missing'),
+    });
   },
   summarize: () => [
-    'One Pod is running on node-2. No node is suitable for the other, so it stays Pending.',
+    t('One Pod is running on node-2. No node is suitable for the other, so it stays Pending.'),
   ],
   timeoutSeconds: 60,
 };
 
-/** Describes the state of each database Pod, sorted. */
-function listPlacements({ you }: StoryCluster): string[] {
-  const { items } = you.list('pods', 'default', { labelSelector: 'app=db' });
-  return items.map(describePlacement).sort();
-}
-
 function describePlacement(pod: Pod): string {
   const { nodeName } = pod.spec ?? {};
-  if (nodeName) return `${isPodReady(pod) ? 'ready' : 'not ready'} on ${nodeName}`;
-  return getUnschedulableMessage(pod) ? 'unschedulable' : 'waiting for the scheduler';
+  if (nodeName)
+    return isPodReady(pod)
+      ? t('ready on {nodeName}', { nodeName })
+      : t('not ready on {nodeName}', { nodeName });
+  return getUnschedulableMessage(pod) ? t('unschedulable') : t('waiting for the scheduler');
 }

@@ -1,4 +1,5 @@
 import { isPodReady, type Pod, type StatefulSet, type Stored } from 'course/kit';
+import { joinWithAnd, msg, t } from '#simulation';
 import type { StoryCluster } from '../story-cluster.ts';
 import type { Chapter } from './chapter.ts';
 
@@ -19,11 +20,14 @@ const statefulSet: StatefulSet = {
 };
 
 export const stableNames: Chapter = {
-  title: 'Pods with stable names',
+  title: msg('Pods with stable names'),
   start({ you }) {
     you.create('statefulsets', statefulSet);
     return [
-      `You create a StatefulSet named store with 2 Pods running postgres:17. They must be named ${first} and ${second}, and ${first} must be ready first.`,
+      t(
+        'You create a StatefulSet named store with 2 Pods running postgres:17. They must be named {first} and {second}, and {first} must be ready first.',
+        { first, second },
+      ),
     ];
   },
   describePending: describePendingStore,
@@ -31,18 +35,21 @@ export const stableNames: Chapter = {
     const pods = listStorePods(cluster);
     const isFirstReady = pods.some((pod) => pod.metadata.name === first && isPodReady(pod));
     return pods.some(({ metadata }) => metadata.name === second) && !isFirstReady
-      ? `${second} was created before ${first} was ready`
+      ? t('{second} was created before {first} was ready', { second, first })
       : undefined;
   },
   timeoutSeconds: 60,
 };
 
 export const sameName: Chapter = {
-  title: 'A replacement keeps the name',
+  title: msg('A replacement keeps the name'),
   start({ you }) {
     you.delete('pods', 'default', first);
     return [
-      `You delete ${first}. Its replacement must have the same name, so it can't be created until the old Pod is gone.`,
+      t(
+        "You delete {pod}. Its replacement must have the same name, so it can't be created until the old Pod is gone.",
+        { pod: first },
+      ),
     ];
   },
   describePending: describePendingStore,
@@ -56,7 +63,11 @@ function describePendingStore(cluster: StoryCluster): string | undefined {
     .map(({ metadata }) => metadata.name);
   return ready.sort().join() === `${first},${second}`
     ? undefined
-    : `${first} and ${second} should be ready, but the ready store Pods are: ${ready.join(' and ') || 'none'}`;
+    : t('{first} and {second} should be ready, but the ready store Pods are: {ready}', {
+        first,
+        second,
+        ready: joinWithAnd(ready) || t('pods::none'),
+      });
 }
 
 function listStorePods({ you }: StoryCluster): Stored<Pod>[] {

@@ -1,4 +1,5 @@
 import { type DeploymentSpec, isPodReady, type Pod, type Stored } from 'course/kit';
+import { t } from '#simulation';
 import { imageOf } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
 import type { StoryMachine } from '../story-machine.ts';
@@ -37,8 +38,14 @@ export function describePendingPods(cluster: StoryCluster): string | undefined {
   const upToDate = ready.filter(({ spec }) => spec?.containers[0]?.image === image);
   const total = listWebPods(cluster).length;
   if (upToDate.length !== wanted || total !== wanted)
-    return `the Deployment wants ${wanted} ready Pods running ${image}, but has ${upToDate.length} (out of ${total} in total)`;
+    return t(
+      'the Deployment wants {wanted} ready Pods running {image}, but has {count} (out of {total} in total)',
+      { wanted, image, count: upToDate.length, total },
+    );
   if (deployment.status?.availableReplicas !== wanted)
-    return `the Deployment's status reports ${deployment.status?.availableReplicas ?? 0} available Pods instead of ${wanted}`;
+    return t("the Deployment's status reports {count} available Pods instead of {wanted}", {
+      count: deployment.status?.availableReplicas ?? 0,
+      wanted,
+    });
   return undefined;
 }

@@ -1,13 +1,14 @@
+import { t } from '#simulation';
+
 /** Shorter waits aren't mentioned. */
 const minWaitMs = 10_000;
 
 /** Prefixes a sentence that starts with `The` with how long nothing happened before it. */
 export function prefixWithWait(ms: number, sentence: string): string {
   if (ms < minWaitMs) return sentence;
-  return `After ${formatWait(Math.round(ms / 1000))}, ${sentence.charAt(0).toLowerCase()}${sentence.slice(1)}`;
-}
-
-/** Formats a wait as `40 seconds` or `5 minutes`. */
-function formatWait(seconds: number): string {
-  return seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`;
+  const seconds = Math.round(ms / 1000);
+  const event = sentence.replace(/^The /, 'the ');
+  return seconds < 120
+    ? t('After {seconds} seconds, {event}', { seconds, event })
+    : t('After {minutes} minutes, {event}', { minutes: Math.round(seconds / 60), event });
 }

@@ -1,5 +1,5 @@
 import { formatTime, type Ingress, type IngressServiceBackend, seededRandom } from 'course/kit';
-import { type Choice, formatList, type Line, line, type Simulation, span } from '#simulation';
+import { type Choice, formatList, type Line, line, msg, type Simulation, span } from '#simulation';
 
 interface Rule {
   readonly ingress: Ingress;
@@ -147,8 +147,9 @@ class RouterWorld {
 }
 
 export const simulation: Simulation<RouterPart> = {
-  title: 'Which rule wins?',
-  about:
+  title: msg('Which rule wins?'),
+  about: msg(
     'In each step, a browser requests a page. The list shows the rules of all Ingresses: ✓ marks the winner, and · marks other rules that match. Does the order of the rules matter? What happens if another team copies a rule?',
+  ),
   begin: (router, seed) => new RouterWorld(router, seed),
 };

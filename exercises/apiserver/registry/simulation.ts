@@ -1,5 +1,5 @@
 import { EtcdServer } from 'course/kit';
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import { ApiWorld } from './simulation/api-world.ts';
 import type { OtherParts, RegistryPart } from './simulation/parts.ts';
 
@@ -8,9 +8,11 @@ import type { OtherParts, RegistryPart } from './simulation/parts.ts';
  * and from there to the watchers.
  */
 export const simulation: Simulation<RegistryPart, OtherParts> = {
-  title: 'One request, many stages',
-  about:
+  title: msg('One request, many stages'),
+  about: msg(
     "Each step moves a request to the next stage, until it's rejected or stored. Change its token, its verb, what it sends, or the sender's role. Which stage stops it? In the picture, ✓ means passed, ✗ rejected, and ↪ retried.",
+  ),
+  isTranslatable: true,
   uses: [
     'apiserver/authentication',
     'apiserver/rbac-authorizer',

@@ -1,4 +1,4 @@
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import { GarbageWorld } from './simulation/garbage-world.ts';
 import type { GarbagePart } from './simulation/part.ts';
 
@@ -7,8 +7,9 @@ import type { GarbagePart } from './simulation/part.ts';
  * are simulated.
  */
 export const simulation: Simulation<GarbagePart> = {
-  title: 'Cascading deletion',
-  about:
+  title: msg('Cascading deletion'),
+  about: msg(
     'In each step, the garbage collector checks objects until it changes something. The "next" row shows its queue. Delete the Deployment shop in one of three ways and see what follows. If you do nothing, a colleague deletes it.',
+  ),
   begin: (part, seed) => new GarbageWorld(part, seed),
 };

@@ -1,4 +1,4 @@
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import type { JobPart } from './simulation/job-part.ts';
 import { JobWorld } from './simulation/job-world.ts';
 
@@ -7,8 +7,9 @@ import { JobWorld } from './simulation/job-world.ts';
  * any two writes.
  */
 export const simulation: Simulation<JobPart> = {
-  title: 'A Job that counts its Pods',
-  about:
+  title: msg('A Job that counts its Pods'),
+  about: msg(
     'In each step, 2 seconds pass and the controller makes at most one write. Some Pods succeed and some fail. Delete the finished Pods or crash the controller at the worst moment you can find. Is each Pod still counted once?',
+  ),
   begin: (part, seed) => new JobWorld(part, seed),
 };

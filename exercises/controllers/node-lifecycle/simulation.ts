@@ -1,4 +1,4 @@
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import { NodeWorld } from './simulation/node-world.ts';
 import type { NodePart, TaintsPart } from './simulation/parts.ts';
 
@@ -12,9 +12,10 @@ interface OtherParts {
  * kubelets, ReplicaSets and scheduler are simulated.
  */
 export const simulation: Simulation<NodePart, OtherParts> = {
-  title: 'When nodes go silent',
-  about:
+  title: msg('When nodes go silent'),
+  about: msg(
     'Each step takes 10 seconds, and now and then a node loses its connection. Cut off one node, a zone or all nodes. Which nodes count as lost, when do they get each taint, and which Pods move? On a lost node, web Pods stay for 30 s, db Pods for 300 s, and agents forever.',
+  ),
   uses: ['scheduler/taints-tolerations'],
   begin: (part, seed, others) => new NodeWorld(part, others['scheduler/taints-tolerations'], seed),
 };

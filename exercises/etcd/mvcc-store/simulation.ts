@@ -1,5 +1,5 @@
 import { type MultiVersionStore, seededRandom } from 'course/kit';
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import { StoreWorld } from './simulation/store-world.ts';
 
 /** The exports of the exercise's module that this simulation uses. */
@@ -11,8 +11,10 @@ interface StorePart {
  * Shows revisions and watchers on a timeline while clients write and compaction discards history.
  */
 export const simulation: Simulation<StorePart> = {
-  title: 'Revisions on a timeline',
-  about:
+  title: msg('Revisions on a timeline'),
+  about: msg(
     'Three clients write to one store while watchers follow the changes. Every so often, the store is compacted. Try writing something, reading an old revision, or disconnecting a watcher and compacting the store before it reconnects.',
+  ),
+  isTranslatable: true,
   begin: ({ MvccStore }, seed) => new StoreWorld(new MvccStore(), seededRandom(seed)),
 };

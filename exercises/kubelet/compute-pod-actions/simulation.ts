@@ -1,4 +1,4 @@
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import type { PodActionsPart, PodStatusPart, ProbesPart } from '#small-cluster';
 import { NodeWorld } from './simulation/node-world.ts';
 
@@ -13,9 +13,11 @@ interface OtherParts {
  * kubelet exercises.
  */
 export const simulation: Simulation<PodActionsPart, OtherParts> = {
-  title: "A Pod's lifecycle on its node",
-  about:
+  title: msg("A Pod's lifecycle on its node"),
+  about: msg(
     'The Pod web has just arrived on this node. Its migrate container has to succeed first, then proxy starts, and then app. Each step runs until something happens, for up to 10 s. Make app crash, hang or lose its database, kill the sandbox, or delete the Pod. Which containers restart, and when? When does the Pod get traffic?',
+  ),
+  isTranslatable: true,
   uses: ['kubelet/pod-phase-and-conditions', 'kubelet/probe-worker'],
   begin: (actions, seed, others) =>
     new NodeWorld(

@@ -1,5 +1,5 @@
 import { seededRandom } from 'course/kit';
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import type { ImagePart } from './simulation/image-node.ts';
 import { ImageWorld } from './simulation/image-world.ts';
 
@@ -7,8 +7,9 @@ import { ImageWorld } from './simulation/image-world.ts';
  * Simulates a registry and two nodes, to show how tags move, layers are shared and a disk fills up.
  */
 export const simulation: Simulation<ImagePart> = {
-  title: 'One tag, two nodes',
-  about:
+  title: msg('One tag, two nodes'),
+  about: msg(
     'The shop is running on node-1, where short jobs are filling the disk with their images. Push a new build under the same tag, start the shop on both nodes, and see which builds run.',
+  ),
   begin: (part, seed) => new ImageWorld(part, seededRandom(seed)),
 };

@@ -1,4 +1,4 @@
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import { PacketWorld } from './simulation/packet-world.ts';
 import type { OtherParts, ProxyPart } from './simulation/parts.ts';
 
@@ -7,9 +7,11 @@ import type { OtherParts, ProxyPart } from './simulation/parts.ts';
  * would send it.
  */
 export const simulation: Simulation<ProxyPart, OtherParts> = {
-  title: 'Follow a packet through iptables',
-  about:
+  title: msg('Follow a packet through iptables'),
+  about: msg(
     'A client opens a connection to web. Each step moves its first packet to the next iptables rule that affects it. You can change the client and the address, remove Pods, add Services or stop kube-proxy. In the picture, ✓ is a rule that matches, · is a random rule that skipped the packet, and ✗ is a dead end.',
+  ),
+  isTranslatable: true,
   uses: ['proxy/ipvs-balancer'],
   begin: (part, seed, others) => new PacketWorld(part, others['proxy/ipvs-balancer'], seed),
 };

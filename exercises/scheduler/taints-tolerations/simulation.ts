@@ -1,4 +1,4 @@
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import type { AffinityPart, ResourcesPart, TaintsPart } from './simulation/plugins.ts';
 import { SchedulerWorld } from './simulation/scheduler-world.ts';
 
@@ -12,9 +12,10 @@ interface OtherParts {
  * Simulates a queue of Pods, four nodes in two zones, and four plugins that filter or score them.
  */
 export const simulation: Simulation<TaintsPart, OtherParts> = {
-  title: 'Filter and score',
-  about:
+  title: msg('Filter and score'),
+  about: msg(
     'At each step, the scheduler finds a node for the next Pod. Which nodes are rejected, and why? Which one scores highest? Try tainting, cordoning and labeling nodes, or changing requests and weights. In the picture, ! marks a taint that keeps Pods off (NoSchedule), and ~ marks one that only costs points (PreferNoSchedule).',
+  ),
   uses: ['scheduler/node-affinity', 'scheduler/node-resources-fit'],
   begin: (taints, seed, others) =>
     new SchedulerWorld(

@@ -1,5 +1,5 @@
 import type { Node, Taint } from 'course/kit';
-import { formatList } from '../../../text/words.ts';
+import { joinWithAnd, t } from '../../../text/messages.ts';
 import type { Write } from '../client/write-log.ts';
 import type { WriteSummary } from './write-summary.ts';
 
@@ -13,23 +13,34 @@ export function summarizeNodeWrite({
   after,
 }: Write): WriteSummary | undefined {
   const [old, node] = [before as Node | undefined, after as Node | undefined];
-  if (!old) return { subject, label: 'create nodes', one: 'registers its machine as Node %' };
-  if (!node) return { subject, label: 'delete nodes', one: 'deletes Node %' };
+  if (!old)
+    return { subject, label: 'create nodes', one: t('registers its machine as Node {subject}') };
+  if (!node) return { subject, label: 'delete nodes', one: t('deletes Node {subject}') };
   const [oldStatus, newStatus] = [getReadyStatus(old), getReadyStatus(node)];
   if (oldStatus !== newStatus) {
-    const selfReport = `reports that its node is ${newStatus === 'True' ? 'ready' : 'not ready'}`;
-    const one = by === subject ? selfReport : `sets the Ready condition of % to ${newStatus}`;
+    const selfReport =
+      newStatus === 'True'
+        ? t('reports that its node is ready')
+        : t('reports that its node is not ready');
+    const one =
+      by === subject
+        ? selfReport
+        : t('sets the Ready condition of {subject} to {status}', { status: newStatus });
     return { subject, label: 'status nodes', one };
   }
   const added = getTaintNames(node).filter((taint) => !getTaintNames(old).includes(taint));
   const removed = getTaintNames(old).filter((taint) => !getTaintNames(node).includes(taint));
   if (added.length > 0)
-    return { subject, label: 'taint nodes', one: `taints % with ${formatList(added)}` };
+    return {
+      subject,
+      label: 'taint nodes',
+      one: t('taints {subject} with {taints}', { taints: joinWithAnd(added) }),
+    };
   if (removed.length > 0)
     return {
       subject,
       label: 'untaint nodes',
-      one: `removes the taint ${formatList(removed)} from %`,
+      one: t('removes the taint {taints} from {subject}', { taints: joinWithAnd(removed) }),
     };
   return undefined;
 }

@@ -1,4 +1,5 @@
 import { type ContainerStatus, isPodReady, type Pod } from 'course/kit';
+import { plural, t } from '../../../text/messages.ts';
 import type { Write } from '../client/write-log.ts';
 import { shortNameOf } from './names.ts';
 import type { WriteSummary } from './write-summary.ts';
@@ -11,15 +12,15 @@ export function summarizePodWrite({ verb, before, after }: Write): WriteSummary 
     return {
       subject,
       label: 'delete pods',
-      one: 'removes % from the apiserver',
-      many: 'removes % from the apiserver',
+      one: t('removes {subject} from the apiserver'),
+      many: t('removes {subject} from the apiserver'),
     };
   if (!old)
     return {
       subject,
       label: 'create pods',
-      one: 'creates Pod %',
-      many: 'creates Pods %',
+      one: t('creates Pod {subject}'),
+      many: t('creates Pods {subject}'),
     };
   if (verb === 'bind') return summarizeBinding(subject, pod);
   const message = getUnschedulableMessage(pod);
@@ -27,24 +28,24 @@ export function summarizePodWrite({ verb, before, after }: Write): WriteSummary 
     return {
       subject,
       label: 'status pods',
-      one: `finds no node for %: ${message.replace(/\.$/, '')}`,
+      one: t('finds no node for {subject}: {reason}', { reason: message.replace(/\.$/, '') }),
     };
   if (pod.metadata?.deletionTimestamp && !old.metadata?.deletionTimestamp)
     return {
       subject,
       label: 'delete pods',
-      one: 'deletes %, which has 30 seconds to shut down',
-      many: 'deletes %, which have 30 seconds to shut down',
+      one: t('deletes {subject}, which has 30 seconds to shut down'),
+      many: t('deletes {subject}, which have 30 seconds to shut down'),
     };
   return summarizeStatus(subject, old, pod);
 }
 
 function summarizeBinding(subject: string, { spec }: Pod): WriteSummary {
   return {
-    subject: `${subject} to ${spec?.nodeName}`,
+    subject: t('{pod} to {node}', { pod: subject, node: String(spec?.nodeName) }),
     label: 'bind pods',
-    one: 'assigns %',
-    many: 'assigns %',
+    one: t('assigns {subject}'),
+    many: t('assigns {subject}'),
   };
 }
 
@@ -57,33 +58,52 @@ export function getUnschedulableMessage({ status }: Pod): string | undefined {
 function summarizeStatus(subject: string, old: Pod, pod: Pod): WriteSummary | undefined {
   const changes = [...describeContainerChange(old, pod), ...describeReadinessChange(old, pod)];
   if (changes.length === 0) return undefined;
-  const [one, many] = [0, 1].map((i) => changes.map((each) => each[i]).join(' and '));
+  const report = (count: number) =>
+    t('reports that {subject} {changes}', {
+      changes: changes.map((phrase) => phrase(count)).join(t('verbs:: and ')),
+    });
   return {
     subject,
     label: 'status pods',
-    one: `reports that % ${one}`,
-    many: `reports that % ${many}`,
+    one: report(1),
+    many: report(2),
   };
 }
 
 /** The end of a sentence, in singular and plural form. */
-type VerbPhrase = readonly [one: string, many: string];
+type VerbPhrase = (podCount: number) => string;
 
 function describeContainerChange(old: Pod, pod: Pod): VerbPhrase[] {
   const [before, after] = [firstContainerStatus(old), firstContainerStatus(pod)];
   const reason = after?.state?.waiting?.reason;
   if (reason && reason !== 'ContainerCreating' && reason !== before?.state?.waiting?.reason)
-    return [[`is waiting to start (${reason})`, `are waiting to start (${reason})`]];
+    return [
+      (count) =>
+        plural('is waiting to start ({reason})', 'are waiting to start ({reason})', count, {
+          reason,
+        }),
+    ];
   if (after?.state?.terminated && !before?.state?.terminated) {
     const code = after.state.terminated.exitCode;
-    return [[`has exited with code ${code}`, `have exited with code ${code}`]];
+    return [
+      (count) =>
+        plural('has exited with code {code}', 'have exited with code {code}', count, { code }),
+    ];
   }
   if (!after?.state?.running || before?.state?.running?.startedAt === after.state.running.startedAt)
     return [];
   const restarts = after.restartCount;
   return restarts > 0
-    ? [[`is running again (restart ${restarts})`, `are running again (restart ${restarts})`]]
-    : [['is running', 'are running']];
+    ? [
+        (count) =>
+          plural(
+            'is running again (restart {restarts})',
+            'are running again (restart {restarts})',
+            count,
+            { restarts },
+          ),
+      ]
+    : [(count) => plural('is running', 'are running', count)];
 }
 
 function firstContainerStatus({ status }: Pod): ContainerStatus | undefined {
@@ -93,5 +113,7 @@ function firstContainerStatus({ status }: Pod): ContainerStatus | undefined {
 function describeReadinessChange(old: Pod, pod: Pod): VerbPhrase[] {
   const [before, after] = [isPodReady(old), isPodReady(pod)];
   if (before === after) return [];
-  return after ? [['is ready', 'are ready']] : [['is no longer ready', 'are no longer ready']];
+  return after
+    ? [(count) => plural('is ready', 'are ready', count)]
+    : [(count) => plural('is no longer ready', 'are no longer ready', count)];
 }

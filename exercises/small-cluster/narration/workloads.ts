@@ -1,5 +1,5 @@
 import type { Deployment, ReplicaSet } from 'course/kit';
-import { pluralize } from '../../../text/words.ts';
+import { plural, t } from '../../../text/messages.ts';
 import type { Write } from '../client/write-log.ts';
 import type { WriteSummary } from './write-summary.ts';
 
@@ -7,21 +7,26 @@ import type { WriteSummary } from './write-summary.ts';
 export function summarizeReplicaSetWrite({ before, after }: Write): WriteSummary | undefined {
   const [old, set] = [before as ReplicaSet | undefined, after as ReplicaSet | undefined];
   const subject = set?.metadata?.name ?? old?.metadata?.name ?? '';
-  if (!set) return { subject, label: 'delete replicasets', one: 'deletes ReplicaSet %' };
+  if (!set) return { subject, label: 'delete replicasets', one: t('deletes ReplicaSet {subject}') };
   const size = set.spec?.replicas ?? 0;
   const image = imageOf(set);
   if (!old)
     return {
       subject,
       label: 'create replicasets',
-      one: `creates ReplicaSet %, which wants ${pluralize(size, 'Pod')} with the image ${image}`,
+      one: plural(
+        'creates ReplicaSet {subject}, which wants {count} Pod with the image {image}',
+        'creates ReplicaSet {subject}, which wants {count} Pods with the image {image}',
+        size,
+        { image },
+      ),
     };
   const oldSize = old.spec?.replicas ?? 0;
   if (oldSize === size) return undefined;
   return {
     subject,
     label: 'scale replicasets',
-    one: `scales the ReplicaSet for ${image} from ${oldSize} to ${size}`,
+    one: t('scales the ReplicaSet for {image} from {oldSize} to {size}', { image, oldSize, size }),
   };
 }
 
@@ -33,9 +38,9 @@ export function summarizeDeploymentWrite({ before, after, verb }: Write): WriteS
   const [oldReason, newReason] = [getProgressReason(old), getProgressReason(deployment)];
   const label = 'status deployments';
   if (newReason === 'NewReplicaSetAvailable' && oldReason !== newReason)
-    return { subject, label, one: `reports that the rollout of % is complete` };
+    return { subject, label, one: t('reports that the rollout of {subject} is complete') };
   if (newReason === 'ProgressDeadlineExceeded' && oldReason !== newReason)
-    return { subject, label, one: `reports that the rollout of % is not progressing` };
+    return { subject, label, one: t('reports that the rollout of {subject} is not progressing') };
   return undefined;
 }
 

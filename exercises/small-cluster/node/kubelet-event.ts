@@ -1,4 +1,5 @@
 import type { Container, KillReason, Pod, ProbeType, Stored } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { Rejection } from './admission/rejection.ts';
 import { describeImageError, type ImageErrorReason } from './pods/image-gate.ts';
 
@@ -35,10 +36,17 @@ export interface KubeletEvent {
 const killReasonTexts: Readonly<
   Record<KillReason, readonly [narration: string, apiEventText: string]>
 > = {
-  LivenessProbe: ['its liveness probe failed', 'failed liveness probe'],
-  StartupProbe: ['its startup probe failed', 'failed startup probe'],
-  SpecChanged: ['its spec changed', 'definition changed'],
-  Unknown: ['its state is unknown', 'is in unknown state'],
+  LivenessProbe: [msg('its liveness probe failed'), 'failed liveness probe'],
+  StartupProbe: [msg('its startup probe failed'), 'failed startup probe'],
+  SpecChanged: [msg('its spec changed'), 'definition changed'],
+  Unknown: [msg('its state is unknown'), 'is in unknown state'],
+};
+
+/** Display these with `t`. */
+export const probeNames: Readonly<Record<ProbeType, string>> = {
+  startup: msg('probe::startup'),
+  liveness: msg('probe::liveness'),
+  readiness: msg('probe::readiness'),
 };
 
 const normal = (reason: string, message: string): PodEvent => ({ type: 'Normal', reason, message });
@@ -55,54 +63,65 @@ const warning = (reason: string, message: string): PodEvent => ({
 export const kubeletEvents = {
   sandboxCreated: (attempt: number, ip: string): KubeletEvent => ({
     reason: 'SandboxCreated',
-    message: `Sandbox ${attempt} is created${ip && ` with IP address ${ip}`}.`,
+    message: ip
+      ? t('Sandbox {attempt} is created with IP address {ip}.', { attempt, ip })
+      : t('Sandbox {attempt} is created.', { attempt }),
     apiEvents: [],
   }),
   sandboxChanged: (): KubeletEvent => ({
     reason: 'SandboxChanged',
-    message: 'The sandbox is no longer usable, so everything in it is stopped and restarted.',
+    message: t('The sandbox is no longer usable, so everything in it is stopped and restarted.'),
     apiEvents: [normal('SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.')],
   }),
   podStopped: (cause: string, containers: readonly string[]): KubeletEvent => ({
     reason: 'Killing',
-    message: `The kubelet stops everything still running: ${cause}.`,
+    message: t('The kubelet stops everything still running: {cause}.', { cause }),
     apiEvents: containers.map((name) => normal('Killing', `Stopping container ${name}`)),
   }),
   created: ({ name, image = '' }: Container): KubeletEvent => ({
     reason: 'Created',
-    message: `${name} is created from the image ${image}.`,
+    message: t('{name} is created from the image {image}.', { name, image }),
     apiEvents: [normal('Created', `Created container: ${name}`)],
   }),
   started: (container: string, restartCount: number): KubeletEvent => ({
     reason: 'Started',
-    message: `${container} starts${restartCount > 0 ? ` again (restart ${restartCount})` : ''}.`,
+    message:
+      restartCount > 0
+        ? t('{container} starts again (restart {restartCount}).', { container, restartCount })
+        : t('{container} starts.', { container }),
     apiEvents: [normal('Started', `Started container ${container}`)],
   }),
   exited: (container: string, exitCode: number): KubeletEvent => ({
     reason: 'Exited',
-    message: `${container} has exited with code ${exitCode}.`,
+    message: t('{container} has exited with code {exitCode}.', { container, exitCode }),
     apiEvents: [],
   }),
   killing: (container: string, reason: KillReason): KubeletEvent => ({
     reason: 'Killing',
-    message: `The kubelet stops ${container}: ${killReasonTexts[reason][0]}.`,
+    message: t('The kubelet stops {container}: {reason}.', {
+      container,
+      reason: t(killReasonTexts[reason][0]),
+    }),
     apiEvents: [
       normal('Killing', `Container ${container} ${killReasonTexts[reason][1]}, will be restarted`),
     ],
   }),
   resizing: (container: string): KubeletEvent => ({
     reason: 'Killing',
-    message: `The kubelet stops ${container}: its resize requires a restart.`,
+    message: t('The kubelet stops {container}: its resize requires a restart.', { container }),
     apiEvents: [normal('Killing', `Container ${container} resize requires restart`)],
   }),
   unhealthy: (container: string, type: ProbeType, detail: string): KubeletEvent => ({
     reason: 'Unhealthy',
-    message: `The ${type} probe for ${container} fails.`,
+    message: t('The {type} probe for {container} fails.', { type: t(probeNames[type]), container }),
     apiEvents: [warning('Unhealthy', `${capitalize(type)} probe failed: ${detail}`)],
   }),
   backOff: (pod: Stored<Pod>, container: string, ms: number): KubeletEvent => ({
     reason: 'BackOff',
-    message: `${container} keeps exiting, so the kubelet waits ${Math.ceil(ms / 1000)} s before restarting it.`,
+    message: t(
+      '{container} keeps exiting, so the kubelet waits {seconds} s before restarting it.',
+      { container, seconds: Math.ceil(ms / 1000) },
+    ),
     apiEvents: [
       warning(
         'BackOff',
@@ -112,7 +131,7 @@ export const kubeletEvents = {
   }),
   noImage: ({ name, image = '' }: Container, detail: string): KubeletEvent => ({
     reason: 'Failed',
-    message: `${name} cannot start, because the image ${image} was not found.`,
+    message: t('{name} cannot start, because the image {image} was not found.', { name, image }),
     apiEvents: [
       normal('Pulling', `Pulling image "${image}"`),
       warning('Failed', `Failed to pull image "${image}": ${detail}`),
@@ -123,13 +142,16 @@ export const kubeletEvents = {
     const { reason, message } = describeImageError(imageError, image);
     return {
       reason: 'Failed',
-      message: `${name} cannot start: ${message}.`,
+      message: t('{container} cannot start: {detail}.', { container: name, detail: message }),
       apiEvents: [warning(reason, message), warning('Failed', `Error: ${imageError}`)],
     };
   },
   imageBackOff: ({ name, image = '' }: Container, ms: number): KubeletEvent => ({
     reason: 'BackOff',
-    message: `The kubelet waits ${Math.ceil(ms / 1000)} s before retrying the image pull for ${name}.`,
+    message: t('The kubelet waits {seconds} s before retrying the image pull for {name}.', {
+      seconds: Math.ceil(ms / 1000),
+      name,
+    }),
     apiEvents: [
       normal('BackOff', `Back-off pulling image "${image}"`),
       warning('Failed', 'Error: ImagePullBackOff'),
@@ -137,24 +159,24 @@ export const kubeletEvents = {
   }),
   cannotStart: (container: string, detail: string): KubeletEvent => ({
     reason: 'Failed',
-    message: `${container} cannot start: ${detail}.`,
+    message: t('{container} cannot start: {detail}.', { container, detail }),
     apiEvents: [warning('Failed', `Error: ${detail}`)],
   }),
   rejected: ({ reason, message }: Rejection): KubeletEvent => ({
     reason: 'Rejected',
-    message: `The kubelet rejects the Pod: ${message}.`,
+    message: t('The kubelet rejects the Pod: {message}.', { message }),
     apiEvents: [warning(reason, message)],
   }),
   failedDevices: (detail: string): KubeletEvent => ({
     reason: 'Failed',
-    message: `A device cannot be prepared: ${detail}.`,
+    message: t('A device cannot be prepared: {detail}.', { detail }),
     apiEvents: [
       warning('FailedPrepareDynamicResources', `Failed to prepare dynamic resources: ${detail}`),
     ],
   }),
   failedMount: (detail: string): KubeletEvent => ({
     reason: 'FailedMount',
-    message: `A volume cannot be set up: ${detail}.`,
+    message: t('A volume cannot be set up: {detail}.', { detail }),
     apiEvents: [warning('FailedMount', detail)],
   }),
 };

@@ -1,4 +1,4 @@
-import type { Simulation } from '#simulation';
+import { msg, type Simulation } from '#simulation';
 import type { ChooseNode } from './simulation/place-pods.ts';
 import { SchedulerWorld } from './simulation/scheduler-world.ts';
 
@@ -11,7 +11,8 @@ interface WarmUpPart {
  * Starts with six scheduled Pods, and shows what `chooseNode` does as Pods and nodes come and go.
  */
 export const simulation: Simulation<WarmUpPart> = {
-  title: 'Schedule your first Pod',
-  about: 'chooseNode has already placed six Pods. Step through to see how it handles changes.',
+  title: msg('Schedule your first Pod'),
+  about: msg('chooseNode has already placed six Pods. Step through to see how it handles changes.'),
+  isTranslatable: true,
   begin: ({ chooseNode }, seed) => new SchedulerWorld(chooseNode, seed),
 };

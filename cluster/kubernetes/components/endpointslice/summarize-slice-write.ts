@@ -1,7 +1,7 @@
 import type { EndpointSlice } from 'course/kit';
 import type { Write, WriteSummary } from '#small-cluster';
 import { shortName } from '#small-cluster';
-import { formatList } from '../../../../text/words.ts';
+import { joinWithAnd, t } from '../../../../text/messages.ts';
 
 /** Summarizes an EndpointSlice write: which Pods became ready and which no longer are. */
 export function summarizeSliceWrite({ before, after }: Write): WriteSummary | undefined {
@@ -10,15 +10,25 @@ export function summarizeSliceWrite({ before, after }: Write): WriteSummary | un
   const subject = slice?.metadata?.name ?? old?.metadata?.name ?? '';
   const [readyBefore, readyAfter] = [listReadyNames(old), listReadyNames(slice)];
   if (!old && readyAfter.length === 0)
-    return { subject, label, one: 'creates the EndpointSlice %, which has no ready Pods yet' };
+    return {
+      subject,
+      label,
+      one: t('creates the EndpointSlice {subject}, which has no ready Pods yet'),
+    };
   const added = readyAfter.filter((name) => !readyBefore.includes(name));
   const removed = readyBefore.filter((name) => !readyAfter.includes(name));
   const changes = [
-    ...(added.length > 0 ? [`lists ${formatList(added)} as ready`] : []),
-    ...(removed.length > 0 ? [`no longer lists ${formatList(removed)} as ready`] : []),
+    ...(added.length > 0 ? [t('lists {pods} as ready', { pods: joinWithAnd(added) })] : []),
+    ...(removed.length > 0
+      ? [t('no longer lists {pods} as ready', { pods: joinWithAnd(removed) })]
+      : []),
   ];
   if (changes.length === 0) return undefined;
-  return { subject, label, one: `${changes.join(' and ')} in %` };
+  return {
+    subject,
+    label,
+    one: t('{changes} in {subject}', { changes: changes.join(t('verbs:: and ')) }),
+  };
 }
 
 /** Returns the short names of the Pods that accept connections. */

@@ -9,6 +9,6 @@ export function summarizeScaleWrite({ resource, before, after }: Write): WriteSu
   return {
     subject: workload.metadata?.name ?? '',
     label: `scale ${resource}`,
-    one: `scales % from ${oldReplicas} to ${replicas}`,
+    one: `scales {subject} from ${oldReplicas} to ${replicas}`,
   };
 }

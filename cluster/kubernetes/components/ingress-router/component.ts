@@ -66,14 +66,14 @@ export const component = defineController({
 });
 
 /**
- * Describes a status write for the learner. `one` is the sentence for a single Ingress, with `%`
+ * Describes a status write for the learner. `one` is the sentence for a single Ingress, with `{subject}`
  * standing for the subject.
  */
 function summarizeIngressWrite({ key: subject, after }: Write): WriteSummary | undefined {
   const addresses = (after as Ingress | undefined)?.status?.loadBalancer?.ingress ?? [];
   const template =
     addresses.length > 0
-      ? 'starts routing requests for the Ingress %'
-      : 'stops serving the Ingress %';
+      ? 'starts routing requests for the Ingress {subject}'
+      : 'stops serving the Ingress {subject}';
   return { subject, label: 'status ingresses', one: template };
 }

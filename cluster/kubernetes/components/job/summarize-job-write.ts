@@ -1,5 +1,6 @@
 import type { Job } from 'course/kit';
 import type { Write, WriteSummary } from '#small-cluster';
+import { plural, t } from '../../../../text/messages.ts';
 
 /** Summarizes a Job write that finishes the Job or counts more Pods as succeeded or failed. */
 export function summarizeJobWrite({ before, after }: Write): WriteSummary | undefined {
@@ -12,7 +13,9 @@ export function summarizeJobWrite({ before, after }: Write): WriteSummary | unde
       subject,
       label,
       one:
-        finishedType === 'Complete' ? 'marks the Job % as complete' : 'marks the Job % as failed',
+        finishedType === 'Complete'
+          ? t('marks the Job {subject} as complete')
+          : t('marks the Job {subject} as failed'),
     };
   for (const outcome of ['succeeded', 'failed'] as const) {
     const count = job?.status?.[outcome] ?? 0;
@@ -20,7 +23,18 @@ export function summarizeJobWrite({ before, after }: Write): WriteSummary | unde
       return {
         subject,
         label,
-        one: `counts ${count} ${count === 1 ? 'Pod' : 'Pods'} of the Job % as ${outcome}`,
+        one:
+          outcome === 'succeeded'
+            ? plural(
+                'counts {count} Pod of the Job {subject} as succeeded',
+                'counts {count} Pods of the Job {subject} as succeeded',
+                count,
+              )
+            : plural(
+                'counts {count} Pod of the Job {subject} as failed',
+                'counts {count} Pods of the Job {subject} as failed',
+                count,
+              ),
       };
   }
   return undefined;

@@ -1,4 +1,5 @@
 import type { Write, WriteSummary } from '#small-cluster';
+import { t } from '../../../../text/messages.ts';
 
 /**
  * Summarizes the creation of a Lease. Renewals happen every 10 seconds, so they aren't reported.
@@ -9,6 +10,8 @@ export function summarizeLeaseWrite({ key, before }: Write): WriteSummary | unde
   return {
     subject,
     label: 'create leases',
-    one: 'creates the Lease % and will renew it every 10 seconds to show that the node is alive',
+    one: t(
+      'creates the Lease {subject} and will renew it every 10 seconds to show that the node is alive',
+    ),
   };
 }

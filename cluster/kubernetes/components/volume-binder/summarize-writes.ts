@@ -1,5 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim } from 'course/kit';
 import type { Write, WriteSummary } from '#small-cluster';
+import { t } from '../../../../text/messages.ts';
 
 /** Summarizes a write that creates, reserves, releases or deletes a PersistentVolume. */
 export function summarizeVolumeWrite({
@@ -11,20 +12,22 @@ export function summarizeVolumeWrite({
     before as PersistentVolume | undefined,
     after as PersistentVolume | undefined,
   ];
-  if (!volume) return { subject, label: 'delete volumes', one: 'deletes the volume %' };
+  if (!volume) return { subject, label: 'delete volumes', one: t('deletes the volume {subject}') };
   const { claimRef } = volume.spec ?? {};
-  if (!old) return { subject, label: 'create volumes', one: 'creates the volume %' };
+  if (!old) return { subject, label: 'create volumes', one: t('creates the volume {subject}') };
   if (claimRef?.uid && claimRef.uid !== old.spec?.claimRef?.uid)
     return {
       subject,
       label: 'reserve volumes',
-      one: `reserves the volume % for the claim ${claimRef.name}`,
+      one: t('reserves the volume {subject} for the claim {claim}', {
+        claim: String(claimRef.name),
+      }),
     };
   if (volume.status?.phase === 'Released' && old.status?.phase !== 'Released')
     return {
       subject,
       label: 'status volumes',
-      one: 'reports that the claim for the volume % is gone',
+      one: t('reports that the claim for the volume {subject} is gone'),
     };
   return undefined;
 }
@@ -40,6 +43,6 @@ export function summarizeClaimWrite({ before, after }: Write): WriteSummary | un
   return {
     subject: claim.metadata?.name ?? '',
     label: 'bind claims',
-    one: `binds the claim % to the volume ${volumeName}`,
+    one: t('binds the claim {subject} to the volume {volumeName}', { volumeName }),
   };
 }

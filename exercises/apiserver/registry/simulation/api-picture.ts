@@ -1,8 +1,22 @@
-import { Canvas, type Card, type Line, type Panel, type Step, span, type Tone } from '#simulation';
+import {
+  Canvas,
+  type Card,
+  clipText,
+  joinClauses,
+  joinItems,
+  type Line,
+  type Panel,
+  padText,
+  type Step,
+  span,
+  type Tone,
+  t,
+  textWidth,
+} from '#simulation';
 import type { ApiView } from './choices.ts';
 import { formatSpec } from './deployment-strategy.ts';
 import { formatContent, formatSubject, names, tokenLabels } from './request.ts';
-import { type RequestStage, type StageResult, stages } from './stages.ts';
+import { type RequestStage, type StageResult, stageNames, stages } from './stages.ts';
 
 const columns = 76;
 const noteColumn = 19;
@@ -21,21 +35,21 @@ export function drawApi(view: ApiView): Line[] {
   const canvas = new Canvas();
   const { number, response } = view;
   const [subject, content] = summarizeRequest(view);
-  drawRow(canvas, 0, `request ${number}`, subject, 'strong');
+  drawRow(canvas, 0, t('request {number}', { number }), subject, 'strong');
   putTruncated(canvas, noteColumn, 1, content);
   for (const [i, stage] of stages.entries())
     drawStep(canvas, 2 + i, toStep(stage, view.stageResults));
-  drawRow(canvas, 9, 'answer', response ?? '', 'strong');
+  drawRow(canvas, 9, t('api::answer'), response ?? '', 'strong');
   for (const [i, { number, selector, received }] of view.watchers.entries())
     drawRow(
       canvas,
       10 + i,
-      `watcher ${number}`,
-      [`${selector || 'all'}`.padEnd(12), received.join(', ')].join(''),
+      t('watcher {id}', { id: number }),
+      padText(selector || t('selector::all'), 12) + joinItems(received),
       received.length > 0 ? 'accent' : 'dim',
     );
   for (const [i, name] of names.entries())
-    drawRow(canvas, 13 + i, `stored ${name}`, describeStored(view, name));
+    drawRow(canvas, 13 + i, t('stored {name}', { name }), describeStored(view, name));
   return canvas.lines();
 }
 
@@ -43,22 +57,28 @@ export function drawApi(view: ApiView): Line[] {
 export function buildApiPanels(view: ApiView): Panel[] {
   const [subject, content] = summarizeRequest(view);
   const request: Card = {
-    name: `request ${view.number}`,
+    name: t('request {number}', { number: view.number }),
     facts: [span(subject), span(content, 'dim')],
     tone: 'accent',
   };
   const response: Step = {
-    name: 'response',
+    name: t('api::response'),
     facts: [span(view.response ?? '', 'strong')],
     ...(view.response && { mark: span('←', 'accent') }),
   };
   const stored = names.map(
-    (name): Card => ({ name: `stored ${name}`, facts: [span(describeStored(view, name))] }),
+    (name): Card => ({
+      name: t('stored {name}', { name }),
+      facts: [span(describeStored(view, name))],
+    }),
   );
   const watchers = view.watchers.map(
     ({ number, selector, received }): Card => ({
-      name: `watcher ${number}`,
-      facts: [span(selector || 'all', 'dim'), ...received.map((event) => span(event, 'accent'))],
+      name: t('watcher {id}', { id: number }),
+      facts: [
+        span(selector || t('selector::all'), 'dim'),
+        ...received.map((event) => span(event, 'accent')),
+      ],
       ...(received.length > 0 && { tone: 'accent' }),
     }),
   );
@@ -74,10 +94,13 @@ export function buildApiPanels(view: ApiView): Panel[] {
 
 function summarizeRequest({ request }: ApiView): [subject: string, content: string] {
   return [
-    `${formatSubject(request)}, with ${tokenLabels[request.token]}`,
-    [formatContent(request), request.rival && 'another client writes first']
+    t('{action}, with {token}', {
+      action: formatSubject(request),
+      token: t(tokenLabels[request.token]),
+    }),
+    [formatContent(request), request.rival && t('another client writes first')]
       .filter(Boolean)
-      .join('; '),
+      .join(t('clauses::; ')),
   ];
 }
 
@@ -88,10 +111,11 @@ function toStep(stage: RequestStage, results: readonly StageResult[]): Step {
     (each, index) => index >= lastRetry || isBeforeRegistry(each.stage),
   );
   const result = current.findLast((each) => each.stage === stage);
-  if (!result) return { name: stage, facts: [] };
+  const name = t(stageNames[stage]);
+  if (!result) return { name, facts: [] };
   const { symbol, tone } = outcomeStyles[result.outcome];
   const note = span(result.note, result.outcome === 'passed' ? 'plain' : tone);
-  return { name: stage, mark: span(symbol, tone), facts: [note] };
+  return { name, mark: span(symbol, tone), facts: [note] };
 }
 
 function drawStep(canvas: Canvas, rowIndex: number, { name, mark, facts: [note] }: Step): void {
@@ -108,8 +132,14 @@ function describeStored({ cache }: ApiView, name: string): string {
   const object = cache.objects.find(({ metadata }) => metadata.name === name);
   if (!object) return '–';
   const { resourceVersion, generation } = object.metadata;
-  const status = object.status === undefined ? '' : ', with a status';
-  return `version ${resourceVersion}, generation ${generation}, ${formatSpec(object)}${status}`;
+  return joinClauses([
+    t('version {version}, generation {generation}', {
+      version: resourceVersion,
+      generation: String(generation),
+    }),
+    formatSpec(object),
+    object.status !== undefined && t('with a status'),
+  ]);
 }
 
 function drawRow(
@@ -132,5 +162,10 @@ function putTruncated(
   tone: Tone = 'plain',
 ): void {
   const width = columns - column;
-  canvas.put(column, rowIndex, text.length <= width ? text : `${text.slice(0, width - 1)}…`, tone);
+  canvas.put(
+    column,
+    rowIndex,
+    textWidth(text) <= width ? text : `${clipText(text, width - 1)}…`,
+    tone,
+  );
 }

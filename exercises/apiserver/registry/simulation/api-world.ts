@@ -1,5 +1,5 @@
 import { type KeyValueStore, manualClock, type Random, seededRandom, type User } from 'course/kit';
-import type { Choice, Frame, SimulationRun } from '#simulation';
+import { type Choice, type Frame, joinWithAnd, type SimulationRun, t } from '#simulation';
 import { buildApiPanels, drawApi } from './api-picture.ts';
 import { AuthStages, requireApiError, userByToken } from './auth-stages.ts';
 import { Bindings } from './bindings.ts';
@@ -51,9 +51,13 @@ export class ApiWorld implements SimulationRun, ApiView {
     this.cache.update(this.tracedRegistry.registry.list(namespace));
     this.request = randomValidRequest(this.random, this.cache);
     this.narration = [
-      "An apiserver stores the dev namespace's Deployments in etcd. There aren't any yet. An object's version is the revision of its last write.",
-      'Ann is bound to the role editor: get, list, watch, create, update, delete. Bob is bound to viewer: get, list, watch.',
-      'Watcher 1 watches all Deployments, and watcher 2 those labeled tier=front.',
+      t(
+        "An apiserver stores the dev namespace's Deployments in etcd. There aren't any yet. An object's version is the revision of its last write.",
+      ),
+      t(
+        'Ann is bound to the role editor: get, list, watch, create, update, delete. Bob is bound to viewer: get, list, watch.',
+      ),
+      t('Watcher 1 watches all Deployments, and watcher 2 those labeled tier=front.'),
     ];
     this.prepare(this.request);
   }
@@ -107,8 +111,12 @@ export class ApiWorld implements SimulationRun, ApiView {
       () => this.authorize(),
       () => this.runRegistry(),
     ];
-    const prefix = `Request ${this.number}${isChanged ? ' is now' : ''}`;
-    this.narration.push(`${prefix}: ${describeRequest(request, this.cache)}`);
+    const values = { number: this.number, description: describeRequest(request, this.cache) };
+    this.narration.push(
+      isChanged
+        ? t('Request {number} is now: {description}', values)
+        : t('Request {number}: {description}', values),
+    );
   }
 
   private bind(): void {
@@ -117,8 +125,8 @@ export class ApiWorld implements SimulationRun, ApiView {
     this.bindings.bind(user, role);
     this.narration.push(
       role === 'none'
-        ? `The user ${user} is no longer bound to a role.`
-        : `The user ${user} is now bound to the role ${role}.`,
+        ? t('The user {user} is no longer bound to a role.', { user })
+        : t('The user {user} is now bound to the role {role}.', { user, role }),
     );
   }
 
@@ -126,8 +134,12 @@ export class ApiWorld implements SimulationRun, ApiView {
     this.runStage('authentication', () => {
       this.user = this.auth.authenticate(this.request);
       const { name, groups } = this.user;
-      const sentence = `Authentication: the sender is ${name}, in ${groups.join(' and ')}.`;
-      return passStage('authentication', `${name}, in ${groups.join(' and ')}`, sentence);
+      const sender = t('{name}, in {groups}', { name, groups: joinWithAnd(groups) });
+      return passStage(
+        'authentication',
+        sender,
+        t('Authentication: the sender is {sender}.', { sender }),
+      );
     });
   }
 
@@ -135,11 +147,14 @@ export class ApiWorld implements SimulationRun, ApiView {
     this.runStage('authorization', () => {
       const reason = this.auth.authorize(this.user!, this.request);
       const note = reason.replace('RBAC: allowed by ', '');
-      const permission = `${this.user!.name} can ${this.request.verb} Deployments`;
+      const permission = t('{name} can {verb} Deployments', {
+        name: this.user!.name,
+        verb: this.request.verb,
+      });
       return passStage(
         'authorization',
         note || permission,
-        `Authorization: ${permission}. ${reason}.`,
+        t('Authorization: {permission}. {reason}.', { permission, reason }),
       );
     });
   }
@@ -173,11 +188,11 @@ export class ApiWorld implements SimulationRun, ApiView {
 
   private respond({ response, isRejected }: Outcome): void {
     this.response = response;
-    if (!isRejected) this.narration.push(`The response is ${response}.`);
+    if (!isRejected) this.narration.push(t('The response is {response}.', { response }));
     if (this.cache.update(this.tracedRegistry.registry.list(namespace)))
       this.pendingSteps = [
         () => void this.narration.push(...this.watchers.map((each) => each.receive(this.request))),
       ];
-    else this.narration.push('Nothing was written, so no watcher gets an event.');
+    else this.narration.push(t('Nothing was written, so no watcher gets an event.'));
   }
 }

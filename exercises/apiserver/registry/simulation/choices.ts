@@ -1,4 +1,4 @@
-import { type Choice, createChoice, nextAfter } from '#simulation';
+import { type Choice, createChoice, nextAfter, t } from '#simulation';
 import { userByToken } from './auth-stages.ts';
 import { type Bindings, type RoleName, roles } from './bindings.ts';
 import type { ObjectCache } from './object-cache.ts';
@@ -6,7 +6,6 @@ import { withVersion } from './random-request.ts';
 import {
   type ApiRequest,
   acceptsVersion,
-  formatReplicas,
   replicaCounts,
   sendsObject,
   tiers,
@@ -48,20 +47,22 @@ interface Change {
 const changes: Readonly<Record<string, Change>> = {
   token: {
     next: ({ request }) => ({ ...request, token: nextAfter(tokens, request.token) }),
-    label: ({ token }) => `use ${tokenLabels[token]}`,
+    label: ({ token }) => t('use {token}', { token: t(tokenLabels[token]) }),
   },
   verb: {
     next: ({ request }) => ({ ...request, verb: nextAfter(verbs, request.verb) }),
-    label: ({ verb }) => `make it ${verb === 'update' ? 'an' : 'a'} ${verb}`,
+    label: ({ verb }) =>
+      verb === 'update' ? t('make it an update') : t('make it a {verb}', { verb }),
   },
   tier: {
     next: ({ request }) => ({ ...request, tier: nextAfter(tiers, request.tier) }),
-    label: ({ tier }) => `send tier=${tier}`,
+    label: ({ tier }) => t('send tier={tier}', { tier }),
     disabledReason: explainNoBody,
   },
   replicas: {
     next: ({ request }) => ({ ...request, replicas: nextAfter(replicaCounts, request.replicas) }),
-    label: ({ replicas }) => `send ${formatReplicas(replicas)}`,
+    label: ({ replicas }) =>
+      replicas === undefined ? t('send no replicas') : t('send replicas {replicas}', { replicas }),
     disabledReason: explainNoBody,
   },
   version: {
@@ -73,13 +74,13 @@ const changes: Readonly<Record<string, Change>> = {
   rival: {
     next: ({ request }) => ({ ...request, rival: !request.rival }),
     label: ({ rival }) =>
-      rival ? 'let another client write first' : "don't let another client write",
+      rival ? t('let another client write first') : t("don't let another client write"),
     disabledReason: explainNoRival,
   },
   again: {
     next: ({ request }) => request,
-    label: () => 'send the same request again',
-    disabledReason: ({ hasResponse }) => (hasResponse ? undefined : "There's no response yet."),
+    label: () => t('send the same request again'),
+    disabledReason: ({ hasResponse }) => (hasResponse ? undefined : t("There's no response yet.")),
   },
 };
 
@@ -108,7 +109,7 @@ export function nextRole({ bindings, request }: ApiView): RoleName {
 
 function toChoice(id: string, { next, label, disabledReason }: Change, view: ApiView): Choice {
   const reason = view.isInFlight
-    ? "There's no response yet. Keep stepping until there is."
+    ? t("There's no response yet. Keep stepping until there is.")
     : disabledReason?.(view);
   return createChoice(id, label(next(view), view), reason);
 }
@@ -116,35 +117,39 @@ function toChoice(id: string, { next, label, disabledReason }: Change, view: Api
 function offerBinding(view: ApiView): Choice {
   const user = userByToken[view.request.token];
   const role = nextRole(view);
-  const label = role === 'none' ? `unbind ${user}` : `bind ${user} to ${role}`;
   const isTooLate = view.isInFlight && view.isPastAuthorization;
   if (!user)
     return {
       id: 'role',
-      label: 'bind the sender to a role',
-      why: "The token doesn't belong to a user.",
+      label: t('bind the sender to a role'),
+      why: t("The token doesn't belong to a user."),
     };
   return createChoice(
     'role',
-    label,
-    isTooLate ? 'It has already passed authorization.' : undefined,
+    role === 'none' ? t('unbind {user}', { user }) : t('bind {user} to {role}', { user, role }),
+    isTooLate ? t('It has already passed authorization.') : undefined,
   );
 }
 
 function explainNoBody({ request }: ApiView): string | undefined {
-  return sendsObject(request) ? undefined : `A ${request.verb} doesn't send an object.`;
+  return sendsObject(request)
+    ? undefined
+    : t("A {verb} doesn't send an object.", { verb: request.verb });
 }
 
 function explainNoVersion(view: ApiView): string | undefined {
   const { request } = view;
-  if (!acceptsVersion(request)) return `A ${request.verb} doesn't specify a version here.`;
-  return listVersions(view).length > 1 ? undefined : `No version of ${request.name} is known.`;
+  if (!acceptsVersion(request))
+    return t("A {verb} doesn't specify a version here.", { verb: request.verb });
+  return listVersions(view).length > 1
+    ? undefined
+    : t('No version of {name} is known.', { name: request.name });
 }
 
 function explainNoRival({ request, cache }: ApiView): string | undefined {
-  if (request.verb === 'list') return "A list doesn't write anything.";
+  if (request.verb === 'list') return t("A list doesn't write anything.");
   if (request.verb === 'create' || cache.latest(request.name)) return undefined;
-  return `There's no ${request.name} to write.`;
+  return t("There's no {name} to write.", { name: request.name });
 }
 
 /** Returns the versions to choose from: none, the latest and a stale one. */
@@ -154,6 +159,8 @@ function listVersions({ cache, request: { name } }: ApiView): (string | undefine
 }
 
 function formatVersionLabel(version: string | undefined, isLatest: boolean): string {
-  if (version === undefined) return 'specify no version';
-  return `specify version ${version} (${isLatest ? 'latest' : 'stale'})`;
+  if (version === undefined) return t('specify no version');
+  return isLatest
+    ? t('specify version {version} (latest)', { version })
+    : t('specify version {version} (stale)', { version });
 }

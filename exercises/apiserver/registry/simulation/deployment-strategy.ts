@@ -7,6 +7,7 @@ import {
   type ResourceStrategy,
   type Unstructured,
 } from 'course/kit';
+import { joinClauses, t } from '#simulation';
 import type { SelectorsPart } from './parts.ts';
 import { formatReplicas } from './request.ts';
 import { passStage, type StageResult } from './stages.ts';
@@ -23,12 +24,16 @@ export function createDeploymentStrategy(onStage: (result: StageResult) => void)
     default(object) {
       if (getReplicas(object) !== undefined) {
         onStage(
-          passStage('defaulting', 'no fields are missing', 'Defaulting: no fields are missing.'),
+          passStage(
+            'defaulting',
+            t('no fields are missing'),
+            t('Defaulting: no fields are missing.'),
+          ),
         );
         return object;
       }
-      const note = 'replicas is missing, so it defaults to 1';
-      onStage(passStage('defaulting', note, `Defaulting: ${note}.`));
+      const note = t('replicas is missing, so it defaults to 1');
+      onStage(passStage('defaulting', note, t('Defaulting: {note}.', { note })));
       return { ...object, spec: { ...(object.spec as object), replicas: 1 } };
     },
     admit(object) {
@@ -38,21 +43,21 @@ export function createDeploymentStrategy(onStage: (result: StageResult) => void)
           passStage(
             'admission',
             '',
-            "Admission: one of the cluster's webhooks inspects the object.",
+            t("Admission: one of the cluster's webhooks inspects the object."),
           ),
         );
         throw webhookDeniedError(`at most ${maxReplicas} replicas in dev, not ${replicas}`);
       }
       const labels = { ...object.metadata?.labels, env: 'dev' };
       const isNew = object.metadata?.labels?.env !== 'dev';
-      const note = isNew ? 'adds the label env=dev' : 'finds the label env=dev already set';
-      onStage(passStage('admission', note, `Admission ${note}.`));
+      const note = isNew ? t('adds the label env=dev') : t('finds the label env=dev already set');
+      onStage(passStage('admission', note, t('Admission {note}.', { note })));
       return { ...object, metadata: { ...object.metadata, labels } };
     },
     validate(object) {
       const errors = validateReplicas(object);
-      const note = errors.map(fieldErrorText).join(', ') || 'no errors';
-      onStage(passStage('validation', note, `Validation: ${note}.`));
+      const note = errors.map(fieldErrorText).join(', ') || t('no errors');
+      onStage(passStage('validation', note, t('Validation: {note}.', { note })));
       return errors;
     },
   };
@@ -66,7 +71,10 @@ export function createMatcher({ parseSelector, matches }: SelectorsPart): Object
 
 /** Formats an object as `tier=front, replicas 3`. */
 export function formatSpec(object: Unstructured): string {
-  return `tier=${object.metadata?.labels?.tier}, ${formatReplicas(getReplicas(object))}`;
+  return joinClauses([
+    `tier=${object.metadata?.labels?.tier}`,
+    formatReplicas(getReplicas(object)),
+  ]);
 }
 
 function getReplicas({ spec }: Unstructured): number | undefined {

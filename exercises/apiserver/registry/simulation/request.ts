@@ -1,4 +1,5 @@
 import type { Unstructured } from 'course/kit';
+import { joinClauses, joinSentences, msg, t } from '#simulation';
 
 export const namespace = 'dev';
 export const verbs = ['create', 'update', 'delete', 'list'] as const;
@@ -16,10 +17,10 @@ export type TokenName = (typeof tokens)[number];
 
 /** How the narration refers to each token. */
 export const tokenLabels: Readonly<Record<TokenName, string>> = {
-  ann: 'ann’s token',
-  bob: 'bob’s token',
-  expired: 'an expired token',
-  none: 'no token',
+  ann: msg('ann’s token'),
+  bob: msg('bob’s token'),
+  expired: msg('an expired token'),
+  none: msg('no token'),
 };
 
 /** A request that the user can edit before it's sent. */
@@ -69,42 +70,46 @@ export function toObject({ verb, name, tier, replicas, version }: ApiRequest): U
 
 /** Formats a request as `update web`. */
 export function formatSubject({ verb, name }: ApiRequest): string {
-  return verb === 'list' ? 'list Deployments' : `${verb} ${name}`;
+  return verb === 'list' ? t('list Deployments') : `${verb} ${name}`;
 }
 
 /** Summarizes a request's body and version. Returns an empty string for a list. */
 export function formatContent(request: ApiRequest): string {
   const { tier, replicas, version } = request;
-  return [
+  return joinClauses([
     ...(sendsObject(request) ? [`tier=${tier}`, formatReplicas(replicas)] : []),
-    ...(acceptsVersion(request) ? [version ? `version ${version}` : 'no version'] : []),
-  ].join(', ');
+    ...(acceptsVersion(request)
+      ? [version ? t('version {version}', { version }) : t('no version')]
+      : []),
+  ]);
 }
 
 /** Formats a replica count as `replicas 3`. */
 export function formatReplicas(replicas: number | undefined): string {
-  return replicas === undefined ? 'no replicas' : `replicas ${replicas}`;
+  return replicas === undefined ? t('no replicas') : `replicas ${replicas}`;
 }
 
 /** Describes a request in full sentences. */
 export function describeRequest(request: ApiRequest, history: VersionHistory): string {
   const { verb, name, token, tier, replicas, rival } = request;
-  const action = verb === 'list' ? 'list the Deployments' : `${verb} the Deployment ${name}`;
-  return [
-    `${action}, with ${tokenLabels[token]}.`,
-    sendsObject(request) && `It sends tier=${tier} and ${formatReplicas(replicas)}.`,
-    acceptsVersion(request) && describeVersion(request, history),
-    rival && 'Another client will write first.',
-  ]
-    .filter(Boolean)
-    .join(' ');
+  const action =
+    verb === 'list' ? t('list the Deployments') : t('{verb} the Deployment {name}', { verb, name });
+  return joinSentences([
+    t('{action}, with {token}.', { action, token: t(tokenLabels[token]) }),
+    sendsObject(request)
+      ? t('It sends tier={tier} and {replicas}.', { tier, replicas: formatReplicas(replicas) })
+      : '',
+    acceptsVersion(request) ? describeVersion(request, history) : '',
+    rival ? t('Another client will write first.') : '',
+  ]);
 }
 
 function describeVersion({ name, version }: ApiRequest, history: VersionHistory): string {
   const latest = history.latest(name);
-  if (version === undefined) return 'It specifies no version.';
-  if (latest === undefined) return `It specifies version ${version}, but ${name} doesn't exist.`;
+  if (version === undefined) return t('It specifies no version.');
+  if (latest === undefined)
+    return t("It specifies version {version}, but {name} doesn't exist.", { version, name });
   return version === latest
-    ? `It specifies version ${version}, the latest.`
-    : `It specifies version ${version}, but the latest is ${latest}.`;
+    ? t('It specifies version {version}, the latest.', { version })
+    : t('It specifies version {version}, but the latest is {latest}.', { version, latest });
 }

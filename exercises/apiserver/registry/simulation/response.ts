@@ -1,6 +1,7 @@
 import type { ApiError, ResourceRegistry } from 'course/kit';
+import { joinSentences, joinWithAnd, t } from '#simulation';
 import { type ApiRequest, namespace, toObject } from './request.ts';
-import { passStage, type StageResult } from './stages.ts';
+import { passStage, type StageResult, stageNames } from './stages.ts';
 
 /**
  * Sends the request to the registry and returns the response as text. The registry's errors
@@ -14,20 +15,30 @@ export function callRegistry(registry: ResourceRegistry, request: ApiRequest): s
     case 'delete': {
       const preconditions = version ? { preconditions: { resourceVersion: version } } : {};
       const remaining = registry.delete(namespace, name, preconditions);
-      return `200 OK: ${name} ${remaining ? 'stays for now' : 'is gone'}`;
+      return remaining
+        ? t('200 OK: {name} stays for now', { name })
+        : t('200 OK: {name} is gone', { name });
     }
     default: {
       const { resourceVersion, generation } = registry[verb](toObject(request)).metadata;
       const statusLine = verb === 'create' ? '201 Created' : '200 OK';
-      return `${statusLine}: ${name} at version ${resourceVersion}, generation ${generation}`;
+      return t('{statusLine}: {name} at version {version}, generation {generation}', {
+        statusLine,
+        name,
+        version: resourceVersion,
+        generation: String(generation),
+      });
     }
   }
 }
 
 function describeList(registry: ResourceRegistry): string {
   const { items, metadata } = registry.list(namespace);
-  const itemNames = items.map((each) => each.metadata.name).join(' and ') || 'nothing';
-  return `200 OK: ${itemNames}, at version ${metadata.resourceVersion}`;
+  const itemNames = joinWithAnd(items.map((each) => each.metadata.name)) || t('list::nothing');
+  return t('200 OK: {names}, at version {version}', {
+    names: itemNames,
+    version: String(metadata.resourceVersion),
+  });
 }
 
 /** Formats an error as `409 Conflict: Operation cannot be ...`. */
@@ -40,12 +51,19 @@ export function toRejection(
   { stage, note, sentence }: Omit<StageResult, 'outcome'>,
   error: ApiError,
 ): StageResult {
-  const suffix = stage === 'authentication' ? " The sender isn't told why." : '';
+  const suffix = stage === 'authentication' ? t("The sender isn't told why.") : '';
   return {
     stage,
     outcome: 'rejected',
     note: `${error.code} ${error.reason}${note && `: ${note}`}`,
-    sentence: `${sentence && `${sentence} `}Rejected at ${stage}: ${formatApiError(error)}.${suffix}`,
+    sentence: joinSentences([
+      sentence,
+      t('Rejected at {stage}: {error}.', {
+        stage: t(stageNames[stage]),
+        error: formatApiError(error),
+      }),
+      suffix,
+    ]),
   };
 }
 
@@ -61,6 +79,6 @@ export function completeTrace(
   const last = trace.at(-1) ?? passStage('reading', '', '');
   if (error) return [...trace.slice(0, -1), toRejection(last, error)];
   if (verb !== 'update' || last.stage === 'writing') return trace;
-  const note = `${name} wouldn't change, so nothing is written`;
-  return [...trace, passStage('writing', note, `Writing: ${note}.`)];
+  const note = t("{name} wouldn't change, so nothing is written", { name });
+  return [...trace, passStage('writing', note, t('Writing: {note}.', { note }))];
 }

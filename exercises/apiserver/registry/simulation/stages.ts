@@ -1,3 +1,5 @@
+import { msg } from '#simulation';
+
 /** The stages that a request goes through, in the order of the picture. */
 export const stages = [
   'authentication',
@@ -9,6 +11,17 @@ export const stages = [
   'writing',
 ] as const;
 export type RequestStage = (typeof stages)[number];
+
+/** Display these with `t`. */
+export const stageNames: Readonly<Record<RequestStage, string>> = {
+  authentication: msg('stage::authentication'),
+  authorization: msg('stage::authorization'),
+  reading: msg('stage::reading'),
+  defaulting: msg('stage::defaulting'),
+  admission: msg('stage::admission'),
+  validation: msg('stage::validation'),
+  writing: msg('stage::writing'),
+};
 
 /** The result of one stage: the request passed, was rejected, or has to be retried. */
 export interface StageResult {

@@ -13,6 +13,7 @@ import type {
   WatchOptions,
   WatchResponse,
 } from 'course/kit';
+import { joinSentences, t } from '#simulation';
 import { namespace } from './request.ts';
 import { passStage, type StageResult } from './stages.ts';
 
@@ -83,10 +84,10 @@ export class TracedEtcd implements KeyValueStore {
       : createRivalObject(key, this.rivalWriteCount);
     const next = stored ? { ...object, status: { observed: this.rivalWriteCount } } : object;
     const { revision } = this.etcd.put(key, JSON.stringify(next));
-    const action = stored
-      ? `sets the status of ${nameFromKey(key)}`
-      : `creates ${nameFromKey(key)}`;
-    return `Just then, another apiserver ${action} at revision ${revision}. `;
+    const values = { name: nameFromKey(key), revision };
+    return stored
+      ? t('Just then, another apiserver sets the status of {name} at revision {revision}.', values)
+      : t('Just then, another apiserver creates {name} at revision {revision}.', values);
   }
 }
 
@@ -108,14 +109,17 @@ function createRivalObject(key: string, number: number): Unstructured {
 
 function describeRead(key: string, { kvs: [kv] }: RangeResponse): StageResult {
   const note = kv
-    ? `${nameFromKey(key)} is stored at version ${kv.modRevision}`
-    : `no ${nameFromKey(key)} is stored`;
-  return passStage('reading', note, `Reading: ${note}.`);
+    ? t('{name} is stored at version {version}', {
+        name: nameFromKey(key),
+        version: kv.modRevision,
+      })
+    : t('no {name} is stored', { name: nameFromKey(key) });
+  return passStage('reading', note, t('Reading: {note}.', { note }));
 }
 
 function describeRange(key: string, { kvs, revision }: RangeResponse): StageResult {
-  const note = `${kvs.length} of ${key} at revision ${revision}`;
-  return passStage('reading', note, `Reading: etcd returns ${note}.`);
+  const note = t('{count} of {key} at revision {revision}', { count: kvs.length, key, revision });
+  return passStage('reading', note, t('Reading: etcd returns {note}.', { note }));
 }
 
 function describeWrite(
@@ -125,16 +129,29 @@ function describeWrite(
 ): StageResult {
   const { revision, succeeded } = response;
   const condition = describeCondition(request);
-  const operation = request.success.some(({ op }) => op === 'put') ? 'put' : 'deletion';
-  const intro = `Writing: the registry asks etcd for a ${operation}, ${condition}.`;
+  const operation = request.success.some(({ op }) => op === 'put')
+    ? t('operation::put')
+    : t('operation::deletion');
+  const intro = t('Writing: the registry asks etcd for a {operation}, {condition}.', {
+    operation,
+    condition,
+  });
   if (succeeded)
     return passStage(
       'writing',
-      `${operation} at revision ${revision}, ${condition}`,
-      `${rivalNarration}${intro} It succeeds at revision ${revision}.`,
+      t('{operation} at revision {revision}, {condition}', { operation, revision, condition }),
+      joinSentences([
+        rivalNarration,
+        intro,
+        t('It succeeds at revision {revision}.', { revision }),
+      ]),
     );
-  const note = `no ${operation}: only ${condition}`;
-  const sentence = `${rivalNarration}${intro} The condition fails, so nothing is written.`;
+  const note = t('no {operation}: only {condition}', { operation, condition });
+  const sentence = joinSentences([
+    rivalNarration,
+    intro,
+    t('The condition fails, so nothing is written.'),
+  ]);
   return { stage: 'writing', outcome: 'retried', note, sentence };
 }
 
@@ -143,11 +160,11 @@ function describeWrite(
  * since it was read.
  */
 function describeCondition({ compare: [first] }: TxnRequest): string {
-  if (first?.target !== 'mod') return 'with a custom condition';
+  if (first?.target !== 'mod') return t('with a custom condition');
   const { key, than } = first;
   return than === 0
-    ? `if ${nameFromKey(key)} doesn't exist`
-    : `if ${nameFromKey(key)} is still at version ${than}`;
+    ? t("if {name} doesn't exist", { name: nameFromKey(key) })
+    : t('if {name} is still at version {version}', { name: nameFromKey(key), version: than });
 }
 
 function nameFromKey(key: string): string {

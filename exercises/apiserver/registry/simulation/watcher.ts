@@ -1,4 +1,5 @@
 import type { ResourceRegistry, Unstructured, Watch, WatchEvent } from 'course/kit';
+import { joinClausesWithAnd, joinSentences, t } from '#simulation';
 import { type ApiRequest, namespace } from './request.ts';
 
 /** A client that watches all Deployments, or those of one tier. */
@@ -16,17 +17,24 @@ export class Watcher {
   }
 
   get name(): string {
-    return `Watcher ${this.number} (${this.selector || 'all Deployments'})`;
+    return t('Watcher {number} ({selector})', {
+      number: this.number,
+      selector: this.selector || t('all Deployments'),
+    });
   }
 
   /** Drains the new events and returns a description of them. */
   receive(request: ApiRequest): string {
     const events = this.watch.drain();
     this.received = events.map(formatEvent);
-    const explanation = events.map((event) => explainSelectorChange(event, request)).join('');
-    return events.length > 0
-      ? `${this.name} receives ${this.received.join(' and ')}.${explanation}`
-      : `${this.name} receives nothing.`;
+    if (events.length === 0) return t('{watcher} receives nothing.', { watcher: this.name });
+    return joinSentences([
+      t('{watcher} receives {events}.', {
+        watcher: this.name,
+        events: joinClausesWithAnd(this.received),
+      }),
+      ...events.map((event) => explainSelectorChange(event, request)),
+    ]);
   }
 }
 
@@ -34,15 +42,18 @@ function formatEvent(event: WatchEvent): string {
   if (event.type === 'ERROR') return `ERROR: ${event.object.message}`;
   const { metadata } = event.object;
   const name = 'name' in metadata ? ` ${metadata.name}` : '';
-  return `${event.type}${name} at version ${metadata.resourceVersion}`;
+  return t('{event} at version {version}', {
+    event: event.type + name,
+    version: String(metadata.resourceVersion),
+  });
 }
 
 /** Explains an update that moves an object into or out of the watcher's selector. */
 function explainSelectorChange({ type }: WatchEvent, { verb, name }: ApiRequest): string {
   if (verb !== 'update') return '';
   if (type === 'DELETED')
-    return ` To this watcher, ${name} is gone, because its label no longer matches.`;
+    return t('To this watcher, {name} is gone, because its label no longer matches.', { name });
   return type === 'ADDED'
-    ? ` To this watcher, ${name} is new, because its label didn't match before.`
+    ? t("To this watcher, {name} is new, because its label didn't match before.", { name })
     : '';
 }

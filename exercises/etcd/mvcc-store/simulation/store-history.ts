@@ -7,6 +7,7 @@ import {
   span,
   type TimelinePanel,
   type Track,
+  t,
 } from '#simulation';
 import type { Watcher } from './watcher.ts';
 
@@ -72,14 +73,20 @@ export function buildHistoryPanels(history: StoreHistory): Panel[] {
   const timeline: TimelinePanel = {
     kind: 'timeline',
     range,
-    axis: 'revision',
+    axis: t('track::revision'),
     ticks: revisions,
     tracks: [...keys, compaction ?? { label: span('') }, ...watchers, ...(reader ? [reader] : [])],
     ...(compaction && { shadedUntil: compaction.cursor.at }),
-    legend: { bars: [], note: "Each number is a put and shows the key's version. ✗ is a delete." },
+    legend: {
+      bars: [],
+      note: t("Each number is a put and shows the key's version. ✗ is a delete."),
+    },
   };
   if (!reader) return [timeline];
-  return [timeline, { kind: 'cards', cards: [{ name: 'reader', facts: [reader.result] }] }];
+  return [
+    timeline,
+    { kind: 'cards', cards: [{ name: t('track::reader'), facts: [reader.result] }] },
+  ];
 }
 
 /** A key has its version number at each put, `✗` at each delete, and a bar while it exists. */
@@ -108,8 +115,12 @@ function readKeyTracks(store: MultiVersionStore, keys: readonly string[]): KeyTr
 
 function toCompactionTrack(at: number): CursorTrack {
   return {
-    label: span('compacted', 'dim'),
-    cursor: { at, text: `nothing before ${at} can be read`, tone: 'warn' },
+    label: span(t('track::compacted'), 'dim'),
+    cursor: {
+      at,
+      text: t('nothing before {revision} can be read', { revision: at }),
+      tone: 'warn',
+    },
   };
 }
 
@@ -119,24 +130,29 @@ function toWatcherTrack(
 ): StoreHistory['watchers'][number] {
   const offline =
     next <= compacted
-      ? span(`offline, ${next} is compacted`, 'bad')
-      : span(`offline, needs ${next}`, 'dim');
+      ? span(t('offline, {next} is compacted', { next }), 'bad')
+      : span(t('offline, needs {next}', { next }), 'dim');
   return {
-    label: span(`watcher ${id}`, isOffline ? 'dim' : 'accent'),
-    cursor: { at: next, ...(isOffline ? offline : span(`next: ${next}`, 'accent')) },
+    label: span(t('watcher {id}', { id }), isOffline ? 'dim' : 'accent'),
+    cursor: {
+      at: next,
+      ...(isOffline ? offline : span(t('next: {revision}', { revision: next }), 'accent')),
+    },
     isOffline,
   };
 }
 
 function toReaderTrack({ revision, result }: RevisionRead): StoreHistory['reader'] {
   return {
-    label: span('reader', 'strong'),
-    cursor: { at: revision, text: `at ${revision}`, tone: 'strong' },
+    label: span(t('track::reader'), 'strong'),
+    cursor: { at: revision, text: t('at {revision}', { revision }), tone: 'strong' },
     result:
       typeof result === 'string'
-        ? span(`is rejected: ${result}`, 'bad')
+        ? span(t('is rejected: {error}', { error: result }), 'bad')
         : span(
-            `sees ${result.map(({ key, value }) => `${key}=${value}`).join('  ') || 'no keys'}`,
+            t('sees {keys}', {
+              keys: result.map(({ key, value }) => `${key}=${value}`).join('  ') || t('no keys'),
+            }),
             'strong',
           ),
   };

@@ -3,19 +3,25 @@ import {
   type Choice,
   createChoice,
   type Frame,
-  formatList,
-  pluralize,
+  joinItems,
+  joinSentences,
+  joinWithAnd,
+  msg,
+  plural,
   type SimulationRun,
+  t,
 } from '#simulation';
 import { buildHistoryPanels, type RevisionRead, readHistory } from './store-history.ts';
 import { drawTimeline } from './timeline.ts';
 import { tryStoreCall } from './try-store-call.ts';
-import { Watcher } from './watcher.ts';
+import { type Delivery, Watcher } from './watcher.ts';
 
 const keys = ['db', 'dns', 'mail', 'web'] as const;
 const clients = ['A', 'B', 'C'] as const;
 /** The number of watchers that fit below the timeline. */
 const maxWatchers = 3;
+
+type Writer = (typeof clients)[number] | 'You';
 
 /**
  * Simulates a multi-version store with its clients and watchers. Each step makes a random write or
@@ -39,8 +45,10 @@ export class StoreWorld implements SimulationRun {
     private readonly random: Random,
   ) {
     this.narration = [
-      `An empty store is at revision ${store.revision}. Clients A, B and C will write to it.`,
-      'Watchers 1 and 2 ask for every change, from revision 2 on.',
+      t('An empty store is at revision {revision}. Clients A, B and C will write to it.', {
+        revision: store.revision,
+      }),
+      t('Watchers 1 and 2 ask for every change, from revision 2 on.'),
     ];
   }
 
@@ -61,14 +69,14 @@ export class StoreWorld implements SimulationRun {
     return [
       ...this.watchers.map(({ id, isOffline }) =>
         isOffline
-          ? { id: `connect-${id}`, label: `reconnect watcher ${id}` }
-          : { id: `cut-${id}`, label: `disconnect watcher ${id}` },
+          ? { id: `connect-${id}`, label: t('reconnect watcher {id}', { id }) }
+          : { id: `cut-${id}`, label: t('disconnect watcher {id}', { id }) },
       ),
       ...this.compactChoices(),
       ...this.watchChoices(),
       ...this.readChoices(),
-      ...keys.map((key) => ({ id: `put-${key}`, label: `put ${key}` })),
-      ...keys.map((key) => ({ id: `delete-${key}`, label: `delete ${key}` })),
+      ...keys.map((key) => ({ id: `put-${key}`, label: t('choice::put {key}', { key }) })),
+      ...keys.map((key) => ({ id: `delete-${key}`, label: t('choice::delete {key}', { key }) })),
     ];
   }
 
@@ -80,7 +88,7 @@ export class StoreWorld implements SimulationRun {
     else if (verb === 'delete') this.delete('You', target);
     else if (verb === 'compact')
       this.compact(
-        'You compact the store',
+        msg('You compact the store at revision {revision}.'),
         target === 'newest' ? this.store.revision : this.midRevision,
       );
     else if (verb === 'watch') this.watch(target);
@@ -111,11 +119,20 @@ export class StoreWorld implements SimulationRun {
     const { revision, compactRevision } = this.store;
     const why =
       compactRevision >= revision
-        ? { why: `The latest revision, ${revision}, is already compacted. Write something first.` }
+        ? {
+            why: t(
+              'The latest revision, {revision}, is already compacted. Write something first.',
+              { revision },
+            ),
+          }
         : {};
     return [
-      { id: 'compact-half', label: `compact at ${this.midRevision}, halfway`, ...why },
-      { id: 'compact-newest', label: `compact at ${revision}, the latest`, ...why },
+      {
+        id: 'compact-half',
+        label: t('compact at {revision}, halfway', { revision: this.midRevision }),
+        ...why,
+      },
+      { id: 'compact-newest', label: t('compact at {revision}, the latest', { revision }), ...why },
     ];
   }
 
@@ -123,20 +140,24 @@ export class StoreWorld implements SimulationRun {
     const { revision, compactRevision } = this.store;
     const why =
       this.watchers.length >= maxWatchers
-        ? { why: `The picture only has room for ${maxWatchers} watchers.` }
+        ? { why: t('The picture only has room for {maxWatchers} watchers.', { maxWatchers }) }
         : {};
     return [
-      { id: 'watch-next', label: `watch from ${revision + 1}, the next`, ...why },
+      {
+        id: 'watch-next',
+        label: t('watch from {revision}, the next', { revision: revision + 1 }),
+        ...why,
+      },
       {
         id: 'watch-kept',
-        label: `watch from ${compactRevision + 1}, the oldest kept`,
+        label: t('watch from {revision}, the oldest kept', { revision: compactRevision + 1 }),
         ...why,
       },
       {
         id: 'watch-first',
-        label: 'watch from revision 1',
+        label: t('watch from revision 1'),
         ...(compactRevision === 0 && {
-          why: 'Nothing has been compacted yet, so this is the oldest revision.',
+          why: t('Nothing has been compacted yet, so this is the oldest revision.'),
         }),
         ...why,
       },
@@ -147,18 +168,18 @@ export class StoreWorld implements SimulationRun {
     const { revision } = this.store;
     const current = this.lastRead?.revision ?? revision;
     return [
-      { id: 'read-newest', label: `read at ${revision}, the latest` },
+      { id: 'read-newest', label: t('read at {revision}, the latest', { revision }) },
       createChoice(
         'read-back',
-        `read the previous revision, ${current - 1}`,
-        current <= 1 && 'Revision 1 is the first.',
+        t('read the previous revision, {revision}', { revision: current - 1 }),
+        current <= 1 && t('Revision 1 is the first.'),
       ),
-      { id: 'read-on', label: `read the next revision, ${current + 1}` },
+      { id: 'read-on', label: t('read the next revision, {revision}', { revision: current + 1 }) },
     ];
   }
 
   private writeRandomly(): void {
-    const client = `Client ${clients[this.random.intn(clients.length)]}`;
+    const client = clients[this.random.intn(clients.length)]!;
     const key = keys[this.random.intn(keys.length)]!;
     const roll = this.random.intn(10);
     if (roll < 6) this.put(client, [key]);
@@ -170,30 +191,51 @@ export class StoreWorld implements SimulationRun {
       );
   }
 
-  private put(subject: string, targetKeys: readonly string[]): void {
+  private put(client: Writer, targetKeys: readonly string[]): void {
     this.writeCount += 1;
-    const value = `${subject === 'You' ? 'y' : subject.at(-1)!.toLowerCase()}${this.writeCount}`;
+    const value = `${client[0]!.toLowerCase()}${this.writeCount}`;
     const write = this.store.write();
     for (const key of targetKeys) write.put(key, value);
     const revision = write.end();
-    const [first] = targetKeys;
-    const puts = `${subject} put${subject === 'You' ? '' : 's'}`;
-    const version = this.store.range(first!).kvs[0]?.version;
-    this.narration.push(
-      targetKeys.length === 1
-        ? `${puts} ${first}=${value}. That creates revision ${revision} and version ${version} of ${first}.`
-        : `${puts} ${formatList(targetKeys)} to ${value} in one write. They share revision ${revision}.`,
+    const key = targetKeys[0]!;
+    const version = String(this.store.range(key).kvs[0]?.version);
+    const values = { client, key, keys: joinWithAnd(targetKeys), value, revision, version };
+    if (targetKeys.length === 1)
+      this.narrate(
+        client === 'You'
+          ? t('You put {key}={value}.', values)
+          : t('Client {client} puts {key}={value}.', values),
+        t('That creates revision {revision} and version {version} of {key}.', values),
+      );
+    else
+      this.narrate(
+        t(
+          'Client {client} puts {keys} to {value} in one write. They share revision {revision}.',
+          values,
+        ),
+      );
+  }
+
+  private delete(client: Writer, key: string): void {
+    const { revision, deleted } = this.store.deleteRange(key);
+    const action =
+      client === 'You'
+        ? t('You delete {key}', { key })
+        : t('Client {client} deletes {key}', { client, key });
+    const values = { action, key, revision };
+    this.narrate(
+      deleted > 0
+        ? t('{action}. That creates revision {revision}, with a tombstone for {key}.', values)
+        : t(
+            '{action}, but there is no {key}. Nothing changes, so the revision stays at {revision}.',
+            values,
+          ),
     );
   }
 
-  private delete(subject: string, key: string): void {
-    const verb = subject === 'You' ? 'delete' : 'deletes';
-    const { revision, deleted } = this.store.deleteRange(key);
-    this.narration.push(
-      deleted > 0
-        ? `${subject} ${verb} ${key}. That creates revision ${revision}, with a tombstone for ${key}.`
-        : `${subject} ${verb} ${key}, but there is no ${key}. Nothing changes, so the revision stays at ${revision}.`,
-    );
+  /** Adds one paragraph to the narration. */
+  private narrate(...sentences: string[]): void {
+    this.narration.push(joinSentences(sentences));
   }
 
   /**
@@ -209,7 +251,7 @@ export class StoreWorld implements SimulationRun {
     const candidate = kept < 6 ? 0 : compactRevision + 2 + this.random.intn(kept - 3);
     const allowed = Math.min(candidate, ...needed);
     if (allowed <= compactRevision) this.writeRandomly();
-    else this.compact('The store is compacted', allowed);
+    else this.compact(msg('The store is compacted at revision {revision}.'), allowed);
   }
 
   private compact(intro: string, revision: number): void {
@@ -219,13 +261,23 @@ export class StoreWorld implements SimulationRun {
     );
     this.store.compact(revision);
     const kept = this.countKept();
-    this.narration.push(
-      `${intro} at revision ${revision}. It discards ${pluralize(before - kept, 'change')} and keeps ${kept}. Revisions before ${revision} can no longer be read.`,
+    this.narrate(
+      t(intro, { revision }),
+      plural(
+        'It discards {count} change and keeps {kept}.',
+        'It discards {count} changes and keeps {kept}.',
+        before - kept,
+        { kept },
+      ),
+      t('Revisions before {revision} can no longer be read.', { revision }),
     );
     for (const { id, next } of offline)
       if (next <= revision)
         this.narration.push(
-          `Watcher ${id} is disconnected and needs every change from revision ${next} on, but the store no longer has them all.`,
+          t(
+            'Watcher {id} is disconnected and needs every change from revision {next} on, but the store no longer has them all.',
+            { id, next },
+          ),
         );
   }
 
@@ -248,7 +300,7 @@ export class StoreWorld implements SimulationRun {
     const start = { next: revision + 1, kept: compactRevision + 1, first: 1 }[from]!;
     const watcher = new Watcher(this.watchers.length + 1, start);
     this.watchers.push(watcher);
-    this.requestChanges(watcher, `You start watcher ${watcher.id}. It`);
+    this.requestChanges(watcher, t('You start watcher {id}.', { id: watcher.id }));
   }
 
   /**
@@ -265,25 +317,30 @@ export class StoreWorld implements SimulationRun {
     const watcher = this.watchers[id - 1]!;
     watcher.isOffline = true;
     watcher.isHeldOffline = byUser;
-    const intro = byUser ? `You disconnect watcher ${id}` : `Watcher ${id} loses its connection`;
-    this.narration.push(`${intro}. It needs revision ${watcher.next} next.`);
+    this.narrate(
+      byUser
+        ? t('You disconnect watcher {id}.', { id })
+        : t('Watcher {id} loses its connection.', { id }),
+      t('It needs revision {revision} next.', { revision: watcher.next }),
+    );
   }
 
   private reconnect(id: number): void {
     const watcher = this.watchers[id - 1]!;
     watcher.isOffline = false;
     watcher.isHeldOffline = false;
-    this.requestChanges(watcher, `Watcher ${id} reconnects. It`);
+    this.requestChanges(watcher, t('Watcher {id} reconnects.', { id }));
   }
 
   /**
    * Narrates a watcher's request and delivers the response right away, before anything else
    * happens.
    */
-  private requestChanges(watcher: Watcher, subject: string): void {
-    const suffix = watcher.next > this.store.revision ? ' There are none yet.' : '';
-    this.narration.push(
-      `${subject} asks for all changes from revision ${watcher.next} on.${suffix}`,
+  private requestChanges(watcher: Watcher, intro: string): void {
+    this.narrate(
+      intro,
+      t('It asks for all changes from revision {revision} on.', { revision: watcher.next }),
+      watcher.next > this.store.revision ? t('changes::There are none yet.') : '',
     );
     this.deliverChanges();
   }
@@ -293,20 +350,15 @@ export class StoreWorld implements SimulationRun {
    * a sentence.
    */
   private deliverChanges(): void {
-    const watchersByText = new Map<string, { readonly revision: number; readonly ids: number[] }>();
+    const groups = new Map<number, Delivery & { readonly ids: string[] }>();
     for (const watcher of this.watchers)
-      for (const { revision, text } of watcher.poll(this.store)) {
-        const group = watchersByText.get(text) ?? { revision, ids: [] };
-        group.ids.push(watcher.id);
-        watchersByText.set(text, group);
+      for (const delivery of watcher.poll(this.store)) {
+        const group = groups.get(delivery.revision) ?? { ...delivery, ids: [] };
+        group.ids.push(String(watcher.id));
+        groups.set(delivery.revision, group);
       }
-    const inOrder = [...watchersByText].sort(([, a], [, b]) => a.revision - b.revision);
-    for (const [text, { ids }] of inOrder)
-      this.narration.push(
-        ids.length === 1
-          ? `Watcher ${ids[0]} ${text}`
-          : `Watchers ${formatList(ids.map(String))} ${text.replace('receives', 'receive')}`,
-      );
+    const inOrder = [...groups.values()].sort((a, b) => a.revision - b.revision);
+    for (const { describe, ids } of inOrder) this.narrate(describe(ids));
   }
 
   private read(direction: string): void {
@@ -317,8 +369,15 @@ export class StoreWorld implements SimulationRun {
     this.lastRead = { revision, result: typeof response === 'string' ? response : response.kvs };
     this.narration.push(
       typeof response === 'string'
-        ? `You ask for revision ${revision}. The store rejects the read: "${response}".`
-        : `You read at revision ${revision}: ${response.kvs.map(({ key, value }) => `${key}=${value}`).join(', ') || 'no keys'}.`,
+        ? t('You ask for revision {revision}. The store rejects the read: "{error}".', {
+            revision,
+            error: response,
+          })
+        : t('You read at revision {revision}: {keys}.', {
+            revision,
+            keys:
+              joinItems(response.kvs.map(({ key, value }) => `${key}=${value}`)) || t('no keys'),
+          }),
     );
   }
 }

@@ -1,4 +1,13 @@
-import { Canvas, type Line, type Marker, pictureSize, type Span, span } from '#simulation';
+import {
+  Canvas,
+  type Line,
+  type Marker,
+  pictureSize,
+  type Span,
+  span,
+  t,
+  textWidth,
+} from '#simulation';
 import type { CursorTrack, KeyTrack, StoreHistory } from './store-history.ts';
 
 /** Widths in columns: of the labels on the left, and of one revision. */
@@ -9,7 +18,7 @@ const cellWidth = 4;
 export function drawTimeline(history: StoreHistory): Line[] {
   const { revisions, keys, compaction, watchers, reader } = history;
   const timeline = new TimelineCanvas(history);
-  timeline.drawTrack({ label: span('revision', 'dim'), bars: [], events: revisions }, 0);
+  timeline.drawTrack({ label: span(t('track::revision'), 'dim'), bars: [], events: revisions }, 0);
   for (const [index, key] of keys.entries()) timeline.drawTrack(key, index + 1);
   const below = keys.length + 1;
   if (compaction) timeline.drawCompaction(compaction, below);
@@ -76,8 +85,8 @@ class TimelineCanvas {
 
   /** Writes to the right of a column, or to its left if the text wouldn't fit. */
   private drawBeside(column: number, row: number, { text, tone }: Marker): void {
-    const fits = column + 2 + text.length <= pictureSize.columns;
-    this.canvas.put(fits ? column + 2 : column - 1 - text.length, row, text, tone);
+    const fits = column + 2 + textWidth(text) <= pictureSize.columns;
+    this.canvas.put(fits ? column + 2 : column - 1 - textWidth(text), row, text, tone);
   }
 
   private column(revision: number): number {

@@ -1,10 +1,12 @@
 import type { KeyValueEvent, MultiVersionStore } from 'course/kit';
+import { joinClauses, joinWithAnd, plural, t } from '#simulation';
 import { tryStoreCall } from './try-store-call.ts';
 
 /** What a watcher receives for one revision, as a sentence without its subject. */
-interface Delivery {
+export interface Delivery {
   readonly revision: number;
-  readonly text: string;
+  /** Narrates the delivery for all the watchers that got it. */
+  readonly describe: (ids: readonly string[]) => string;
 }
 
 /** A client that follows the store by keeping a cursor into its changes. */
@@ -26,7 +28,13 @@ export class Watcher {
     if (typeof changes === 'string') return [this.relist(store, changes)];
     const deliveries = [...groupByRevision(changes)].map(([revision, events]) => ({
       revision,
-      text: `receives revision ${revision}: ${events.map(formatEvent).join(', ')}.`,
+      describe: (ids: readonly string[]) =>
+        plural(
+          'Watcher {ids} receives revision {revision}: {events}.',
+          'Watchers {ids} receive revision {revision}: {events}.',
+          ids.length,
+          { ids: joinWithAnd(ids), revision, events: joinClauses(events.map(formatEvent)) },
+        ),
     }));
     this.next = Math.max(this.next, store.revision + 1);
     return deliveries;
@@ -37,7 +45,11 @@ export class Watcher {
     this.next = store.revision + 1;
     return {
       revision: requested,
-      text: `gets an error: "${errorMessage}". It can't find out what it missed, so it relists all keys at revision ${store.revision} and watches from revision ${this.next} on.`,
+      describe: (ids) =>
+        t(
+          'Watcher {id} gets an error: "{error}". It can\'t find out what it missed, so it relists all keys at revision {revision} and watches from revision {next} on.',
+          { id: joinWithAnd(ids), error: errorMessage, revision: store.revision, next: this.next },
+        ),
     };
   }
 }
@@ -52,5 +64,7 @@ function groupByRevision(changes: readonly KeyValueEvent[]): Map<number, KeyValu
 }
 
 function formatEvent({ type, kv }: KeyValueEvent): string {
-  return type === 'PUT' ? `${kv.key} is ${kv.value}` : `${kv.key} is deleted`;
+  return type === 'PUT'
+    ? t('{key} is {value}', { key: kv.key, value: kv.value })
+    : t('{key} is deleted', { key: kv.key });
 }

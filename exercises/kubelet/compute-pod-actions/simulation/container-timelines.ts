@@ -1,5 +1,5 @@
 import type { ContainerStatus, Pod } from 'course/kit';
-import { type Marker, type Span, span, type Tone, type Track } from '#simulation';
+import { type Marker, msg, type Span, span, type Tone, type Track } from '#simulation';
 import type { containerNames } from './web-pod.ts';
 
 /** The symbols for a container's state in one second, from lowest to highest priority. */
@@ -16,8 +16,9 @@ const tones: Readonly<Record<Mark, Tone>> = {
 };
 
 /** The legend on the last line of the picture. */
-export const markLegend =
-  '░ running  █ ready  ✓ exited with 0  ✗ failed  ─ waiting  (2 s per mark)';
+export const markLegend = msg(
+  '░ running  █ ready  ✓ exited with 0  ✗ failed  ─ waiting  (2 s per mark)',
+);
 
 /** Records the state of each of a Pod's containers once per second. */
 export class ContainerTimelines {

@@ -1,4 +1,5 @@
 import type { Pod } from 'course/kit';
+import { t } from '#simulation';
 
 /**
  * Describes changes to a Pod's phase and readiness, the parts of its status that other components
@@ -8,12 +9,12 @@ export function describeStatusChanges(before: Pod | undefined, after: Pod | unde
   const messages: string[] = [];
   const phase = after?.status?.phase;
   if (phase && phase !== (before?.status?.phase ?? 'Pending'))
-    messages.push(`The Pod's phase is now ${phase}.`);
+    messages.push(t("The Pod's phase is now {phase}.", { phase }));
   if (isReady(before) !== isReady(after))
     messages.push(
       isReady(after)
-        ? 'The Pod is Ready, so its Services send it connections.'
-        : 'The Pod is no longer Ready, so its Services stop sending it new connections.',
+        ? t('The Pod is Ready, so its Services send it connections.')
+        : t('The Pod is no longer Ready, so its Services stop sending it new connections.'),
     );
   return messages;
 }

@@ -1,5 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
-import { Canvas, type Line, type Span } from '#simulation';
+import { Canvas, type Line, type Span, t, textWidth } from '#simulation';
 import { markLegend } from './container-timelines.ts';
 import { noPodMessage, type PodView, summarizeContainer, summarizePod } from './pod-summary.ts';
 import { containerNames } from './web-pod.ts';
@@ -14,7 +14,7 @@ const timelineWidth = 60;
 export function drawPod(view: PodView): Line[] {
   const canvas = new Canvas();
   if (!view.pod) {
-    canvas.put(1, 0, noPodMessage, 'dim');
+    canvas.put(1, 0, t(noPodMessage), 'dim');
     return canvas.lines();
   }
   drawHeading(canvas, view.pod, view);
@@ -24,10 +24,14 @@ export function drawPod(view: PodView): Line[] {
       canvas.put(columns.line + offset, 2 + index, text, tone);
     drawContainerRow(canvas, 6 + index, name, view);
   }
-  const headers = { state: 'state', restarts: 'restarts', probes: 'recent probes' };
+  const headers = {
+    state: t('header::state'),
+    restarts: t('header::restarts'),
+    probes: t('recent probes'),
+  };
   for (const [name, text] of Object.entries(headers))
     canvas.put(columns[name as keyof typeof headers], 5, text, 'dim');
-  canvas.put(1, 10, markLegend, 'dim');
+  canvas.put(1, 10, t(markLegend), 'dim');
   return canvas.lines();
 }
 
@@ -50,7 +54,7 @@ function drawContainerRow(canvas: Canvas, y: number, name: string, view: PodView
   let column: number = columns.probes;
   for (const { type, results } of probes) {
     canvas.put(column, y, type, 'dim');
-    column += type.length + 1;
+    column += textWidth(type) + 1;
     for (const { text, tone } of results) canvas.put(column++, y, text, tone);
     column += 1;
   }

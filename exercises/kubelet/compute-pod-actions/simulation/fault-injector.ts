@@ -1,5 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
-import type { Choice } from '#simulation';
+import { type Choice, t } from '#simulation';
 import type { FakeRuntime, SmallCluster } from '#small-cluster';
 import type { FakeProcesses } from './web-pod.ts';
 
@@ -26,40 +26,40 @@ export class FaultInjector {
     const isDeleted = !pod || pod.metadata.deletionTimestamp !== undefined;
     const isFinished = ['Succeeded', 'Failed'].includes(pod?.status?.phase ?? '');
     const disableIf = (isImpossible: boolean, why: string) => (isImpossible ? { why } : {});
-    const requiresRunningPod = disableIf(isDeleted || isFinished, 'there is no running Pod');
+    const requiresRunningPod = disableIf(isDeleted || isFinished, t('there is no running Pod'));
     return [
       {
         id: 'crash',
-        label: 'make app exit with 1',
-        ...disableIf(!isAppRunning, "app isn't running"),
+        label: t('make app exit with 1'),
+        ...disableIf(!isAppRunning, t("app isn't running")),
       },
       processes.isMisconfigured
-        ? { id: 'repair', label: "fix app's configuration" }
-        : { id: 'break', label: "break app's configuration" },
+        ? { id: 'repair', label: t("fix app's configuration") }
+        : { id: 'break', label: t("break app's configuration") },
       {
         id: 'hang',
-        label: 'make app hang',
-        ...disableIf(processes.isHung, 'it is already hung'),
-        ...disableIf(!isAppRunning, "app isn't running"),
+        label: t('make app hang'),
+        ...disableIf(processes.isHung, t('it is already hung')),
+        ...disableIf(!isAppRunning, t("app isn't running")),
       },
       processes.isDatabaseUp
-        ? { id: 'take-database', label: "stop app's database" }
-        : { id: 'give-database', label: "start app's database" },
-      { id: 'change-image', label: "change app's image", ...requiresRunningPod },
+        ? { id: 'take-database', label: t("stop app's database") }
+        : { id: 'give-database', label: t("start app's database") },
+      { id: 'change-image', label: t("change app's image"), ...requiresRunningPod },
       {
         id: 'kill-sandbox',
-        label: 'kill the sandbox',
+        label: t('kill the sandbox'),
         ...requiresRunningPod,
-        ...disableIf(sandboxes[0]?.state !== 'Ready', 'there is none'),
+        ...disableIf(sandboxes[0]?.state !== 'Ready', t('sandbox::there is none')),
       },
       {
         id: 'delete',
-        label: 'delete the Pod',
-        ...disableIf(isDeleted, 'it has already been deleted'),
+        label: t('delete the Pod'),
+        ...disableIf(isDeleted, t('it has already been deleted')),
       },
       this.policy === 'Always'
-        ? { id: 'policy-never', label: 'use Never for the next Pod' }
-        : { id: 'policy-always', label: 'use Always for the next Pod' },
+        ? { id: 'policy-never', label: t('use Never for the next Pod') }
+        : { id: 'policy-always', label: t('use Always for the next Pod') },
     ];
   }
 
@@ -70,34 +70,37 @@ export class FaultInjector {
     switch (id) {
       case 'crash':
         runtime.exit(uid, 'app', 1, 1000);
-        return 'app exits on its own with code 1.';
+        return t('app exits on its own with code 1.');
       case 'break':
         processes.isMisconfigured = true;
         runtime.exit(uid, 'app', 1, 1000);
-        return "app's configuration is broken. It now exits 2 s after every start.";
+        return t("app's configuration is broken. It now exits 2 s after every start.");
       case 'repair':
         processes.isMisconfigured = false;
-        return "app's configuration is fixed. It will be read at the next start.";
+        return t("app's configuration is fixed. It will be read at the next start.");
       case 'hang':
         processes.isHung = true;
-        return "app is deadlocked. Its process is running, but it doesn't respond.";
+        return t("app is deadlocked. Its process is running, but it doesn't respond.");
       case 'take-database':
         processes.isDatabaseUp = false;
-        return "app's database is down. app is still running, but it can't serve requests.";
+        return t("app's database is down. app is still running, but it can't serve requests.");
       case 'give-database':
         processes.isDatabaseUp = true;
-        return "app's database is back up.";
+        return t("app's database is back up.");
       case 'change-image':
         return this.changeImage();
       case 'kill-sandbox':
         runtime.stopSandboxes(uid);
-        return 'The sandbox is dead, so the Pod has lost its network.';
+        return t('The sandbox is dead, so the Pod has lost its network.');
       case 'delete':
         this.cluster.server.delete('pods', 'default', 'web');
-        return 'The Pod gets a deletionTimestamp. It remains until its kubelet has stopped it.';
+        return t('The Pod gets a deletionTimestamp. It remains until its kubelet has stopped it.');
       default:
         this.policy = id === 'policy-never' ? 'Never' : 'Always';
-        return `A Pod's restartPolicy never changes. Delete this Pod to get a new one with ${this.policy}.`;
+        return t(
+          "A Pod's restartPolicy never changes. Delete this Pod to get a new one with {policy}.",
+          { policy: this.policy },
+        );
     }
   }
 
@@ -111,6 +114,6 @@ export class FaultInjector {
     const image = `app:${Number(app!.image!.split(':')[1]) + 1}`;
     const spec = { ...pod.spec, containers: [{ ...app!, image }, ...others] };
     this.cluster.server.update('pods', { ...pod, spec });
-    return `In the Pod's spec, app's image is now ${image}.`;
+    return t("In the Pod's spec, app's image is now {image}.", { image });
   }
 }

@@ -1,5 +1,5 @@
 import { type Pod, type Random, type Stored, seededRandom } from 'course/kit';
-import type { Choice, Frame, SimulationRun } from '#simulation';
+import { type Choice, type Frame, type SimulationRun, t } from '#simulation';
 import {
   FakeRuntime,
   type KubeletParts,
@@ -58,7 +58,7 @@ export class NodeWorld implements SimulationRun {
       seconds += 1;
     }
     this.idleSteps = messages.length === 0 ? this.idleSteps + 1 : 0;
-    const passed = seconds > 1 ? [`${seconds} seconds pass.`] : [];
+    const passed = seconds > 1 ? [t('{seconds} seconds pass.', { seconds })] : [];
     this.narration = [...passed, ...(messages.length > 0 ? messages : [this.describeIdle()])];
   }
 
@@ -68,7 +68,7 @@ export class NodeWorld implements SimulationRun {
 
   choose(id: string): void {
     this.narration = [this.faults.choose(id)];
-    if (!this.isManual) this.narration.push('From now on, there are no random failures.');
+    if (!this.isManual) this.narration.push(t('From now on, there are no random failures.'));
     this.isManual = true;
   }
 
@@ -88,7 +88,9 @@ export class NodeWorld implements SimulationRun {
     this.cluster.server.place('pods', createWebPod(policy));
     this.boundAt = this.cluster.clock.now();
     this.timelines = new ContainerTimelines();
-    return `The Pod web is bound to n1, with restartPolicy ${policy}. Nothing is running yet.`;
+    return t('The Pod web is bound to n1, with restartPolicy {policy}. Nothing is running yet.', {
+      policy,
+    });
   }
 
   /** Advances the clock by a second, runs the kubelet once, and describes what changed. */
@@ -103,18 +105,20 @@ export class NodeWorld implements SimulationRun {
     if (after) this.timelines.record(after);
     const events = reports.flatMap((report) => report.events.map(({ message }) => message));
     if (before && !after)
-      return [...events, 'All of its containers have stopped, so the Pod is removed.'];
+      return [...events, t('All of its containers have stopped, so the Pod is removed.')];
     return [...events, ...describeStatusChanges(before, after)];
   }
 
   private describeIdle(): string {
     const { phase } = this.pod?.status ?? {};
-    if (phase === 'Succeeded' || phase === 'Failed')
-      return `The Pod has ${phase.toLowerCase()}. It won't restart, so all you can do is delete it.`;
-    if (this.startsAt.size > 0) return 'Nothing happens, because app has to wait.';
+    if (phase === 'Succeeded')
+      return t("The Pod has succeeded. It won't restart, so all you can do is delete it.");
+    if (phase === 'Failed')
+      return t("The Pod has failed. It won't restart, so all you can do is delete it.");
+    if (this.startsAt.size > 0) return t('Nothing happens, because app has to wait.');
     return isReady(this.pod)
-      ? 'Nothing happens, because the Pod is in its desired state.'
-      : "Nothing happens. The Pod won't be Ready until a readiness probe succeeds.";
+      ? t('Nothing happens, because the Pod is in its desired state.')
+      : t("Nothing happens. The Pod won't be Ready until a readiness probe succeeds.");
   }
 
   private injectRandomFault(): string[] {

@@ -1,4 +1,4 @@
-import { type Card, type Panel, pluralize, span, type TimelinePanel } from '#simulation';
+import { type Card, type Panel, plural, span, type TimelinePanel, t } from '#simulation';
 import type { ContainerTimelines } from './container-timelines.ts';
 import {
   formatElapsed,
@@ -15,7 +15,7 @@ const tickCount = 4;
 
 /** Describes the Pod's status, its containers and their history. */
 export function buildPodPanels(view: PodView): Panel[] {
-  if (!view.pod) return [{ kind: 'cards', cards: [{ name: noPodMessage, facts: [] }] }];
+  if (!view.pod) return [{ kind: 'cards', cards: [{ name: t(noPodMessage), facts: [] }] }];
   const { title, phase, ready, address, policy, age } = summarizePod(view.pod, view);
   const pod: Card = {
     name: title.text,
@@ -36,7 +36,11 @@ function buildContainerCard(name: string, view: PodView): Card {
   );
   return {
     name,
-    facts: [state, span(pluralize(restarts, 'restart'), 'dim'), ...probeFacts],
+    facts: [
+      state,
+      span(plural('{count} restart', '{count} restarts', restarts), 'dim'),
+      ...probeFacts,
+    ],
     tone: state.tone,
   };
 }
@@ -48,15 +52,19 @@ function buildTimeline(timelines: ContainerTimelines, now: string): TimelinePane
   return {
     kind: 'timeline',
     range: { from, to: from + seconds },
-    axis: `now ${now}`,
+    axis: t('now {time}', { time: now }),
     ticks: Array.from({ length: tickCount }, (_, i) => {
       const at = (Math.ceil(from / interval) + i) * interval;
       return { at, ...span(formatElapsed(at * 1000), 'dim') };
     }),
     tracks: containerNames.map((name) => timelines.track(name, from)),
     legend: {
-      bars: [span('running', 'accent'), span('ready', 'good'), span('waiting', 'dim')],
-      note: '✓ exited with 0, ✗ failed',
+      bars: [
+        span(t('pod::running'), 'accent'),
+        span(t('pod::ready'), 'good'),
+        span(t('pod::waiting'), 'dim'),
+      ],
+      note: t('✓ exited with 0, ✗ failed'),
     },
   };
 }

@@ -1,5 +1,6 @@
 import { type ContainerStatus, type Pod, parseTime, type Stored } from 'course/kit';
-import { type Span, span, type Tone } from '#simulation';
+import { msg, type Span, span, type Tone, t } from '#simulation';
+import { probeNames } from '#small-cluster';
 import type { ContainerTimelines } from './container-timelines.ts';
 import { isReady } from './describe-status-changes.ts';
 import { type FakeProcesses, probeTypes } from './web-pod.ts';
@@ -28,7 +29,7 @@ interface ContainerSummary {
   readonly probes: readonly { readonly type: string; readonly results: readonly Span[] }[];
 }
 
-export const noPodMessage = 'No Pod is bound to n1.';
+export const noPodMessage = msg('No Pod is bound to n1.');
 
 const phaseTones: Readonly<Record<string, Tone>> = { Running: 'good', Failed: 'bad' };
 
@@ -37,11 +38,14 @@ export function summarizePod(pod: Stored<Pod>, { now, boundAt }: PodView): PodSu
   const { metadata, spec, status } = pod;
   const phase = status?.phase ?? 'Pending';
   return {
-    title: span(`Pod web on n1${metadata.deletionTimestamp ? ', being deleted' : ''}`, 'strong'),
+    title: span(
+      metadata.deletionTimestamp ? t('Pod web on n1, being deleted') : t('Pod web on n1'),
+      'strong',
+    ),
     phase: span(phase, phaseTones[phase]),
     ready: isReady(pod) ? span('Ready True', 'good') : span('Ready False', 'warn'),
     policy: span(`restartPolicy ${spec?.restartPolicy}`),
-    address: span(`address ${status?.podIP ?? 'none yet'}`),
+    address: span(t('address {ip}', { ip: status?.podIP ?? t('address::none yet') })),
     age: span(formatElapsed(now - boundAt)),
   };
 }
@@ -53,7 +57,7 @@ export function summarizeContainer(name: string, view: PodView): ContainerSummar
     (each) => each.name === name,
   );
   const probes = probeTypes.map((type) => ({
-    type,
+    type: t(probeNames[type]),
     results: view.processes
       .recentResults(name, type)
       .map((result) => (result === 'success' ? span('✓', 'good') : span('✗', 'bad'))),
@@ -79,10 +83,16 @@ function describeState(
   const { running, terminated, waiting } = status?.state ?? {};
   if (running) {
     const seconds = (now - parseTime(running.startedAt!)) / 1000;
-    return [`running for ${Math.max(0, seconds)} s`, status?.ready ? 'good' : 'accent'];
+    return [
+      t('running for {seconds} s', { seconds: Math.max(0, seconds) }),
+      status?.ready ? 'good' : 'accent',
+    ];
   }
   if (terminated)
-    return [`exited with ${terminated.exitCode}`, terminated.exitCode === 0 ? 'plain' : 'bad'];
-  if (startsAt === undefined || !waiting) return ['waiting for its turn', 'dim'];
-  return [`restarts in ${Math.max(0, startsAt - now) / 1000} s`, 'warn'];
+    return [
+      t('exited with {exitCode}', { exitCode: terminated.exitCode }),
+      terminated.exitCode === 0 ? 'plain' : 'bad',
+    ];
+  if (startsAt === undefined || !waiting) return [t('waiting for its turn'), 'dim'];
+  return [t('restarts in {seconds} s', { seconds: Math.max(0, startsAt - now) / 1000 }), 'warn'];
 }

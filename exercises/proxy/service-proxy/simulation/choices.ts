@@ -1,4 +1,4 @@
-import { type Choice, createChoice, nextAfter } from '#simulation';
+import { type Choice, createChoice, msg, nextAfter, t } from '#simulation';
 import { type Cluster, clusterChanges } from './cluster/cluster.ts';
 import { availableSenders, createRoute, type Route, type Sender } from './cluster/connection.ts';
 
@@ -18,23 +18,23 @@ export interface ChoiceState {
 export function getChoices({ route, cluster, isProxyRunning }: ChoiceState): Choice[] {
   const isNodePort = withOtherDestination(route).destination === 'node-port';
   return [
-    { id: 'sender', label: senderLabels[withNextSender(route, cluster).sender] },
+    { id: 'sender', label: t(senderLabels[withNextSender(route, cluster).sender]) },
     createChoice(
       'destination',
-      `connect to the ${isNodePort ? 'node port' : 'cluster IP'}`,
-      route.sender === 'outside' && 'There is no route to a cluster IP from outside.',
+      isNodePort ? t('connect to the node port') : t('connect to the cluster IP'),
+      route.sender === 'outside' && t('There is no route to a cluster IP from outside.'),
     ),
-    { id: 'crowd', label: `open ${burstSize} connections like this` },
-    { id: 'proxy', label: isProxyRunning ? 'stop kube-proxy' : 'restart kube-proxy' },
+    { id: 'crowd', label: t('open {count} connections like this', { count: burstSize }) },
+    { id: 'proxy', label: isProxyRunning ? t('stop kube-proxy') : t('restart kube-proxy') },
     ...clusterChanges(cluster).map(({ id, label }) => ({ id, label })),
   ];
 }
 
 const senderLabels: Readonly<Record<Sender, string>> = {
-  shop: 'connect from the Pod shop',
-  a: "connect from web's own Pod a",
-  node: 'connect from the node itself',
-  outside: 'connect from outside the cluster',
+  shop: msg('connect from the Pod shop'),
+  a: msg("connect from web's own Pod a"),
+  node: msg('connect from the node itself'),
+  outside: msg('connect from outside the cluster'),
 };
 
 /** Returns the same route from the next client. */

@@ -1,16 +1,22 @@
 import {
+  alignText,
   Canvas,
   type Card,
+  clipText,
+  joinClauses,
   type Line,
+  msg,
   type Panel,
   type Span,
   type Step,
   span,
   type Tone,
+  t,
+  textWidth,
 } from '#simulation';
 import type { Cluster } from './cluster/cluster.ts';
 import { type Connection, destinations, formatDestination, senders } from './cluster/connection.ts';
-import { endpointOf, type WebPod } from './cluster/web-pods.ts';
+import { endpointOf, formatPodState, type WebPod } from './cluster/web-pods.ts';
 import { modes, type SearchCost } from './search-cost.ts';
 import type { Tally } from './tally.ts';
 import type { TraceEntry } from './trace/trace-entry.ts';
@@ -41,7 +47,7 @@ const costColumn = 46;
  */
 export function drawPacket(view: PacketView): Line[] {
   const canvas = new Canvas();
-  canvas.put(1, connectionRow, `connection ${view.connection.number}`, 'dim');
+  canvas.put(1, connectionRow, t('connection {number}', { number: view.connection.number }), 'dim');
   canvas.put(21, connectionRow, formatRoute(view.connection), 'strong');
   for (const [index, entry] of view.trace.slice(-traceRows).entries())
     drawTraceEntry(canvas, connectionRow + 1 + index, entry);
@@ -55,7 +61,12 @@ export function buildPacketPanels(view: PacketView): Panel[] {
   const { connection, trace, cluster, tally, costs } = view;
   const facts = [span(formatRoute(connection)), span(formatWarnings(view), 'warn')];
   const panels: Panel[] = [
-    { kind: 'cards', cards: [{ name: `connection ${connection.number}`, facts, tone: 'accent' }] },
+    {
+      kind: 'cards',
+      cards: [
+        { name: t('connection {number}', { number: connection.number }), facts, tone: 'accent' },
+      ],
+    },
     { kind: 'steps', steps: trace.slice(-traceRows).map(toStep), capacity: traceRows },
     { kind: 'cards', cards: cluster.pods.map((pod) => toCard(pod, tally)) },
   ];
@@ -84,20 +95,20 @@ function toStep({ outcome, location, rule = '', condition, effect }: TraceEntry)
 function toCard(pod: WebPod, tally: Tally): Card {
   const { iptables, ipvs } = tally.of(endpointOf(pod));
   return {
-    name: `Pod ${pod.name}, ${pod.state}`,
+    name: joinClauses([`Pod ${pod.name}`, formatPodState(pod.state)]),
     facts: [span(endpointOf(pod), 'dim'), span(`iptables: ${iptables}`), span(`IPVS: ${ipvs}`)],
     tone: pod.state === 'ready' ? 'good' : 'warn',
   };
 }
 
 function formatRoute({ sender, destination }: Connection): string {
-  const target = `web, ${destinations[destination].label} ${formatDestination(destination)}`;
-  return `${sender} ${senders[sender].address} → ${target}`;
+  const target = `web, ${t(destinations[destination].label)} ${formatDestination(destination)}`;
+  return `${t(senders[sender].name)} ${senders[sender].address} → ${target}`;
 }
 
 function formatWarnings({ cluster, isProxyRunning }: PacketView): string {
-  const local = cluster.externalPolicy === 'Local' && 'external policy Local';
-  return [local, !isProxyRunning && 'kube-proxy stopped'].filter(Boolean).join(', ');
+  const local = cluster.externalPolicy === 'Local' && t('external policy Local');
+  return joinClauses([local, !isProxyRunning && t('kube-proxy stopped')]);
 }
 
 function drawTraceEntry(canvas: Canvas, y: number, entry: TraceEntry): void {
@@ -112,7 +123,7 @@ function drawTraceEntry(canvas: Canvas, y: number, entry: TraceEntry): void {
 
 /** Truncates text with an ellipsis. */
 function truncate(text: string, columns: number): string {
-  return text.length <= columns ? text : `${text.slice(0, columns - 1).replace(/,$/, '')}…`;
+  return textWidth(text) <= columns ? text : `${clipText(text, columns - 1).replace(/,$/, '')}…`;
 }
 
 /** Shortens the hash in a chain name, as in `KUBE-SEP-XPGD… (a)`. */
@@ -122,13 +133,14 @@ function shortenChainName(text: string): string {
 
 function drawPodTable(canvas: Canvas, view: PacketView): void {
   const { cluster, tally } = view;
-  canvas.put(1, 0, 'web Pods            state    iptables  IPVS', 'dim');
+  const headers = [t('web Pods'), t('header::state'), 'iptables', 'IPVS'];
+  canvas.put(1, 0, alignText([1, 21, 30, 40], headers), 'dim');
   for (const [index, pod] of cluster.pods.entries()) {
     const y = 1 + index;
     const { iptables, ipvs } = tally.of(endpointOf(pod));
     canvas.put(1, y, pod.name, 'strong');
     canvas.put(3, y, endpointOf(pod));
-    canvas.put(21, y, pod.state, pod.state === 'ready' ? 'good' : 'warn');
+    canvas.put(21, y, formatPodState(pod.state), pod.state === 'ready' ? 'good' : 'warn');
     canvas.put(30, y, String(iptables).padStart(8));
     canvas.put(38, y, String(ipvs).padStart(6));
   }
@@ -146,8 +158,8 @@ function drawCostTable(canvas: Canvas, view: PacketView): void {
 /** Builds a row for each proxy mode, with a column for each number of Services measured so far. */
 function buildCostRows({ costs, cluster }: PacketView): [label: Span, ...cells: Span[]][] {
   const columns = [...costs].sort(([a], [b]) => a - b);
-  return [{ label: 'Services', mode: null }, ...modes].map(({ label, mode }) => [
-    span(label, 'dim'),
+  return [{ label: msg('count::Services'), mode: null }, ...modes].map(({ label, mode }) => [
+    span(t(label), 'dim'),
     ...columns.map(([size, cost]) =>
       span(String(mode ? cost[mode] : size), size === cluster.services ? 'strong' : 'plain'),
     ),

@@ -5,6 +5,7 @@ import {
   type Random,
   tracePacket,
 } from 'course/kit';
+import { t } from '#simulation';
 import { node } from './cluster/addresses.ts';
 import { type Cluster, initialCluster } from './cluster/cluster.ts';
 import { type Connection, firstPacket } from './cluster/connection.ts';
@@ -43,8 +44,8 @@ export class KubeProxy {
   /** A sentence that describes how kube-proxy reacts to a change. */
   get syncMessage(): string {
     return this.isRunning
-      ? 'kube-proxy rewrites the rules.'
-      : 'kube-proxy is stopped, so the rules are not updated.';
+      ? t('kube-proxy rewrites the rules.')
+      : t('kube-proxy is stopped, so the rules are not updated.');
   }
 
   /** Traces a connection's first packet, picking one of the possible outcomes at random. */

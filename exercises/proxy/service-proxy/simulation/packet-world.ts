@@ -1,5 +1,5 @@
 import { type PacketOutcome, type Random, seededRandom } from 'course/kit';
-import type { Choice, Frame, SimulationRun } from '#simulation';
+import { type Choice, type Frame, type SimulationRun, t } from '#simulation';
 import {
   burstSize,
   type ChoiceState,
@@ -53,7 +53,15 @@ export class PacketWorld implements SimulationRun {
     this.costs = new SearchCosts(ipvs);
     this.proxy.sync(this.cluster);
     this.narration = [
-      `Node ${node.name} has rules for ${this.cluster.services} Services. One of them is web, with cluster IP ${web.clusterIP} and node port ${web.nodePort}. Its Pods are a on this node, b on n2 and c on n3.`,
+      t(
+        'Node {name} has rules for {services} Services. One of them is web, with cluster IP {clusterIP} and node port {nodePort}. Its Pods are a on this node, b on n2 and c on n3.',
+        {
+          name: node.name,
+          services: this.cluster.services,
+          clusterIP: web.clusterIP,
+          nodePort: web.nodePort,
+        },
+      ),
     ];
     this.open(this.connection);
   }

@@ -1,4 +1,5 @@
 import type { PacketOutcome, Service } from 'course/kit';
+import { joinSentences, msg, plural, t } from '#simulation';
 import { type Destination, destinations, formatDestination } from './cluster/connection.ts';
 import { buildServices } from './cluster/services.ts';
 import type { IpvsPart } from './parts.ts';
@@ -17,10 +18,10 @@ export interface SearchCost {
 
 /** The modes and their labels in the picture. */
 export const modes: readonly { readonly mode: keyof SearchCost; readonly label: string }[] = [
-  { mode: 'userspace', label: 'userspace rules' },
-  { mode: 'iptables', label: 'iptables rules' },
-  { mode: 'ipvs', label: 'IPVS entries' },
-  { mode: 'nftables', label: 'nftables lookups' },
+  { mode: 'userspace', label: msg('userspace rules') },
+  { mode: 'iptables', label: msg('iptables rules') },
+  { mode: 'ipvs', label: msg('IPVS entries') },
+  { mode: 'nftables', label: msg('nftables lookups') },
 ];
 
 /** The chains that hold rules for every Service. */
@@ -92,8 +93,16 @@ function addressOfService({ spec }: Service): string {
 
 function describeCost(services: number, destination: Destination, cost: SearchCost): string {
   const { userspace, iptables, ipvs, nftables } = cost;
-  const userspaceText = userspace === iptables ? 'just as many' : userspace;
-  const entries = `${ipvs} ${ipvs === 1 ? 'entry' : 'entries'}`;
-  const lookupsText = `${nftables} ${nftables === 1 ? 'lookup' : 'lookups'}`;
-  return `To find web by its ${destinations[destination].label} among ${services} Services, iptables checks ${iptables} rules, IPVS checks ${entries} in a table, and nftables needs ${lookupsText}. Userspace checks ${userspaceText} rules and then copies every byte.`;
+  const entries = plural('{count} entry', '{count} entries', ipvs);
+  const lookups = plural('{count} lookup', '{count} lookups', nftables);
+  const address = t(destinations[destination].label);
+  return joinSentences([
+    t(
+      'To find web by its {address} among {services} Services, iptables checks {rules} rules, IPVS checks {entries} in a table, and nftables needs {lookups}.',
+      { address, services, rules: iptables, entries, lookups },
+    ),
+    userspace === iptables
+      ? t('Userspace checks just as many rules and then copies every byte.')
+      : t('Userspace checks {rules} rules and then copies every byte.', { rules: userspace }),
+  ]);
 }

@@ -1,3 +1,4 @@
+import { joinClauses, t } from '#simulation';
 import { endpointOf, type WebPod } from './cluster/web-pods.ts';
 
 /** Counts the connections that each endpoint has received in each mode. */
@@ -28,9 +29,18 @@ export function describeBurst(
       count: endpoints.filter((endpoint) => endpoint === endpointOf(pod)).length,
     }))
     .filter(({ count }) => count > 0)
-    .map(({ pod, count }) => `${pod.name}${pod.state === 'gone' ? ' (gone)' : ''} ${count}`);
+    .map(({ pod, count }) =>
+      pod.state === 'gone'
+        ? t('share::{pod} (gone) {count}', { pod: pod.name, count })
+        : t('share::{pod} {count}', { pod: pod.name, count }),
+    );
   if (shares.length === 0)
-    return `With ${mode === 'ipvs' ? 'IPVS' : mode}, all ${endpoints.length} connections are rejected.`;
-  const intro = mode === 'iptables' ? 'Picking at random, iptables' : 'Using round robin, IPVS';
-  return `${intro} distributes ${endpoints.length} connections: ${shares.join(', ')}.`;
+    return t('With {mode}, all {count} connections are rejected.', {
+      mode: mode === 'ipvs' ? 'IPVS' : mode,
+      count: endpoints.length,
+    });
+  const values = { count: endpoints.length, shares: joinClauses(shares) };
+  return mode === 'iptables'
+    ? t('Picking at random, iptables distributes {count} connections: {shares}.', values)
+    : t('Using round robin, IPVS distributes {count} connections: {shares}.', values);
 }

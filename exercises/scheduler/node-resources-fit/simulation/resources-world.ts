@@ -12,10 +12,12 @@ import {
   createChoice,
   describeCluster,
   type Frame,
-  formatList,
-  pluralize,
+  joinClausesWithAnd,
+  msg,
+  plural,
   type SimulationRun,
   showCluster,
+  t,
 } from '#simulation';
 
 /** The exports of the exercise's module that this simulation uses. */
@@ -60,8 +62,13 @@ export class ResourcesWorld implements SimulationRun {
   constructor(part: ResourcesPart, seed: number) {
     this.#part = part;
     this.#random = seededRandom(seed);
-    const capacities = Object.entries(nodeCpus).map(([name, cpus]) => `${name} has ${cpus} CPUs`);
-    this.#narration = [`${formatList(capacities)}.`, ...this.#addPod()];
+    const capacities = Object.entries(nodeCpus).map(([name, cpus]) =>
+      t('{node} has {cpus} CPUs', { node: name, cpus }),
+    );
+    this.#narration = [
+      t('{statement}.', { statement: joinClausesWithAnd(capacities) }),
+      ...this.#addPod(),
+    ];
   }
 
   step(): void {
@@ -70,21 +77,33 @@ export class ResourcesWorld implements SimulationRun {
     // If no Pod is running, remove a pending one. A Pod that fits nowhere would otherwise block the
     // others forever.
     const toRemove = this.#pods.find(({ node }) => node) ?? this.#pods[0]!;
-    const messages = next ? this.#schedule(next) : this.#remove(toRemove, 'finishes');
+    const messages = next
+      ? this.#schedule(next)
+      : this.#remove(toRemove, msg('Pod {name} on {node} finishes, which frees up room.'));
     this.#narration = [...messages, ...this.#addPod()];
   }
 
   choices(): Choice[] {
     const { name, cpus } = this.#pending[0]!;
-    const requests = `It requests ${pluralize(cpus, 'CPU')}.`;
+    const requests = plural('It requests {count} CPU.', 'It requests {count} CPUs.', cpus);
     return [
       ...Object.keys(nodeCpus).map((node) => {
         const last = this.#podsOn(node).at(-1);
-        const label = `delete ${last ? `Pod ${last.name}` : 'a Pod'} on ${node}`;
-        return createChoice(`delete-${node}`, label, !last && `There are no Pods on ${node}.`);
+        const label = last
+          ? t('delete Pod {name} on {node}', { name: last.name, node })
+          : t('delete a Pod on {node}', { node });
+        return createChoice(
+          `delete-${node}`,
+          label,
+          !last && t('There are no Pods on {node}.', { node }),
+        );
       }),
-      createChoice('halve', `halve Pod ${name}'s request`, cpus < 2 && requests),
-      createChoice('double', `double Pod ${name}'s request`, 2 * cpus > maxCpus && requests),
+      createChoice('halve', t("halve Pod {name}'s request", { name }), cpus < 2 && requests),
+      createChoice(
+        'double',
+        t("double Pod {name}'s request", { name }),
+        2 * cpus > maxCpus && requests,
+      ),
     ];
   }
 
@@ -92,7 +111,7 @@ export class ResourcesWorld implements SimulationRun {
     this.#clearLastAttempt();
     const last = this.#podsOn(id.replace('delete-', '')).at(-1);
     this.#narration = last
-      ? this.#remove(last, 'is deleted')
+      ? this.#remove(last, msg('Pod {name} on {node} is deleted, which frees up room.'))
       : this.#resize(id === 'double' ? 2 : 0.5);
   }
 
@@ -133,7 +152,14 @@ export class ResourcesWorld implements SimulationRun {
     while (this.#pods.some((pod) => pod.name === name));
     const cpus = sizes[this.#random.intn(sizes.length)]!;
     this.#pods.push({ name, cpus });
-    return [`Next up is Pod ${name}, which requests ${pluralize(cpus, 'CPU')}.`];
+    return [
+      plural(
+        'Next up is Pod {name}, which requests {count} CPU.',
+        'Next up is Pod {name}, which requests {count} CPUs.',
+        cpus,
+        { name },
+      ),
+    ];
   }
 
   #schedule(workload: Workload): string[] {
@@ -147,28 +173,39 @@ export class ResourcesWorld implements SimulationRun {
       (info) => this.#part.filterResources(pod, info).code === 'Success',
     );
     const scores = feasible.length > 0 ? this.#part.scoreLeastAllocated(pod, feasible) : [];
-    for (const info of infos) {
-      const at = feasible.indexOf(info);
-      this.#notes.set(getNodeName(info), at < 0 ? 'no room' : pluralize(scores[at]!, 'point'));
-    }
-    const resultsText = `For Pod ${name}, ${formatList([...this.#notes].map((note) => note.join(note[1] === 'no room' ? ' has ' : ' gets ')))}.`;
+    const results = infos.map((info) => {
+      const [node, at] = [getNodeName(info), feasible.indexOf(info)];
+      const note = at < 0 ? t('no room') : plural('{count} point', '{count} points', scores[at]!);
+      this.#notes.set(node, note);
+      return at < 0
+        ? t('{node} has no room', { node })
+        : t('{node} gets {points}', { node, points: note });
+    });
     const best = feasible[scores.indexOf(Math.max(...scores))];
-    const label = best ? `Pod ${name} goes to ${getNodeName(best)}` : `Pod ${name} must wait`;
+    const label = best
+      ? t('Pod {name} goes to {node}', { name, node: getNodeName(best) })
+      : t('Pod {name} must wait', { name });
     this.#call = { from: 'scheduler', to: name, label };
     if (best) workload.node = getNodeName(best);
     else workload.isUnschedulable = true;
-    return [`${resultsText} ${label}.`];
+    return [
+      t('For Pod {name}, {results}. {decision}.', {
+        name,
+        results: joinClausesWithAnd(results),
+        decision: label,
+      }),
+    ];
   }
 
-  #remove(workload: Workload, verb: string): string[] {
+  #remove(workload: Workload, message: string): string[] {
     const { name, node } = workload;
     this.#pods = this.#pods.filter((pod) => pod !== workload);
-    if (!node) return [`Pod ${name} doesn't fit on any node, so its owner deletes it.`];
+    if (!node) return [t("Pod {name} doesn't fit on any node, so its owner deletes it.", { name })];
     const unschedulable = this.#pending.filter(({ isUnschedulable }) => isUnschedulable);
     for (const pod of unschedulable) pod.isUnschedulable = false;
     return [
-      `Pod ${name} on ${node} ${verb}, which frees up room.`,
-      ...(unschedulable.length > 0 ? ['The scheduler will retry the waiting Pods.'] : []),
+      t(message, { name, node }),
+      ...(unschedulable.length > 0 ? [t('The scheduler will retry the waiting Pods.')] : []),
     ];
   }
 
@@ -176,7 +213,14 @@ export class ResourcesWorld implements SimulationRun {
     const first = this.#pending[0]!;
     first.cpus *= factor;
     first.isUnschedulable = false;
-    return [`Pod ${first.name} now requests ${pluralize(first.cpus, 'CPU')}.`];
+    return [
+      plural(
+        'Pod {name} now requests {count} CPU.',
+        'Pod {name} now requests {count} CPUs.',
+        first.cpus,
+        { name: first.name },
+      ),
+    ];
   }
 }
 

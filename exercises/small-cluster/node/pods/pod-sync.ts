@@ -1,4 +1,5 @@
 import type { Pod, PodActions, ProbeResults, Stored } from 'course/kit';
+import { t } from '../../../../text/messages.ts';
 import { type ContainerRuntime, resizedSpecHash } from '../container-runtime.ts';
 import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { PodActionsPart } from '../kubelet-parts.ts';
@@ -99,7 +100,7 @@ export class PodSync {
     if (createSandbox) return sandboxes.length > 0 ? [kubeletEvents.sandboxChanged()] : [];
     const names = running.map(({ name }) => name);
     return names.length > 0
-      ? [kubeletEvents.podStopped('the Pod has nothing left to do', names)]
+      ? [kubeletEvents.podStopped(t('the Pod has nothing left to do'), names)]
       : [];
   }
 

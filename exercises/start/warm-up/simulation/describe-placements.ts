@@ -1,5 +1,5 @@
 import type { NodeLoad } from '#exercise/start/warm-up';
-import { formatList, pluralize } from '#simulation';
+import { joinClauses, joinClausesWithAnd, plural, t } from '#simulation';
 import type { Placement } from './place-pods.ts';
 
 type Placed = Extract<Placement, { node: NodeLoad }>;
@@ -22,27 +22,38 @@ export function describePlacements(placements: readonly Placement[], why: () => 
 
 function describeWaiting(placements: readonly Placement[], total: number): string[] {
   const reasons = placements.flatMap((each) => ('waitsBecause' in each ? each.waitsBecause : []));
-  return countOccurrences(reasons).map(
-    ([reason, count]) => `${formatSubject(count, total)} must wait because ${reason}.`,
+  return countOccurrences(reasons).map(([reason, count]) =>
+    t('{pods} must wait because {reason}.', { pods: formatSubject(count, total), reason }),
   );
 }
 
 function describeStuck(stuck: readonly Placed[], total: number): string[] {
-  return countOccurrences(stuck.map(({ node }) => node.name)).map(([name, count]) => {
-    const end = count === 1 ? "it can't start" : "they can't start";
-    return `${formatSubject(count, total)} went to ${name}, which isn't ready, so ${end}.`;
-  });
+  return countOccurrences(stuck.map(({ node }) => node.name)).map(([name, count]) =>
+    plural(
+      "{pods} went to {node}, which isn't ready, so it can't start.",
+      "{pods} went to {node}, which isn't ready, so they can't start.",
+      count,
+      { pods: formatSubject(count, total), node: name },
+    ),
+  );
 }
 
 function describeRunning(running: readonly Placed[], total: number, why: () => string): string {
   const counts = countOccurrences(running.map(({ node }) => node.name));
   const [[first]] = counts as [[string, number]];
-  const perNode = counts.map(([name, count]) => `${count} on ${name}`);
-  const where = counts.length === 1 ? ` on ${first}` : `: ${formatList(perNode)}`;
+  const perNode = counts.map(([name, count]) => t('{count} on {node}', { count, node: name }));
   const isGood = running.every(({ hadFewestPods }) => hadFewestPods);
-  const praise = total === 1 ? ', the ready node with the fewest Pods' : '';
-  const verb = running.length === 1 ? 'runs' : 'run';
-  return `${formatSubject(running.length, total)} ${verb}${where}${isGood ? praise : `, ${why()}`}.`;
+  if (isGood && total === 1)
+    return t('The Pod runs on {node}, the ready node with the fewest Pods.', { node: first });
+  const pods = formatSubject(running.length, total);
+  const outcome =
+    counts.length === 1
+      ? plural('{pods} runs on {node}', '{pods} run on {node}', running.length, {
+          pods,
+          node: first,
+        })
+      : t('{pods} run: {nodes}', { pods, nodes: joinClausesWithAnd(perNode) });
+  return t('{statement}.', { statement: joinClauses([outcome, !isGood && why()]) });
 }
 
 /** Returns each distinct string with its count, sorted by the string. */
@@ -52,7 +63,7 @@ function countOccurrences(texts: readonly string[]): [text: string, count: numbe
 }
 
 function formatSubject(count: number, total: number): string {
-  if (total === 1) return 'The Pod';
-  if (count < total) return pluralize(count, 'Pod');
-  return total === 2 ? 'Both Pods' : `All ${total} Pods`;
+  if (total === 1) return t('The Pod');
+  if (count < total) return plural('{count} Pod', '{count} Pods', count);
+  return total === 2 ? t('Both Pods') : t('All {total} Pods', { total });
 }

@@ -1,5 +1,5 @@
 import type { NodeLoad } from '#exercise/start/warm-up';
-import { type ClusterPicture, type NodePicture, type PodPicture, pluralize } from '#simulation';
+import { type ClusterPicture, type NodePicture, type PodPicture, plural, t } from '#simulation';
 
 /** A node with more Pods than this is shown as overloaded. */
 const overloadThreshold = 5;
@@ -28,9 +28,11 @@ export function isOverloaded({ pods, ready }: NodeLoad): boolean {
 function describeNode(node: NodeLoad, names: readonly string[]): NodePicture {
   const { name, ready: isReady } = node;
   const drawn = { name, isReady, pods: describePods(names, isReady ? 'running' : 'failing') };
-  const pods = pluralize(node.pods, 'Pod');
-  if (!isReady) return node.pods === 0 ? drawn : { ...drawn, note: `${pods} cannot run` };
-  if (isOverloaded(node)) return { ...drawn, note: `${pods}, overloaded`, isWrong: true };
+  const pods = plural('{count} Pod', '{count} Pods', node.pods);
+  if (!isReady)
+    return node.pods === 0 ? drawn : { ...drawn, note: t('{pods} cannot run', { pods }) };
+  if (isOverloaded(node))
+    return { ...drawn, note: t('{pods}, overloaded', { pods }), isWrong: true };
   return { ...drawn, note: pods };
 }
 

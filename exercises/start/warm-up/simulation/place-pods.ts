@@ -1,4 +1,5 @@
 import type { chooseNode, NodeLoad } from '#exercise/start/warm-up';
+import { t } from '#simulation';
 import type { WarmUpCluster } from './warm-up-cluster.ts';
 
 export type ChooseNode = typeof chooseNode;
@@ -23,10 +24,10 @@ export function placePods(cluster: WarmUpCluster, choose: ChooseNode): Placement
  */
 export function explainChoice(nodes: readonly NodeLoad[], choose: ChooseNode): string {
   if (alwaysPicksFirst(nodes, choose, false))
-    return 'because your code always picks the first node';
+    return t('because your code always picks the first node');
   if (alwaysPicksFirst(nodes, choose, true))
-    return 'because your code always picks the first ready node';
-  return 'even though another node had fewer Pods';
+    return t('because your code always picks the first ready node');
+  return t('even though another node had fewer Pods');
 }
 
 /**
@@ -45,11 +46,17 @@ function placeNext(nodes: readonly NodeLoad[], choose: ChooseNode): Placement {
   const ready = nodes.filter((node) => node.ready);
   const node = nodes.find(({ name }) => name === answer);
   if (node) return { node, hadFewestPods: ready.every(({ pods }) => pods >= node.pods) };
-  if (threw) return { waitsBecause: `your code threw ${threw}` };
+  if (threw) return { waitsBecause: t('your code threw {error}', { error: threw }) };
   if (answer !== null)
-    return { waitsBecause: `your code returned ${describeValue(answer)}, which isn't a node name` };
-  if (!ready[0]) return { waitsBecause: 'no node is ready' };
-  return { waitsBecause: `your code returned null even though ${ready[0].name} is ready` };
+    return {
+      waitsBecause: t("your code returned {value}, which isn't a node name", {
+        value: describeValue(answer),
+      }),
+    };
+  if (!ready[0]) return { waitsBecause: t('no node is ready') };
+  return {
+    waitsBecause: t('your code returned null even though {node} is ready', { node: ready[0].name }),
+  };
 }
 
 /** Catches every error, so that the cluster stays visible while a beginner experiments. */
@@ -66,6 +73,6 @@ function tryChoose(
 
 function describeValue(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value);
-  if (typeof value === 'function') return 'a function';
-  return typeof value === 'object' ? 'an object' : String(value);
+  if (typeof value === 'function') return t('a function');
+  return typeof value === 'object' ? t('an object') : String(value);
 }

@@ -4,10 +4,11 @@ import {
   type Choice,
   createChoice,
   type Frame,
-  formatList,
-  pluralize,
+  joinWithAnd,
+  plural,
   type SimulationRun,
   showCluster,
+  t,
 } from '#simulation';
 import { describePlacements } from './describe-placements.ts';
 import { isOverloaded, nodesPicture } from './nodes-picture.ts';
@@ -59,11 +60,11 @@ export class SchedulerWorld implements SimulationRun {
   choices(): Choice[] {
     const nodes = this.#cluster.nodes.map(({ name, ready }) => ({
       id: name,
-      label: ready ? `stop ${name}` : `make ${name} ready`,
+      label: ready ? t('stop {node}', { node: name }) : t('make {node} ready', { node: name }),
     }));
     const full = this.#cluster.podCount >= maxPods;
-    const why = `The picture only has room for ${maxPods} Pods.`;
-    return [...nodes, createChoice('pod', 'add a Pod', full && why)];
+    const why = t('The picture only has room for {maxPods} Pods.', { maxPods });
+    return [...nodes, createChoice('pod', t('add a Pod'), full && why)];
   }
 
   choose(id: string): void {
@@ -87,14 +88,16 @@ export class SchedulerWorld implements SimulationRun {
     const full = nodes.filter((node) => isOverloaded(node) && chosen.includes(node.name));
     return [
       ...describePlacements(placements, why),
-      ...full.map(({ name, pods }) => `With ${pods} Pods, ${name} is overloaded.`),
+      ...full.map(({ name, pods }) =>
+        t('With {pods} Pods, {node} is overloaded.', { pods, node: name }),
+      ),
     ];
   }
 
   #addPod(): string[] | undefined {
     if (this.#cluster.podCount >= maxPods) return undefined;
     this.#cluster.addPods(1);
-    return ['A new Pod arrives.', ...this.#placePods()];
+    return [t('A new Pod arrives.'), ...this.#placePods()];
   }
 
   /**
@@ -107,9 +110,14 @@ export class SchedulerWorld implements SimulationRun {
     const lost = this.#cluster.podsOn(unready);
     this.#cluster.removePods(lost);
     this.#cluster.addPods(lost.length);
-    const names = formatList(unready.map(({ name }) => name));
-    const replaced = lost.length === 1 ? 'A new Pod replaces the one' : 'New Pods replace those';
-    return [`${replaced} on ${names}.`, ...this.#placePods()];
+    const names = joinWithAnd(unready.map(({ name }) => name));
+    const replaced = plural(
+      'A new Pod replaces the one on {nodes}.',
+      'New Pods replace those on {nodes}.',
+      lost.length,
+      { nodes: names },
+    );
+    return [replaced, ...this.#placePods()];
   }
 
   #finishPods(): string[] | undefined {
@@ -117,9 +125,13 @@ export class SchedulerWorld implements SimulationRun {
     const finished = running.slice(0, Math.max(0, this.#cluster.podCount - baselinePods));
     if (finished.length === 0) return undefined;
     this.#cluster.removePods(finished);
-    const verbPhrase =
-      finished.length === 1 ? 'finishes its work and exits' : 'finish their work and exit';
-    return [`${pluralize(finished.length, 'Pod')} ${verbPhrase}.`];
+    return [
+      plural(
+        '{count} Pod finishes its work and exits.',
+        '{count} Pods finish their work and exit.',
+        finished.length,
+      ),
+    ];
   }
 
   #startNode(): string[] | undefined {
@@ -139,10 +151,13 @@ export class SchedulerWorld implements SimulationRun {
   /** Toggles a node's readiness, then retries the pending Pods. */
   #toggleNode({ name, pods, ready }: NodeLoad): string[] {
     this.#cluster.setReady(name, !ready);
-    const verb = ready ? 'stop' : 'start';
-    const podsSentence = pods === 1 ? `Its Pod ${verb}s.` : `Its ${pods} Pods ${verb}.`;
+    const podsSentence = ready
+      ? plural('Its Pod stops.', 'Its {count} Pods stop.', pods)
+      : plural('Its Pod starts.', 'Its {count} Pods start.', pods);
     return [
-      `${name} is ${ready ? 'no longer ready' : 'now ready'}.`,
+      ready
+        ? t('{node} is no longer ready.', { node: name })
+        : t('{node} is now ready.', { node: name }),
       ...(pods > 0 ? [podsSentence] : []),
       ...this.#placePods(),
     ];

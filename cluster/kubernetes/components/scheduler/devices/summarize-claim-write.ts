@@ -9,7 +9,7 @@ export function summarizeClaimWrite(write: Write): WriteSummary | undefined {
   if (!results || before?.status?.allocation) return undefined;
   const devices = formatList(results.map(({ pool, device }) => `${pool}/${device}`));
   return {
-    one: `allocates ${devices} to the claim %`,
+    one: `allocates ${devices} to the claim {subject}`,
     subject: after.metadata?.name ?? '',
     label: 'allocate',
   };

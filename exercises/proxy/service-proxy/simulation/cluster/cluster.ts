@@ -1,4 +1,4 @@
-import { type Choice, nextAfter } from '#simulation';
+import { type Choice, nextAfter, t } from '#simulation';
 import { initialPods, podStates, type WebPod } from './web-pods.ts';
 
 /** The cluster state that affects the web Service. */
@@ -31,20 +31,25 @@ export function clusterChanges(cluster: Cluster): ClusterChange[] {
   const { pods, services, externalPolicy } = cluster;
   const size = nextAfter([5, 50, 500], services);
   const policy = externalPolicy === 'Local' ? 'Cluster' : 'Local';
-  const allowed = policy === 'Local' ? 'only Pods on this node' : 'all Pods';
+
   return [
     ...pods.map((pod) => podChange(cluster, pod)),
     {
       id: 'services',
-      label: `run ${size} Services`,
+      label: t('run {count} Services', { count: size }),
       cluster: { ...cluster, services: size },
-      sentence: `There are now ${size} Services.`,
+      sentence: t('There are now {count} Services.', { count: size }),
     },
     {
       id: 'policy',
       label: `externalTrafficPolicy: ${policy}`,
       cluster: { ...cluster, externalPolicy: policy },
-      sentence: `With externalTrafficPolicy: ${policy}, ${allowed} can receive external connections.`,
+      sentence:
+        policy === 'Local'
+          ? t(
+              'With externalTrafficPolicy: Local, only Pods on this node can receive external connections.',
+            )
+          : t('With externalTrafficPolicy: Cluster, all Pods can receive external connections.'),
     },
   ];
 }
@@ -54,16 +59,18 @@ function podChange(cluster: Cluster, pod: WebPod): ClusterChange {
   const state = nextAfter(podStates, pod.state);
   const { label, sentence } = {
     ready: {
-      label: `make Pod ${name} ready`,
-      sentence: `${name} is now ready, and its slice has been updated.`,
+      label: t('make Pod {name} ready', { name }),
+      sentence: t('{name} is now ready, and its slice has been updated.', { name }),
     },
     gone: {
-      label: `remove Pod ${name}`,
-      sentence: `${name} is gone, and so is its entry in the slice.`,
+      label: t('remove Pod {name}', { name }),
+      sentence: t('{name} is gone, and so is its entry in the slice.', { name }),
     },
     'not ready': {
-      label: `bring Pod ${name} back`,
-      sentence: `${name} is back but not ready yet, and its slice lists it as not ready.`,
+      label: t('bring Pod {name} back', { name }),
+      sentence: t('{name} is back but not ready yet, and its slice lists it as not ready.', {
+        name,
+      }),
     },
   }[state];
   const pods = cluster.pods.map((each) => (each === pod ? { ...pod, state } : each));

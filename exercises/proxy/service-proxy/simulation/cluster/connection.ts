@@ -1,20 +1,25 @@
 import type { Packet, Random } from 'course/kit';
+import { msg, t } from '#simulation';
 import { node, web } from './addresses.ts';
 import type { WebPod } from './web-pods.ts';
 
 /** The clients that connect to web. */
 export const senders = {
-  shop: { address: '10.244.1.9', label: 'the Pod shop on this node' },
-  a: { address: '10.244.1.4', label: "web's own Pod a" },
-  node: { address: node.address, label: 'the node itself' },
-  outside: { address: '203.0.113.7', label: 'a machine outside the cluster' },
+  shop: { name: 'shop', address: '10.244.1.9', label: msg('the Pod shop on this node') },
+  a: { name: 'a', address: '10.244.1.4', label: msg("web's own Pod a") },
+  node: { name: msg('sender::node'), address: node.address, label: msg('the node itself') },
+  outside: {
+    name: msg('sender::outside'),
+    address: '203.0.113.7',
+    label: msg('a machine outside the cluster'),
+  },
 } as const;
 export type Sender = keyof typeof senders;
 
 /** The addresses that a client can connect to. */
 export const destinations = {
-  'cluster-ip': { address: web.clusterIP, port: web.port, label: 'cluster IP' },
-  'node-port': { address: node.address, port: web.nodePort, label: 'node port' },
+  'cluster-ip': { address: web.clusterIP, port: web.port, label: msg('cluster IP') },
+  'node-port': { address: node.address, port: web.nodePort, label: msg('node port') },
 } as const;
 export type Destination = keyof typeof destinations;
 
@@ -63,5 +68,11 @@ export function formatDestination(destination: Destination): string {
 
 export function describeConnection({ number, sender, destination }: Connection): string {
   const { label, address } = senders[sender];
-  return `Connection ${number}: ${label} (${address}) connects to web's ${destinations[destination].label}, ${formatDestination(destination)}.`;
+  return t("Connection {number}: {sender} ({address}) connects to web's {kind}, {destination}.", {
+    number,
+    sender: t(label),
+    address,
+    kind: t(destinations[destination].label),
+    destination: formatDestination(destination),
+  });
 }

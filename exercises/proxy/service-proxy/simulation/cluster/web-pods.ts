@@ -1,3 +1,4 @@
+import { t } from '#simulation';
 import { node, web } from './addresses.ts';
 
 /** The states that a Pod cycles through. A Pod that comes back isn't ready right away. */
@@ -27,4 +28,8 @@ export function endpointOf({ ip }: WebPod): string {
 /** Returns the Pod that has or had this endpoint. */
 export function findPodByEndpoint(endpoint: string | undefined): WebPod | undefined {
   return initialPods.find((pod) => endpointOf(pod) === endpoint);
+}
+
+export function formatPodState(state: PodState): string {
+  return { ready: t('pod::ready'), gone: t('item::gone'), 'not ready': t('not ready') }[state];
 }

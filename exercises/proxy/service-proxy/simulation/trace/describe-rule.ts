@@ -1,4 +1,5 @@
 import type { IptablesRules, PacketStep } from 'course/kit';
+import { joinSentences, t } from '#simulation';
 import { findPodByEndpoint } from '../cluster/web-pods.ts';
 import {
   formatConditions,
@@ -19,7 +20,7 @@ export function describeRule(rules: IptablesRules, step: PacketStep): TraceEntry
   const number = chainRules.indexOf(rule) + 1;
   const entry = {
     location,
-    rule: `${number} of ${chainRules.length}`,
+    rule: t('rule::{number} of {total}', { number, total: chainRules.length }),
     condition: formatConditions(rule),
     effect: describeEffect(rules, step),
   };
@@ -28,16 +29,18 @@ export function describeRule(rules: IptablesRules, step: PacketStep): TraceEntry
     const followsRandomRule = chainRules
       .slice(0, number - 1)
       .some((each) => getMatchProbability(each) !== undefined);
-    const sentence = `${location}, rule ${entry.rule}${formatRuleClause(step, entry, followsRandomRule)}`;
+    const sentence = narrateRule(step, entry, followsRandomRule);
     return { ...entry, outcome: isRandomMiss ? 'passed by' : 'fits', sentence };
   }
   if (number < chainRules.length) return undefined;
   return {
     outcome: 'passed by',
     location,
-    condition: 'no more rules',
-    effect: 'return',
-    sentence: `${location}: no more rules match, so the packet returns to the previous chain.`,
+    condition: t('no more rules'),
+    effect: t('chain::return'),
+    sentence: t('{chain}: no more rules match, so the packet returns to the previous chain.', {
+      chain: location,
+    }),
   };
 }
 
@@ -56,17 +59,36 @@ function describeEffect(rules: IptablesRules, { rule }: PacketStep): string {
   return pod ? `${effect} (${pod.name})` : effect;
 }
 
-function formatRuleClause(
-  { rule, unmet }: PacketStep,
-  { condition, effect }: Pick<TraceEntry, 'condition' | 'effect'>,
-  /** Whether earlier random rules have already taken a share of the packets. */
+function narrateRule(
+  { chain, rule, unmet }: PacketStep,
+  {
+    rule: position,
+    condition,
+    effect,
+  }: Required<Pick<TraceEntry, 'rule' | 'condition' | 'effect'>>,
   followsRandomRule: boolean,
 ): string {
   const probability = getMatchProbability(rule);
+  const values = { chain, position, condition, effect, percent: formatPercent(probability ?? 1) };
   if (probability !== undefined)
-    return `, at random: ${formatPercent(probability)}${followsRandomRule ? ' of the rest' : ''} go to ${effect}. This packet does${unmet ? ' not' : ''}.`;
+    return joinSentences([
+      followsRandomRule
+        ? t('{chain}, rule {position}, at random: {percent} of the rest go to {effect}.', values)
+        : t('{chain}, rule {position}, at random: {percent} go to {effect}.', values),
+      unmet ? t('This packet does not.') : t('This packet does.'),
+    ]);
+  if (rule.target?.kind === 'DNAT')
+    return t('{chain}, rule {position}: the destination becomes {effect} (DNAT).', values);
+  return joinSentences([
+    t('{chain}, rule {position}, matches: {condition}.', values),
+    narrateEffect(effect, rule.target?.kind === 'jump'),
+  ]);
+}
+
+function narrateEffect(effect: string, isJump: boolean): string {
   if (effect === markMasqChain)
-    return `, matches: ${condition}. The packet is marked, so that its source will be rewritten (SNAT).`;
-  if (rule.target?.kind === 'DNAT') return `: the destination becomes ${effect} (DNAT).`;
-  return `, matches: ${condition}. ${rule.target?.kind === 'jump' ? 'The packet jumps to' : 'The target is'} ${effect}.`;
+    return t('The packet is marked, so that its source will be rewritten (SNAT).');
+  return isJump
+    ? t('The packet jumps to {effect}.', { effect })
+    : t('The target is {effect}.', { effect });
 }

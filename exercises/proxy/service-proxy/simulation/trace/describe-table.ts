@@ -1,4 +1,5 @@
 import type { PacketStep } from 'course/kit';
+import { t } from '#simulation';
 import { node } from '../cluster/addresses.ts';
 import { formatConditions } from './format-rule.ts';
 import type { TraceEntry } from './trace-entry.ts';
@@ -16,22 +17,25 @@ export function describeTable(steps: readonly PacketStep[]): TraceEntry {
   if (table === 'filter')
     return {
       ...entry,
-      condition: 'no rule blocks it',
-      effect: 'allowed',
-      sentence: 'The filter table lets the packet through.',
+      condition: t('no rule blocks it'),
+      effect: t('packet::allowed'),
+      sentence: t('The filter table lets the packet through.'),
     };
   if (!applied.some(({ rule }) => rule.target!.kind === 'MASQUERADE'))
     return {
       ...entry,
-      condition: 'not marked',
-      effect: 'source kept',
-      sentence: `${chain}: the packet is not marked, so it keeps its source.`,
+      condition: t('not marked'),
+      effect: t('source kept'),
+      sentence: t('{chain}: the packet is not marked, so it keeps its source.', { chain }),
     };
   return {
     ...entry,
-    condition: 'marked',
-    effect: `from ${node.address}`,
-    sentence: `${chain}: the packet is marked, so its source becomes ${node.address}, the node's own address. The reply will return through this node.`,
+    condition: t('packet::marked'),
+    effect: t('packet::from {address}', { address: node.address }),
+    sentence: t(
+      "{chain}: the packet is marked, so its source becomes {address}, the node's own address. The reply will return through this node.",
+      { chain, address: node.address },
+    ),
   };
 }
 
@@ -42,6 +46,9 @@ function describeBlockingRule({ table, chain, rule }: PacketStep): TraceEntry {
     location: `${table} ${chain}`,
     condition,
     effect,
-    sentence: `In the ${table} table, a rule in ${chain} matches: ${condition}. The target is ${effect}.`,
+    sentence: t(
+      'In the {table} table, a rule in {chain} matches: {condition}. The target is {effect}.',
+      { table, chain, condition, effect },
+    ),
   };
 }

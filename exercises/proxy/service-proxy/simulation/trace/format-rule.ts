@@ -1,22 +1,23 @@
 import type { IptablesMatch, IptablesRule } from 'course/kit';
+import { joinClauses, t } from '#simulation';
 
 /** Formats a rule's conditions, negated ones first, such as `to 10.96.0.7, port 80`. */
 export function formatConditions({ matches }: IptablesRule): string {
   const sorted = matches.toSorted((a, b) => Number(b.not) - Number(a.not));
   const text = sorted.map(formatMatch).filter((each) => each !== '');
-  return text.join(', ') || 'any packet';
+  return joinClauses(text) || t('any packet');
 }
 
 /** Formats a rule's target: the chain that it jumps to, or its action. */
 export function formatTarget({ target }: IptablesRule): string {
-  if (!target) return 'counted';
+  if (!target) return t('packet::counted');
   switch (target.kind) {
     case 'jump':
       return target.chain;
     case 'DNAT':
       return target.port === undefined ? target.address : `${target.address}:${target.port}`;
     case 'MARK':
-      return `mark 0x${target.value.toString(16)}`;
+      return t('mark 0x{value}', { value: target.value.toString(16) });
     default:
       return target.kind;
   }
@@ -36,27 +37,27 @@ export function formatPercent(share: number): string {
 
 function formatMatch(match: IptablesMatch): string {
   const text = formatPositiveMatch(match);
-  return match.not && text ? `not ${text}` : text;
+  return match.not && text ? t('not {condition}', { condition: text }) : text;
 }
 
 function formatPositiveMatch(match: IptablesMatch): string {
   switch (match.kind) {
     case 'source':
-      return `from ${match.network}`;
+      return t('packet::from {address}', { address: match.network });
     case 'destination':
-      return `to ${match.network}`;
+      return t('packet::to {address}', { address: match.network });
     case 'port':
-      return `port ${match.port}`;
+      return t('port {port}', { port: match.port });
     case 'source-local':
-      return 'from this node';
+      return t('from this node');
     case 'destination-local':
-      return 'to this node';
+      return t('to this node');
     case 'mark':
-      return 'marked';
+      return t('packet::marked');
     case 'random':
-      return `random ${formatPercent(match.probability)}`;
+      return t('random {percent}', { percent: formatPercent(match.probability) });
     case 'recent':
-      return 'seen before';
+      return t('seen before');
     default:
       return '';
   }
