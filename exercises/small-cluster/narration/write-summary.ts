@@ -2,7 +2,7 @@ import { joinWithAnd } from '../../../text/messages.ts';
 
 /**
  * Describes one write, as the rest of a sentence that starts with the client's name. `one` is the
- * singular form, and `{subject}` is left unfilled. Consecutive writes by one client that have the
+ * singular form, with `{subject}` left unfilled. Consecutive writes by one client that have the
  * same `one` are merged into one sentence using `many`.
  */
 export interface WriteSummary {

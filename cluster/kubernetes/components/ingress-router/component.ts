@@ -65,10 +65,7 @@ export const component = defineController({
   },
 });
 
-/**
- * Describes a status write for the learner. `one` is the sentence for a single Ingress, with `{subject}`
- * standing for the subject.
- */
+/** Describes a status write for the learner. */
 function summarizeIngressWrite({ key: subject, after }: Write): WriteSummary | undefined {
   const addresses = (after as Ingress | undefined)?.status?.loadBalancer?.ingress ?? [];
   const template =

@@ -2,7 +2,7 @@ import type { KeyValueEvent, MultiVersionStore } from 'course/kit';
 import { joinClauses, joinWithAnd, plural, t } from '#simulation';
 import { tryStoreCall } from './try-store-call.ts';
 
-/** What a watcher receives for one revision, as a sentence without its subject. */
+/** What a watcher receives for one revision. */
 export interface Delivery {
   readonly revision: number;
   /** Narrates the delivery for all the watchers that got it. */

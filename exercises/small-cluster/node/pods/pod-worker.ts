@@ -1,4 +1,5 @@
 import type { Container, Pod, PodStatus, ProbeType, Stored } from 'course/kit';
+import { t } from '../../../../text/messages.ts';
 import type { ContainerRuntime } from '../container-runtime.ts';
 import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { KubeletParts, PodActionsPart } from '../kubelet-parts.ts';
@@ -89,7 +90,7 @@ export class PodWorker {
     const probeEvents = this.#probe(this.#observed(pod, now), now, runProbe);
     const isPastDeadline = findDeadline(pod) <= now || hasExceededDeadline(pod);
     const stopReason =
-      getStopReason(pod) ?? (isPastDeadline ? 'the Pod has exceeded its deadline' : undefined);
+      getStopReason(pod) ?? (isPastDeadline ? t('the Pod has exceeded its deadline') : undefined);
     const syncEvents = stopReason
       ? this.#sync.terminate(pod, stopReason)
       : this.#sync.sync(pod, this.#probes.results, now);
@@ -148,8 +149,8 @@ export class PodWorker {
 }
 
 function getStopReason({ metadata, status }: Stored<Pod>): string | undefined {
-  if (metadata.deletionTimestamp !== undefined) return 'the Pod is being deleted';
-  return isFinished(status) ? 'the Pod has finished' : undefined;
+  if (metadata.deletionTimestamp !== undefined) return t('the Pod is being deleted');
+  return isFinished(status) ? t('the Pod has finished') : undefined;
 }
 
 function isFinished(status: PodStatus | undefined): boolean {

@@ -1,0 +1,120 @@
+import { join } from 'node:path';
+import { seededRandom } from 'course/kit';
+import { afterEach, describe, expect, it } from 'vitest';
+import { getStoryOwner, storyId } from '../../cluster/index.ts';
+import { readMessages } from '../../content/index.ts';
+import { courseRoot, type SimulationFrame, type SimulationInput } from '../../grader/index.ts';
+import {
+  getSentences,
+  readReference,
+  SimulationHarness,
+} from '../../grader/simulation/testing/simulation-harness.ts';
+import { widthOf } from '../../text/index.ts';
+import { type MessageCatalog, setMessages } from '../../text/messages.ts';
+
+const chinese = readMessages(courseRoot, 'zh-CN');
+const harness = new SimulationHarness();
+const translatable = [
+  'start/warm-up',
+  'scheduler/node-resources-fit',
+  'kubelet/compute-pod-actions',
+  'proxy/service-proxy',
+  'apiserver/registry',
+  'etcd/mvcc-store',
+  storyId,
+];
+/** Messages from Kubernetes and etcd, which stay English. */
+const upstreamPattern =
+  /(\b4\d\d\b|RBAC:|RoleBinding|spec\.replicas|mvcc:|\d nodes are available).*/;
+
+afterEach(() => setMessages(undefined));
+
+function open(id: string, learnerFiles?: Record<string, string>) {
+  return harness.open(id === storyId ? getStoryOwner(courseRoot) : id, learnerFiles);
+}
+
+/** Plays the open simulation with an occasional random choice. */
+async function play(
+  messages: MessageCatalog | undefined,
+  length = 300,
+): Promise<SimulationFrame[]> {
+  setMessages(messages);
+  const random = seededRandom(1);
+  const frames = await harness.simulator.begin(1);
+  while (frames.length < length && frames.at(-1)!.over === null) {
+    const { choices } = frames.at(-1)!;
+    const choice = choices[random.intn(5 * choices.length + 1)];
+    const input: SimulationInput = choice ? { do: 'choose', id: choice.id } : { do: 'step' };
+    frames.push(...(await harness.simulator.applyInputs([input])));
+  }
+  return frames;
+}
+
+/** Reduces a frame to what must be the same in every language. */
+function withoutText({ sentences, choices, part, failed, cluster }: SimulationFrame) {
+  return {
+    part,
+    failed,
+    sentences: sentences.length,
+    choices: choices.map(({ id, why }) => [id, why === undefined]),
+    pods: cluster?.nodes.map(({ pods }) => pods.map(({ name, state }) => [name, state])),
+  };
+}
+
+function listRows({ picture }: SimulationFrame): string[] {
+  return picture.map((row) => row.map(({ text }) => text).join(''));
+}
+
+function listTexts(frame: SimulationFrame): string[] {
+  const choices = frame.choices.flatMap(({ label, why = '' }) => [label, why]);
+  const panels = JSON.stringify(frame.panels ?? []).split(/(?<!\\)"/);
+  return [...frame.sentences, frame.chapter ?? '', ...choices, ...listRows(frame), ...panels];
+}
+
+describe.each(translatable)('%s in Chinese', (id) => {
+  it('takes the same course as in English', async () => {
+    await open(id);
+    expect((await play(chinese)).map(withoutText)).toEqual(
+      (await play(undefined)).map(withoutText),
+    );
+  });
+
+  it('has no English phrases or unfilled placeholders, and fits the screen', async () => {
+    await open(id);
+    const frames = await play(chinese);
+    const texts = [...new Set(frames.flatMap(listTexts))].map((text) =>
+      text.replace(upstreamPattern, ''),
+    );
+    expect(
+      texts.filter((text) => /([a-z]{2,} ){2}[a-z]{2}|\b(the|is|and|of)\b|\{\w+\}|::/i.test(text)),
+    ).toEqual([]);
+    expect(getSentences(frames).filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
+    expect(frames.flatMap(listRows).filter((row) => widthOf(row) > 76)).toEqual([]);
+    expect(
+      frames.flatMap(({ choices }) => choices).filter(({ label }) => widthOf(label) > 33),
+    ).toEqual([]);
+  });
+});
+
+it.each(['etcd/mvcc-store', storyId])(
+  "%s is just as Chinese with the learner's code",
+  async (id) => {
+    await open(id);
+    const expected = await play(chinese, 10);
+    await open(id, { 'etcd/mvcc-store': readReference('etcd/mvcc-store') });
+    expect(await play(chinese, 10)).toEqual(expected);
+  },
+);
+
+it("explains a failure of the learner's code in Chinese", async () => {
+  await open('etcd/mvcc-store', {
+    'etcd/mvcc-store': "export class MvccStore { constructor() { throw new Error('oops'); } }",
+  });
+  expect(getSentences(await play(chinese))[0]).toBe('模拟已停止：你的代码抛出了 Error: oops。');
+});
+
+it("plays a simulation that isn't translatable wholly in English", async () => {
+  const id = 'scheduler/gang-scheduling';
+  await harness.open({ id, dir: join(courseRoot, 'exercises', id) });
+  expect(await play(chinese, 20)).toEqual(await play(undefined, 20));
+});
