@@ -8,7 +8,7 @@ import {
   renderLines,
   wrapLine,
 } from '../../text/index.ts';
-import { formatList } from '../../text/words.ts';
+import { joinWithAnd, t } from '../../text/messages.ts';
 import { renderPicture } from '../pictures/render-picture.ts';
 
 /**
@@ -45,13 +45,16 @@ export function formatSimulationText(
   style: SimulationStyle,
 ): string {
   const { title, about, simulation, own, seed } = info;
-  const parts = own.length > 0 ? `your ${formatOwnParts(own)}` : 'the reference solution';
+  const values = { title: t(title), simulation, whoseCode: describeWhoseCode(own), seed };
   // A story ends the same way for every seed, so the default seed isn't worth mentioning.
-  const seedNote = seed === 1 && frames[0]?.frame.chapter !== undefined ? '' : `, seed ${seed}`;
+  const heading =
+    seed === 1 && frames[0]?.frame.chapter !== undefined
+      ? t('{title}: {simulation} with {whoseCode}', values)
+      : t('{title}: {simulation} with {whoseCode}, seed {seed}', values);
   const lines: Line[] = [
-    ...wrapLine(line(`${title}: ${simulation} with ${parts}${seedNote}`), style.width),
+    ...wrapLine(line(heading), style.width),
     [],
-    ...wrapLine(line(about), style.width),
+    ...wrapLine(line(t(about)), style.width),
     [],
   ];
   let sentenceNumber = 1;
@@ -75,8 +78,11 @@ export function formatSimulationText(
 }
 
 /** Lists the learner's exercises, or only counts them if there are many. */
-function formatOwnParts(own: readonly string[]): string {
-  return own.length > maxListedParts ? `solutions to ${own.length} exercises` : formatList(own);
+function describeWhoseCode(own: readonly string[]): string {
+  if (own.length === 0) return t('with::the reference solution');
+  return own.length > maxListedParts
+    ? t('with::your solutions to {count} exercises', { count: own.length })
+    : t('with::your {files}', { files: joinWithAnd(own) });
 }
 
 const maxListedParts = 4;
@@ -96,16 +102,16 @@ export function formatSimulationJson(
 }
 
 function formatHeading(step: number, did: string | null): string {
-  if (did !== null) return `After step ${step}, you chose: ${did}`;
-  return step === 0 ? 'At the start' : `Step ${step}`;
+  if (did !== null) return t('After step {step}, you chose: {choice}', { step, choice: did });
+  return step === 0 ? t('At the start') : t('Step {number}', { number: step });
 }
 
 function formatFooter({ over, choices }: SimulationFrame, width: number): Line[] {
-  if (over !== null) return wrapLine(line(`Finished. ${over}`), width);
+  if (over !== null) return wrapLine(line(t('Finished. {reason}', { reason: over })), width);
   const available = choices.filter(({ why }) => why === undefined);
-  if (available.length === 0) return [line('No choices are available right now.')];
+  if (available.length === 0) return [line(t('No choices are available right now.'))];
   return [
-    line('Choices you can make now, using --do STEP:CHOICE'),
+    line(t('Choices you can make now, using --do STEP:CHOICE')),
     ...available.map(({ id, label }) => line(`  ${id.padEnd(16)} ${label}`)),
   ];
 }

@@ -3,6 +3,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { courseVersion, listSimulationParts } from '../../grader/index.ts';
 import { findWorkspace, hasPassed, openProgress, tryFindWorkspace } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { joinItems, msg, t } from '../../text/messages.ts';
 import { findExercise } from '../find-exercise.ts';
 
 /** The flags that choose which parts use the learner's code instead of the reference solutions. */
@@ -25,7 +26,7 @@ export interface OwnParts {
  * The target for `chooseOwnParts` when starting the live cluster, which has the same parts as the
  * story.
  */
-export const clusterTarget = { id: storyId, label: 'the cluster' };
+export const clusterTarget = { id: storyId, label: msg('target::the cluster') };
 
 /**
  * Returns the exercises named by `--with`, or by default those that have passed. Throws UsageError.
@@ -38,15 +39,18 @@ export function chooseOwnParts(
   const parts = listSimulationParts(target.id);
   const search = { from: process.cwd(), flag: workspace, courseVersion };
   if (references && requested)
-    throw new UsageError("You can't combine --references with --with.", 'Use one or the other.');
+    throw new UsageError(
+      t("You can't combine --references with --with."),
+      t('Use one or the other.'),
+    );
   if (references) return { own: [], root: null };
   if (requested) {
     const own = requested.map((name) => findExercise(catalog, name).id);
     const unusedId = own.find((id) => !parts.includes(id));
     if (unusedId !== undefined)
       throw new UsageError(
-        `${unusedId} isn't used in ${target.label}.`,
-        `Choose from: ${parts.join(', ')}.`,
+        t("{id} isn't used in {target}.", { id: unusedId, target: t(target.label) }),
+        t('Choose from: {parts}.', { parts: joinItems(parts) }),
       );
     return { own: [...new Set(own)], root: findWorkspace(search).dir };
   }

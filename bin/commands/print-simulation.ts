@@ -1,5 +1,6 @@
 import { MissingPartError } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { msg, t } from '../../text/messages.ts';
 import { getPageStyle, getTerminalInfo, printColored, printData, printText } from '../terminal.ts';
 import {
   formatSimulationJson,
@@ -35,7 +36,7 @@ export function printSimulation(
   if (brief) printText(`\n${footer}`);
 }
 
-const referencesHint = 'To run the simulation without your own files, add --references.';
+const referencesHint = msg('To run the simulation without your own files, add --references.');
 
 /**
  * Prints why a part couldn't be loaded if the learner's file is at fault, since that isn't a usage
@@ -44,5 +45,5 @@ const referencesHint = 'To run the simulation without your own files, add --refe
 export function reportMissingPart(error: unknown): void {
   if (!(error instanceof MissingPartError)) throw error;
   if (!error.isLearnerFile) throw new UsageError(error.message, error.fix);
-  printText(`${error.message}\n${error.fix}\n${referencesHint}\n`, process.stderr);
+  printText(`${error.message}\n${error.fix}\n${t(referencesHint)}\n`, process.stderr);
 }

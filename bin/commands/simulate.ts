@@ -12,6 +12,8 @@ import {
   type Simulator,
 } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
+import { joinItems, msg, t } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import type { RecordedFrame } from './format-simulation.ts';
@@ -39,9 +41,14 @@ export interface ScheduledChoice {
  * fail.
  */
 export async function simulate(id: string, options: SimulateOptions): Promise<ExitCode> {
+  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const catalog = readCatalog(courseRoot);
   const owner = findOwner(catalog, id);
-  const parts = chooseOwnParts({ id: owner.id, label: 'this simulation' }, catalog, options);
+  const parts = chooseOwnParts(
+    { id: owner.id, label: msg('target::this simulation') },
+    catalog,
+    options,
+  );
   const simulator = await openSimulator(owner, catalog, parts);
   if (!simulator) return exitCode.notPassed;
   try {
@@ -68,8 +75,8 @@ function findOwner(catalog: readonly Exercise[], id: string): SimulationOwner {
   if (simulation !== null) return findExercise(catalog, simulation);
   const simulatedIds = catalog.filter((each) => each.simulation === each.id).map((each) => each.id);
   throw new UsageError(
-    `${exerciseId} has no simulation.`,
-    `Exercises with a simulation: ${simulatedIds.join(', ')}.`,
+    t('{id} has no simulation.', { id: exerciseId }),
+    t('Exercises with a simulation: {ids}.', { ids: joinItems(simulatedIds) }),
   );
 }
 
@@ -137,8 +144,12 @@ function requireChoice({ choices }: SimulationFrame, id: string, step: number): 
   const available = choices.filter(({ why }) => why === undefined).map((each) => each.id);
   throw new UsageError(
     choice
-      ? `You can't choose ${id} after step ${step}: ${choice.why}`
-      : `There's no choice "${id}" after step ${step}.`,
-    `Choices at that point: ${available.join(', ') || 'none'}.`,
+      ? t("You can't choose {id} after step {step}: {reason}", {
+          id,
+          step,
+          reason: String(choice.why),
+        })
+      : t('There\'s no choice "{id}" after step {step}.', { id, step }),
+    t('Choices at that point: {choices}.', { choices: joinItems(available) || t('choice::none') }),
   );
 }

@@ -1,6 +1,8 @@
 import { getStoryOwner } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { msg } from '../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { printText } from '../terminal.ts';
 import { findCulprits } from './find-culprits.ts';
@@ -27,9 +29,10 @@ interface StoryOptions extends OwnPartsOptions {
  * reference solutions, and the exit code is 1.
  */
 export async function story(options: StoryOptions): Promise<ExitCode> {
+  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const { id } = getStoryOwner(courseRoot);
   const catalog = readCatalog(courseRoot);
-  const parts = chooseOwnParts({ id, label: 'the story' }, catalog, options);
+  const parts = chooseOwnParts({ id, label: msg('target::the story') }, catalog, options);
   const config = { catalog, seed: options.seed, ...parts };
   try {
     const result = await playStory(config);
@@ -37,7 +40,7 @@ export async function story(options: StoryOptions): Promise<ExitCode> {
     const frames = result.frames.map((frame, step) => ({ step, did: null, frame }));
     printSimulation({ ...info, title: result.title, about: result.about }, frames, {
       ...options,
-      footer: howToSeeAll,
+      footer: howToSeeAll(),
     });
     if (!result.frames.at(-1)!.failed) return exitCode.success;
     if (config.own.length > 0) await explainFailure(config, result.frames, options);

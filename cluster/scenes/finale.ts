@@ -7,6 +7,7 @@ import {
   createService,
   createServiceCommand,
   createWebCommand,
+  msg,
   podsWritten,
   type Scene,
   type Stage,
@@ -16,6 +17,7 @@ import {
   summarizeFilter,
   summarizeRules,
   summarizeSync,
+  t,
   webDeployment,
 } from '#scene';
 import type { PodPicture } from '#simulation';
@@ -28,18 +30,48 @@ const onAdd = 'SharedInformer.addEventHandler.onAdd';
  */
 const components = [
   {
-    name: 'controller',
+    name: msg('scene::controller'),
     call: 'ReplicaSetController.sync',
-    gets: '1 Pod wanted',
-    did: 'requested it',
+    gets: msg('1 Pod wanted'),
+    did: msg('requested it'),
   },
-  { name: 'registry', call: 'Registry.create', gets: 'create a Pod', did: 'named it' },
-  { name: 'store', call: 'MvccStore.write.put', gets: 'put', did: 'saved it' },
-  { name: 'watch hub', call: 'WatchHub.drain', gets: 'a new revision', did: 'notified watchers' },
-  { name: 'informer', call: onAdd, gets: 'an event', did: 'cached it' },
-  { name: 'scheduler', call: 'filterResources', gets: 'a pending Pod', did: 'found room' },
-  { name: 'kubelet', call: 'computePodActions', gets: 'a Pod for you', did: 'started it' },
-  { name: 'proxy', call: 'iptablesRules', gets: 'a ready Pod', did: 'routes traffic to it' },
+  {
+    name: msg('scene::registry'),
+    call: 'Registry.create',
+    gets: msg('scene::create a Pod'),
+    did: msg('named it'),
+  },
+  { name: msg('scene::store'), call: 'MvccStore.write.put', gets: 'put', did: msg('saved it') },
+  {
+    name: msg('scene::watch hub'),
+    call: 'WatchHub.drain',
+    gets: msg('a new revision'),
+    did: msg('notified watchers'),
+  },
+  {
+    name: msg('scene::informer'),
+    call: onAdd,
+    gets: msg('scene::an event'),
+    did: msg('cached it'),
+  },
+  {
+    name: msg('scene::scheduler'),
+    call: 'filterResources',
+    gets: msg('a pending Pod'),
+    did: msg('found room'),
+  },
+  {
+    name: 'kubelet',
+    call: 'computePodActions',
+    gets: msg('a Pod for you'),
+    did: msg('started it'),
+  },
+  {
+    name: msg('scene::proxy'),
+    call: 'iptablesRules',
+    gets: msg('a ready Pod'),
+    did: msg('routes traffic to it'),
+  },
 ] as const;
 
 /**
@@ -61,13 +93,13 @@ export const scene: Scene = {
   async play(stage) {
     const journey = new Journey(stage);
     await stage.step(
-      'The scene creates a Service and a Deployment that wants one Pod.',
+      t('The scene creates a Service and a Deployment that wants one Pod.'),
       createServiceCommand,
       createWebCommand(1),
     );
     const address = await createService(stage);
     await stage.cluster.create('deployments', webDeployment(1));
-    const created = summarizeSync('create', 'Your controller sees that a Pod is missing.');
+    const created = summarizeSync(t('Your controller sees that a Pod is missing.'));
     const [name] = podsWritten(await journey.next(created), 'create');
     await showStoring(journey, `/registry/pods/${stage.namespace}/${name}`);
     const pods = await awaitReady(stage, 1);
@@ -76,24 +108,29 @@ export const scene: Scene = {
         ? summarizeFilter(call)
         : undefined,
     );
-    const started = stage.isSimulated ? 'the container' : 'a real process';
-    await journey.next((call: ActionsCall) =>
-      summarizeActions(call, `Your function tells the kubelet to start ${started}.`),
-    );
+    const started = stage.isSimulated
+      ? t('Your function tells the kubelet to start the container.')
+      : t('Your function tells the kubelet to start a real process.');
+    await journey.next((call: ActionsCall) => summarizeActions(call, started));
     await journey.next(
-      summarizeRules(address, pods, "Your rules route the Service's traffic to the Pod."),
+      summarizeRules(address, pods, t("Your rules route the Service's traffic to the Pod.")),
     );
     await stage.step(
-      'The scene sends a request to the Service.',
+      t('The scene sends a request to the Service.'),
       `curl http://${address}:${servicePort}`,
     );
     const responder = await stage.visit(address, servicePort);
-    const request = { from: 'proxy', to: shortName(name!), label: 'a request', mine: true };
+    const request = {
+      from: t('scene::proxy'),
+      to: shortName(name!),
+      label: t('scene::a request'),
+      mine: true,
+    };
     stage.narrate(
-      responder ? `${shortName(responder)} responds.` : 'There is no response.',
+      responder ? t('{pod} responds.', { pod: shortName(responder) }) : t('There is no response.'),
       request,
     );
-    return 'One Pod just passed through eight Kubernetes components, and you wrote all eight.';
+    return t('One Pod just passed through eight Kubernetes components, and you wrote all eight.');
   },
 };
 
@@ -109,11 +146,11 @@ class Journey {
     this.#stage = stage;
     stage.draw(({ nodes, waiting }) => {
       const node = nodes.find(({ pods }) => pods.length > 0);
-      const hasReached = (part: string) =>
+      const hasReached = (part: (typeof components)[number]['name']) =>
         this.#index >= components.findIndex(({ name }) => name === part);
-      const state = hasReached('proxy')
+      const state = hasReached('scene::proxy')
         ? 'running'
-        : hasReached('scheduler')
+        : hasReached('scene::scheduler')
           ? 'starting'
           : 'waiting';
       const pods = (node?.pods ?? waiting).map(
@@ -121,23 +158,24 @@ class Journey {
       );
       return {
         parts: components.map(({ name, did }) => ({
-          name,
+          name: t(name),
           mine: true,
-          note: hasReached(name) ? did : '',
+          note: hasReached(name) ? t(did) : '',
         })),
-        nodes: node && hasReached('scheduler') ? [{ ...node, pods }] : [],
-        waiting: hasReached('registry') && !hasReached('scheduler') ? pods : [],
+        nodes: node && hasReached('scene::scheduler') ? [{ ...node, pods }] : [],
+        waiting: hasReached('scene::registry') && !hasReached('scene::scheduler') ? pods : [],
       };
     });
   }
 
   /** Shows the next component's call, with an arrow from the previous one. */
   next<Args, Result>(summarize: CallSummarizer<Args, Result>): Promise<Call<Args, Result>> {
-    const from = components[this.#index]?.name ?? 'you';
+    const previous = components[this.#index];
+    const from = previous ? t(previous.name) : 'you';
     const { name, call, gets } = components[++this.#index]!;
     return this.#stage.show<Args, Result>(call, (observed) => {
       const summary = summarize(observed);
-      return summary && { ...summary, arrow: { from, to: name, label: gets, mine: false } };
+      return summary && { ...summary, arrow: { from, to: t(name), label: t(gets), mine: false } };
     });
   }
 }
@@ -146,9 +184,9 @@ async function showStoring(journey: Journey, key: string): Promise<void> {
   await journey.next(({ result }: Call<unknown, Pod>) => {
     if (result.kind !== 'Pod') return undefined;
     return {
-      asked: 'create(a new Pod)',
+      asked: t('create(a new Pod)'),
       answered: `Pod ${result.metadata?.name}, resourceVersion ${result.metadata?.resourceVersion}`,
-      meaning: 'Your registry names the Pod and writes it to etcd.',
+      meaning: t('Your registry names the Pod and writes it to etcd.'),
     };
   });
   await journey.next(({ args, result }: Call<[string], PutResponse>) => {
@@ -156,21 +194,21 @@ async function showStoring(journey: Journey, key: string): Promise<void> {
     return {
       asked: `put("${key}", …)`,
       answered: `revision ${result.revision}`,
-      meaning: 'Your store saves the Pod. Its revision counts only changes to its own keys.',
+      meaning: t('Your store saves the Pod. Its revision counts only changes to its own keys.'),
     };
   });
   await journey.next(({ args: [id], result }: Call<[number], WatchResponse[]>) => {
     const event = result.flatMap(({ events }) => events).find(({ kv }) => kv.key === key);
     if (!event) return undefined;
-    const meaning = 'Your hub notifies everyone who is watching Pods.';
+    const meaning = t('Your hub notifies everyone who is watching Pods.');
     return { asked: `drain(${id})`, answered: `${event.type} ${key}`, meaning };
   });
   await journey.next(({ args: [added] }: Call<[Pod]>) => {
     if (added.kind !== 'Pod') return undefined;
     return {
       asked: 'poll()',
-      answered: `calls onAdd(Pod ${added.metadata?.name})`,
-      meaning: 'Your informer adds the Pod to its cache and calls its handlers.',
+      answered: t('calls onAdd(Pod {name})', { name: String(added.metadata?.name) }),
+      meaning: t('Your informer adds the Pod to its cache and calls its handlers.'),
     };
   });
 }

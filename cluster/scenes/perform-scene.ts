@@ -1,4 +1,5 @@
 import type { Mismatch, Scene } from '#scene';
+import { t } from '../../text/messages.ts';
 import { clearEarlierScenes, clearScene } from './clear-scenes.ts';
 import type { SceneConnection } from './scene-connection.ts';
 import type { SceneEvent } from './scene-event.ts';
@@ -33,7 +34,7 @@ export async function performScene(
   await clearEarlierScenes(connection);
   await stage.cluster.create('namespaces', { metadata: { name: namespace, labels: stage.labels } });
   try {
-    await stage.until('its namespace', () => stage.cluster.get('serviceaccounts', 'default'));
+    await stage.until(t('its namespace'), () => stage.cluster.get('serviceaccounts', 'default'));
     return await play(stage);
   } finally {
     // If the cluster is gone, the next scene will clean up.

@@ -43,9 +43,12 @@ export interface InstrumentedFile {
   readonly standIns: ReadonlyMap<string, readonly number[]>;
   /** True if the learner hasn't written any step. Never true for a stub that runs unmodified. */
   readonly isUnwritten: boolean;
-  /** What to write first: `step 1`, or a name if the stub has no steps. */
-  readonly firstTask: string;
+  /** What to write first. */
+  readonly firstTask: Task;
 }
+
+/** A step's number, or a function's name if the stub has no steps. */
+export type Task = number | string;
 
 /**
  * Loops count as infinite after `turns` iterations in one exchange, or `ms` milliseconds after the
@@ -130,7 +133,7 @@ export function instrumentWithFallback({
     code: `${code}\nfunction ${name}(){return ${name}.known??=${requireRuntime}}`,
     runtime: generateRuntime(reference, referenceCode.names),
     standIns,
-    firstTask: source.includes('TODO step 1') ? 'step 1' : (firstUnimplemented ?? ''),
+    firstTask: source.includes('TODO step 1') ? 1 : (firstUnimplemented ?? ''),
     isUnwritten:
       firstUnimplemented !== undefined &&
       tasks.every((path) => isUntouched(path) || onlyThrows.test(learnerCode.getBody(path))),

@@ -8,6 +8,7 @@ import type { Scene } from '#scene';
 import { readCatalog, secretFiles } from '../../exercises/index.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot, listSimulationParts } from '../../grader/index.ts';
+import { t } from '../../text/messages.ts';
 import { adminToken, createDiagnosisClusterOptions } from '../diagnosis/cluster-options.ts';
 import { storyId } from '../story/story-owner.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
@@ -55,7 +56,9 @@ export async function playUnfinished(
     return await playInSandboxes(scene, { root, ownIds, fallback: 'unwritten', signal, onEvent });
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
-    const text = `Your file can't be loaded: ${error.message.split('\n')[0]}`;
+    const text = t("Your file can't be loaded: {reason}", {
+      reason: error.message.split('\n')[0]!,
+    });
     return [{ kind: 'end', ok: false, outcome: 'stopped', text }];
   }
 }

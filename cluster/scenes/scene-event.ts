@@ -1,5 +1,6 @@
 import type { Mismatch } from '#scene';
 import type { ClusterPicture } from '#simulation';
+import { joinSentences, t } from '../../text/messages.ts';
 
 /**
  * An event from a playing scene, also printed by `--json`. An event without a picture leaves the
@@ -53,7 +54,10 @@ export interface SceneEnd {
   outcome?: 'right' | 'wrong' | 'stopped';
 }
 
-/** Describes the expected and actual outcome in one sentence. */
-export function describeMismatch({ expected, actual }: Mismatch): string {
-  return `The scene expected ${expected}, but ${actual}.`;
+/** Describes the expected and actual outcome in one sentence, followed by any advice. */
+export function describeMismatch({ expected, actual, advice = '' }: Mismatch): string {
+  return joinSentences([
+    t('The scene expected {expected}, but {actual}.', { expected, actual }),
+    advice,
+  ]);
 }

@@ -1,5 +1,6 @@
 import type { Call, CallSummarizer, CallSummary, Scene, SceneEtcdCall, Stage } from '#scene';
 import { type CallPicture, type ClusterPicture, describeCluster } from '#simulation';
+import { t } from '../../text/messages.ts';
 import { GoalCluster } from '../goals/engine/goal-cluster.ts';
 import { sceneLabel } from './clear-scenes.ts';
 import type { SceneConnection } from './scene-connection.ts';
@@ -89,7 +90,7 @@ export class SceneStage implements Stage {
     name: string,
     summarize: CallSummarizer<Args, Result>,
   ): Promise<Call<Args, Result>> {
-    return this.until(`a call to ${name}`, async () => {
+    return this.until(t('a call to {name}', { name }), async () => {
       await this.#fetchCalls();
       for (const [index, call] of this.#calls.entries()) {
         const summary = call.name === name && summarize(call as Call<Args, Result>);
@@ -114,13 +115,15 @@ export class SceneStage implements Stage {
       await this.#options.connection.pause();
       await this.#fetchCalls();
     }
-    throw new Error(`timed out waiting for ${what}`);
+    throw new Error(t('timed out waiting for {what}', { what }));
   }
 
   async etcd(etcd: SceneEtcdCall): Promise<number> {
     const response = await this.#options.connection.request({ etcd });
     if (!('etcd' in response && 'value' in response.etcd))
-      throw new Error(`etcd didn't respond as expected: ${JSON.stringify(response)}`);
+      throw new Error(
+        t("etcd didn't respond as expected: {response}", { response: JSON.stringify(response) }),
+      );
     if (etcd.call === 'watch') this.watches.push(response.id);
     return response.etcd.revision;
   }
@@ -129,7 +132,9 @@ export class SceneStage implements Stage {
   visit(address: string, port: number): Promise<string | undefined> {
     const { visit, isSimulated } = this.#options.connection;
     if (isSimulated) return visit(address, port);
-    return this.until(`a response from ${address}:${port}`, () => visit(address, port));
+    return this.until(t('a response from {address}:{port}', { address, port }), () =>
+      visit(address, port),
+    );
   }
 
   async call(exercise: string, name: string, ...args: readonly unknown[]): Promise<Call> {

@@ -1,11 +1,13 @@
 import type { Pod } from 'course/kit';
-import { formatList, type Scene } from '#scene';
+import type { Scene } from '#scene';
 import type { ClusterPicture } from '#simulation';
+import { joinSentences, t } from '../../text/messages.ts';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
+import { createUnfinishedEnd, describeTakeover, formatSteps } from './describe-fallback.ts';
 import { performScene } from './perform-scene.ts';
 import { performStandalone } from './perform-standalone.ts';
-import type { InstrumentedFile } from './reference-fallback.ts';
+import type { InstrumentedFile, Task } from './reference-fallback.ts';
 import type { SceneConnection } from './scene-connection.ts';
 import { describeMismatch, type SceneEnd, type SceneEvent } from './scene-event.ts';
 import { SceneMachine } from './scene-machine.ts';
@@ -64,26 +66,31 @@ export async function simulateScene(
 ): Promise<SceneEnd> {
   if (setup.hasPassed) return simulatePassed(scene, setup, onEvent);
   const { standIns, isUnwritten, firstTask } = setup;
-  const replayWithReference = async (reason: string, actsShown: number, next: string) => {
-    const text = `${reason}, so ${actsShown > 0 ? 'the rest of ' : ''}this scene uses the reference solution.`;
+  const replayWithReference = async (missing: Task, actsShown: number, next: Task) => {
+    const text = describeTakeover(missing, actsShown);
     onEvent({ kind: 'preparing', text, cast: { standIns: 'all' } });
     let act = 0;
     const { end } = await playOnce(scene, setup, true, (event) => {
-      if (event.kind === 'step' ? ++act > actsShown : act >= actsShown) onEvent(asReference(event));
+      if (event.kind === 'step' ? ++act > actsShown : act >= actsShown)
+        onEvent(asReference(event, scene));
     });
     return end.outcome === 'right' ? createUnfinishedEnd(next) : end;
   };
-  if (isUnwritten) return replayWithReference(`You haven't written ${firstTask} yet`, 0, firstTask);
+  if (isUnwritten) return replayWithReference(firstTask, 0, firstTask);
 
-  const { end, stack, acts, lastAct } = await playLearnerFile(scene, setup, onEvent);
+  const {
+    end,
+    stack = '',
+    blamed = [],
+    acts,
+    lastAct,
+  } = await playLearnerFile(scene, setup, onEvent);
   const steps = [...standIns.values()].flat();
-  const unimplemented = /not implemented yet: (step \d+|.*)/.exec(stack ?? '')?.[1];
-  const blamed = end.outcome === 'wrong' ? findSteps(end.text) : [];
-  const blamesOnlyUnwritten = blamed.length > 0 && blamed.every((step) => steps.includes(step));
-  const missing = unimplemented ?? (blamesOnlyUnwritten ? `step ${blamed[0]}` : undefined);
-  const missingSteps = [...steps, ...findSteps(missing ?? '')];
-  const next = missingSteps.length > 0 ? `step ${Math.min(...missingSteps)}` : missing;
-  if (missing) return replayWithReference(`You haven't written ${missing} yet`, acts, next!);
+  const blamesOnlyUnwritten = blamed.every((step) => steps.includes(step));
+  const missing = findUnimplemented(stack) ?? (blamesOnlyUnwritten ? blamed[0] : undefined);
+  const missingSteps = typeof missing === 'number' ? [...steps, missing] : steps;
+  const next = missingSteps.length > 0 ? Math.min(...missingSteps) : missing;
+  if (missing) return replayWithReference(missing, acts, next!);
   for (const event of lastAct) onEvent(event);
   return next && end.outcome === 'right' ? createUnfinishedEnd(next) : end;
 }
@@ -94,8 +101,14 @@ export async function simulateScene(
  */
 async function playLearnerFile(scene: Scene, setup: SceneSetup, onEvent: OnEvent) {
   const standIns = [...setup.standIns.keys()];
-  const where = scene.standalone && setup.openStandalone ? 'on its own' : 'on a simulated cluster';
-  const text = `Your file runs ${where}.${standIns.length > 0 ? ` The reference solution fills in for ${formatSteps(standIns, setup)}.` : ''}`;
+  const text = joinSentences([
+    scene.standalone && setup.openStandalone
+      ? t('Your file runs on its own.')
+      : t('Your file runs on a simulated cluster.'),
+    standIns.length > 0
+      ? t('The reference solution fills in for {steps}.', { steps: formatSteps(standIns, setup) })
+      : '',
+  ]);
   onEvent({ kind: 'preparing', text, cast: { standIns } });
   const lastAct: SceneEvent[] = [];
   let acts = 0;
@@ -113,52 +126,33 @@ async function simulatePassed(
   setup: SceneSetup,
   onEvent: OnEvent,
 ): Promise<SceneEnd> {
-  const text = 'Your code runs on a simulated cluster with fake machines.';
+  const text = t('Your code runs on a simulated cluster with fake machines.');
   onEvent({ kind: 'preparing', text, cast: { standIns: [] } });
   const { end, sentence } = await playOnce(scene, setup, false, onEvent);
   return { kind: 'end', ok: sentence !== undefined, text: sentence ?? end.text };
 }
 
-function createUnfinishedEnd(next: string): SceneEnd {
-  const text = `The reference solution filled in for the code you haven't written yet. Write ${next}, then watch again.`;
-  return { kind: 'end', ok: false, outcome: 'right', text };
-}
-
-/** Returns the exercise step numbers mentioned in a message. */
-function findSteps(text: string): number[] {
-  return [...text.matchAll(/\bstep (\d+)/g)].map(([, number]) => Number(number));
+/** Returns the task that a NotImplemented error names. The kit's errors are never translated. */
+function findUnimplemented(stack: string): Task | undefined {
+  const [, step, name] = /not implemented yet: (?:step (\d+)|(.*))/.exec(stack) ?? [];
+  return step ? Number(step) : name;
 }
 
 /**
- * Formats functions as `steps 2, 3 and 7` or `steps 2 to 7`. A function without a step is listed by
- * name.
+ * Explains why a file threw or hung. It shows only the error message and the learner's line, not
+ * the whole stack.
  */
-function formatSteps(functions: readonly string[], { standIns }: SceneSetup): string {
-  const steps = [...new Set(functions.flatMap((each) => standIns.get(each) ?? []))];
-  const [first, ...later] = steps.sort((a, b) => a - b).map(String);
-  const others = functions.filter((each) => !standIns.get(each)?.length);
-  const head = first ? [`${later.length > 0 ? 'steps' : 'step'} ${first}`] : [];
-  const isRange = later.length > 1 && steps.at(-1)! - steps[0]! === later.length;
-  return formatList([
-    ...(isRange ? [`${head} to ${later.at(-1)}`] : [...head, ...later]),
-    ...others,
-  ]);
-}
-
-/**
- * Builds the end event for a file that threw or hung. It shows only the error message and the
- * learner's line, not the whole stack.
- */
-function createStoppedEnd(stack: string, setup: SceneSetup): SceneEnd {
+function describeStop(stack: string, setup: SceneSetup): string {
   const at = setup.locate(stack);
-  const where = at ? `line ${at.line} of ${at.file}` : undefined;
   const message = stack.split('\n')[0]!.slice(0, 200).replace(/\.$/, '');
-  const text = message.includes('a loop does not end')
-    ? `The loop ${where ? `on ${where}` : 'in your file'} never ends.`
-    : where
-      ? `Your code threw an error on ${where}: ${message}.`
-      : `The scene couldn't continue with your file: ${message.replace(/^(Error|CoreLost): /, '')}.`;
-  return { kind: 'end', ok: false, outcome: 'stopped', text };
+  if (message.includes('a loop does not end'))
+    return at
+      ? t('The loop on line {line} of {file} never ends.', at)
+      : t('The loop in your file never ends.');
+  if (at)
+    return t('Your code threw an error on line {line} of {file}: {message}.', { ...at, message });
+  const reason = message.replace(/^(Error|CoreLost): /, '');
+  return t("The scene couldn't continue with your file: {reason}.", { reason });
 }
 
 async function playOnce(scene: Scene, setup: SceneSetup, isReference: boolean, onEvent: OnEvent) {
@@ -184,13 +178,15 @@ async function playOnce(scene: Scene, setup: SceneSetup, isReference: boolean, o
     const result = await perform();
     const isRight = typeof result === 'string';
     const text = isRight
-      ? 'Everything went as expected, but the tests check more than this scene does.'
+      ? t('Everything went as expected, but the tests check more than this scene does.')
       : describeMismatch(result);
     const end: SceneEnd = { kind: 'end', ok: false, outcome: isRight ? 'right' : 'wrong', text };
-    return { end, sentence: isRight ? result : undefined };
+    return isRight ? { end, sentence: result } : { end, blamed: result.steps };
   } catch (error) {
     const stack = backend?.failures[0]?.error ?? formatStack(error as Error);
-    return { end: createStoppedEnd(stack, setup), stack };
+    const text = describeStop(stack, setup);
+    const end: SceneEnd = { kind: 'end', ok: false, outcome: 'stopped', text };
+    return { end, stack };
   }
 }
 
@@ -230,12 +226,13 @@ function connect(backend: SimulatedBackend<SceneMachine>, cluster: SceneCluster)
 }
 
 /** Rewrites an event so that nothing in it is attributed to the learner. */
-function asReference(event: SceneEvent): SceneEvent {
+function asReference(event: SceneEvent, { referenceName }: Scene): SceneEvent {
+  const learnerName = event.picture?.parts.find(({ mine }) => mine)?.name;
   const picture: ClusterPicture | undefined =
     event.picture &&
     JSON.parse(JSON.stringify(event.picture), (key, value) => {
       if (key === 'mine') return undefined;
-      return typeof value === 'string' ? value.replace(/^your /, 'the ') : value;
+      return referenceName && value === learnerName ? t(referenceName) : value;
     });
   return { ...event, picture, ...(event.kind === 'call' && { stoodIn: 'all' as const }) };
 }

@@ -1,4 +1,6 @@
 import type { CallPicture, ItemPicture, PartPicture } from '#simulation';
+import { t } from '../../text/messages.ts';
+import { inEnglish, type Phrase, translatePhrase } from './phrase.ts';
 import type { Call, CallSummary, Mismatch, StandaloneStage } from './scene.ts';
 
 /**
@@ -17,12 +19,18 @@ export interface RigResult<T = unknown> {
 /** One segment of a scene. Returns the mismatch if it goes wrong. */
 export type Act = (board: Board) => Promise<Mismatch | undefined>;
 
+/** A behavior that an exercise step requires. */
+export interface Rule {
+  readonly step: number;
+  /** Completes the sentence "The scene expected …". */
+  readonly text: string;
+}
+
 /** The expected and actual items of one row in the picture. */
 export interface Comparison {
-  /** Completes the sentence "The scene expected …". */
-  readonly rule: string;
-  readonly expected: readonly string[];
-  readonly actual: readonly string[];
+  readonly rule: Rule;
+  readonly expected: readonly Phrase[];
+  readonly actual: readonly Phrase[];
   readonly mine: boolean;
 }
 
@@ -83,31 +91,55 @@ export class Board {
    * Fills a row with the actual items and marks the differences. If an item is wrong or out of
    * order, adds a row with the expected ones.
    */
-  compare(name: string, { rule, expected, actual, mine }: Comparison): Mismatch | undefined {
-    const isDuplicate = (text: string, index: number) => actual.indexOf(text) < index;
-    const wrong = actual.find(
-      (text, index) => !expected.includes(text) || isDuplicate(text, index),
-    );
-    const missing = expected.filter((text) => !actual.includes(text));
-    const items = actual.map((text, index): ItemPicture => {
-      if (isDuplicate(text, index)) return { text: `${text} again`, state: 'wrong', mine };
-      return expected.includes(text) ? { text, mine } : { text, state: 'wrong', mine };
-    });
-    if (!wrong)
-      for (const text of missing)
-        items.splice(expected.indexOf(text), 0, { text, state: 'missing' });
-    this.set({ name, items, ...(items.length === 0 && { note: 'nothing' }) });
-    if (actual.join() === expected.join()) return undefined;
-    if (!wrong && missing[0]) return { expected: rule, actual: `"${missing[0]}" is missing` };
-    const expectedItems = (expected.length > 0 ? expected : ['nothing']).map((text) => ({ text }));
-    this.#parts.get(name)!.push({ name: '  should be', items: expectedItems });
-    if (!wrong) return { expected: rule, actual: 'the order is different' };
-    if (expected.includes(wrong)) return { expected: rule, actual: `"${wrong}" appeared twice` };
+  compare(name: string, comparison: Comparison): Mismatch | undefined {
+    const { rule, expected } = comparison;
+    const { items, problem } = diffItems(comparison);
+    const nothing = t('scene::nothing');
+    this.set({ name, items, ...(items.length === 0 && { note: nothing }) });
+    if (problem === undefined) return undefined;
+    if (!items.some(({ state }) => state === 'missing')) {
+      const texts = expected.length > 0 ? expected.map(translatePhrase) : [nothing];
+      this.#parts
+        .get(name)!
+        .push({ name: `  ${t('scene::should be')}`, items: texts.map((text) => ({ text })) });
+    }
+    const { text, step } = rule;
     return {
-      expected: rule,
-      actual: `the result is "${wrong}"${missing[0] ? ` instead of "${missing[0]}"` : ''}`,
+      expected: t('{rule} (step {step})', { rule: text, step }),
+      actual: problem,
+      steps: [step],
     };
   }
+}
+
+/** Marks the wrong items, or else the missing ones, and describes the first difference. */
+function diffItems({ expected, actual, mine }: Comparison): {
+  items: ItemPicture[];
+  problem?: string;
+} {
+  const [expectedIds, actualIds] = [expected.map(inEnglish), actual.map(inEnglish)];
+  const items = actualIds.map((id, index): ItemPicture => {
+    const text = translatePhrase(actual[index]!);
+    if (actualIds.indexOf(id) < index)
+      return { text: t('{item} again', { item: text }), state: 'wrong', mine };
+    return expectedIds.includes(id) ? { text, mine } : { text, state: 'wrong', mine };
+  });
+  if (actualIds.join() === expectedIds.join()) return { items };
+  const wrong = actual.find((_, index) => items[index]!.state === 'wrong');
+  const missing = expected.filter((each) => !actualIds.includes(inEnglish(each)));
+  if (wrong && expectedIds.includes(inEnglish(wrong)))
+    return { items, problem: t('"{item}" appeared twice', { item: translatePhrase(wrong) }) };
+  if (!wrong)
+    for (const each of missing)
+      items.splice(expected.indexOf(each), 0, { text: translatePhrase(each), state: 'missing' });
+  return { items, problem: describeDifference(wrong, missing[0]) };
+}
+
+function describeDifference(wrong: Phrase = '', missing: Phrase = ''): string {
+  const values = { wrong: translatePhrase(wrong), missing: translatePhrase(missing) };
+  if (wrong && missing) return t('the result is "{wrong}" instead of "{missing}"', values);
+  if (wrong) return t('the result is "{wrong}"', values);
+  return missing ? t('"{missing}" is missing', values) : t('the order is different');
 }
 
 /**
@@ -115,8 +147,8 @@ export class Board {
  */
 export function formatEach<T>(
   { value, refused }: RigResult<readonly T[]>,
-  format: (each: T) => string | string[],
-): string[] {
-  if (refused) return [`error ${refused}`];
-  return Array.isArray(value) ? value.flatMap(format) : ['not an array'];
+  format: (each: T) => Phrase | Phrase[],
+): Phrase[] {
+  if (refused) return [() => t('scene::error {reason}', { reason: refused })];
+  return Array.isArray(value) ? value.flatMap(format) : [() => t('not an array')];
 }

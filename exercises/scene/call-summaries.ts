@@ -9,6 +9,7 @@ import {
   type Stored,
   tracePacket,
 } from 'course/kit';
+import { joinItems, joinWithAnd, t } from '../../text/messages.ts';
 import type { Call, CallSummarizer, CallSummary } from './scene.ts';
 import { servicePort } from './web-app.ts';
 
@@ -18,17 +19,14 @@ export function podsWritten({ wrote }: Call, verb: 'create' | 'delete'): string[
   return writes.map(({ key }) => key.split('/')[1]!);
 }
 
-/** Returns a summarizer for a ReplicaSet controller sync that creates or deletes Pods. */
-export function summarizeSync(
-  verb: 'create' | 'delete',
-  meaning: string,
-): CallSummarizer<[string], unknown> {
+/** Returns a summarizer for a ReplicaSet controller sync that creates Pods. */
+export function summarizeSync(meaning: string): CallSummarizer<[string], unknown> {
   return (call) => {
-    const pods = podsWritten(call, verb).map((name) => `Pod ${name}`);
+    const pods = podsWritten(call, 'create').map((name) => `Pod ${name}`);
     if (pods.length === 0) return undefined;
     return {
       asked: `sync("${call.args[0]}")`,
-      answered: `${verb}s ${pods.join(' and ')}`,
+      answered: t('scene::creates {pods}', { pods: joinWithAnd(pods) }),
       meaning,
     };
   };
@@ -39,12 +37,14 @@ export function summarizeFilter({
   args: [pod, { node }],
   result,
 }: Call<[Pod, NodeInfo], Status>): CallSummary {
-  const [name, nodeName] = [pod.metadata?.name, node.metadata?.name];
+  const [name, nodeName] = [pod.metadata?.name, node.metadata!.name!];
   const fits = result.code === 'Success';
   return {
     asked: `filterResources(Pod ${name}, ${nodeName})`,
     answered: fits ? result.code : `${result.code}: ${result.reasons?.join(', ')}`,
-    meaning: fits ? `The Pod fits on ${nodeName}.` : `The scheduler filters out ${nodeName}.`,
+    meaning: fits
+      ? t('The Pod fits on {node}.', { node: nodeName })
+      : t('The scheduler filters out {node}.', { node: nodeName }),
   };
 }
 
@@ -57,15 +57,18 @@ export function summarizeActions(
   meaning: string,
 ): CallSummary {
   const [run] = status.containers;
-  const state = run?.state === 'Exited' ? `exited with code ${run.exitCode}` : 'is running';
+  const state =
+    run?.state === 'Exited'
+      ? t('its container exited with code {code}', { code: String(run.exitCode) })
+      : t('its container is running');
   const actions = [
-    ...(result.createSandbox ? ['create a sandbox'] : []),
-    ...result.kill.map(({ reason }) => `stop a container (${reason})`),
-    ...result.start.map((name) => `start container ${name}`),
+    ...(result.createSandbox ? [t('scene::create a sandbox')] : []),
+    ...result.kill.map(({ reason }) => t('stop a container ({reason})', { reason })),
+    ...result.start.map((name) => t('scene::start container {name}', { name })),
   ];
   return {
-    asked: `computePodActions(Pod ${pod.metadata?.name}, ${run ? `its container ${state}` : 'nothing running'})`,
-    answered: actions.join(', ') || 'nothing to do',
+    asked: `computePodActions(Pod ${pod.metadata?.name}, ${run ? state : t('scene::nothing running')})`,
+    answered: joinItems(actions) || t('scene::nothing to do'),
     meaning,
   };
 }
@@ -91,13 +94,18 @@ export function summarizeRules(
     const outcomes = tracePacket(parseIptables(result), packet, { addresses: [packet.source] });
     const shares = outcomes.flatMap(({ destination, probability }) => {
       const name = findPodName(destination);
-      return name ? [`${Math.round(probability * 100)}% to ${name}`] : [];
+      return name
+        ? [t('{percent}% to {pod}', { percent: Math.round(probability * 100), pod: name })]
+        : [];
     });
     const isRejected = outcomes.every(({ verdict }) => verdict === 'REJECT');
     if (pods.length === 0 ? !isRejected : shares.length !== pods.length) return undefined;
     return {
       asked: `iptablesRules(Services, endpoints, ${node.name})`,
-      answered: `rules for ${address}: ${shares.join(', ') || 'REJECT'}`,
+      answered: t('rules for {address}: {shares}', {
+        address,
+        shares: joinItems(shares) || 'REJECT',
+      }),
       meaning,
     };
   };

@@ -3,9 +3,9 @@
 export { type ClusterPicture, describeCluster, shortName } from '#simulation';
 export type { InformerMove, InformerOutcome } from '#small-cluster';
 export * from '../../text/messages.ts';
-export { formatList, pluralize } from '../../text/words.ts';
 export * from './board.ts';
 export * from './call-summaries.ts';
+export * from './phrase.ts';
 export * from './pictures.ts';
 export type * from './scene.ts';
 export * from './web-app.ts';

@@ -31,18 +31,26 @@ export interface Scene {
    * `stage.call`.
    */
   readonly besideCluster?: true;
+  /**
+   * Replaces the name of the learner's row while the reference solution plays, such as
+   * `msg('scene::the store')` for "your store".
+   */
+  readonly referenceName?: string;
   /** Plays the scene. Returns the closing sentence for a passing file, or the mismatch. */
   play(stage: Stage): Promise<string | Mismatch>;
 }
 
-/**
- * Shown as "The scene expected 3 Pods, but your controller has created 6." Name the responsible
- * step in either field, as `step 4`. If the learner hasn't written that step yet, the reference
- * solution takes over and the scene doesn't fail.
- */
+/** Shown as "The scene expected 3 Pods, but your controller has created 6." */
 export interface Mismatch {
   readonly expected: string;
   readonly actual: string;
+  /** Whole sentences that follow, such as "See step 4." */
+  readonly advice?: string;
+  /**
+   * The exercise steps that may be responsible. If the learner hasn't written any of them yet, the
+   * reference solution takes over and the scene doesn't fail.
+   */
+  readonly steps?: readonly number[];
 }
 
 /** A recorded call to a learner's file. Its values have been through JSON serialization. */

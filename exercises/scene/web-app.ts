@@ -7,6 +7,7 @@ import {
   type Service,
   type Stored,
 } from 'course/kit';
+import { plural, t } from '../../text/messages.ts';
 import type { Stage } from './scene.ts';
 
 /** The port of a scene's Service. It isn't 80, because only root can listen there. */
@@ -41,7 +42,7 @@ export function createWebCommand(replicas: number): string {
 /** Announces a step that scales the `web` Deployment, then scales it. */
 export async function scaleWeb(stage: Stage, replicas: number): Promise<void> {
   await stage.step(
-    `The scene scales the Deployment to ${replicas}.`,
+    t('The scene scales the Deployment to {replicas}.', { replicas }),
     `kubectl scale deployment web --replicas=${replicas}`,
   );
   await stage.cluster.patch('deployments', 'web', { spec: { replicas } });
@@ -60,7 +61,7 @@ export async function createService({ cluster }: Stage): Promise<string> {
 
 /** Waits until exactly `count` Pods are ready, and returns them. */
 export function awaitReady(stage: Stage, count: number): Promise<Stored<Pod>[]> {
-  return stage.until(`${count} ready Pods`, async () => {
+  return stage.until(plural('{count} ready Pod', '{count} ready Pods', count), async () => {
     const pods = await stage.cluster.list('pods');
     const ready = pods.filter((pod) => isPodReady(pod) && !pod.metadata.deletionTimestamp);
     return ready.length === count && ready;

@@ -9,6 +9,7 @@ import {
 } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { t } from '../../../text/messages.ts';
 import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
 import { findFirstFailing } from './find-first-failing.ts';
 import { sanitizeSceneEvent } from './sanitize-scene-event.ts';
@@ -32,7 +33,7 @@ export async function* playScene(
   const stopSignal = signal ? AbortSignal.any([signal, consumerGone.signal]) : consumerGone.signal;
   const emit: Emit = (event) => void events.write(sanitizeSceneEvent(event));
   const playing = play(root, sceneId, emit, stopSignal)
-    .catch((error: Error) => (stopSignal.aborted ? words.stoppedEvent : words.errorEvent(error)))
+    .catch((error: Error) => (stopSignal.aborted ? words.stoppedEvent() : words.errorEvent(error)))
     .then((end) => events.end(sanitizeSceneEvent(end)));
   try {
     yield* events.iterator({ destroyOnReturn: false });
@@ -56,7 +57,7 @@ async function play(
   if (failing && exercises.length > 1) return words.notPassingEvent(failing);
   if (failing) return (await playUnfinished(scene, root, signal, emit)).at(-1)!;
   if (!(await findCluster(root))) {
-    emit(words.startingEvent);
+    emit(words.startingEvent());
     const { own } = chooseOwnParts(clusterTarget, catalog, { workspace: root });
     try {
       await startCluster({ root, own, resumeParts: true });
@@ -65,6 +66,6 @@ async function play(
     }
   }
   const cluster = await findCluster(root);
-  if (!cluster) throw new Error('your cluster has stopped');
+  if (!cluster) throw new Error(t('your cluster has stopped'));
   return playLive(scene, { root, cluster }, { emit, signal });
 }

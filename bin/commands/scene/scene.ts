@@ -3,6 +3,8 @@ import { finaleId, type SceneEvent } from '../../../cluster/index.ts';
 import { exerciseProgress, type LearnerSession } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { escapeControlChars, type Line, plainText, renderLines } from '../../../text/index.ts';
+import { joinItems, joinSentences, t } from '../../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { findExercise } from '../../find-exercise.ts';
 import {
@@ -28,6 +30,7 @@ const readingPauseMs = 600;
  * carry a `picture` (a diagram of the cluster), and the latest one is drawn between steps.
  */
 export async function scene(name: string | undefined, options: SceneOptions): Promise<ExitCode> {
+  if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
   const id = name === undefined ? findLastPassed(session) : findScene(session, name);
   const controller = new AbortController();
@@ -50,7 +53,10 @@ export async function scene(name: string | undefined, options: SceneOptions): Pr
 /** Appends the grade command to the final event of a scene that ran on a simulated cluster. */
 function addAdvice(event: SceneEvent, id: string): SceneEvent {
   if (event.kind !== 'end' || !event.outcome) return event;
-  return { ...event, text: `${event.text} To see what fails: npx course grade ${id}` };
+  return {
+    ...event,
+    text: joinSentences([event.text, t('To see what fails: npx course grade {id}', { id })]),
+  };
 }
 
 /**
@@ -88,7 +94,10 @@ function findScene({ catalog }: LearnerSession, name: string): string {
   const { id, hasScene } = findExercise(catalog, name);
   if (hasScene) return id;
   const scenes = [...catalog.filter((each) => each.hasScene).map((each) => each.id), finaleId];
-  throw new UsageError(`${id} has no scene.`, `Available scenes: ${scenes.join(', ')}.`);
+  throw new UsageError(
+    t('{id} has no scene.', { id }),
+    t('Available scenes: {scenes}.', { scenes: joinItems(scenes) }),
+  );
 }
 
 function findLastPassed({ catalog, progress }: LearnerSession): string {
@@ -99,7 +108,7 @@ function findLastPassed({ catalog, progress }: LearnerSession): string {
     .sort((a, b) => passedAt(b.id)! - passedAt(a.id)!);
   if (last) return last.id;
   throw new UsageError(
-    "A scene shows your code in action, but you haven't passed an exercise that has one yet.",
-    'Specify an exercise, for example: npx course scene start/warm-up',
+    t("A scene shows your code in action, but you haven't passed an exercise that has one yet."),
+    t('Specify an exercise, for example: npx course scene start/warm-up'),
   );
 }

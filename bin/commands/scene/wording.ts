@@ -1,41 +1,55 @@
 import type { SceneEvent } from '../../../cluster/index.ts';
 import type { Exercise } from '../../../exercises/index.ts';
+import { t } from '../../../text/messages.ts';
 
 /** Creates the event shown while the scene's files are being graded. */
 export function checkingEvent(exercises: readonly Exercise[]): SceneEvent {
-  const files = exercises.length === 1 ? exercises[0]!.file : `your ${exercises.length} files`;
-  return { kind: 'preparing', text: `Checking ${files}.` };
+  const text =
+    exercises.length === 1
+      ? t('Checking {file}.', { file: exercises[0]!.file })
+      : t('Checking your {count} files.', { count: exercises.length });
+  return { kind: 'preparing', text };
 }
 
-export const startingEvent: SceneEvent = {
-  kind: 'preparing',
-  text: 'Starting your cluster. It runs until you stop it: npx course cluster down',
-};
+export function startingEvent(): SceneEvent {
+  const text = t('Starting your cluster. It runs until you stop it: npx course cluster down');
+  return { kind: 'preparing', text };
+}
 
-export const stoppedEvent = failureEvent('You stopped the scene.');
+export function stoppedEvent(): SceneEvent {
+  return failureEvent(t('You stopped the scene.'));
+}
 
 /** Creates the event for a file that has never passed, or no longer passes. */
 export function notPassingEvent({ id, file }: Exercise): SceneEvent {
   return failureEvent(
-    `The scene needs your ${file}, which doesn't currently pass. To see what fails: npx course grade ${id}`,
+    t(
+      "The scene needs your {file}, which doesn't currently pass. To see what fails: npx course grade {id}",
+      { file, id },
+    ),
   );
 }
 
 export function startFailedEvent(error: Error): SceneEvent {
   return failureEvent(
-    `Your cluster failed to start: ${summarizeError(error)} For help, run: npx course cluster up`,
+    t('Your cluster failed to start: {error}. For help, run: npx course cluster up', {
+      error: summarizeError(error),
+    }),
   );
 }
 
 export function errorEvent(error: Error): SceneEvent {
   return failureEvent(
-    `The scene couldn't continue: ${summarizeError(error)} Check your cluster with "npx course cluster status", or stop it with "npx course cluster down" and replay the scene.`,
+    t(
+      'The scene couldn\'t continue: {error}. Check your cluster with "npx course cluster status", or stop it with "npx course cluster down" and replay the scene.',
+      { error: summarizeError(error) },
+    ),
   );
 }
 
 /** Truncates the error message, so that the advice after it is never cut off. */
 function summarizeError({ message }: Error): string {
-  return `${message.slice(0, 220).replace(/\.$/, '')}.`;
+  return message.slice(0, 220).replace(/\p{Sentence_Terminal}$/u, '');
 }
 
 function failureEvent(text: string): SceneEvent {

@@ -1,5 +1,5 @@
 import type { FlowLimits } from 'course/kit';
-import type { Mismatch, Scene, StandaloneStage } from '#scene';
+import { type Mismatch, msg, type Scene, type StandaloneStage, t } from '#scene';
 import { exercise, FakeApiserver, type Flow } from './scene/fake-apiserver.ts';
 
 /**
@@ -31,10 +31,11 @@ const sampleSize = { round: 60, max: 600 };
  */
 export const scene: Scene = {
   listens: { [exercise]: [] },
+  referenceName: msg('scene::the flow control'),
   standalone: playStandalone,
   play: async (stage) =>
     (await playStandalone(stage)) ??
-    'In your cluster, your code now decides when users, Pods and leases get a seat.',
+    t('In your cluster, your code now decides when users, Pods and leases get a seat.'),
 };
 
 async function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
@@ -51,7 +52,10 @@ async function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefi
 async function flood(server: FakeApiserver): Promise<Mismatch | undefined> {
   const count = limits.seats + loudQueueLength + 1;
   await server.board.stage.step(
-    `A loud client sends ${count} requests. There are ${limits.seats} seats, and each flow can have ${loudQueueLength} requests waiting.`,
+    t(
+      'A loud client sends {count} requests. There are {seats} seats, and each flow can have {queueLength} requests waiting.',
+      { count, seats: limits.seats, queueLength: loudQueueLength },
+    ),
   );
   await server.open();
   for (let number = 1; number <= count; number++) {
@@ -63,19 +67,19 @@ async function flood(server: FakeApiserver): Promise<Mismatch | undefined> {
 
 async function addQuietClients(server: FakeApiserver): Promise<Mismatch | undefined> {
   await server.board.stage.step(
-    'A quiet client in the same level sends one request, and a node renews its lease.',
+    t('A quiet client in the same level sends one request, and a node renews its lease.'),
   );
   return (await server.arrive('quiet', true)) ?? server.arrive('lease', true);
 }
 
 async function drain(server: FakeApiserver): Promise<Mismatch | undefined> {
-  await server.board.stage.step('The running requests finish one by one.');
+  await server.board.stage.step(t('The running requests finish one by one.'));
   const findOtherWaiting = () => server.list('waiting').find(({ flow }) => flow !== 'loud');
   for (let waiting = findOtherWaiting(); waiting; waiting = findOtherWaiting()) {
     if (server.list('waiting', 'loud').length === 0)
       return {
-        expected: `the ${waiting.flow} request to start soon`,
-        actual: 'it waited behind the whole flood',
+        expected: t('the {flow} request to start soon', { flow: waiting.flow }),
+        actual: t('it waited behind the whole flood'),
       };
     // Show only the first finish and those that give the seat to a flow other than the loud one.
     const mismatch = await server.finish(
@@ -102,15 +106,26 @@ async function keepFlooding(stage: StandaloneStage): Promise<Mismatch | undefine
     new FakeApiserver(stage, singleSeatLimits(queueLength), ['shop', 'blog', 'loud']);
   const longQueueServer = createServer(700);
   await stage.step(
-    "Now there's one seat. Two clients keep 12 requests open, and the loud one sends faster than it's served.",
+    t(
+      "Now there's one seat. Two clients keep 12 requests open, and the loud one sends faster than it's served.",
+    ),
   );
   return (
-    (await findStarvedFlow(longQueueServer, 'while its queue grows')) ??
-    findStarvedFlow(createServer(16), 'while its queue is full')
+    (await findStarvedFlow(
+      longQueueServer,
+      msg('The loud client gets {served} of {total} starts while its queue grows.'),
+    )) ??
+    findStarvedFlow(
+      createServer(16),
+      msg('The loud client gets {served} of {total} starts while its queue is full.'),
+    )
   );
 }
 
-async function findStarvedFlow(server: FakeApiserver, when: string): Promise<Mismatch | undefined> {
+async function findStarvedFlow(
+  server: FakeApiserver,
+  narration: string,
+): Promise<Mismatch | undefined> {
   await server.open();
   const targetOpen = () => ({
     shop: 12,
@@ -124,39 +139,43 @@ async function findStarvedFlow(server: FakeApiserver, when: string): Promise<Mis
     const minServed = total / server.flows.length / 2;
     const starved = server.flows.find((flow) => countServed(flow) < minServed);
     if (!starved || total === sampleSize.round || total === sampleSize.max)
-      server.board.stage.narrate(
-        `The loud client gets ${countServed('loud')} of ${total} starts ${when}.`,
-      );
+      server.board.stage.narrate(t(narration, { served: countServed('loud'), total }));
     if (!starved) return undefined;
     if (total === sampleSize.max)
       return {
-        expected: `each busy flow to get at least ${minServed} of ${total} starts (rule 9)`,
-        actual: `${starved} got ${countServed(starved)}`,
+        expected: t('each busy flow to get at least {minServed} of {total} starts (rule 9)', {
+          minServed,
+          total,
+        }),
+        actual: t('{flow} got {served}', { flow: starved, served: countServed(starved) }),
       };
   }
 }
 
 async function wakeIdleLevel(server: FakeApiserver): Promise<Mismatch | undefined> {
   const { stage } = server.board;
-  await stage.step("Two levels compete for the seat while the jobs' level is idle.");
+  await stage.step(t("Two levels compete for the seat while the jobs' level is idle."));
   await server.open();
   const warmUpMismatch =
     (await server.serve(sampleSize.round, () => ({ lease: 4, shop: 4 }))) ??
     (await server.serve(8, () => ({})));
   if (warmUpMismatch) return warmUpMismatch;
-  stage.narrate("The jobs haven't used any seat time yet.");
-  await stage.step('A job floods the apiserver while a node renews its lease.');
+  stage.narrate(t("The jobs haven't used any seat time yet."));
+  await stage.step(t('A job floods the apiserver while a node renews its lease.'));
   const sendMismatch = (await server.topUp({ job: 8 })) ?? (await server.arrive('lease', false));
   if (sendMismatch) return sendMismatch;
   for (let others = 0; others <= maxStartsBeforeLease; others++) {
     const mismatch = await server.serve(1, () => ({ job: 8 }));
     if (mismatch) return mismatch;
     if (server.list('waiting', 'lease').length === 0)
-      return void stage.narrate('The lease gets the seat.');
+      return void stage.narrate(t('The lease gets the seat.'));
   }
-  stage.narrate('The lease is still waiting.');
+  stage.narrate(t('The lease is still waiting.'));
   return {
-    expected: `at most ${maxStartsBeforeLease} other requests to start before the lease (rule 10)`,
-    actual: 'the jobs keep getting the seat. An idle level must not save up turns',
+    expected: t('at most {max} other requests to start before the lease (rule 10)', {
+      max: maxStartsBeforeLease,
+    }),
+    actual: t('the jobs keep getting the seat'),
+    advice: t('An idle level must not save up turns.'),
   };
 }

@@ -3,15 +3,20 @@ import {
   Board,
   type Call,
   formatEach,
+  joinPhrases,
   type Mismatch,
+  msg,
   type RigResult,
+  type Rule,
   type Scene,
   type Stage,
   type StandaloneStage,
+  t,
 } from '#scene';
 
 const exercise = 'apiserver/registry';
-const [learnerPartName, storedPartName] = ['your registry', 'web in etcd'];
+const learnerPartName = msg('scene::your registry');
+const storedPartName = msg('web in etcd');
 const webKey = '/registry/deployments/default/web';
 const clusterCreate = 'Registry.create';
 
@@ -27,9 +32,9 @@ interface Request {
   readonly client: string;
   readonly method: 'create' | 'update' | 'updateStatus';
   readonly body: WebDeployment;
-  readonly rule: string;
-  /** The expected response: `version 3`, or the error. */
-  readonly expectedResponse: string;
+  readonly rule: Rule;
+  /** The version that was written, or the reason for the error. */
+  readonly expectedResponse: { readonly version: number } | { readonly reason: string };
   /** The expected contents of etcd afterward. */
   readonly expectedStored: WebDeployment;
 }
@@ -41,63 +46,66 @@ interface Request {
  */
 export const scene: Scene = {
   listens: { [exercise]: [clusterCreate] },
+  referenceName: msg('scene::the registry'),
   standalone: playStandalone,
   play: async (stage) => (await playStandalone(stage)) ?? createInCluster(stage),
 };
 
 function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const parts = [
-    { name: 'client 1' },
-    { name: learnerPartName, mine: true },
-    { name: storedPartName, note: 'nothing' },
+    { name: t('scene::client 1') },
+    { name: t(learnerPartName), mine: true },
+    { name: t(storedPartName), note: t('scene::nothing') },
   ];
   return new Board(stage, exercise, parts).play([create, update, race, updateStatus, watch]);
 }
 
 async function create(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 1: Client 1 creates the Deployment web. Then client 2 tries the same name.',
+    t('Step 1: Client 1 creates the Deployment web. Then client 2 tries the same name.'),
     'kubectl create deployment web --image=v1',
   );
   const shared = { method: 'create', expectedStored: createWeb(1, 'v1') } as const;
   return (
     (await send(board, {
       ...shared,
-      client: 'client 1',
+      client: t('scene::client 1'),
       body: createWeb(1, 'v1'),
-      rule: 'web to be stored, with the revision of its write (step 1)',
-      expectedResponse: 'version 2',
+      rule: { step: 1, text: t('web to be stored, with the revision of its write') },
+      expectedResponse: { version: 2 },
     })) ??
     send(board, {
       ...shared,
-      client: 'client 2',
+      client: t('scene::client 2'),
       body: createWeb(9, 'v9'),
-      rule: 'the second web to be rejected (step 1)',
-      expectedResponse: 'error AlreadyExists',
+      rule: { step: 1, text: t('the second web to be rejected') },
+      expectedResponse: { reason: 'AlreadyExists' },
     })
   );
 }
 
 async function update(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 2: Both clients have read version 2. Client 1 sets 3 replicas. Then client 2 sends its stale copy with a new image.',
+    t(
+      'Step 2: Both clients have read version 2. Client 1 sets 3 replicas. Then client 2 sends its stale copy with a new image.',
+    ),
     'kubectl replace -f web.yaml',
   );
   const shared = { method: 'update', expectedStored: createWeb(3, 'v1') } as const;
   return (
     (await send(board, {
       ...shared,
-      client: 'client 1',
+      client: t('scene::client 1'),
       body: createWeb(3, 'v1', { version: 2 }),
-      rule: "client 1's update to be stored (step 2)",
-      expectedResponse: 'version 3',
+      rule: { step: 2, text: t("client 1's update to be stored") },
+      expectedResponse: { version: 3 },
     })) ??
     send(board, {
       ...shared,
-      client: 'client 2',
+      client: t('scene::client 2'),
       body: createWeb(1, 'v2', { version: 2 }),
-      rule: 'the stale copy to be rejected, so no update is lost (step 2)',
-      expectedResponse: 'error Conflict',
+      rule: { step: 2, text: t('the stale copy to be rejected, so no update is lost') },
+      expectedResponse: { reason: 'Conflict' },
     })
   );
 }
@@ -108,47 +116,52 @@ async function update(board: Board): Promise<Mismatch | undefined> {
  */
 async function race(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Client 2 retries without a version. Between your read and your write, a controller writes "ready 1".',
+    t(
+      'Client 2 retries without a version. Between your read and your write, a controller writes "ready 1".',
+    ),
   );
   const [kv] = (await board.call<RangeResponse>('etcd.range', webKey)).value!.kvs;
   const concurrentWrite = { ...JSON.parse(kv!.value), status: { ready: 1 } };
   await board.call('etcd.putFirst', webKey, JSON.stringify(concurrentWrite));
   return send(board, {
-    client: 'client 2',
+    client: t('scene::client 2'),
     method: 'update',
     body: createWeb(3, 'v2'),
-    rule: 'both the new image and "ready 1" to be kept (step 2)',
-    expectedResponse: 'version 5',
+    rule: { step: 2, text: t('both the new image and "ready 1" to be kept') },
+    expectedResponse: { version: 5 },
     expectedStored: createWeb(3, 'v2', { ready: 1 }),
   });
 }
 
 async function updateStatus(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 3: A controller reports "ready 3". Its copy has a stale spec.',
+    t('Step 3: A controller reports "ready 3". Its copy has a stale spec.'),
     'kubectl replace --subresource=status -f web.yaml',
   );
   return send(board, {
-    client: 'controller',
+    client: t('scene::controller'),
     method: 'updateStatus',
     body: createWeb(1, 'v1', { ready: 3 }),
-    rule: 'only the status to change (step 3)',
-    expectedResponse: 'version 6',
+    rule: { step: 3, text: t('only the status to change') },
+    expectedResponse: { version: 6 },
     expectedStored: createWeb(3, 'v2', { ready: 3 }),
   });
 }
 
 async function watch(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 4: A watcher asks for all changes after version 5. Then db is created and web is deleted.',
+    t(
+      'Step 4: A watcher asks for all changes after version 5. Then db is created and web is deleted.',
+    ),
     'kubectl get deployments --watch --output-watch-events',
   );
   await board.call('watcher.open', 'default', { resourceVersion: '5' });
-  board.remove('controller');
+  board.remove(t('scene::controller'));
   await board.call('registry.create', { metadata: { name: 'db' } });
   await board.call('registry.delete', 'default', 'web');
-  const [rule, remaining] = ['web to be deleted (step 2)', await readStored(board)];
-  const storeMismatch = board.compare(storedPartName, {
+  const rule = { step: 2, text: t('web to be deleted') };
+  const remaining = await readStored(board);
+  const storeMismatch = board.compare(t(storedPartName), {
     rule,
     expected: [],
     actual: remaining,
@@ -160,16 +173,16 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
     return `${resourceVersion}: ${type} ${name}`;
   });
   const mismatch = board.compare('watcher', {
-    rule: 'each change after version 5, once, with its version (step 4)',
+    rule: { step: 4, text: t('each change after version 5, once, with its version') },
     expected: ['6: MODIFIED web', '7: ADDED db', '8: DELETED web'],
     actual,
     mine: events.mine,
   });
   await board.showCall(events, {
-    asked: 'watch(after version 5).drain()',
-    answered: actual.join(', ') || 'no events',
+    asked: t('watch(after version 5).drain()'),
+    answered: joinPhrases(actual) || t('scene::no events'),
     meaning: '',
-    arrow: { from: learnerPartName, to: 'watcher', label: 'events' },
+    arrow: { from: t(learnerPartName), to: 'watcher', label: t('scene::events') },
   });
   return storeMismatch ?? mismatch;
 }
@@ -179,17 +192,17 @@ async function send(board: Board, request: Request): Promise<Mismatch | undefine
   const { client, method, body, rule, expectedStored } = request;
   const result = await board.call<WebDeployment>(`registry.${method}`, body);
   const { mine } = result;
-  const answered = formatResponse(result);
-  board.remove('client 1', 'client 2', learnerPartName, storedPartName);
+  const response = () => formatResponse(result);
+  board.remove(t('scene::client 1'), t('scene::client 2'), t(learnerPartName), t(storedPartName));
   const responseMismatch = board.compare(client, {
     rule,
-    expected: [request.expectedResponse],
-    actual: [answered],
+    expected: [() => formatExpected(request)],
+    actual: [response],
     mine,
   });
-  board.set({ name: learnerPartName, mine: true });
+  board.set({ name: t(learnerPartName), mine: true });
   const actual = await readStored(board);
-  const storeMismatch = board.compare(storedPartName, {
+  const storeMismatch = board.compare(t(storedPartName), {
     rule,
     expected: formatFields(expectedStored),
     actual,
@@ -198,9 +211,14 @@ async function send(board: Board, request: Request): Promise<Mismatch | undefine
   const rejection = result.refused && { to: client, label: result.refused };
   await board.showCall(result, {
     asked: `${method}(web: ${formatFields(body).join(', ')})`,
-    answered,
+    answered: response(),
     meaning: '',
-    arrow: { from: learnerPartName, to: storedPartName, label: 'write', ...rejection },
+    arrow: {
+      from: t(learnerPartName),
+      to: t(storedPartName),
+      label: t('scene::write'),
+      ...rejection,
+    },
   });
   return storeMismatch ?? responseMismatch;
 }
@@ -212,25 +230,25 @@ async function readStored(board: Board): Promise<string[]> {
 
 async function createInCluster(stage: Stage): Promise<string> {
   const board = new Board(stage, exercise, [
-    { name: learnerPartName, mine: true },
+    { name: t(learnerPartName), mine: true },
     { name: 'etcd' },
   ]);
   await stage.step(
-    'Now the scene creates a ConfigMap in your cluster.',
+    t('Now the scene creates a ConfigMap in your cluster.'),
     'kubectl create configmap settings',
   );
   await stage.cluster.create('configmaps', { metadata: { name: 'settings' } });
   await stage.show(clusterCreate, ({ result }: Call<[ConfigMap], Stored<ConfigMap>>) => {
     if (result?.metadata.name !== 'settings') return undefined;
-    const answered = `version ${result.metadata.resourceVersion}`;
+    const answered = t('scene::version {version}', { version: result.metadata.resourceVersion });
     board.set({
       name: 'etcd',
       items: [{ text: `settings, ${answered}`, state: 'new', mine: true }],
     });
-    const arrow = { from: learnerPartName, to: 'etcd', label: 'write' };
+    const arrow = { from: t(learnerPartName), to: 'etcd', label: t('scene::write') };
     return { asked: 'create(ConfigMap settings)', answered, meaning: '', arrow };
   });
-  return 'Every object in your cluster now goes through your registry.';
+  return t('Every object in your cluster now goes through your registry.');
 }
 
 function createWeb(
@@ -252,7 +270,13 @@ function formatFields({ metadata, spec, status }: WebDeployment): string[] {
 }
 
 function formatResponse({ value, refused }: RigResult<WebDeployment>): string {
-  if (refused) return `error ${refused}`;
+  if (refused) return t('scene::error {reason}', { reason: refused });
   const version = value?.metadata?.resourceVersion;
-  return version ? `version ${version}` : 'no version';
+  return version ? t('scene::version {version}', { version }) : t('no version');
+}
+
+function formatExpected({ expectedResponse: response }: Request): string {
+  return 'reason' in response
+    ? t('scene::error {reason}', response)
+    : t('scene::version {version}', response);
 }

@@ -1,5 +1,5 @@
 import type { ObjectEvent } from 'course/kit';
-import type { InformerMove as Move, Scene, Stage } from '#scene';
+import { type InformerMove as Move, type Scene, type Stage, t } from '#scene';
 import { exercise, MismatchError, Pipeline, replicas } from './scene/pipeline.ts';
 
 /**
@@ -24,14 +24,16 @@ export const scene: Scene = {
       if (error instanceof MismatchError) return error.mismatch;
       throw error;
     }
-    return 'Every controller in your cluster now uses your cache and your queue.';
+    return t('Every controller in your cluster now uses your cache and your queue.');
   },
 };
 
 /** Lists the existing Pods, then registers a second handler late. */
 async function initialList(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
-    `A controller wants ${replicas} Pods, which already exist. Your informer lists them.`,
+    t('A controller wants {replicas} Pods, which already exist. Your informer lists them.', {
+      replicas,
+    }),
     'kubectl get pods --show-labels',
   );
   const heard: string[] = [];
@@ -41,13 +43,17 @@ async function initialList(stage: Stage, pipeline: Pipeline): Promise<void> {
     { heard },
     { asked: '#fill(web-1, web-2, web-3)', arrow: ['apiserver', 'cache', 'list'] },
   );
-  await stage.step('A second handler registers late. It must be notified of every Pod too.');
-  await pipeline.run([{ do: 'join' }], { heard }, { arrow: ['cache', 'handler', 'all Pods'] });
+  await stage.step(t('A second handler registers late. It must be notified of every Pod too.'));
+  await pipeline.run(
+    [{ do: 'join' }],
+    { heard },
+    { arrow: ['cache', 'handler', t('scene::all Pods')] },
+  );
 }
 
 async function watch(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
-    'The scene changes web-1 and deletes web-2.',
+    t('The scene changes web-1 and deletes web-2.'),
     'kubectl label pod web-1 version=v2 --overwrite',
     'kubectl delete pod web-2',
   );
@@ -68,7 +74,7 @@ async function watch(stage: Stage, pipeline: Pipeline): Promise<void> {
 
 async function relist(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
-    'The scene deletes web-3, but the event is lost. Your informer relists.',
+    t('The scene deletes web-3, but the event is lost. Your informer relists.'),
     'kubectl delete pod web-3',
   );
   await pipeline.delete('web-3');
@@ -76,14 +82,14 @@ async function relist(stage: Stage, pipeline: Pipeline): Promise<void> {
   await pipeline.run(
     [pipeline.list()],
     { heard },
-    { asked: '#replace(web-1, web-4)', arrow: ['apiserver', 'cache', 'new list'] },
+    { asked: '#replace(web-1, web-4)', arrow: ['apiserver', 'cache', t('scene::new list')] },
   );
   await replacePod(pipeline);
 }
 
 async function queueKeys(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
-    'The scene deletes web-4 and adds its key twice. A worker must replace it once.',
+    t('The scene deletes web-4 and adds its key twice. A worker must replace it once.'),
     'kubectl delete pod web-4',
   );
   await pipeline.delete('web-4');
@@ -97,14 +103,14 @@ async function queueKeys(stage: Stage, pipeline: Pipeline): Promise<void> {
       add,
     ],
     { queue: ['web-4', 'web-1'] },
-    { asked: 'add(web-4), add(web-1), add(web-4)', arrow: ['handler', 'queue', '3 keys'] },
+    { asked: 'add(web-4), add(web-1), add(web-4)', arrow: ['handler', 'queue', t('3 keys')] },
   );
   await pipeline.run(
     [{ do: 'get' }],
     { taken: ['web-4'] },
-    { arrow: ['queue', 'worker', 'a key'] },
+    { arrow: ['queue', 'worker', t('scene::a key')] },
   );
-  await stage.step('The key is added again while a worker holds it. It must wait for "done".');
+  await stage.step(t('The key is added again while a worker holds it. It must wait for "done".'));
   await pipeline.run([add], { queue: ['web-1'] }, { arrow: ['handler', 'queue', 'web-4'] });
   await replacePod(pipeline);
   await pipeline.run(
@@ -116,7 +122,7 @@ async function queueKeys(stage: Stage, pipeline: Pipeline): Promise<void> {
 
 async function processKeys(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
-    'The scene deletes web-5. The first sync fails, so your worker must retry.',
+    t('The scene deletes web-5. The first sync fails, so your worker must retry.'),
     'kubectl delete pod web-5',
   );
   await pipeline.delete('web-5');
@@ -124,17 +130,17 @@ async function processKeys(stage: Stage, pipeline: Pipeline): Promise<void> {
   await pipeline.run(
     [{ do: 'connect' }, watchEvent(pipeline, 'DELETED', 'web-5')],
     { queue: keys },
-    { arrow: ['handler', 'queue', 'a key'] },
+    { arrow: ['handler', 'queue', t('scene::a key')] },
   );
   await pipeline.run(
     [{ do: 'work', fails: true }],
     { taken: keys, queue: keys },
-    { asked: 'processNextWorkItem(), and sync throws', arrow: ['queue', 'worker', 'web-5'] },
+    { asked: t('processNextWorkItem(), and sync throws'), arrow: ['queue', 'worker', 'web-5'] },
   );
   await pipeline.run(
     [{ do: 'work', fails: false }],
     { taken: keys, queue: [] },
-    { asked: 'processNextWorkItem(), and sync returns', arrow: ['queue', 'worker', 'web-5'] },
+    { asked: t('processNextWorkItem(), and sync returns'), arrow: ['queue', 'worker', 'web-5'] },
   );
   await replacePod(pipeline);
 }

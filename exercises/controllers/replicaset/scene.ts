@@ -3,21 +3,24 @@ import {
   type Call,
   type ClusterPicture,
   createWebCommand,
+  joinItems,
   listPods,
   type Mismatch,
   mapPods,
-  pluralize,
+  msg,
+  plural,
   podsWritten,
   type Scene,
   type Stage,
   scaleWeb,
   shortName,
+  t,
   webDeployment,
   webSpec,
 } from '#scene';
+import { blame, exercise, type Overshoot, overshootSuspects, suspects } from './scene/suspects.ts';
 
-const exercise = 'controllers/replicaset';
-const learnerPartName = 'your controller';
+const learnerPartName = msg('scene::your controller');
 /**
  * How long the deleted Pod takes to terminate. After `polls` polls, even a lagging cache has seen
  * that it's terminating.
@@ -39,15 +42,16 @@ export const scene: Scene = {
   // The lag exposes a controller that doesn't track its pending creates (its "expectations"), and
   // so creates the same Pods twice.
   lags: { pods: lag.ms },
+  referenceName: msg('scene::the controller'),
   async play(stage) {
     drawCount(stage, 3);
-    await stage.step('The scene creates a Deployment that wants 3 Pods.', createWebCommand(3));
+    await stage.step(t('The scene creates a Deployment that wants 3 Pods.'), createWebCommand(3));
     await stage.cluster.create('deployments', slowDeployment(3));
     return (
       (await watchScaling(stage, 0, 3)) ??
       (await losePod(stage)) ??
       (await shrink(stage)) ??
-      'Your controller now creates the Pods for every Deployment in your cluster.'
+      t('Your controller now creates the Pods for every Deployment in your cluster.')
     );
   },
 };
@@ -71,7 +75,7 @@ function slowDeployment(replicas: number): Deployment {
 async function losePod(stage: Stage): Promise<Mismatch | undefined> {
   const { name } = (await stage.cluster.list('pods'))[0]!.metadata;
   await stage.step(
-    'The scene deletes one of the Pods, which takes a while to terminate.',
+    t('The scene deletes one of the Pods, which takes a while to terminate.'),
     `kubectl delete pod ${name}`,
   );
   const url = `/api/v1/namespaces/${stage.namespace}/pods/${name}`;
@@ -111,87 +115,85 @@ async function watchScaling(stage: Stage, from: number, to: number): Promise<Mis
     const pods = podsWritten(call, verb).map(shortName);
     if (findExcess())
       overshoot ??= pods.length > needed[verb] ? 'at once' : polls < lag.polls ? 'early' : 'late';
-    const label = `${verb} ${pluralize(pods.length, 'Pod')}`;
+    const { label, answered } = describeWrites(verb, pods);
     return {
-      asked: "sync(web's ReplicaSet)",
-      answered: `${verb}s ${pods.join(', ')}`,
+      asked: t("sync(web's ReplicaSet)"),
+      answered,
       meaning: findExcess()
-        ? `That makes ${writeCounts[verb]}, but it only needed ${needed[verb]}.`
+        ? t('That makes {total}, but it only needed {needed}.', {
+            total: writeCounts[verb],
+            needed: needed[verb],
+          })
         : '',
-      arrow: { from: learnerPartName, to: pods[0]!, label },
+      arrow: { from: t(learnerPartName), to: pods[0]!, label },
     };
-  });
-  const mismatchWithAdvice = async (expected: string, actual: string, suspects: string) => ({
-    expected,
-    actual: `${actual}. Check ${(await isActiveWrong(stage)) ? 'isActive (step 1)' : suspects}`,
   });
   const excess = findExcess();
   if (excess)
-    return mismatchWithAdvice(
-      `${pluralize(needed[excess], 'Pod')} to be ${excess}d`,
-      `your controller ${excess}d ${writeCounts[excess]}`,
+    return blame(
+      stage,
       overshootSuspects[excess][overshoot!],
+      describeExcess(excess, needed[excess], writeCounts[excess]),
     );
   if (isLate())
-    return mismatchWithAdvice(
-      'a new Pod right away',
-      'none appeared while the old one was terminating',
-      'claimOf (step 2), #podCreated and #podDeleted (step 7)',
-    );
+    return blame(stage, suspects.handlers, {
+      expected: t('a new Pod right away'),
+      actual: t('none appeared while the old one was terminating'),
+    });
   if (count === to) return undefined;
-  return mismatchWithAdvice(
-    pluralize(to, 'Pod'),
-    `after ten seconds there ${count === 1 ? 'is' : 'are'} ${count || 'none'}`,
-    `#adjust (step ${count < to ? 3 : 6})`,
-  );
-}
-
-/**
- * When a controller created or deleted too many Pods: in a single sync, in a later sync before its
- * cache caught up, or after that.
- */
-type Overshoot = 'at once' | 'early' | 'late';
-
-/** The code that the learner should check for each kind of overshoot. */
-const overshootSuspects = {
-  create: {
-    'at once': '#adjust (step 3)',
-    early: 'the expectations in sync and #adjust (step 4)',
-    late: 'claimOf (step 2)',
-  },
-  delete: {
-    'at once': 'podsToDelete (step 5) and #adjust (step 6)',
-    early: 'the expectations in #adjust (step 6)',
-    late: 'claimOf (step 2)',
-  },
-} as const;
-
-/**
- * Calls `isActive` directly with the kinds of Pods that the scene uses. Every count depends on it,
- * so it's the first suspect when the scene fails.
- */
-async function isActiveWrong(stage: Stage): Promise<boolean> {
-  const deletionTimestamp = '2025-01-01T00:00:00Z';
-  for (const [metadata, phase, expected] of [
-    [{ name: 'web' }, 'Pending', true],
-    [{ name: 'web' }, 'Running', true],
-    [{ name: 'web', deletionTimestamp }, 'Running', false],
-  ] as const) {
-    const pod = { metadata, spec: webSpec(), status: { phase } };
-    if (Boolean((await stage.call(exercise, 'isActive', pod)).result) !== expected) return true;
-  }
-  return false;
+  return blame(stage, count < to ? suspects.creating : suspects.deleting, {
+    expected: plural('{count} Pod', '{count} Pods', to),
+    actual:
+      count === 0
+        ? t('after ten seconds there are none')
+        : plural(
+            'after ten seconds there is {count}',
+            'after ten seconds there are {count}',
+            count,
+          ),
+  });
 }
 
 const verbs = ['create', 'delete'] as const;
+type Verb = (typeof verbs)[number];
+
+function describeWrites(verb: Verb, names: readonly string[]): { label: string; answered: string } {
+  const pods = joinItems(names);
+  if (verb === 'create')
+    return {
+      label: plural('create {count} Pod', 'create {count} Pods', names.length),
+      answered: t('scene::creates {pods}', { pods }),
+    };
+  return {
+    label: plural('delete {count} Pod', 'delete {count} Pods', names.length),
+    answered: t('scene::deletes {pods}', { pods }),
+  };
+}
+
+function describeExcess(verb: Verb, needed: number, count: number): Mismatch {
+  if (verb === 'create')
+    return {
+      expected: plural('{count} Pod to be created', '{count} Pods to be created', needed),
+      actual: t('your controller created {count}', { count }),
+    };
+  return {
+    expected: plural('{count} Pod to be deleted', '{count} Pods to be deleted', needed),
+    actual: t('your controller deleted {count}', { count }),
+  };
+}
 
 function drawCount(stage: Stage, desired: number): void {
   stage.draw((picture) => {
     const count = countActive(picture);
-    const note = `wants ${pluralize(desired, 'Pod')}, has ${count}`;
+    const note = plural(
+      'wants {count} Pod, has {actual}',
+      'wants {count} Pods, has {actual}',
+      desired,
+      { actual: count },
+    );
     return {
       ...mapPods(picture, (pod) => ({ ...pod, name: shortName(pod.name), mine: true })),
-      parts: [{ name: learnerPartName, mine: true, note, isWrong: count !== desired }],
+      parts: [{ name: t(learnerPartName), mine: true, note, isWrong: count !== desired }],
     };
   });
 }

@@ -3,16 +3,22 @@ import {
   Board,
   type Call,
   formatEach,
+  joinPhrases,
   type Mismatch,
+  msg,
+  type Phrase,
+  type Rule,
   type Scene,
   type Stage,
   type StandaloneStage,
+  t,
+  translatePhrase,
 } from '#scene';
 
 const exercise = 'etcd/watch';
-const learnerPartName = 'your hub';
+const learnerPartName = msg('scene::your hub');
 const clusterDrain = 'WatchHub.drain';
-const tooFarBehind = 'too far behind';
+const tooFarBehind: Phrase = () => t('scene::too far behind');
 
 /**
  * Demonstrates the learner's watch hub, which delivers a store's changes to watchers. Three
@@ -22,14 +28,15 @@ const tooFarBehind = 'too far behind';
  */
 export const scene: Scene = {
   listens: { [exercise]: [clusterDrain] },
+  referenceName: msg('scene::the hub'),
   standalone: playStandalone,
   play: async (stage) => (await playStandalone(stage)) ?? watchInCluster(stage),
 };
 
 async function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const board = new Board(stage, exercise, [
-    { name: 'store' },
-    { name: learnerPartName, mine: true },
+    { name: t('scene::store') },
+    { name: t(learnerPartName), mine: true },
   ]);
   const [first, second, third] = [1, 2, 3].map((n) => new Watcher(board, `watcher ${n}`)) as [
     Watcher,
@@ -48,11 +55,11 @@ async function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefi
 
 async function watchNewChanges(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 1: Watcher 1 starts watching the key a after revision 2. Then a and b change.',
+    t('Step 1: Watcher 1 starts watching the key a after revision 2. Then a and b change.'),
     'etcdctl watch a',
   );
   await watcher.start();
-  const rule = 'each new change to a, exactly once (step 1)';
+  const rule = { step: 1, text: t('each new change to a, exactly once') };
   await applyChanges(board, ['a', 'w'], ['b', 'w'], ['a', 'x']);
   const mismatch = await watcher.drain(rule, ['3: a=w', '5: a=x']);
   if (mismatch) return mismatch;
@@ -62,44 +69,48 @@ async function watchNewChanges(board: Board, watcher: Watcher): Promise<Mismatch
 
 async function replay(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 2: Watcher 2 asks for the changes to a from revision 3 on.',
+    t('Step 2: Watcher 2 asks for the changes to a from revision 3 on.'),
     'etcdctl watch a --rev=3',
   );
   await watcher.start({ startRevision: 3 });
-  const rule = 'every change to a from revision 3 on (step 2)';
+  const rule = { step: 2, text: t('every change to a from revision 3 on') };
   return watcher.drain(rule, ['3: a=w', '5: a=x', '6: a=y']);
 }
 
 async function filter(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   board.remove('watcher 2');
   await board.stage.step(
-    'Step 3: Watcher 3 wants only deletions of a, with the previous value.',
+    t('Step 3: Watcher 3 wants only deletions of a, with the previous value.'),
     'etcdctl put a z; etcdctl del a',
   );
   await watcher.start({ filters: ['noput'], prevKv: true });
   await applyChanges(board, ['a', 'z'], ['a']);
-  return watcher.drain('only the deletion, with the previous value (step 3)', ['8: del a, was z']);
+  return watcher.drain({ step: 3, text: t('only the deletion, with the previous value') }, [
+    withPrevious('8: del a', 'z'),
+  ]);
 }
 
 async function cancel(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 4: Watcher 3 is canceled. Then a is written and deleted again.',
+    t('Step 4: Watcher 3 is canceled. Then a is written and deleted again.'),
     'etcdctl put a v; etcdctl del a',
   );
   await board.call('hub.cancel', watcher.id);
   await applyChanges(board, ['a', 'v'], ['a']);
-  return watcher.drain('no events after cancel (step 4)', []);
+  return watcher.drain({ step: 4, text: t('no events after cancel') }, []);
 }
 
 async function fallBehind(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   board.remove('watcher 3');
   await board.stage.step(
-    'Watcher 1 still needs revision 7, but the store is compacted at revision 8.',
+    t('Watcher 1 still needs revision 7, but the store is compacted at revision 8.'),
     'etcdctl compaction 8',
   );
   await board.call('store.compact', 8);
   await applyChanges(board);
-  return watcher.drain('watcher 1 to learn that it is too far behind (step 4)', [tooFarBehind]);
+  return watcher.drain({ step: 4, text: t('watcher 1 to learn that it is too far behind') }, [
+    tooFarBehind,
+  ]);
 }
 
 /** Applies changes to the store and draws its history. A change without a value is a deletion. */
@@ -114,10 +125,17 @@ async function applyChanges(
     await board.call<KeyValueEvent[]>('store.changes', compactRevision + 1),
     formatEvent,
   );
-  const items = history.map((text) => ({ text }));
+  const items = history.map((event) => ({ text: translatePhrase(event) }));
   const compacted =
-    compactRevision > 0 ? [{ text: `up to ${compactRevision}`, state: 'gone' as const }] : [];
-  board.set({ name: 'store', items: [...compacted, ...items] });
+    compactRevision > 0
+      ? [
+          {
+            text: t('scene::up to {revision}', { revision: compactRevision }),
+            state: 'gone' as const,
+          },
+        ]
+      : [];
+  board.set({ name: t('scene::store'), items: [...compacted, ...items] });
 }
 
 /** A watcher's row in the picture, with everything that it has received. */
@@ -125,7 +143,7 @@ class Watcher {
   id: number | undefined;
   readonly #board: Board;
   readonly #name: string;
-  readonly #received: string[] = [];
+  readonly #received: Phrase[] = [];
 
   constructor(board: Board, name: string) {
     this.#board = board;
@@ -134,10 +152,10 @@ class Watcher {
 
   async start(options: WatchOptions = {}): Promise<void> {
     this.id = (await this.#board.call<number>('hub.watch', 'a', options)).value;
-    this.#board.set({ name: this.#name, note: 'watches a' });
+    this.#board.set({ name: this.#name, note: t('watches a') });
   }
 
-  async drain(rule: string, expectedEvents: readonly string[]): Promise<Mismatch | undefined> {
+  async drain(rule: Rule, expectedEvents: readonly Phrase[]): Promise<Mismatch | undefined> {
     const result = await this.#board.call<WatchResponse[]>('hub.drain', this.id);
     const drained = formatEach(result, formatResponse);
     const expected = [...this.#received, ...expectedEvents];
@@ -151,12 +169,12 @@ class Watcher {
     });
     await this.#board.showCall(result, {
       asked: `drain(${this.#name})`,
-      answered: drained.join(', ') || 'no events',
+      answered: joinPhrases(drained) || t('scene::no events'),
       meaning: '',
       arrow: {
-        from: learnerPartName,
+        from: t(learnerPartName),
         to: this.#name,
-        label: drained.length > 0 ? 'events' : 'no events',
+        label: drained.length > 0 ? t('scene::events') : t('scene::no events'),
       },
     });
     return mismatch;
@@ -165,10 +183,10 @@ class Watcher {
 
 async function watchInCluster(stage: Stage): Promise<string> {
   const key = `/${stage.namespace}/a`;
-  const parts = [{ name: learnerPartName, mine: true }, { name: 'etcdctl' }];
+  const parts = [{ name: t(learnerPartName), mine: true }, { name: 'etcdctl' }];
   const board = new Board(stage, exercise, parts);
   await stage.step(
-    "Now the scene watches a key in your cluster's etcd, then writes to it.",
+    t("Now the scene watches a key in your cluster's etcd, then writes to it."),
     `etcdctl watch ${key}`,
     `etcdctl put ${key} x`,
   );
@@ -177,22 +195,27 @@ async function watchInCluster(stage: Stage): Promise<string> {
   await stage.show(clusterDrain, ({ result }: Call<[number], WatchResponse[]>) => {
     const event = result.flatMap(({ events }) => events).find(({ kv }) => kv.key === key);
     if (!event) return undefined;
-    const text = formatEvent(event);
+    const text = translatePhrase(formatEvent(event));
     board.set({ name: 'etcdctl', items: [{ text, state: 'new', mine: true }] });
-    const arrow = { from: learnerPartName, to: 'etcdctl', label: 'news' };
-    return { asked: "drain(etcdctl's watcher)", answered: text, meaning: '', arrow };
+    const arrow = { from: t(learnerPartName), to: 'etcdctl', label: t('scene::news') };
+    return { asked: t("drain(etcdctl's watcher)"), answered: text, meaning: '', arrow };
   });
-  return 'Every controller in your cluster now receives changes through your hub.';
+  return t('Every controller in your cluster now receives changes through your hub.');
 }
 
-function formatResponse(response: WatchResponse): string[] {
-  if (!Array.isArray(response?.events)) return ['no response'];
+function formatResponse(response: WatchResponse): Phrase[] {
+  if (!Array.isArray(response?.events)) return [() => t('scene::no response')];
   return [...response.events.map(formatEvent), ...(response.canceled ? [tooFarBehind] : [])];
 }
 
-function formatEvent(event: KeyValueEvent): string {
-  if (!event?.kv) return 'no event';
+function formatEvent(event: KeyValueEvent): Phrase {
+  if (!event?.kv) return () => t('scene::no event');
   const { type, kv, prevKv } = event;
   const description = type === 'DELETE' ? `del ${kv.key}` : `${kv.key}=${kv.value}`;
-  return `${kv.modRevision}: ${description}${prevKv ? `, was ${prevKv.value}` : ''}`;
+  const text = `${kv.modRevision}: ${description}`;
+  return prevKv ? withPrevious(text, prevKv.value) : text;
+}
+
+function withPrevious(event: string, value: string): Phrase {
+  return () => t('{event}, was {value}', { event, value });
 }

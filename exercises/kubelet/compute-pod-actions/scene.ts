@@ -1,5 +1,6 @@
 import type { Container, PodSpec } from 'course/kit';
-import type { Mismatch, Scene, Stage } from '#scene';
+import { type Mismatch, msg, type Phrase, type Scene, type Stage, t } from '#scene';
+import { createSandbox, endPod, start, stop } from './scene/actions.ts';
 import { functionName, type PodScenario, PodTracker } from './scene/pod-tracker.ts';
 
 const exitingContainer = (name: string, code: number): Container => ({
@@ -9,11 +10,11 @@ const exitingContainer = (name: string, code: number): Container => ({
 });
 const app = { name: 'app', image: 'web' };
 /**
- * Maps a Pod's observed state to the actions expected in it, both as text. `new` means that it has
- * no sandbox or containers yet.
+ * Maps a Pod's observed state to the actions expected in it. `new` means that it has no sandbox or
+ * containers yet.
  */
-const startupActions = { new: 'create a sandbox, start app', 'app runs': 'do nothing' };
-const initActions = { new: 'create a sandbox, start setup', 'setup runs': 'do nothing' };
+const startupActions = { new: [createSandbox, start('app')], 'app runs': [] };
+const initActions = { new: [createSandbox, start('setup')], 'setup runs': [] };
 
 /**
  * Builds the scenario of a Pod whose container exits with `code`, after which `actions` are
@@ -23,11 +24,11 @@ function exitScenario(
   name: string,
   restartPolicy: PodSpec['restartPolicy'],
   code: number,
-  actions: string,
+  actions: Phrase[],
 ) {
   const spec = { restartPolicy, containers: [exitingContainer('app', code)] };
   const keyState = `app exited with ${code}`;
-  const runs = actions === 'start app' ? 2 : 1;
+  const runs = actions.includes(endPod) ? 1 : 2;
   return {
     name,
     spec,
@@ -39,19 +40,22 @@ function exitScenario(
 }
 
 const exitScenarios: PodScenario[] = [
-  { ...exitScenario('shaky', 'OnFailure', 1, 'start app'), explanation: 'The container restarts.' },
-  { ...exitScenario('job', 'OnFailure', 0, 'end the Pod'), explanation: 'The Pod has finished.' },
-  exitScenario('loop', 'Always', 0, 'start app'),
-  exitScenario('once', 'Never', 1, 'end the Pod'),
+  {
+    ...exitScenario('shaky', 'OnFailure', 1, [start('app')]),
+    explanation: msg('The container restarts.'),
+  },
+  { ...exitScenario('job', 'OnFailure', 0, [endPod]), explanation: msg('The Pod has finished.') },
+  exitScenario('loop', 'Always', 0, [start('app')]),
+  exitScenario('once', 'Never', 1, [endPod]),
 ];
 
 const imageChangeScenario: PodScenario = {
   name: 'web',
   step: 2,
   spec: { containers: [app] },
-  expectedActions: { ...startupActions, 'app runs an old image': 'stop app, start app' },
+  expectedActions: { ...startupActions, 'app runs an old image': [stop('app'), start('app')] },
   keyState: 'app runs an old image',
-  explanation: 'The Pod stays, and its container is replaced.',
+  explanation: msg('The Pod stays, and its container is replaced.'),
   runs: 2,
 };
 
@@ -62,20 +66,20 @@ const initScenarios: PodScenario[] = [
     spec: { initContainers: [exitingContainer('setup', 0)], containers: [app] },
     expectedActions: {
       ...initActions,
-      'setup exited with 0': 'start app',
-      'setup exited with 0, app runs': 'do nothing',
+      'setup exited with 0': [start('app')],
+      'setup exited with 0, app runs': [],
     },
     keyState: 'setup exited with 0',
-    explanation: 'The init container has finished.',
+    explanation: msg('The init container has finished.'),
     runs: 2,
   },
   {
     name: 'stuck',
     step: 4,
     spec: { initContainers: [exitingContainer('setup', 1)], containers: [app] },
-    expectedActions: { ...initActions, 'setup exited with 1': 'start setup' },
+    expectedActions: { ...initActions, 'setup exited with 1': [start('setup')] },
     keyState: 'setup exited with 1',
-    explanation: 'The app container has to wait.',
+    explanation: msg('The app container has to wait.'),
     runs: 2,
   },
 ];
@@ -88,13 +92,13 @@ const sidecarScenario: PodScenario = {
     containers: [app],
   },
   expectedActions: {
-    new: 'create a sandbox, start side',
-    'side runs': 'start app',
-    'side runs, app runs': 'do nothing',
-    'side exited with 1, app runs': 'start side',
+    new: [createSandbox, start('side')],
+    'side runs': [start('app')],
+    'side runs, app runs': [],
+    'side exited with 1, app runs': [start('side')],
   },
   keyState: 'side exited with 1, app runs',
-  explanation: 'The sidecar restarts, and app keeps running.',
+  explanation: msg('The sidecar restarts, and app keeps running.'),
   runs: 3,
 };
 
@@ -105,21 +109,26 @@ const sidecarScenario: PodScenario = {
  */
 export const scene: Scene = {
   listens: { 'kubelet/compute-pod-actions': [functionName] },
+  referenceName: msg('scene::the function'),
   async play(stage) {
     return (
       (await runScenarios(
         stage,
         exitScenarios,
-        'four Pods whose containers exit after two seconds',
+        t('The scene creates four Pods whose containers exit after two seconds.'),
       )) ??
       (await changeImage(stage)) ??
       (await runScenarios(
         stage,
         initScenarios,
-        'two Pods with an init container named setup. One fails',
+        t('The scene creates two Pods with an init container named setup. One fails.'),
       )) ??
-      (await runScenarios(stage, [sidecarScenario], 'a Pod with a crashing sidecar named side')) ??
-      "Every node's kubelet now asks your function what to start and what to stop."
+      (await runScenarios(
+        stage,
+        [sidecarScenario],
+        t('The scene creates a Pod with a crashing sidecar named side.'),
+      )) ??
+      t("Every node's kubelet now asks your function what to start and what to stop.")
     );
   },
 };
@@ -134,10 +143,14 @@ async function runScenarios(
 }
 
 async function changeImage(stage: Stage): Promise<Mismatch | undefined> {
-  const trackers = await createPods(stage, [imageChangeScenario], 'a Pod with a web server');
+  const trackers = await createPods(
+    stage,
+    [imageChangeScenario],
+    t('The scene creates a Pod with a web server.'),
+  );
   const mismatch = await watchPods(stage, trackers, (tracker) => tracker.hasSeen('app runs'));
   if (mismatch) return mismatch;
-  await stage.step('The scene changes the image.', 'kubectl set image pod/web app=web:2');
+  await stage.step(t('The scene changes the image.'), 'kubectl set image pod/web app=web:2');
   const pod = (await stage.cluster.list('pods')).find(({ metadata }) => metadata.name === 'web')!;
   const containers = pod.spec!.containers.map((each) => ({ ...each, image: 'web:2' }));
   await stage.cluster.patch('pods', 'web', { spec: { containers } });
@@ -154,7 +167,7 @@ async function createPods(
     await stage.cluster.delete('pods', metadata.name);
   const trackers = scenarios.map((scenario) => new PodTracker(scenario));
   stage.draw((picture) => PodTracker.draw(picture, trackers));
-  await stage.step(`The scene creates ${description}.`, 'kubectl get pods --watch');
+  await stage.step(description, 'kubectl get pods --watch');
   for (const { name, spec } of scenarios)
     await stage.cluster.create('pods', {
       metadata: { name },
@@ -183,6 +196,9 @@ async function watchPods(
   const stuck = trackers.find((tracker) => !isDone(tracker));
   return (
     findMistake() ??
-    (stuck && { expected: `Pod ${stuck.scenario.name} to make progress`, actual: 'it is stuck' })
+    (stuck && {
+      expected: t('Pod {name} to make progress', { name: stuck.scenario.name }),
+      actual: t('it is stuck'),
+    })
   );
 }

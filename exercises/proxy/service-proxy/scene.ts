@@ -12,24 +12,29 @@ import {
   createService,
   createServiceCommand,
   createWebCommand,
+  joinItems,
   type Mismatch,
   mapPods,
+  msg,
   type Scene,
   type Stage,
   scaleWeb,
   servicePort,
   shortName,
+  t,
   webDeployment,
 } from '#scene';
 
-const partLabel = 'your rules';
+const partLabel = msg('scene::your rules');
 const [replicas, requests] = [4, 24];
 const podPort = 8080;
 /** How far a probability may be off, in percentage points, because learners may round. */
 const tolerancePercent = 1;
 
-/** The percentage of connections that ends at each destination, such as a Pod or `refused`. */
-type Shares = Map<string, number>;
+/** Where a connection ends: a Pod's name, the number of a wrong port, `refused` or `lost`. */
+type Target = string | number;
+/** The percentage of connections that ends at each target. */
+type Shares = Map<Target, number>;
 
 /**
  * Scales a Service from zero Pods to one and then four, and sends it requests through the learner's
@@ -38,12 +43,13 @@ type Shares = Map<string, number>;
  */
 export const scene: Scene = {
   listens: { 'proxy/service-proxy': ['iptablesRules'] },
+  referenceName: msg('scene::the rules'),
   async play(stage) {
     drawCounts(stage);
-    await stage.step('The scene creates a Service with no Pods yet.', createServiceCommand);
+    await stage.step(t('The scene creates a Service with no Pods yet.'), createServiceCommand);
     const address = await createService(stage);
     const withoutPods = await showRules(stage, address, []);
-    await stage.step('The scene adds one Pod to the Service.', createWebCommand(1));
+    await stage.step(t('The scene adds one Pod to the Service.'), createWebCommand(1));
     await stage.cluster.create('deployments', webDeployment(1));
     await showRules(stage, address, await awaitReady(stage, 1));
     await scaleWeb(stage, replicas);
@@ -52,7 +58,7 @@ export const scene: Scene = {
     await sendRequests(stage, address);
     return (
       checkShares(withoutPods, withPods, pods) ??
-      'Your iptables rules now route Service traffic in your cluster.'
+      t('Your iptables rules now route Service traffic in your cluster.')
     );
   },
 };
@@ -70,7 +76,7 @@ async function showRules(stage: Stage, address: string, pods: Stored<Pod>[]): Pr
       if (!args[0].some(isInNamespace) || ready.length !== pods.length) return undefined;
       shares = traceShares(result, address, pods);
       return {
-        asked: `iptablesRules(Service web, ${pods.length} endpoints)`,
+        asked: t('iptablesRules(Service web, {count} endpoints)', { count: pods.length }),
         answered: formatShares(shares),
         meaning: '',
       };
@@ -86,38 +92,51 @@ function traceShares(rules: string, address: string, pods: readonly Stored<Pod>[
   const shares: Shares = new Map();
   for (const outcome of tracePacket(parseIptables(rules), packet, { addresses: [source] })) {
     const pod = pods.find(({ status }) => status?.podIP === outcome.destination);
-    let target = outcome.verdict === 'REJECT' ? 'refused' : 'lost';
+    let target: Target = outcome.verdict === 'REJECT' ? 'refused' : 'lost';
     if (pod && outcome.verdict === 'ACCEPT')
-      target =
-        outcome.port === podPort ? `to ${shortName(pod.metadata.name)}` : `to port ${outcome.port}`;
+      target = outcome.port === podPort ? shortName(pod.metadata.name) : outcome.port;
     shares.set(target, (shares.get(target) ?? 0) + outcome.probability * 100);
   }
   return shares;
 }
 
 function formatShares(shares: Shares): string {
-  return [...shares].map(([target, share]) => `${Math.round(share)}% ${target}`).join(', ');
+  return joinItems([...shares].map(([target, share]) => formatShare(target, Math.round(share))));
+}
+
+function formatShare(target: Target, percent: number): string {
+  if (target === 'refused') return t('{percent}% refused', { percent });
+  if (target === 'lost') return t('{percent}% lost', { percent });
+  if (typeof target === 'number') return t('{percent}% to port {port}', { percent, port: target });
+  return t('{percent}% to {pod}', { percent, pod: target });
 }
 
 async function sendRequests(stage: Stage, address: string): Promise<void> {
   const counts = new Map<string | undefined, number>();
   drawCounts(stage, counts);
   await stage.step(
-    `The scene sends ${requests} requests to the Service.`,
+    t('The scene sends {requests} requests to the Service.', { requests }),
     `curl http://${address}:${servicePort}`,
   );
   for (let sent = 1; sent <= requests; sent++) {
     const pod = await stage.visit(address, servicePort);
     counts.set(pod, (counts.get(pod) ?? 0) + 1);
     if (sent > 3) continue;
-    const call = { from: partLabel, to: pod ? shortName(pod) : 'you', label: `request ${sent}` };
-    stage.narrate(`${pod ? shortName(pod) : 'Nothing'} responds to request ${sent}.`, {
-      ...call,
-      mine: true,
-    });
+    const call = {
+      from: t(partLabel),
+      to: pod ? shortName(pod) : 'you',
+      label: t('scene::request {number}', { number: sent }),
+    };
+    const text = pod
+      ? t('{pod} responds to request {number}.', { pod: shortName(pod), number: sent })
+      : t('Nothing responds to request {number}.', { number: sent });
+    stage.narrate(text, { ...call, mine: true });
   }
   stage.narrate(
-    `${requests - (counts.get(undefined) ?? 0)} of ${requests} requests got a response.`,
+    t('{count} of {total} requests got a response.', {
+      count: requests - (counts.get(undefined) ?? 0),
+      total: requests,
+    }),
   );
 }
 
@@ -128,14 +147,14 @@ async function sendRequests(stage: Stage, address: string): Promise<void> {
 function drawCounts(stage: Stage, counts?: ReadonlyMap<string | undefined, number>): void {
   stage.draw((picture) => {
     const lost = counts?.get(undefined);
-    const note = lost ? `${lost} got no response` : 'for Service web';
+    const note = lost ? t('{lost} got no response', { lost }) : t('for Service web');
     return {
       ...mapPods(picture, (pod) => ({
         ...pod,
         name: shortName(pod.name),
         ...(counts && { requests: counts.get(pod.name) ?? 0 }),
       })),
-      parts: [{ name: partLabel, mine: true, note, isWrong: Boolean(lost) }],
+      parts: [{ name: t(partLabel), mine: true, note, isWrong: Boolean(lost) }],
     };
   });
 }
@@ -149,16 +168,18 @@ function checkShares(
   pods: readonly Stored<Pod>[],
 ): Mismatch | undefined {
   const evenShare = 100 / replicas;
-  const shareOf = ({ metadata }: Stored<Pod>) =>
-    withPods.get(`to ${shortName(metadata.name)}`) ?? 0;
+  const shareOf = ({ metadata }: Stored<Pod>) => withPods.get(shortName(metadata.name)) ?? 0;
   if (pods.some((pod) => Math.abs(shareOf(pod) - evenShare) > tolerancePercent))
     return {
-      expected: `${evenShare}% of the requests to reach each Pod on port ${podPort}`,
-      actual: `your rules send ${formatShares(withPods)}`,
+      expected: t('{percent}% of the requests to reach each Pod on port {port}', {
+        percent: evenShare,
+        port: podPort,
+      }),
+      actual: t('your rules send {shares}', { shares: formatShares(withPods) }),
     };
   if (withoutPods.has('refused')) return undefined;
   return {
-    expected: 'a Service with no Pods to reject connections immediately',
-    actual: 'its client is left waiting',
+    expected: t('a Service with no Pods to reject connections immediately'),
+    actual: t('its client is left waiting'),
   };
 }

@@ -1,6 +1,6 @@
 import type { Node, Pod } from 'course/kit';
 import type { NodeLoad } from '#exercise/start/warm-up';
-import { listPods, mapPods, type Scene, type Stage, webSpec } from '#scene';
+import { listPods, mapPods, type Scene, type Stage, t, webSpec } from '#scene';
 
 const exercise = 'start/warm-up';
 const functionName = 'chooseNode';
@@ -14,7 +14,9 @@ export const scene: Scene = {
     stage.draw((picture) => ({ ...mapPods(picture, (pod) => ({ ...pod, mine: true })), parts }));
     await addBrokenNode(stage);
     await stage.step(
-      'The scene creates six Pods that the default scheduler ignores, so your function has to pick their nodes.',
+      t(
+        'The scene creates six Pods that the default scheduler ignores, so your function has to pick their nodes.',
+      ),
       `kubectl run web-1 --image=web --overrides='{"spec":{"schedulerName":"you"}}'`,
     );
     const spec = { ...webSpec(), schedulerName: 'you' };
@@ -23,9 +25,10 @@ export const scene: Scene = {
     for (const name of podNames) mistakes.push(await schedulePod(stage, name));
     await stage.watch((picture) => listPods(picture).every(({ state }) => state !== 'starting'));
     const actual = mistakes.find(Boolean);
-    if (actual) return { expected: 'each Pod on the ready node with the fewest Pods', actual };
-    const pods = stage.isSimulated ? 'Pods' : 'real Pods';
-    return `Your function placed six ${pods}. Outside this scene, that's the scheduler's job.`;
+    if (actual) return { expected: t('each Pod on the ready node with the fewest Pods'), actual };
+    return stage.isSimulated
+      ? t("Your function placed six Pods. Outside this scene, that's the scheduler's job.")
+      : t("Your function placed six real Pods. Outside this scene, that's the scheduler's job.");
   },
 };
 
@@ -36,7 +39,7 @@ async function addBrokenNode(stage: Stage): Promise<void> {
     spec: { taints: [{ key: 'course/scene', effect: 'NoSchedule' }] },
   });
   await stage.step(
-    'The scene adds a node named "broken", which is empty but not ready.',
+    t('The scene adds a node named "broken", which is empty but not ready.'),
     'kubectl get nodes',
   );
 }
@@ -52,19 +55,32 @@ async function schedulePod(stage: Stage, name: string): Promise<string | undefin
   const { result } = await stage.show(functionName, ({ result }) => ({
     asked: `chooseNode(${loads.map(formatLoad).join(', ')})`,
     answered: String(JSON.stringify(result)),
-    meaning: findNode(result) ? `Pod ${name} goes to ${result}.` : `Pod ${name} must wait.`,
+    meaning: findNode(result)
+      ? t('Pod {name} goes to {node}.', { name, node: String(result) })
+      : t('Pod {name} must wait.', { name }),
     arrow: { from: functionName, to: findNode(result)?.name ?? name, label: name },
   }));
   const node = findNode(result);
-  if (!node) return `${name} is still waiting, because ${JSON.stringify(result)} isn't a node name`;
+  if (!node)
+    return t("{name} is still waiting, because {result} isn't a node name", {
+      name,
+      result: JSON.stringify(result),
+    });
   await stage.cluster.request({
     method: 'POST',
     url: `/api/v1/namespaces/${stage.namespace}/pods/${name}/binding`,
     body: { apiVersion: 'v1', kind: 'Binding', metadata: { name }, target: { name: node.name } },
   });
-  if (!node.ready) return `${name} went to a node that is not ready`;
+  if (!node.ready) return t('{name} went to a node that is not ready', { name });
   const better = loads.find(({ ready, pods }) => ready && pods < node.pods);
-  return better && `${name} went to ${node.name} while ${better.name} had fewer Pods`;
+  return (
+    better &&
+    t('{name} went to {node} while {better} had fewer Pods', {
+      name,
+      node: node.name,
+      better: better.name,
+    })
+  );
 }
 
 async function readLoads({ cluster }: Stage): Promise<NodeLoad[]> {
@@ -81,5 +97,5 @@ function isReady({ status }: Node): boolean {
 }
 
 function formatLoad({ name, pods, ready }: NodeLoad): string {
-  return `${name}: ${ready ? pods : 'not ready'}`;
+  return `${name}: ${ready ? pods : t('not ready')}`;
 }

@@ -1,4 +1,5 @@
 import { type Line, line, wrapLine } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import {
   renderCommand,
   renderSceneEvent,
@@ -14,7 +15,6 @@ import {
   shownEvents,
   shownPicture,
 } from './scene-state.ts';
-import { messages } from './wording.ts';
 
 const maxTextWidth = 96;
 /** Rows reserved for the caption, so that the picture only shrinks for a longer one. */
@@ -55,7 +55,7 @@ export function scenePage(state: SceneState, context: ScreenContext): Line[] {
 function describeWhoseCode(shown: readonly SceneEvent[]): string {
   const castEvent = findCastEvent(shown);
   if (castEvent) return castEvent.text;
-  return shown.some(({ kind }) => kind === 'step') ? messages.liveCluster : '';
+  return shown.some(({ kind }) => kind === 'step') ? t('Your cluster is running your code.') : '';
 }
 
 function listCommands({ events }: SceneState, columns: number): Line[] {
@@ -63,7 +63,10 @@ function listCommands({ events }: SceneState, columns: number): Line[] {
     events.flatMap((event) => (event.kind === 'step' ? event.commands : [])),
   );
   return [
-    ...wrapLine(line(messages.commands, 'strong'), columns),
+    ...wrapLine(
+      line(t("You don't need to run these commands. The scene does it for you."), 'strong'),
+      columns,
+    ),
     ...[...commands].flatMap((command) => renderCommand(command, columns)),
   ];
 }

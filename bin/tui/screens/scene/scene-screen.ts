@@ -1,5 +1,6 @@
 import { finaleId } from '../../../../cluster/index.ts';
 import { fitBlock, indentLines, type Line, line, span } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
@@ -20,7 +21,6 @@ import {
   stepScene,
 } from './scene-state.ts';
 import { watchLive } from './watch-key.ts';
-import { messages } from './wording.ts';
 
 interface SceneKeyContext {
   readonly isOver: boolean;
@@ -36,9 +36,9 @@ interface SceneKeyContext {
 
 const stepBackKey: KeyBinding<SceneState, SceneKeyContext> = {
   keys: ['left', 'h'],
-  description: 'Step back',
-  footer: { rank: 2, label: 'step' },
-  disabledReason: ({ hasPrevious }) => !hasPrevious && 'This is the start of the scene.',
+  description: msg('Step back'),
+  footer: { rank: 2, label: msg('back::step') },
+  disabledReason: ({ hasPrevious }) => !hasPrevious && t('This is the start of the scene.'),
   press: (state) => ({ state: stepScene(state, -1) }),
 };
 
@@ -46,25 +46,25 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
   stepBackKey,
   {
     keys: ['right', 'l'],
-    description: 'Step forward',
-    footer: { rank: 2, label: 'next' },
-    disabledReason: ({ hasNext }) => !hasNext && 'There are no more steps to show.',
+    description: msg('Step forward'),
+    footer: { rank: 2, label: msg('forward::next') },
+    disabledReason: ({ hasNext }) => !hasNext && t('There are no more steps to show.'),
     press: (state) => ({ state: stepScene(state, 1) }),
   },
   {
     keys: ['G', 'end'],
-    description: 'Jump to the end of the scene',
-    footer: { rank: 5, label: 'end' },
-    disabledReason: ({ hasNext }) => !hasNext && 'There are no more steps to show.',
+    description: msg('Jump to the end of the scene'),
+    footer: { rank: 5, label: msg('scene::end') },
+    disabledReason: ({ hasNext }) => !hasNext && t('There are no more steps to show.'),
     press: (state) => ({ state: { ...state, index: state.events.length - 1, beats: 0 } }),
   },
   {
     keys: ['space'],
-    description: 'Pause or resume',
-    footer: ({ paused }) => ({ rank: 1, label: paused ? 'play' : 'pause' }),
+    description: msg('Pause or resume'),
+    footer: ({ paused }) => ({ rank: 1, label: paused ? msg('scene::play') : msg('key::pause') }),
     disabledReason: ({ isOver, reducedMotion }) =>
-      (isOver && 'The scene is over. Press r to replay it.') ||
-      (reducedMotion && 'Autoplay is off. Use the arrow keys to step through the scene.'),
+      (isOver && t('The scene is over. Press r to replay it.')) ||
+      (reducedMotion && t('Autoplay is off. Use the arrow keys to step through the scene.')),
     press: (state) => ({
       state: { ...state, paused: !state.paused },
       effects: [{ effect: 'resume-scene' }],
@@ -72,29 +72,32 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
   },
   {
     keys: ['c'],
-    description: 'Switch between the diagram and the equivalent commands',
-    footer: ({ showsCommands }) => ({ rank: 4, label: showsCommands ? 'diagram' : 'commands' }),
+    description: msg('Switch between the diagram and the equivalent commands'),
+    footer: ({ showsCommands }) => ({
+      rank: 4,
+      label: showsCommands ? msg('key::diagram') : msg('key::commands'),
+    }),
     press: (state) => ({ state: { ...state, showsCommands: !state.showsCommands } }),
   },
   {
     keys: ['enter', ']'],
-    description: "Continue, or return to your file if it doesn't pass yet",
+    description: msg("Continue, or return to your file if it doesn't pass yet"),
     footer: ({ isOver, isUnfinished }) =>
-      isUnfinished ? null : { rank: 1, label: isOver ? 'done' : 'skip' },
+      isUnfinished ? null : { rank: 1, label: isOver ? msg('key::done') : msg('key::skip') },
     press: continueAfterScene,
   },
   {
     keys: ['r'],
-    description: 'Replay the scene',
-    footer: ({ isOver }) => (isOver ? { rank: 2, label: 'replay' } : null),
+    description: msg('Replay the scene'),
+    footer: ({ isOver }) => (isOver ? { rank: 2, label: msg('key::replay') } : null),
     press: (state) => ({ state: { ...state, ...initialPlayback }, effects: playEffects(state) }),
   },
   {
     keys: ['K'],
-    description: 'Watch your live cluster (only you and your code)',
-    footer: ({ isUnfinished }) => (isUnfinished ? null : { rank: 5, label: 'cluster' }),
+    description: msg('Watch your live cluster (only you and your code)'),
+    footer: ({ isUnfinished }) => (isUnfinished ? null : { rank: 5, label: msg('key::cluster') }),
     disabledReason: ({ isOver }) =>
-      !isOver && "The scene is still playing. Press K when it's over.",
+      !isOver && t("The scene is still playing. Press K when it's over."),
     press: watchLive,
   },
   backKey,
@@ -110,7 +113,7 @@ const sceneKeys: readonly KeyBinding<SceneState, SceneKeyContext>[] = [
  */
 export const sceneScreen: Screen<SceneState, SceneKeyContext> = {
   kind: 'scene',
-  modes: { scene: { title: 'Your code in action', keys: sceneKeys } },
+  modes: { scene: { title: msg('Your code in action'), keys: sceneKeys } },
   mode: () => 'scene',
   keyContext: (state, context) => ({
     ...state,
@@ -157,10 +160,13 @@ function continueAfterScene(state: SceneState, context: ScreenContext): Outcome<
 }
 
 function drawHeader({ id }: SceneState, { outline }: ScreenContext): readonly [Line, Line] {
-  const title = id === finaleId ? messages.finale : (lookUpExercise(outline, id)?.title ?? id);
+  const title =
+    id === finaleId
+      ? t("A Pod's journey through your components")
+      : (lookUpExercise(outline, id)?.title ?? id);
   return [
     [
-      span(id === finaleId ? 'my-cluster › ' : `${messages.title} › `, 'muted'),
+      span(id === finaleId ? 'my-cluster › ' : `${t('Your code in action')} › `, 'muted'),
       span(title, 'title'),
     ],
     [],
@@ -169,13 +175,23 @@ function drawHeader({ id }: SceneState, { outline }: ScreenContext): readonly [L
 
 function drawStatus(state: SceneState): Line {
   const end = getEndEvent(state);
-  if (end?.outcome) return line(messages.saveAgain, 'accent');
-  if (end) return end.ok ? line(messages.over, 'muted') : line(messages.failed, 'warning');
+  if (end?.outcome) return line(t('Save your file to replay the scene.'), 'accent');
+  if (end)
+    return end.ok
+      ? line(t('The scene is over.'), 'muted')
+      : line(t('The scene stopped. Press r to replay it, or Enter to continue.'), 'warning');
   const stops = listStops(state);
-  if (stops.length === 0) return line(messages.preparing, 'accent');
+  if (stops.length === 0)
+    return line(t('Preparing the scene. This takes a few seconds …'), 'accent');
   const step = stops.filter((index) => index <= state.index).length;
-  if (state.paused) return line(messages.paused(step, stops.length), 'accent');
-  return line(state.reducedMotion ? messages.playingReducedMotion : messages.playing, 'accent');
+  if (state.paused)
+    return line(t('Paused at step {step} of {total}.', { step, total: stops.length }), 'accent');
+  return line(
+    state.reducedMotion
+      ? t("Playing. When it's over, use the arrow keys to step through the scene.")
+      : t('Playing …'),
+    'accent',
+  );
 }
 
 function drawBody(state: SceneState, context: ScreenContext): Line[] {

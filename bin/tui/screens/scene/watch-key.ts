@@ -1,5 +1,6 @@
 import { warmUpId } from '../../../../content/index.ts';
 import { indentLines, type Line, line, span, wrapLine } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import type { Outcome } from '../../session/outcome.ts';
@@ -48,14 +49,16 @@ export function watchKey<State extends { readonly id: string }>(): KeyBinding<
 > {
   return {
     keys: ['w'],
-    description: 'Watch your code in action (exercises without a ★ must pass first)',
+    description: msg('Watch your code in action (exercises without a ★ must pass first)'),
     footer: ({ done, watchMode }) => ({
       rank: done ? 1 : canWatchBeforePass(watchMode) ? 4 : 7,
-      label: 'watch',
+      label: msg('key::watch'),
     }),
     disabledReason: ({ watchMode, passed }) =>
-      (watchMode === 'none' && messages.notUsed) ||
-      (!passed && !canWatchBeforePass(watchMode) && messages.notPassed),
+      (watchMode === 'none' && t("The live cluster doesn't use this file.")) ||
+      (!passed &&
+        !canWatchBeforePass(watchMode) &&
+        t('You can watch this code in action once it passes.')),
     press: (state, context) =>
       getWatchMode(state.id, context) === 'live'
         ? watchLive(state, context)
@@ -83,8 +86,8 @@ export function watchPromptLines(
 ): Line[] {
   const { description } = messages.byWatchMode[watchMode];
   if (!description) return [];
-  const lines = wrapLine(line(description), width - 2 - panelBorder.columns);
-  const title = [span(messages.watchPrompt, 'accent', 'strong')];
+  const lines = wrapLine(line(t(description)), width - 2 - panelBorder.columns);
+  const title = [span(t('Press w to watch your code in action'), 'accent', 'strong')];
   const height = lines.length + panelBorder.rows;
   return indentLines(
     panel({ title, lines, width: width - 2, height, focused: true, screenReader }),

@@ -2,6 +2,8 @@
 // the simulator responds to each with a moment, which is a snapshot to display. Moments are kept,
 // so the learner can rewind. Each function returns the new state and its effects: `play` starts a
 // run, `play-on` sends it more inputs, and `run-simulation` sets the clock's interval or stops it.
+
+import { t } from '../../../../text/messages.ts';
 import type { SimulationInput } from '../../ports.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
@@ -85,9 +87,12 @@ function sendInput(state: SimulationState, input: SimulationInput): SimulationOu
 /** Sends the selected choice to the simulation. */
 export function applyChoice(state: SimulationState): SimulationOutcome {
   const choice = selectedChoice(state);
-  if (!choice) return { state, message: messages.noChoices };
+  if (!choice) return { state, message: t('There are no choices right now.') };
   if (choice.why !== undefined)
-    return { state, message: messages.unavailable(choice.label, choice.why) };
+    return {
+      state,
+      message: t('Unavailable: {choice}. {reason}', { choice: choice.label, reason: choice.why }),
+    };
   const end = isAtEnd(state) ? getEndReason(state) : null;
   if (end !== null) return { state, message: end };
   if (hasTooManyPending(state)) return { state };

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../text/messages.ts';
 import { isWide } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
@@ -20,7 +21,7 @@ type SimulationKey = KeyBinding<SimulationState, SimulationKeyContext>;
 
 const chooseUpKey: SimulationKey = {
   keys: ['up', 'k'],
-  description: 'Previous choice',
+  description: msg('Previous choice'),
   disabledReason: ifNoChoices,
   press: (state, context) => select(state, context, -1),
 };
@@ -34,33 +35,36 @@ const chooseUpKey: SimulationKey = {
 export const simulationKeys: readonly SimulationKey[] = [
   {
     keys: ['space', 'right', 'l'],
-    description: 'Step forward',
-    footer: { rank: 1, label: 'step' },
+    description: msg('Step forward'),
+    footer: { rank: 1, label: msg('simulation::step') },
     disabledReason: ifOver,
     press: (state, { reducedMotion, screenReader }) =>
       stepManually(hideChoices(state), reducedMotion || screenReader),
   },
   {
     keys: ['left', 'h'],
-    description: 'Step back',
-    footer: { rank: 3, label: 'back' },
+    description: msg('Step back'),
+    footer: { rank: 3, label: msg('rewind::back') },
     disabledReason: ifAtStart,
     press: (state) => stepBack(hideChoices(state)),
   },
   {
     keys: ['r'],
-    description: 'Run or pause',
-    footer: ({ running }) => ({ rank: 2, label: running ? 'pause' : 'run' }),
+    description: msg('Run or pause'),
+    footer: ({ running }) => ({
+      rank: 2,
+      label: running ? msg('key::pause') : msg('simulation::run'),
+    }),
     disabledReason: ifCannotRun,
     press: (state) => toggleRunning(hideChoices(state)),
   },
-  { keys: ['+', '='], description: 'Faster', press: (state) => changePace(state, 1) },
-  { keys: ['-'], description: 'Slower', press: (state) => changePace(state, -1) },
+  { keys: ['+', '='], description: msg('Faster'), press: (state) => changePace(state, 1) },
+  { keys: ['-'], description: msg('Slower'), press: (state) => changePace(state, -1) },
   {
     keys: ['down', 'j'],
-    description: 'Next choice',
+    description: msg('Next choice'),
     footer: ({ choicesVisible, choiceCount }) =>
-      choicesVisible && choiceCount > 1 ? { rank: 3, label: 'choose' } : null,
+      choicesVisible && choiceCount > 1 ? { rank: 3, label: msg('key::choose') } : null,
     pairedWith: chooseUpKey,
     disabledReason: ifNoChoices,
     press: (state, context) => select(state, context, 1),
@@ -68,22 +72,24 @@ export const simulationKeys: readonly SimulationKey[] = [
   chooseUpKey,
   {
     keys: ['enter'],
-    description: 'Apply the selected choice',
+    description: msg('Apply the selected choice'),
     footer: ({ choicesVisible }) =>
-      choicesVisible ? { rank: 1, label: 'apply' } : { rank: 2, label: 'choices' },
+      choicesVisible
+        ? { rank: 1, label: msg('simulation::apply') }
+        : { rank: 2, label: msg('key::choices') },
     disabledReason: ifNoChoices,
     press: (state, context) =>
       areChoicesVisible(state, context) ? confirmChoice(state) : showChoices(state),
   },
   {
     keys: ['g', 'home'],
-    description: 'Jump to the start',
+    description: msg('Jump to the start'),
     disabledReason: ifAtStart,
     press: (state) => pauseRun(state, { type: 'go-to', position: 0 }),
   },
   {
     keys: ['G', 'end'],
-    description: 'Jump to the latest moment',
+    description: msg('Jump to the latest moment'),
     disabledReason: ifNotReady,
     press: (state) => ({
       state: simulationReducer(state, { type: 'go-to', position: state.moments.length - 1 }),
@@ -91,17 +97,17 @@ export const simulationKeys: readonly SimulationKey[] = [
   },
   {
     keys: ['n'],
-    description: 'Restart with a new seed for a different run',
-    footer: ({ choiceCount }) => (choiceCount > 0 ? { rank: 4, label: 'new run' } : null),
+    description: msg('Restart with a new seed for a different run'),
+    footer: ({ choiceCount }) => (choiceCount > 0 ? { rank: 4, label: msg('key::new run') } : null),
     disabledReason: ifNotReady,
     press: (state) => startRun(state, state.seed + 1, state.learnerParts),
   },
   {
     keys: ['w'],
-    description: 'Switch between your code and the reference solution',
-    footer: { rank: 4, label: 'switch code' },
+    description: msg('Switch between your code and the reference solution'),
+    footer: { rank: 4, label: msg('key::switch code') },
     disabledReason: ({ hasLearnerParts }) =>
-      !hasLearnerParts && 'You can use your own code here once it passes its exercise.',
+      !hasLearnerParts && t('You can use your own code here once it passes its exercise.'),
     press: (state) => startRun(state, state.seed, nextLearnerPartSet(state)),
   },
   { ...backKey, press: goBack },
@@ -109,29 +115,29 @@ export const simulationKeys: readonly SimulationKey[] = [
 ];
 
 function ifNotReady({ ready }: SimulationKeyContext): DisabledReason {
-  return !ready && "The simulation isn't ready yet.";
+  return !ready && t("The simulation isn't ready yet.");
 }
 
 function ifOver({ canStep }: SimulationKeyContext): DisabledReason {
-  return !canStep && 'This run is over. Press ← to rewind, or n for a new run.';
+  return !canStep && t('This run is over. Press ← to rewind, or n for a new run.');
 }
 
 function ifAtStart(keyContext: SimulationKeyContext): DisabledReason {
-  return ifNotReady(keyContext) || (!keyContext.canRewind && "You're already at the start.");
+  return ifNotReady(keyContext) || (!keyContext.canRewind && t("You're already at the start."));
 }
 
 function ifCannotRun(keyContext: SimulationKeyContext): DisabledReason {
   return (
     ifOver(keyContext) ||
-    (keyContext.screenReader && 'Autoplay is off for screen readers. Press Space to step.') ||
+    (keyContext.screenReader && t('Autoplay is off for screen readers. Press Space to step.')) ||
     (keyContext.reducedMotion &&
-      'Autoplay is off because REDUCED_MOTION is set. Press Space to step.')
+      t('Autoplay is off because REDUCED_MOTION is set. Press Space to step.'))
   );
 }
 
 function ifNoChoices(keyContext: SimulationKeyContext): DisabledReason {
   return (
-    ifNotReady(keyContext) || (keyContext.choiceCount === 0 && 'There are no choices right now.')
+    ifNotReady(keyContext) || (keyContext.choiceCount === 0 && t('There are no choices right now.'))
   );
 }
 

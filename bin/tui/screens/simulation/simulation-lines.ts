@@ -11,6 +11,7 @@ import {
   withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import {
   getChosenLabel,
   getCurrentMoment,
@@ -18,7 +19,6 @@ import {
   type SimulationState,
   selectedChoice,
 } from './simulation-state.ts';
-import { messages } from './wording.ts';
 
 /**
  * Returns the height of the tallest picture so far. A cluster picture has a row per component and
@@ -78,7 +78,9 @@ function currentMomentLines(
   forScreenReader: boolean,
 ): Line[] {
   const intro =
-    state.position === 0 && state.info ? [...wrapLine([span(state.info.intro)], columns), []] : [];
+    state.position === 0 && state.info
+      ? [...wrapLine([span(t(state.info.intro))], columns), []]
+      : [];
   const over = getCurrentMoment(state)?.over;
   return [
     ...intro,
@@ -86,8 +88,23 @@ function currentMomentLines(
     ...(forScreenReader
       ? narrateNodes(state).flatMap((text) => wrapLine([span(text)], columns))
       : []),
-    ...(over != null ? wrapLine([span(messages.over, 'warning')], columns) : []),
-    ...(isAtEnd(state) ? [] : wrapLine([span(messages.rewound, 'note')], columns)),
+    ...(over != null
+      ? wrapLine(
+          [span(t('This run is over. Press ← to rewind, or n for a new run.'), 'warning')],
+          columns,
+        )
+      : []),
+    ...(isAtEnd(state)
+      ? []
+      : wrapLine(
+          [
+            span(
+              t('Rewound. Press Space to step forward. Acting now changes what happens next.'),
+              'note',
+            ),
+          ],
+          columns,
+        )),
   ];
 }
 
@@ -115,10 +132,10 @@ function momentLines(
   const choiceLabel = getChosenLabel(state, index);
   const title =
     choiceLabel !== null
-      ? messages.learnerChoice(choiceLabel)
+      ? t('You: {choice}', { choice: choiceLabel })
       : index === 0
-        ? messages.start
-        : messages.step(index);
+        ? t('At the start')
+        : t('Step {number}', { number: index });
   if (forScreenReader)
     return [
       [span(title)],
@@ -163,7 +180,7 @@ export function choiceLines(
     ];
     const line = [
       ...text,
-      ...(why ? [span('  unavailable', 'muted')] : []),
+      ...(why ? [span(`  ${t('choice::unavailable')}`, 'muted')] : []),
       ...moreIndicator(index, visible.length, top > 0, top + rows < choices.length),
     ];
     return pickable(
@@ -177,6 +194,6 @@ export function choiceLines(
 
 /** Returns the marker for the first or last row if more choices are hidden above or below. */
 function moreIndicator(index: number, length: number, above: boolean, below: boolean): Line {
-  if (index === 0 && above) return [span('  ▲ more', 'muted')];
-  return index === length - 1 && below ? [span('  ▼ more', 'muted')] : [];
+  if (index === 0 && above) return [span(`  ▲ ${t('choice::more')}`, 'muted')];
+  return index === length - 1 && below ? [span(`  ▼ ${t('choice::more')}`, 'muted')] : [];
 }

@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import type { Screen } from '../screen.ts';
 import { tickSimulation } from './playback.ts';
 import { getSimulationKeyContext, type SimulationKeyContext } from './simulation-key-context.ts';
@@ -10,7 +11,7 @@ import { simulationView } from './simulation-view.ts';
 /** Plays a simulation, either step by step or automatically. */
 export const simulationScreen: Screen<SimulationState, SimulationKeyContext> = {
   kind: 'simulation',
-  modes: { simulation: { title: 'Simulation', keys: simulationKeys } },
+  modes: { simulation: { title: msg('Simulation'), keys: simulationKeys } },
   mode: () => 'simulation',
   keyContext: getSimulationKeyContext,
   initialEffects: ({ id, learnerParts, seed, runId, inputs }) => [

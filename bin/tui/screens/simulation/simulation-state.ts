@@ -1,5 +1,5 @@
+import { t } from '../../../../text/messages.ts';
 import type { SimulationInput, SimulationMoment } from '../../ports.ts';
-import { messages } from './wording.ts';
 
 /** Everything needed to replay a run and return to the same position. */
 export interface SavedRun {
@@ -112,7 +112,9 @@ export function getCurrentMoment(state: SimulationState): SimulationMoment | nul
 export function getEndReason(state: SimulationState): string | null {
   const last = state.moments.at(-1);
   if (last && last.over !== null) return last.over;
-  return state.inputs.length >= maxInputsPerRun ? messages.lengthLimit : null;
+  return state.inputs.length >= maxInputsPerRun
+    ? t('This run has reached its length limit.')
+    : null;
 }
 
 const maxInputsPerRun = 2000;

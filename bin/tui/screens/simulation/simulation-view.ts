@@ -8,6 +8,7 @@ import {
   truncateLine,
   wrapLine,
 } from '../../../../text/index.ts';
+import { joinSentences, t } from '../../../../text/messages.ts';
 import { renderPicture } from '../../../pictures/render-picture.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
@@ -37,30 +38,29 @@ export const simulationView: ScreenView<SimulationState> = {
 
 /** Renders the title, whose code is running, and the current moment. */
 function drawHeader(state: SimulationState, context: ScreenContext): readonly [Line, Line] {
-  const title = state.info?.title ?? lookUpExercise(context.outline, state.id)?.title ?? state.id;
+  const title = state.info
+    ? t(state.info.title)
+    : (lookUpExercise(context.outline, state.id)?.title ?? state.id);
   const partCount = state.parts.length;
-  const whoseCode =
-    state.learnerParts.length === 0
-      ? messages.reference
-      : messages.learnerCode(state.learnerParts, partCount > state.learnerParts.length);
+  const whoseCode = messages.learnerCode(state.learnerParts, partCount > state.learnerParts.length);
   return [
-    [span(title, 'title'), span(`  with ${whoseCode}`, 'muted')],
+    [span(title, 'title'), span(`  ${t('with {whoseCode}', { whoseCode })}`, 'muted')],
     [
       span(
         messages.moment(state.position, Math.max(state.position, state.moments.length - 1)),
         'muted',
       ),
       // The seed only matters once the learner has asked for a different run.
-      span(state.seed === 1 ? '' : `  ${messages.seed(state.seed)}`, 'muted'),
+      span(state.seed === 1 ? '' : `  ${t('seed {seed}', { seed: state.seed })}`, 'muted'),
     ],
   ];
 }
 
 /** Shows whether the simulation is running, or waiting for the learner's code. */
 function drawStatus(state: SimulationState): Line {
-  if (state.running) return [span(messages.running, 'accent')];
+  if (state.running) return [span(t('Running. Press r to pause.'), 'accent')];
   return countPending(state) > 0 && state.learnerParts.length > 0 && state.moments.length > 0
-    ? [span(messages.waiting, 'muted')]
+    ? [span(t('waiting for your code …'), 'muted')]
     : [];
 }
 
@@ -107,9 +107,9 @@ function drawPlaceholder({ error, learnerParts }: SimulationState, context: Scre
   const { columns } = context.size;
   const text =
     error === null
-      ? messages.loading
+      ? t('Loading …')
       : learnerParts.length > 0
-        ? `${error} ${messages.retryWithoutFiles}`
+        ? joinSentences([error, t('Or press w to run it without your files.')])
         : error;
   const lines = wrapLine([span(text, error === null ? 'muted' : 'warning')], columns - 4);
   return fitBlock([[], ...indentLines(lines, '  ')], columns, bodyRows(context.size));
@@ -125,14 +125,14 @@ function drawSideBySide(
   const { screenReader } = context;
   const picturePanel = panel({
     screenReader,
-    title: [span(getCurrentMoment(state)?.chapter ?? state.info?.title ?? '', 'strong')],
+    title: [span(getCurrentMoment(state)?.chapter ?? t(state.info?.title ?? ''), 'strong')],
     lines: picture,
     width,
     height: layout.picture + panelBorder.rows,
   });
   const log = panel({
     screenReader,
-    title: [span(messages.whatHappened, 'strong')],
+    title: [span(t('What happened'), 'strong')],
     lines: logLines(state, layout.log.columns, layout.log.rows, false),
     width,
     height: layout.log.rows + panelBorder.rows,
@@ -171,7 +171,9 @@ function drawStacked(
       columns,
       layout.picture,
     ),
-    ...(layout.picture > 0 ? [ruleLine(columns, isCropped ? messages.tooNarrow : chapter)] : []),
+    ...(layout.picture > 0
+      ? [ruleLine(columns, isCropped ? t('The diagram is cut off. It needs 80 columns.') : chapter)]
+      : []),
     ...fitBlock(indentLines(log, ' '), columns, layout.log.rows),
   ];
 }
@@ -179,15 +181,15 @@ function drawStacked(
 /** Renders the rule between the picture and the log, with an optional caption. */
 function ruleLine(columns: number, text: string): Line {
   const caption = text ? [span('─ ', 'border'), span(`${text} `, 'muted')] : [];
-  return [...caption, span('─'.repeat(columns - lineWidth(caption)), 'border')];
+  return [...caption, span('─'.repeat(Math.max(0, columns - lineWidth(caption))), 'border')];
 }
 
 /** Says what Enter does, and the selection's position if some choices are hidden. */
 function choicesNote(state: SimulationState, rows: number): string {
   const choices = getCurrentMoment(state)?.choices ?? [];
-  if (choices.length <= rows) return messages.choicesHint;
+  if (choices.length <= rows) return t('Enter to apply');
   const index = choices.findIndex(({ id }) => id === selectedChoice(state)?.id);
-  return `${index + 1} of ${choices.length}, ${messages.choicesHint}`;
+  return t('{number} of {total}, Enter to apply', { number: index + 1, total: choices.length });
 }
 
 function choicesPanel(
@@ -198,7 +200,7 @@ function choicesPanel(
   const innerWidth = choices.columns - panelBorder.columns;
   return panel({
     screenReader: context.screenReader,
-    title: [span(messages.choices, 'strong')],
+    title: [span(t('Choices'), 'strong')],
     note: [span(choicesNote(state, choices.rows - panelBorder.rows), 'muted')],
     lines: choiceLines(state, innerWidth, choices.rows - panelBorder.rows, true),
     width: choices.columns,

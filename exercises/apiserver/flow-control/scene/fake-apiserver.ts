@@ -1,8 +1,8 @@
 import type { FlowDecision, FlowLimits } from 'course/kit';
-import { Board, type Mismatch, pluralize, type RigResult, type StandaloneStage } from '#scene';
+import { Board, type Mismatch, msg, plural, type RigResult, type StandaloneStage, t } from '#scene';
 
 export const exercise = 'apiserver/flow-control';
-const learnerPartName = 'your flow control';
+const learnerPartName = msg('scene::your flow control');
 const maxDrawnRequests = 8;
 /**
  * The priority level of each flow. A flow is one client's requests, and only `loud` may be
@@ -41,7 +41,7 @@ export class FakeApiserver {
   #now = 0;
 
   constructor(stage: StandaloneStage, limits: FlowLimits, flows: readonly Flow[]) {
-    this.board = new Board(stage, exercise, [{ name: learnerPartName, mine: true }]);
+    this.board = new Board(stage, exercise, [{ name: t(learnerPartName), mine: true }]);
     this.flows = flows;
     this.#limits = limits;
     this.#draw(false);
@@ -109,10 +109,13 @@ export class FakeApiserver {
     shouldShow: () => boolean,
   ): Promise<Mismatch | undefined> {
     if (!Array.isArray(result.value))
-      return { expected: 'an array of decisions', actual: `${asked} didn't return an array` };
+      return {
+        expected: t('an array of decisions'),
+        actual: t("{call} didn't return an array", { call: asked }),
+      };
     const descriptions: string[] = [];
     let arrow = {
-      from: learnerPartName,
+      from: t(learnerPartName),
       to: formatQueueName(tracked.flow),
       label: formatRequest(tracked),
     };
@@ -120,22 +123,25 @@ export class FakeApiserver {
       const target = this.list('waiting').find(({ id }) => id === decision?.id);
       if (!target)
         return {
-          expected: 'decisions about waiting requests',
-          actual: `${asked} decided on request ${decision?.id}, which isn't waiting`,
+          expected: t('decisions about waiting requests'),
+          actual: t("{call} decided on request {id}, which isn't waiting", {
+            call: asked,
+            id: decision?.id,
+          }),
         };
       const starts = decision.do === 'start';
       target.state = starts ? 'running' : 'refused';
       if (starts) this.#running.push(target);
       descriptions.push(`${starts ? 'start' : 'refuse'} ${formatRequest(target)}`);
       arrow = {
-        from: learnerPartName,
-        to: starts ? 'seats' : 'refused',
+        from: t(learnerPartName),
+        to: starts ? t('scene::seats') : t('scene::refused'),
         label: formatRequest(target),
       };
     }
     this.#draw(result.mine);
     const mismatch = this.#findViolation(result.value);
-    const answered = descriptions.join(', ') || 'no decision';
+    const answered = descriptions.join(', ') || t('no decision');
     if (mismatch || shouldShow())
       await this.board.showCall(result, { asked, answered, meaning: '', arrow });
     return mismatch;
@@ -148,24 +154,38 @@ export class FakeApiserver {
     const rejected = this.list('refused').find(({ flow }) => flow !== 'loud');
     if (running > seats)
       return {
-        expected: `at most ${pluralize(seats, 'request')} to run`,
-        actual: `${running} are running`,
+        expected: plural(
+          'at most {count} request to run',
+          'at most {count} requests to run',
+          seats,
+        ),
+        actual: t('{count} are running', { count: running }),
       };
     if (running < seats && this.list('waiting').length > 0)
-      return { expected: 'no free seat while a request is waiting', actual: 'a seat is free' };
+      return {
+        expected: t('no free seat while a request is waiting'),
+        actual: t('a seat is free'),
+      };
     if (loud > queueLength)
       return {
-        expected: `at most ${queueLength} requests per flow to wait`,
-        actual: `${loud} are waiting`,
+        expected: t('at most {queueLength} requests per flow to wait', { queueLength }),
+        actual: t('{count} are waiting', { count: loud }),
       };
     if (rejected)
-      return { expected: `the ${rejected.flow} request to get a seat`, actual: 'it was rejected' };
+      return {
+        expected: t('the {flow} request to get a seat', { flow: rejected.flow }),
+        actual: t('it was rejected'),
+      };
     const invalid = decisions.find((each) => each.do !== 'start' && each.code !== 429);
     if (!invalid) return undefined;
     const { do: action, code } = invalid as { do?: unknown; code?: unknown };
     return {
-      expected: 'a start, or a rejection with 429',
-      actual: `request ${invalid.id} got do: ${JSON.stringify(action)}, code: ${JSON.stringify(code)}`,
+      expected: t('a start, or a rejection with 429'),
+      actual: t('request {id} got do: {action}, code: {code}', {
+        id: invalid.id,
+        action: JSON.stringify(action),
+        code: JSON.stringify(code),
+      }),
     };
   }
 
@@ -174,14 +194,16 @@ export class FakeApiserver {
       this.board.set({
         name,
         items: list.slice(0, maxDrawnRequests).map((each) => ({ text: format(each), mine })),
-        ...(list.length > maxDrawnRequests && { note: `${list.length} total` }),
+        ...(list.length > maxDrawnRequests && {
+          note: t('scene::{count} total', { count: list.length }),
+        }),
       });
-    set('seats', this.#running);
+    set(t('scene::seats'), this.#running);
     for (const flow of this.flows)
       set(formatQueueName(flow), this.list('waiting', flow), ({ id }) => `${id}`);
-    set('refused', this.list('refused'), ({ id }) => `${id}`);
+    set(t('scene::refused'), this.list('refused'), ({ id }) => `${id}`);
     const served = this.flows.map((flow) => `${flow} ${this.list('done', flow).length}`);
-    this.board.set({ name: 'served', note: served.join(', ') });
+    this.board.set({ name: t('scene::served'), note: served.join(', ') });
   }
 }
 
@@ -190,5 +212,5 @@ function formatRequest({ id, flow }: TrackedRequest): string {
 }
 
 function formatQueueName(flow: Flow): string {
-  return `${flow} waits`;
+  return t('{flow} waits', { flow });
 }

@@ -1,6 +1,16 @@
 import type { Pod, Stored } from 'course/kit';
 import type { InformerMove as Move, InformerOutcome as Outcome } from '#scene';
-import { type Call, listPods, type Mismatch, pluralize, type Stage, webSpec } from '#scene';
+import {
+  type Call,
+  joinItems,
+  listPods,
+  type Mismatch,
+  msg,
+  plural,
+  type Stage,
+  t,
+  webSpec,
+} from '#scene';
 import type { ItemPicture, PartPicture } from '#simulation';
 
 export const exercise = 'controllers/informer-workqueue';
@@ -14,10 +24,26 @@ export const replicas = 3;
  */
 type Expected = Partial<Pick<Outcome, 'heard' | 'queue' | 'taken'>>;
 
+const rowNames = {
+  apiserver: 'apiserver',
+  cache: msg('scene::cache'),
+  handler: msg('scene::handler'),
+  queue: msg('scene::queue'),
+  worker: msg('scene::worker'),
+};
+
+/** The narration for each row that an arrow can point to. */
+const arrivals = {
+  cache: msg('The cache receives "{label}".'),
+  handler: msg('The handler receives "{label}".'),
+  queue: msg('The queue receives "{label}".'),
+  worker: msg('The worker receives "{label}".'),
+};
+
 /** How a move is shown. It appears as a call only if `asked`, the text of that call, is set. */
 interface MoveCaption {
   readonly asked?: string;
-  readonly arrow: readonly [from: string, to: string, label: string];
+  readonly arrow: readonly [from: keyof typeof rowNames, to: keyof typeof arrivals, label: string];
 }
 
 /** Thrown to end the scene at the first mismatch. */
@@ -126,16 +152,19 @@ export class Pipeline {
       taken: diffItems(last.taken, expected.taken ?? last.taken),
     };
     const [from, to, label] = arrow;
+    const call = { from: t(rowNames[from]), to: t(rowNames[to]), label };
     const mismatch = this.#findMismatch(expected);
     if (asked) {
-      const [row, items] = this.step < 4 ? ['cache', last.cache] : ['queue', last.queue];
-      const caption = { asked, answered: `the ${row} ${describeItems(items)}`, meaning: '' };
+      const answered =
+        this.step < 4
+          ? describeItems(last.cache, msg('the cache has {items}'), msg('the cache is empty'))
+          : describeItems(last.queue, msg('the queue has {items}'), msg('the queue is empty'));
       await stage.show('pipeline.play', ({ args }: Call<[Move[]]>) =>
         args[0].length === this.#moves.length
-          ? { ...caption, arrow: { from, to, label } }
+          ? { asked, answered, meaning: '', arrow: call }
           : undefined,
       );
-    } else stage.narrate(`The ${to} receives "${label}".`, { from, to, label });
+    } else stage.narrate(t(arrivals[to], { label }), call);
     if (mismatch) throw new MismatchError(await this.#showConsequences(mismatch));
   }
 
@@ -145,24 +174,30 @@ export class Pipeline {
     if (hasMismatch(this.#rows.cache)) {
       const stale = cache.filter((each) => !this.#listStored().includes(each));
       const missing = this.#listStored().filter((each) => !cache.includes(each));
-      const problem =
-        stale.length > 0 ? `still ${describeItems(stale)}` : `is missing ${missing.join(', ')}`;
-      return { expected: 'a cache that matches the apiserver', actual: `your cache ${problem}` };
+      const actual =
+        stale.length > 0
+          ? t('your cache still has {items}', { items: joinItems(stale) })
+          : t('your cache is missing {items}', { items: joinItems(missing) });
+      return { expected: t('a cache that matches the apiserver'), actual };
     }
     if (hasMismatch(this.#rows.heard))
       return {
-        expected: `the handler to receive ${expected.heard!.join(', ')}`,
-        actual: `it received ${heard.join(', ') || 'nothing'}`,
+        expected: t('the handler to receive {items}', { items: joinItems(expected.heard!) }),
+        actual: describeItems(heard, msg('it received {items}'), msg('it received nothing')),
       };
     if (hasMismatch(this.#rows.taken))
       return {
-        expected: `the worker to get ${expected.taken}`,
-        actual: `it ${describeItems(taken, 'has no key')}`,
+        expected: t('the worker to get {key}', { key: String(expected.taken) }),
+        actual: describeItems(taken, msg('it has {items}'), msg('it has no key')),
       };
     if (!expected.queue || String(expected.queue) === String(queue)) return undefined;
     return {
-      expected: `${expected.queue.join(', ') || 'no key'} in the queue`,
-      actual: `your queue ${describeItems(queue)}`,
+      expected: describeItems(
+        expected.queue,
+        msg('{items} in the queue'),
+        msg('no key in the queue'),
+      ),
+      actual: describeItems(queue, msg('your queue has {items}'), msg('your queue is empty')),
     };
   }
 
@@ -170,7 +205,7 @@ export class Pipeline {
    * Shows the consequences of a mismatch by acting like a controller that trusts the cache and the
    * queue. From step 4 on, every worker that gets the deleted Pod's key replaces it.
    */
-  async #showConsequences({ expected, actual }: Mismatch): Promise<Mismatch> {
+  async #showConsequences(mismatch: Mismatch): Promise<Mismatch> {
     const { cache, heard, queue, taken } = this.#lastOutcome;
     const held = this.step === 4 ? this.#moves.filter((move) => move.do === 'get').length : 0;
     const workers =
@@ -181,14 +216,22 @@ export class Pipeline {
     for (let i = 0; i < count; i++) await this.create();
     const { size } = this.#pods;
     const hasWrongCount = size !== replicas;
-    if (hasWrongCount) this.#note = `wants ${pluralize(replicas, 'Pod')}, has ${size}`;
+    if (hasWrongCount)
+      this.#note = plural(
+        'wants {count} Pod, has {actual}',
+        'wants {count} Pods, has {actual}',
+        replicas,
+        { actual: size },
+      );
     await this.settle();
-    return {
-      expected,
-      actual: hasWrongCount
-        ? `${actual}. That leaves ${pluralize(size, 'Pod')} instead of ${replicas}`
-        : actual,
-    };
+    if (!hasWrongCount) return mismatch;
+    const advice = plural(
+      'That leaves {count} Pod instead of {replicas}.',
+      'That leaves {count} Pods instead of {replicas}.',
+      size,
+      { replicas },
+    );
+    return { ...mismatch, advice };
   }
 
   #listStored(): string[] {
@@ -197,14 +240,15 @@ export class Pipeline {
 
   #drawParts(): PartPicture[] {
     const { cache, heard, queue, taken } = this.#rows;
-    const noteIfLater = (step: number) => (this.step < step ? { note: `from step ${step}` } : {});
+    const noteIfLater = (step: number) =>
+      this.step < step ? { note: t('from step {step}', { step }) } : {};
     return [
-      { name: 'apiserver', items: this.#listStored().map((text) => ({ text })) },
-      { name: 'cache', mine: true, items: cache },
-      { name: 'handler', items: heard },
-      { name: 'queue', mine: this.step >= 4, items: queue, ...noteIfLater(4) },
+      { name: t(rowNames.apiserver), items: this.#listStored().map((text) => ({ text })) },
+      { name: t(rowNames.cache), mine: true, items: cache },
+      { name: t(rowNames.handler), items: heard },
+      { name: t(rowNames.queue), mine: this.step >= 4, items: queue, ...noteIfLater(4) },
       {
-        name: 'worker',
+        name: t(rowNames.worker),
         mine: this.step === 5,
         items: taken,
         note: this.#note,
@@ -228,6 +272,7 @@ function diffItems(actual: readonly string[], expected: readonly string[]): Item
   return [...items, ...unmatched.map((text): ItemPicture => ({ text, state: 'missing' }))];
 }
 
-function describeItems(items: readonly string[], emptyText = 'is empty'): string {
-  return items.length > 0 ? `has ${items.join(', ')}` : emptyText;
+/** Fills in the `{items}` of a message, or uses `emptyMessage` if there are none. */
+function describeItems(items: readonly string[], message: string, emptyMessage: string): string {
+  return items.length > 0 ? t(message, { items: joinItems(items) }) : t(emptyMessage);
 }

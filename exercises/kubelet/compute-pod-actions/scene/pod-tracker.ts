@@ -3,14 +3,21 @@ import {
   type ActionsCall,
   type CallSummary,
   type ClusterPicture,
+  inEnglish,
+  joinItems,
   type Mismatch,
   mapPods,
+  msg,
+  type Phrase,
+  t,
+  translatePhrase,
 } from '#scene';
 import type { ItemPicture } from '#simulation';
+import { formatActions, listActions } from './actions.ts';
 
 /** The name of the function that the learner implements. */
 export const functionName = 'computePodActions';
-const partLabel = 'your function';
+const partLabel = msg('scene::your function');
 const sandboxStep = 3;
 
 /** A Pod in the scene, and the actions that the learner's function should return for it. */
@@ -20,10 +27,10 @@ export interface PodScenario {
   /** The exercise step that handles this Pod once it has a sandbox. */
   readonly step: number;
   /**
-   * The actions that the brief requires, keyed by the Pod's observed state. Other states aren't
-   * checked.
+   * The actions that the brief requires, keyed by the Pod's observed state in English. Other states
+   * aren't checked.
    */
-  readonly expectedActions: Readonly<Record<string, string>>;
+  readonly expectedActions: Readonly<Record<string, readonly Phrase[]>>;
   /** The observed state that the scene waits for. */
   readonly keyState: string;
   /** Explains the call in the key state. If absent, that call is shown only if it's wrong. */
@@ -66,7 +73,10 @@ export class PodTracker {
       );
     return {
       ...mapPods(picture, (pod) => ({ ...pod, mine: isMine(pod.name) })),
-      parts: [{ name: partLabel, mine: true, note: 'controls the runs of these Pods:' }, ...rows],
+      parts: [
+        { name: t(partLabel), mine: true, note: t('controls the runs of these Pods:') },
+        ...rows,
+      ],
     };
   }
 
@@ -88,61 +98,73 @@ export class PodTracker {
       const mine = (this.#items.get(run.id) ?? { mine: this.#startedByLearner.get(run.name) }).mine;
       this.#items.set(run.id, { text: describeRun(run, call), mine });
     }
-    const [observed, actions] = [describePodState(call), listActions(call)];
+    const [observed, actions] = [inEnglish(() => describePodState(call)), listActions(call)];
     const mine = !call.stoodIn?.length;
     for (const started of call.result.start) this.#startedByLearner.set(started, mine);
-    const [expected, answered] = [expectedActions[observed], actions.join(', ') || 'do nothing'];
+    const [expected, answered] = [expectedActions[observed], formatActions(actions)];
     const isFirst = !this.hasSeen(observed);
     this.#seenStates.add(observed);
     if (!expected || this.mistake) return undefined;
-    const asked = `${functionName}(Pod ${name}: ${observed})`;
+    const state = describePodState(call);
+    const asked = `${functionName}(Pod ${name}: ${state})`;
     const summary = {
       asked,
       answered,
-      arrow: { from: partLabel, to: name, label: answered, mine },
+      arrow: { from: t(partLabel), to: name, label: answered, mine },
     };
-    if (answered === expected)
+    if (actions.map(inEnglish).join() === expected.map(inEnglish).join())
       return isFirst && observed === keyState && explanation
-        ? { ...summary, meaning: explanation }
+        ? { ...summary, meaning: t(explanation) }
         : undefined;
-    this.#markMistake(actions, expected === 'do nothing' ? [] : expected.split(', '));
+    this.#markMistake(actions, expected);
+    const blamed = observed === 'new' ? sandboxStep : step;
     this.mistake = {
-      expected: `"${expected}" for Pod ${name} (${observed})`,
-      actual: `your function returned "${answered}". See step ${observed === 'new' ? sandboxStep : step}`,
+      expected: t('"{actions}" for Pod {name} ({state})', {
+        actions: formatActions(expected),
+        name,
+        state,
+      }),
+      actual: t('your function returned "{actions}"', { actions: answered }),
+      advice: t('See step {step}.', { step: blamed }),
+      steps: [blamed],
     };
     return { ...summary, meaning: '' };
   }
 
   /** Shows the first wrong or missing action. A row only has space for one next to the runs. */
-  #markMistake(actions: readonly string[], expected: readonly string[]): void {
-    const wrong = actions.filter((text) => !expected.includes(text));
-    const text = wrong[0] ?? expected.find((each) => !actions.includes(each));
-    if (text) this.#items.set(text, { text, state: wrong.length > 0 ? 'wrong' : 'missing' });
+  #markMistake(actions: readonly Phrase[], expected: readonly Phrase[]): void {
+    const wrong = findExtra(actions, expected);
+    const action = wrong ?? findExtra(expected, actions);
+    if (action)
+      this.#items.set(inEnglish(action), {
+        text: translatePhrase(action),
+        state: wrong ? 'wrong' : 'missing',
+      });
   }
 }
 
 /** Describes the latest run of each container, such as `setup exited with 0, app runs`. */
 function describePodState(call: ActionsCall): string {
   const [{ spec }, { sandboxes, containers: runs }] = call.args;
-  if (sandboxes.length + runs.length === 0) return 'new';
-  if (sandboxes[0]?.state !== 'Ready' || sandboxes[0].ip === '') return 'no sandbox';
-  return [...(spec!.initContainers ?? []), ...spec!.containers]
-    .flatMap(({ name }) => runs.find((run) => run.name === name) ?? [])
-    .map((run) => describeRun(run, call))
-    .join(', ');
+  if (sandboxes.length + runs.length === 0) return t('scene::new');
+  if (sandboxes[0]?.state !== 'Ready' || sandboxes[0].ip === '') return t('scene::no sandbox');
+  const latest = [...(spec!.initContainers ?? []), ...spec!.containers].flatMap(
+    ({ name }) => runs.find((run) => run.name === name) ?? [],
+  );
+  return joinItems(latest.map((run) => describeRun(run, call)));
 }
 
 function describeRun({ name, state, exitCode, specHash }: RuntimeContainer, { args }: ActionsCall) {
-  if (state === 'Exited') return `${name} exited with ${exitCode}`;
-  if (state !== 'Running') return `${name} starts`;
+  if (state === 'Exited')
+    return t('scene::{name} exited with {code}', { name, code: String(exitCode) });
+  if (state !== 'Running') return t('scene::{name} starts', { name });
   const container = args[0].spec!.containers.find((each) => each.name === name);
-  return `${name} runs${container && hashContainer(container) !== specHash ? ' an old image' : ''}`;
+  return container && hashContainer(container) !== specHash
+    ? t('{name} runs an old image', { name })
+    : t('scene::{name} runs', { name });
 }
 
-function listActions({ args: [, { containers: runs }], result }: ActionsCall): string[] {
-  return [
-    ...(result.createSandbox ? ['create a sandbox'] : result.killPod ? ['end the Pod'] : []),
-    ...result.kill.map(({ id }) => `stop ${runs.find((run) => run.id === id)?.name ?? id}`),
-    ...result.start.map((name) => `start ${name}`),
-  ];
+/** Returns the first action that isn't among the others. */
+function findExtra(actions: readonly Phrase[], others: readonly Phrase[]): Phrase | undefined {
+  return actions.find((action) => !others.map(inEnglish).includes(inEnglish(action)));
 }

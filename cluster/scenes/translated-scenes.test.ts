@@ -1,0 +1,65 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, afterEach, expect, it } from 'vitest';
+import { drawCluster } from '#simulation';
+import { readMessages } from '../../content/index.ts';
+import { readCatalog } from '../../exercises/index.ts';
+import { courseRoot } from '../../grader/index.ts';
+import { setMessages } from '../../text/messages.ts';
+import { finaleId, loadScene } from './load-scene.ts';
+import { playUnfinished, rehearseScene } from './rehearse-scene.ts';
+import type { SceneEvent } from './scene-event.ts';
+import { unfinishedFiles } from './testing/unfinished-files.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'course-translated-'));
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+afterEach(() => setMessages(undefined));
+
+const chinese = readMessages(courseRoot, 'zh-CN')!;
+/** Translates every message the same way, which breaks any code that compares or parses them. */
+const indistinct = {
+  ...chinese,
+  messages: Object.fromEntries(Object.keys(chinese.messages).map((id) => [id, '?'])),
+};
+const sceneIds = readCatalog(courseRoot).flatMap(({ id, hasScene }) => (hasScene ? [id] : []));
+
+it.each([...sceneIds, finaleId])('narrates %s in Chinese', async (id) => {
+  setMessages(chinese);
+  const scene = await loadScene(id);
+  const events = await rehearseScene(scene, Object.keys(scene.listens));
+  expect(events.at(-1)).toMatchObject({ outcome: 'right' });
+  for (const event of events) {
+    const sentence = event.kind === 'call' ? event.meaning : 'text' in event && event.text;
+    if (sentence) expect(sentence).toMatch(/。$/);
+    if (!event.picture) continue;
+    const picture = JSON.stringify(drawCluster(event.picture, { columns: 76, rows: 16 }));
+    expect(picture).not.toMatch(/::|\b(your|the|it|no)\b/);
+  }
+});
+
+it.each([
+  ['etcd/mvcc-store', 'steps 1 and 2'],
+  ['etcd/mvcc-store', 'forgets-keys-that-have-not-changed-since'],
+  ['etcd/watch', 'looks-for-the-previous-value-in-the-present'],
+  ['apiserver/registry', 'last-write-wins'],
+  ['kubelet/compute-pod-actions', 'restarts-what-has-succeeded'],
+  ['controllers/replicaset', 'step 1'],
+])('plays %s the same way in any language for %s', async (id, name) => {
+  const { write } = unfinishedFiles.find((each) => each.id === id && each.name === name)!;
+  const path = join(root, `${id}.ts`);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, await write(id));
+  const play = async () =>
+    (await playUnfinished(await loadScene(id), root))
+      .filter(({ kind }) => kind !== 'picture')
+      .map(withoutText);
+  const english = await play();
+  setMessages(indistinct);
+  expect(await play()).toEqual(english);
+});
+
+function withoutText(event: SceneEvent): unknown {
+  if (event.kind === 'preparing') return event.cast;
+  return event.kind === 'end' ? event.outcome : event.kind;
+}
