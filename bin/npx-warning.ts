@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { defaultWorkspace, formatCd, npxResolvesCourse } from '../learner/index.ts';
 import { quoteShellArg } from '../platform/index.ts';
+import { t } from '../text/messages.ts';
 
 /**
  * Returns a warning if `npx course` in this directory would run an unrelated package, or else
@@ -11,7 +12,12 @@ export function getNpxWarning(folder: string, program: string): string | undefin
   if (npxResolvesCourse(folder)) return undefined;
   const workspace = resolve(folder, defaultWorkspace);
   const advice = npxResolvesCourse(workspace)
-    ? `Go to your workspace first: ${formatCd(workspace, folder)}`
-    : `Run it from your workspace, or use this here instead: node ${quoteShellArg(program)}`;
-  return `In this directory, \`npx course\` runs an unrelated npm package, not this course.\n${advice}\n`;
+    ? t('Go to your workspace first: {command}', { command: formatCd(workspace, folder) })
+    : t('Run it from your workspace, or use this here instead: node {program}', {
+        program: quoteShellArg(program),
+      });
+  const warning = t(
+    'In this directory, `npx course` runs an unrelated npm package, not this course.',
+  );
+  return `${warning}\n${advice}\n`;
 }

@@ -13,7 +13,7 @@ function createKeyContext(value: unknown, overrides: object = {}): object {
   return new Proxy(overrides, { get: (_, name) => Reflect.get(overrides, name) ?? value });
 }
 
-const emptyContext = createKeyContext(undefined);
+const emptyContext = createKeyContext(undefined, { nextPane: 'log' });
 
 /** Returns a key's description from the help. */
 function getDescription(mode: string, key: string): string | undefined {

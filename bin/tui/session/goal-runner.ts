@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { Goal, GoalChecker, Ports, ProgressPort } from '../ports.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import { messages } from '../screens/goal/wording.ts';
@@ -42,7 +43,7 @@ export class GoalRunner {
   leave(goal: Goal): Promise<void> {
     return this.enqueueChange(goal, async () => {
       await this.ports.goals.leave(goal);
-      this.dispatch({ type: 'show-message', message: messages.removed });
+      this.dispatch({ type: 'show-message', message: t(messages.removed) });
     });
   }
 
