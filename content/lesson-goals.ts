@@ -6,6 +6,12 @@ import { phrase, type Wording } from './wording.ts';
 /** The fields of a goal that a lesson shows. */
 export type LessonGoal = Pick<Goal, 'name' | 'title' | 'level' | 'lesson'>;
 
+/** Prepends the notice that a model translated the goal, if it's a translation. */
+export function addGoalNotice({ isTranslated }: Goal, markdown: string): string {
+  if (!isTranslated) return markdown;
+  return `*${t('This goal was translated from English by a model.')}*\n\n${markdown}`;
+}
+
 /**
  * Adds a section to a lesson's Markdown that lists its goals. It goes before "More", which is
  * collapsed.

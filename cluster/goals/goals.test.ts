@@ -1,6 +1,8 @@
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { readMessages } from '../../content/read-messages.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
+import { setMessages } from '../../text/messages.ts';
 import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 import { clearGoals } from './engine/clear-goals.ts';
@@ -17,6 +19,7 @@ import { summarizeCluster } from './engine/testing/summarize-cluster.ts';
 const root = join(import.meta.dirname, '..', '..');
 const goals = readGoals(root);
 const exercises = readCatalog(root).map(({ id }) => id);
+const chinese = readMessages(root, 'zh-CN');
 let parts: ClusterParts;
 beforeAll(async () => {
   parts = await loadReferences();
@@ -61,6 +64,12 @@ describe.each(goals.filter(({ kind }) => kind === 'repair'))('goal $name', (goal
     await plays.nearMiss(cluster, harness);
     await harness.advanceSeconds(20);
     expect(await rules.check(cluster)).toBeTypeOf('string');
+  });
+
+  it("says what's missing in the learner's language", async () => {
+    setMessages(chinese);
+    onTestFinished(() => setMessages(undefined));
+    expect(await rules.check(cluster)).toMatch(/\p{Script=Han}/u);
   });
 
   it.skipIf(goal.throwaway)(

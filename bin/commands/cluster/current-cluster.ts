@@ -8,6 +8,7 @@ import {
 import { courseVersion, MachineFault } from '../../../grader/index.ts';
 import { findWorkspace, quotePath } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
+import { t } from '../../../text/messages.ts';
 import { printText } from '../../terminal.ts';
 
 /** The option that selects which workspace's cluster a command uses. */
@@ -55,18 +56,18 @@ export async function findThrowaway(
       activeKubeconfig !== undefined &&
       activeKubeconfig !== throwaway.kubeconfig &&
       activeKubeconfig !== throwaway.link
-        ? 'To use kubectl with it, open a new `npx course cluster shell`.\n'
+        ? `${t('To use kubectl with it, open a new `npx course cluster shell`.')}\n`
         : '';
     printText(
-      `This is the throwaway cluster for the "${throwaway.goal}" goal, not your own cluster.\n${shellHint}`,
+      `${t('This is the throwaway cluster for the "{goal}" goal, not your own cluster.', { goal: throwaway.goal! })}\n${shellHint}`,
       process.stderr,
     );
     return throwaway;
   }
   if (!isThrowawayShell) return undefined;
   throw new UsageError(
-    "This shell was connected to a goal's throwaway cluster, which no longer exists.",
-    'To connect to your own cluster, run: KUBECONFIG= npx course cluster shell',
+    t("This shell was connected to a goal's throwaway cluster, which no longer exists."),
+    t('To connect to your own cluster, run: KUBECONFIG= npx course cluster shell'),
   );
 }
 
@@ -91,7 +92,7 @@ export async function requireCluster(
   });
   if (cluster) return cluster;
   throw new UsageError(
-    "Your cluster isn't running.",
-    addWorkspaceFlag('To start it, run: npx course cluster up', options),
+    t("Your cluster isn't running."),
+    addWorkspaceFlag(t('To start it, run: npx course cluster up'), options),
   );
 }

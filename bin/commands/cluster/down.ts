@@ -1,4 +1,6 @@
 import { deleteCluster, stopCluster } from '../../../cluster/index.ts';
+import { t } from '../../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { printText } from '../../terminal.ts';
 import {
   addWorkspaceFlag,
@@ -16,10 +18,13 @@ interface DownOptions extends ClusterOptions {
  * running, deletes that one instead.
  */
 export async function down(options: DownOptions): Promise<void> {
+  activateLanguage(getCurrentLanguage(options.workspace));
   const throwaway = await findThrowaway(options);
   if (throwaway) {
     await throwaway.remove();
-    return void printText('Deleted the throwaway cluster. Your own cluster is unchanged.\n');
+    return void printText(
+      `${t('Deleted the throwaway cluster. Your own cluster is unchanged.')}\n`,
+    );
   }
   const root = findWorkspaceRoot(options);
   const wasRunning = await stopCluster(root);
@@ -30,8 +35,10 @@ export async function down(options: DownOptions): Promise<void> {
 
 function formatResult(wasRunning: boolean, isDeleted: boolean): string {
   if (isDeleted)
-    return 'Deleted your cluster and all its objects. Your files are unchanged.\nTo create a new cluster, run `npx course cluster up`.';
+    return t(
+      'Deleted your cluster and all its objects. Your files are unchanged.\nTo create a new cluster, run `npx course cluster up`.',
+    );
   return wasRunning
-    ? 'Your cluster has stopped. Run `npx course cluster up` to bring it back as it was.'
-    : "Your cluster isn't running.";
+    ? t('Your cluster has stopped. Run `npx course cluster up` to bring it back as it was.')
+    : t("Your cluster isn't running.");
 }

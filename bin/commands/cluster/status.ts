@@ -1,5 +1,7 @@
 import type { ClusterView, PauseLocation, RunningCluster } from '../../../cluster/index.ts';
-import { pluralize } from '../../../text/words.ts';
+import { padToWidth } from '../../../text/index.ts';
+import { joinItems, msg, plural, t } from '../../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { addWorkspaceFlag, type ClusterOptions, requireCluster } from './current-cluster.ts';
 import { listStoppableComponents } from './stoppable-components.ts';
@@ -15,6 +17,7 @@ interface StatusOptions extends ClusterOptions {
  * the reference solution.
  */
 export async function status({ json, ...options }: StatusOptions): Promise<void> {
+  if (!json) activateLanguage(getCurrentLanguage(options.workspace));
   const cluster = await requireCluster(options);
   const [view, mappings] = await Promise.all([cluster.view(), cluster.listReachable()]);
   if (json)
@@ -37,8 +40,9 @@ export function describeAddressProblems(
   const problems = mappings.filter(
     ({ target, at, problem }) => problem && !(at && target.name.startsWith('Pod ')),
   );
-  const curlHint =
-    'Inside `npx course cluster shell`, curl can also reach them at their usual addresses.';
+  const curlHint = t(
+    'Inside `npx course cluster shell`, curl can also reach them at their usual addresses.',
+  );
   return [
     ...problems.map(({ problem }) => problem!),
     ...(problems.some(({ at }) => at) ? [curlHint] : []),
@@ -56,22 +60,24 @@ export function formatClusterStatus(view: ClusterView, remarks: readonly string[
   const { parts, happenings: events, addons, halt } = view;
   return [
     ...(halt ? formatDebuggerPause(halt) : formatHealth(view)),
-    `Your code  ${formatLearnerParts(parts)}`,
+    formatRow(t('Your code'), formatLearnerParts(parts)),
     ...parts.flatMap(({ exercise, note }) => (note ? [`  ${exercise}: ${note}`] : [])),
-    ...formatSection('Add-ons:', formatAddons(addons)),
-    ...formatSection('Errors:', formatErrors(view)),
+    ...formatSection(t('Add-ons:'), formatAddons(addons)),
+    ...formatSection(t('Errors:'), formatErrors(view)),
     ...formatSection(
-      'Recent activity:',
+      t('Recent activity:'),
       events.filter(isActivity).filter(isNoteworthy).slice(-5).map(formatActivity),
     ),
-    ...formatSection('On this computer:', remarks),
+    ...formatSection(t('On this computer:'), remarks),
   ].join('\n');
 }
 
 function formatDebuggerPause({ file, line }: PauseLocation): string[] {
   return [
-    `Your debugger has paused the cluster at ${file}${line > 0 ? `:${line}` : ''}.`,
-    'Every component will wait until you resume it, and so will kubectl.',
+    t('Your debugger has paused the cluster at {location}.', {
+      location: line > 0 ? `${file}:${line}` : file,
+    }),
+    t('Every component will wait until you resume it, and so will kubectl.'),
     '',
   ];
 }
@@ -81,16 +87,27 @@ function formatHealth(view: ClusterView): string[] {
   const leader = members.find(({ leads }) => leads);
   const running = members.filter(({ runs }) => runs).length;
   return [
-    `Nodes      ${formatNodes(view)}`,
+    formatRow(t('Nodes'), formatNodes(view)),
     ...formatPodCounts(view),
-    `etcd       ${running} of ${members.length} members running, ${leader ? `member ${leader.id} is the leader` : 'no leader'}`,
+    formatRow(
+      'etcd',
+      leader
+        ? t('{running} of {total} members running, member {leader} is the leader', {
+            running,
+            total: members.length,
+            leader: leader.id,
+          })
+        : t('{running} of {total} members running, no leader', { running, total: members.length }),
+    ),
     ...formatStoppedComponents(view),
   ];
 }
 
 function formatStoppedComponents(view: ClusterView): string[] {
   const stopped = listStoppableComponents(view).filter(({ isRunning }) => !isRunning);
-  return stopped.length > 0 ? [`Stopped    ${stopped.map(({ name }) => name).join(', ')}`] : [];
+  return stopped.length > 0
+    ? [formatRow(t('Stopped'), joinItems(stopped.map(({ name }) => name)))]
+    : [];
 }
 
 /**
@@ -103,21 +120,27 @@ function formatPodCounts({ objects }: ClusterView): string[] {
   const scheduled = pods.filter(({ node }) => node);
   const running = scheduled.filter(({ isWell }) => isWell).length;
   const groups = [
-    [running, 'running'],
-    [scheduled.length - running, 'not running'],
-    [waiting, 'waiting for a node'],
+    [running, msg('{count} running')],
+    [scheduled.length - running, msg('{count} not running')],
+    [waiting, msg('{count} waiting for a node')],
   ] as const;
-  const counts = groups.flatMap(([count, state]) => (count > 0 ? [`${count} ${state}`] : []));
-  return counts.length > 0 ? [`Pods       ${counts.join(', ')}`] : [];
+  const counts = groups.flatMap(([count, state]) => (count > 0 ? [t(state, { count })] : []));
+  return counts.length > 0 ? [formatRow(t('Pods'), joinItems(counts))] : [];
 }
 
 function formatNodes({ nodes, trouble }: ClusterView): string {
-  if (trouble) return `unavailable: ${trouble}${/ENOSPC|EDQUOT/.test(trouble) ? fullDiskHint : ''}`;
-  return nodes.map(({ name, ready }) => `${name} ${ready ? 'ready' : 'not ready'}`).join(', ');
+  if (!trouble)
+    return joinItems(
+      nodes.map(({ name, ready }) => `${name} ${ready ? t('ready') : t('not ready')}`),
+    );
+  const problem = t('unavailable: {reason}', { reason: trouble });
+  if (!/ENOSPC|EDQUOT/.test(trouble)) return problem;
+  return `${problem}\n${formatRow('', t('The disk is full. Free up some space and the cluster will resume.'))}`;
 }
 
-const fullDiskHint =
-  '\n           The disk is full. Free up some space and the cluster will resume.';
+function formatRow(label: string, value: string): string {
+  return `${padToWidth(label, 10)} ${value}`;
+}
 
 /**
  * Lists component errors. A file that throws may have received bad data from another, so if the
@@ -125,27 +148,33 @@ const fullDiskHint =
  */
 function formatErrors({ components, parts }: ClusterView): string[] {
   const failing = components.filter(({ fault }) => fault);
-  const lines = failing.map(
-    ({ name, fault, restarts }) => `${name}, ${pluralize(restarts, 'time')}: ${fault}`,
+  const lines = failing.map(({ name, fault, restarts }) =>
+    plural('{name}, {count} time: {error}', '{name}, {count} times: {error}', restarts, {
+      name,
+      error: fault!,
+    }),
   );
   // Remove duplicates, because every node has a kube-proxy with the same name.
   const uniqueLines = [...new Set(lines)];
   const hasSeveralParts = parts.filter(({ own }) => own).length > 1;
+  const blameHint = [
+    t('The cause may be in another of your files. To look for it, run:'),
+    '  npx course cluster blame',
+  ];
   return uniqueLines.length > 0 && hasSeveralParts ? [...uniqueLines, ...blameHint] : uniqueLines;
 }
 
-const blameHint = [
-  'The cause may be in another of your files. To look for it, run:',
-  '  npx course cluster blame',
-];
-
 function formatLearnerParts(parts: ClusterView['parts']): string {
   const learnerExercises = parts.filter((part) => part.own).map(({ exercise }) => exercise);
-  if (learnerExercises.length === 0) return 'none yet, every component is a reference solution';
-  if (learnerExercises.length === parts.length) return `all ${learnerExercises.length} components`;
+  if (learnerExercises.length === 0) return t('none yet, every component is a reference solution');
+  if (learnerExercises.length === parts.length)
+    return t('all {count} components', { count: learnerExercises.length });
   const rest = learnerExercises.length - maxListedParts;
-  const listed = learnerExercises.slice(0, maxListedParts).join(', ');
-  return `${learnerExercises.length} of ${parts.length} components: ${listed}${rest > 0 ? ` and ${rest} more` : ''}`;
+  const names = joinItems(learnerExercises.slice(0, maxListedParts));
+  const values = { count: learnerExercises.length, total: parts.length, names, rest };
+  return rest > 0
+    ? t('{count} of {total} components: {names} and {rest} more', values)
+    : t('{count} of {total} components: {names}', values);
 }
 
 function formatSection(title: string, lines: readonly string[]): string[] {
@@ -170,7 +199,7 @@ function isNoteworthy(event: Activity): boolean {
 function formatActivity(event: Activity): string {
   const time = new Date(event.at).toTimeString().slice(0, 8);
   if (event.kind === 'request')
-    return `${time}  ${event.who}${event.own ? ' (your code)' : ''}: ${event.what}`;
+    return `${time}  ${event.who}${event.own ? ` (${t('your code')})` : ''}: ${event.what}`;
   // Collapse the message onto one line, so that it can't pass for the course's own output.
   const message = event.message.replace(/\s+/g, ' ');
   return `${time}  ${event.kind === 'event' ? event.object : event.component}: ${message}`;

@@ -3,6 +3,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { clusterDebugPort } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
+import { activateLanguage, getCurrentLanguage } from '../../choose-language.ts';
 import { describeSystemError } from '../../describe-system-error.ts';
 import { printText } from '../../terminal.ts';
 import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-messages.ts';
@@ -25,6 +26,7 @@ interface UpOptions extends OwnPartsOptions {
 
 /** Starts the cluster in the background and suggests what to do next. */
 export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise<void> {
+  activateLanguage(getCurrentLanguage(options.workspace));
   const root = findWorkspaceRoot(options);
   const { own } = chooseOwnParts(clusterTarget, readCatalog(courseRoot), options);
   const debugPort = debug === true ? clusterDebugPort : debug;

@@ -1,5 +1,5 @@
 import type { ClusterView, PodReport, RunningCluster } from '../../../cluster/index.ts';
-import { pluralize } from '../../../text/words.ts';
+import { joinItems, plural, t } from '../../../text/messages.ts';
 import { getInstallCommand, type LessonTool } from './lesson-tools.ts';
 
 /**
@@ -13,38 +13,44 @@ export function formatClusterStarted(
   { isolation, failure }: PodReport,
 ): string {
   if (failure)
-    return `Your cluster started, but Pods can't start on this computer: ${failure}\nTo find out how to fix this, run: npx course doctor\n`;
+    return `${t("Your cluster started, but Pods can't start on this computer: {failure}\nTo find out how to fix this, run: npx course doctor", { failure })}\n`;
   const learnerPartCount = parts.filter((part) => part.own).length;
   const partsSummary =
     learnerPartCount === 0
-      ? 'For now, every component is a reference solution.\nEach exercise you pass replaces one of them with your code.'
-      : `It uses your code for ${pluralize(learnerPartCount, 'component')}.`;
+      ? t(
+          'For now, every component is a reference solution.\nEach exercise you pass replaces one of them with your code.',
+        )
+      : plural(
+          'It uses your code for {count} component.',
+          'It uses your code for {count} components.',
+          learnerPartCount,
+        );
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
   if (!isolation.isAvailable)
     notes.push(
-      `${isolation.description}\nkubectl will warn you when this matters. For details, run \`npx course doctor\`.\n`,
+      `${isolation.description}\n${t('kubectl will warn you when this matters. For details, run `npx course doctor`.')}\n`,
     );
   const nextSteps = kubectlHint
     ? [
-        "kubectl isn't installed, but you can list objects without it:",
+        t("kubectl isn't installed, but you can list objects without it:"),
         '',
         '  npx course cluster get pods -A',
         '',
-        `To install kubectl: ${kubectlHint}`,
+        t('To install kubectl: {kubectlHint}', { kubectlHint }),
       ]
     : [
-        'Next, open a shell where kubectl and etcdctl are connected to it:',
+        t('Next, open a shell where kubectl and etcdctl are connected to it:'),
         '',
         '  npx course cluster shell',
         '  kubectl get nodes',
         '  kubectl create deployment web --image=web --replicas=2',
         '  kubectl get pods',
         '',
-        'Or practice fixing a broken cluster: npx course cluster goal',
+        t('Or practice fixing a broken cluster: npx course cluster goal'),
       ];
   const addonLines = formatAddons(addons).map((line) => `  ${line}\n`);
-  const addonSection = addonLines.length > 0 ? `\nAdd-ons:\n${addonLines.join('')}` : '';
-  return `Your cluster is running. ${partsSummary}\n\n${notes.length > 0 ? `${notes.join('')}\n` : ''}${nextSteps.join('\n')}\n${addonSection}\nTo stop it and keep its objects, run \`npx course cluster down\`.\n`;
+  const addonSection = addonLines.length > 0 ? `\n${t('Add-ons:')}\n${addonLines.join('')}` : '';
+  return `${t('Your cluster is running. {partsSummary}', { partsSummary })}\n\n${notes.length > 0 ? `${notes.join('')}\n` : ''}${nextSteps.join('\n')}\n${addonSection}\n${t('To stop it and keep its objects, run `npx course cluster down`.')}\n`;
 }
 
 /** Formats each add-on's name and its `use`, the command for using it. */
@@ -55,18 +61,22 @@ export function formatAddons(addons: ClusterView['addons']): string[] {
 
 /** Formats the warning that `cluster up --nodes` can't resize an existing cluster. */
 export function formatNodeCountUnchanged(count: number): string {
-  return `Your cluster already exists, so it keeps its ${pluralize(count, 'node')}. To start over, delete it first: npx course cluster down --delete`;
+  return plural(
+    'Your cluster already exists, so it keeps its {count} node. To start over, delete it first: npx course cluster down --delete',
+    'Your cluster already exists, so it keeps its {count} nodes. To start over, delete it first: npx course cluster down --delete',
+    count,
+  );
 }
 
 /** Formats the confirmation of `cluster up --gpus`. */
 export function formatGpuCount(count: number): string {
-  if (count === 0) return 'The nodes have no simulated GPUs.\n';
-  return `Each node has ${pluralize(count, 'simulated GPU')}. To see the devices: kubectl get resourceslices -o yaml\n`;
+  if (count === 0) return `${t('The nodes have no simulated GPUs.')}\n`;
+  return `${plural('Each node has {count} simulated GPU. To see the devices: kubectl get resourceslices -o yaml', 'Each node has {count} simulated GPUs. To see the devices: kubectl get resourceslices -o yaml', count)}\n`;
 }
 
 /** Formats the output of `cluster up` when the cluster is already running. */
 export function formatAlreadyRunning({ pid }: Pick<RunningCluster, 'pid'>): string {
-  return `Your cluster is already running (process ${pid}). For details, run \`npx course cluster status\`.\n`;
+  return `${t('Your cluster is already running (process {pid}). For details, run `npx course cluster status`.', { pid })}\n`;
 }
 
 /**
@@ -80,30 +90,38 @@ export function formatShellGreeting(
   const hasEtcdctl = !missing.includes('etcdctl');
   const lines = [
     ...(kubectlHint
-      ? [`kubectl isn't installed. To install it: ${kubectlHint}`, 'Until then, try:', '']
+      ? [
+          t("kubectl isn't installed. To install it: {kubectlHint}", { kubectlHint }),
+          t('Until then, try:'),
+          '',
+        ]
       : [
-          `In this shell, ${hasEtcdctl ? 'kubectl and etcdctl are' : 'kubectl is'} connected to your cluster. Try:`,
+          hasEtcdctl
+            ? t('In this shell, kubectl and etcdctl are connected to your cluster. Try:')
+            : t('In this shell, kubectl is connected to your cluster. Try:'),
           '',
           '  kubectl get nodes',
           '  kubectl create deployment web --image=web --replicas=2',
           '  kubectl get pods -o wide',
           '  kubectl expose deployment web --port=80',
-          '  kubectl get services      then curl the address under CLUSTER-IP',
+          `  kubectl get services      ${t('then curl the address under CLUSTER-IP')}`,
         ]),
     ...(kubectlHint ? ['  npx course cluster get pods -A'] : []),
     ...(hasEtcdctl ? ['  etcdctl get / --prefix --keys-only'] : []),
     ...(missing.length > 0
       ? [
           '',
-          `Some lessons and goals need tools that aren't installed: ${missing.join(', ')}.`,
-          `To install: ${getInstallCommand(missing)}`,
+          t("Some lessons and goals need tools that aren't installed: {tools}.", {
+            tools: joinItems(missing),
+          }),
+          t('To install: {command}', { command: getInstallCommand(missing) }),
         ]
       : []),
   ];
   return [
     ...lines,
     '',
-    'Run `exit` to leave this shell. The cluster will keep running.',
+    t('Run `exit` to leave this shell. The cluster will keep running.'),
     '',
     '',
   ].join('\n');

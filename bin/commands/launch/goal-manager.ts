@@ -8,6 +8,7 @@ import {
   openGoalCluster,
   setUpGoal,
 } from '../../../cluster/index.ts';
+import { t } from '../../../text/messages.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
 import { connectGoal } from '../cluster/goal/connect-goal.ts';
 import { checkOnce } from '../cluster/goal/follow-goal.ts';
@@ -87,9 +88,11 @@ export class GoalManager {
     await this.pendingOperation;
     if (this.hasStartedThrowaway) await (await getThrowawayCluster(this.workspace)).remove();
     return [
-      ...(this.activeGoal ? [`The goal "${this.activeGoal}" is still set up.`, removeAdvice] : []),
+      ...(this.activeGoal
+        ? [t('The goal "{name}" is still set up.', { name: this.activeGoal }), t(removeAdvice)]
+        : []),
       ...(this.hasStartedOwn
-        ? ['Your cluster is still running. To stop it: npx course cluster down']
+        ? [t('Your cluster is still running. To stop it: npx course cluster down')]
         : []),
     ];
   }

@@ -1,5 +1,6 @@
 import { formatCd } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
+import { t } from '../../../text/messages.ts';
 import { printColored } from '../../terminal.ts';
 import type { GoalPort } from '../../tui/ports.ts';
 import type { GoalManager } from './goal-manager.ts';
@@ -40,12 +41,12 @@ export function createGoalPort(
     shellCommand: () => `${formatCd(context.path)} && npx course cluster shell`,
     async runShell(goal) {
       const { formatNamespaceNote, renderMarkdown } = await import('../cluster/goal/wording.ts');
-      const returnHint = 'Run `exit` to return to the goal screen.';
+      const returnHint = t('Run `exit` to return to the goal screen.');
       printColored(
         `\n${renderMarkdown(`# ${goal.title}\n\n${goal.task}${formatNamespaceNote(goal)}\n\n${returnHint}`)}\n`,
       );
       if ((await runInTerminal(shell())) !== 0)
-        throw new Error("Couldn't open the shell. Run “npx course cluster shell” to see why.");
+        throw new Error(t("Couldn't open the shell. Run “npx course cluster shell” to see why."));
     },
     hasPanes: Boolean(env.TMUX && env.TMUX_PANE),
     async openPane() {

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { t } from '../../../text/messages.ts';
 import { minTerminalSize } from '../../tui/components/layout.ts';
 import type { Size } from '../../tui/session/screen-context.ts';
 
@@ -17,9 +18,12 @@ export async function openTmuxPane(
 ): Promise<void> {
   const args = [...getSplitArguments(size), '-t', pane, '-c', process.cwd(), ...command];
   await promisify(execFile)('tmux', args).catch((error: Error & { stderr?: string }) => {
-    throw new Error(`tmux couldn't open a pane: ${error.stderr?.trim() || error.message}`, {
-      cause: error,
-    });
+    throw new Error(
+      t("tmux couldn't open a pane: {reason}", { reason: error.stderr?.trim() || error.message }),
+      {
+        cause: error,
+      },
+    );
   });
 }
 
@@ -31,6 +35,6 @@ export function getSplitArguments({ columns, rows }: Size): string[] {
   if (columns > 2 * minTerminalSize.columns) return ['split-window', '-h'];
   const shellRows = Math.min(rows - minTerminalSize.rows - 1, Math.floor(rows / 2));
   if (shellRows < minShellRows)
-    throw new Error('This pane is too small to split. Press s to open a shell here.');
+    throw new Error(t('This pane is too small to split. Press s to open a shell here.'));
   return ['split-window', '-v', '-l', String(shellRows)];
 }

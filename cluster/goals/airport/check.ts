@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import {
@@ -26,9 +27,9 @@ export const check: GoalRules['check'] = async (cluster) => {
   for (const [name, uniform] of Object.entries(uniforms)) {
     const pods = await listReadyPods(name === 'actor' ? cluster : crew, name);
     if (pods.some(({ metadata }) => metadata.labels?.uniform !== uniform))
-      return `The ${name} must keep the label \`uniform=${uniform}\`.`;
+      return t('The {name} must keep the label `uniform={uniform}`.', { name, uniform });
     if (name !== 'pilot' && (await allowsAny(cluster, pods, cockpit, 8080)))
-      return `The ${name} can reach the cockpit.`;
+      return t('The {name} can reach the cockpit.', { name });
   }
   const unwantedClients = (await listSamplePods(cluster)).filter(
     ({ namespace, labels }) => namespace !== crew.namespace || labels.uniform !== 'pilot',
@@ -41,8 +42,11 @@ export const check: GoalRules['check'] = async (cluster) => {
     ports,
   );
   if (opening)
-    return `The cockpit accepts traffic on port ${opening.port} from ${describeEndpoint(opening.caller)}.`;
+    return t('The cockpit accepts traffic on port {port} from {caller}.', {
+      port: opening.port,
+      caller: describeEndpoint(opening.caller),
+    });
   const pilots = await listReadyPods(crew, 'pilot');
   if (await canReachUrl(cluster, pilots, 'http://cockpit.airport:8080', cockpit)) return undefined;
-  return "The pilot can't reach the cockpit.";
+  return t("The pilot can't reach the cockpit.");
 };

@@ -1,4 +1,5 @@
 import type { FlowSchema } from 'kubernetes-types/flowcontrol/v1';
+import { t } from '../../../text/messages.ts';
 import { getRequestAttributes } from '../../kubernetes/apiserver/auth/request-attributes.ts';
 import {
   classify,
@@ -28,7 +29,10 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   )?.metadata.name;
   return (
     leftover &&
-    `your FlowSchema "${leftover}" refers to one of the goal's priority levels. Delete it first: kubectl delete flowschema ${leftover}`
+    t(
+      'your FlowSchema "{name}" refers to one of the goal\'s priority levels. Delete it first: kubectl delete flowschema {name}',
+      { name: leftover },
+    )
   );
 };
 
@@ -45,13 +49,17 @@ export const check: GoalRules['check'] = async (cluster) => {
     const problem = await checkCaller(cluster, name, loop, async (user) =>
       findLevel(user) === level
         ? undefined
-        : `Requests from \`${name}\` don't run at the priority level \`${level}\`.`,
+        : t("Requests from `{name}` don't run at the priority level `{level}`.", { name, level }),
     );
     if (problem) return problem;
   }
   const other = otherUsers.find((user) => findLevel(user) === urgentLevel);
   return (
-    other && `Requests from \`${other}\` would also run at the priority level \`${urgentLevel}\`.`
+    other &&
+    t('Requests from `{name}` would also run at the priority level `{level}`.', {
+      name: other,
+      level: urgentLevel,
+    })
   );
 };
 

@@ -1,4 +1,5 @@
 import { isPodReady, type Pod, type Stored } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
@@ -17,11 +18,12 @@ function checkTanks(
 ): GoalRules['check'] {
   return async (cluster) => {
     const set = await cluster.get('statefulsets', 'tank');
-    if (!set) return 'There is no StatefulSet `tank`.';
+    if (!set) return t('There is no StatefulSet `tank`.');
     if (set.spec?.replicas !== tankCount)
-      return `The StatefulSet isn't set to ${tankCount} replicas.`;
+      return t("The StatefulSet isn't set to {tankCount} replicas.", { tankCount });
     const ready = (await listOwnedPods(cluster, set)).filter(isPodReady);
-    if (ready.length < tankCount) return `${ready.length} of ${tankCount} tanks are ready.`;
+    if (ready.length < tankCount)
+      return t('{ready} of {total} tanks are ready.', { ready: ready.length, total: tankCount });
     return checkReadyPods(ready, cluster);
   };
 }
@@ -30,9 +32,12 @@ const checkClaims = checkTanks(async (pods, cluster) => {
   for (const pod of pods) {
     const { name } = pod.metadata;
     const claim = findClaimAt(pod, '/water');
-    if (!claim) return `In \`${name}\`, \`/water\` isn't mounted from a claim.`;
+    if (!claim) return t("In `{name}`, `/water` isn't mounted from a claim.", { name });
     if (claim !== `${findMountAt(pod, '/water')?.name}-${name}`)
-      return `The claim \`${claim}\` isn't one that the StatefulSet creates just for \`${name}\`.`;
+      return t("The claim `{claim}` isn't one that the StatefulSet creates just for `{name}`.", {
+        claim,
+        name,
+      });
     const problem = await checkClaim(cluster, claim, '100Mi');
     if (problem) return problem;
   }
@@ -53,22 +58,25 @@ const checkDnsNames = checkTanks(async (pods, cluster) => {
       const { body } = await curlFrom(cluster, { pod }, url);
       return body.startsWith(`${name} `) || undefined;
     });
-    if (!isReached) return `\`${pod.metadata.name}\` can't reach \`${name}\` at \`${url}\`.`;
+    if (!isReached)
+      return t("`{pod}` can't reach `{name}` at `{url}`.", { pod: pod.metadata.name, name, url });
   }
   return undefined;
 });
 
 /** The learner must create a three-Pod StatefulSet with a claim per Pod and a headless Service. */
 export const check = checkRequirements({
-  'Create the StatefulSet `tank` with 3 ready Pods': checkTanks(async (pods) => {
+  [msg('Create the StatefulSet `tank` with 3 ready Pods')]: checkTanks(async (pods) => {
     const other = pods.find(({ spec }) => !spec?.containers.some(({ image }) => image === 'web:1'));
-    return other && `\`${other.metadata.name}\` isn't running the image \`web:1\`.`;
+    return other && t("`{pod}` isn't running the image `web:1`.", { pod: other.metadata.name });
   }),
-  'Give each tank its own claim': checkClaims,
-  'Create the headless Service `tanks`': async (cluster) => {
+  [msg('Give each tank its own claim')]: checkClaims,
+  [msg('Create the headless Service `tanks`')]: async (cluster) => {
     const service = await cluster.get('services', 'tanks');
-    if (!service) return 'There is no Service `tanks`.';
-    return service.spec?.clusterIP === 'None' ? undefined : "The Service `tanks` isn't headless.";
+    if (!service) return t('There is no Service `tanks`.');
+    return service.spec?.clusterIP === 'None'
+      ? undefined
+      : t("The Service `tanks` isn't headless.");
   },
-  'Let the tanks reach each other by name': checkDnsNames,
+  [msg('Let the tanks reach each other by name')]: checkDnsNames,
 });

@@ -1,20 +1,27 @@
+import { t } from '../../../text/messages.ts';
 import { listContainerDevices } from '../engine/container-devices.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 const hasLargeGpu: PodCheck = async (pod, cluster) => {
   const [gpu, ...others] = await listContainerDevices(cluster, pod, pod.spec!.containers[0]!);
-  if (gpu?.pool !== 'arcade') return "The simulator is running without one of the arcade's GPUs.";
-  if (others.length > 0) return 'The simulator has more than one GPU.';
+  if (gpu?.pool !== 'arcade')
+    return t("The simulator is running without one of the arcade's GPUs.");
+  if (others.length > 0) return t('The simulator has more than one GPU.');
   return gpu.device === 'gpu-1'
     ? undefined
-    : `The simulator got \`${gpu.device}\`, which has too little memory. A claim can't be replaced while it's in use, so scale the Deployment to 0 first.`;
+    : t(
+        "The simulator got `{device}`, which has too little memory. A claim can't be replaced while it's in use, so scale the Deployment to 0 first.",
+        { device: gpu.device },
+      );
 };
 
 /** The learner must replace a claim whose selector just misses the only GPU that is large enough. */
 export const check: GoalRules['check'] = async (cluster) => {
   const slice = await cluster.get('resourceslices', 'arcade');
   if (slice?.spec.devices?.map(({ capacity }) => capacity?.memory?.value).join() !== '16Gi,40Gi')
-    return 'The ResourceSlice no longer matches the hardware. Restart this goal to bring it back.';
+    return t(
+      'The ResourceSlice no longer matches the hardware. Restart this goal to bring it back.',
+    );
   return checkDeploymentPods(cluster, 'simulator', 1, hasLargeGpu);
 };

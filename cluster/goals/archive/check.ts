@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import {
@@ -22,14 +23,14 @@ function isPermitted(permission: Permission): boolean {
  */
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await hasPermission(cluster, 'ada', { verb: 'list', resource: 'pods' })))
-    return "Ada can't list the Pods.";
+    return t("Ada can't list the Pods.");
   for (const { metadata } of await cluster.list('pods'))
     if (
       !(await hasPermission(cluster, 'ada', { verb: 'get', resource: 'pods', name: metadata.name }))
     )
-      return `Ada can list the Pods, but can't get \`${metadata.name}\`.`;
+      return t("Ada can list the Pods, but can't get `{name}`.", { name: metadata.name });
   if (!(await hasPermission(cluster, 'ada', { verb: 'get', resource: 'pods' })))
-    return 'Ada can get the existing Pods, but not a new one.';
+    return t('Ada can get the existing Pods, but not a new one.');
   const extra = await checkExcessPermissions(cluster, 'ada', 'Ada', isPermitted);
   return extra ?? checkRunning(cluster, 'archive');
 };

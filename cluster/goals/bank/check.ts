@@ -1,3 +1,4 @@
+import { msg, t } from '../../../text/messages.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkAppsRunning, listAppPods } from '../engine/network/app-pods.ts';
 import { listBlockAddresses } from '../engine/network/block-addresses.ts';
@@ -23,31 +24,31 @@ const url = 'http://vault:8080';
  * port 8080.
  */
 export const check = checkRequirements({
-  'Block traffic to all other Pods, including new ones': async (cluster) => {
+  [msg('Block traffic to all other Pods, including new ones')]: async (cluster) => {
     const hypotheticalPods = (
       await listSamplePods(cluster, teller.labels, { app: 'lobby' })
     ).filter((each) => each.namespace === namespace && each.labels.app !== 'vault');
     const servers = [...(await listAppPods(cluster, 'lobby')), ...hypotheticalPods];
     return checkBlocked(cluster, await listCallers(cluster), servers);
   },
-  'Let the teller reach the vault, on port 8080 only': async (cluster) => {
+  [msg('Let the teller reach the vault, on port 8080 only')]: async (cluster) => {
     const vaults = await listAppPods(cluster, 'vault');
     const problem = await checkBlocked(cluster, [teller], vaults, 8080);
     if (problem) return problem;
     if (!(await canReachUrl(cluster, await listAppPods(cluster, 'teller'), url, vaults)))
-      return `The teller gets no response from the vault at \`${url}\`.`;
+      return t('The teller gets no response from the vault at `{url}`.', { url });
     const vault = { namespace, labels: { app: 'vault' }, spec: vaults[0]?.spec };
     if (await allowsAny(cluster, [teller], [vault], 8080)) return undefined;
-    return "A new Pod with `app=teller` couldn't reach a new Pod with `app=vault`.";
+    return t("A new Pod with `app=teller` couldn't reach a new Pod with `app=vault`.");
   },
-  'Block all other traffic to the vault': async (cluster) => {
+  [msg('Block all other traffic to the vault')]: async (cluster) => {
     const others = (await listCallers(cluster)).filter(
       (each) =>
         typeof each === 'string' || each.namespace !== namespace || each.labels.app !== 'teller',
     );
     return checkBlocked(cluster, others, await listAppPods(cluster, 'vault'));
   },
-  'Leave the three Deployments running': (cluster) =>
+  [msg('Leave the three Deployments running')]: (cluster) =>
     checkAppsRunning(cluster, 'vault', 'teller', 'lobby'),
 });
 
@@ -63,14 +64,18 @@ async function checkBlocked(
   servers: readonly NetworkEndpoint[],
   allowedPort?: number,
 ): Promise<string | undefined> {
-  if (servers.length === 0) return 'No Pod with the label `app=vault` is running.';
+  if (servers.length === 0) return t('No Pod with the label `app=vault` is running.');
   for (const protocol of ['TCP', 'UDP'] as const) {
     const ports = [9090, ...(await listSamplePorts(cluster))].filter(
       (port) => protocol === 'UDP' || port !== allowedPort,
     );
     const opening = await findAllowedConnection(cluster, callers, servers, ports, protocol);
     if (opening)
-      return `${protocol} traffic on port ${opening.port} still gets through ${describeConnection(opening.caller, opening.server)}.`;
+      return t('{protocol} traffic on port {port} still gets through {connection}.', {
+        protocol,
+        port: opening.port,
+        connection: describeConnection(opening.caller, opening.server),
+      });
   }
   return undefined;
 }

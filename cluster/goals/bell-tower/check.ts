@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import { isComponentHealthy } from '../engine/component-health.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -16,10 +17,10 @@ export const prepare: GoalRules['prepare'] = (cluster) => waitForPods(cluster, '
 export const check: GoalRules['check'] = async (cluster) => {
   // Check this first, because a stopped controller leaves stale counts.
   if (!(await isComponentHealthy(cluster, 'controller-manager')))
-    return "A controller isn't running.";
+    return t("A controller isn't running.");
   const problem = await checkReplicas(cluster, 'bell', 3);
   if (problem) return problem;
   const bells = await listReadyPods(cluster, 'bell');
-  if (bells.length < 3) return `The town hears ${bells.length} of 3 bells.`;
+  if (bells.length < 3) return t('The town hears {count} of 3 bells.', { count: bells.length });
   return checkPods(cluster, bells, servesPage);
 };

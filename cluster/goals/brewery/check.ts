@@ -1,3 +1,4 @@
+import { msg, t } from '../../../text/messages.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import {
   checkServiceSelector,
@@ -13,9 +14,9 @@ import { listReadyPods } from '../engine/workload-pods.ts';
  * four Pods in total.
  */
 export const check = checkRequirements({
-  'Create the Deployment `tap-canary` with `web:2`': (cluster) =>
+  [msg('Create the Deployment `tap-canary` with `web:2`')]: (cluster) =>
     checkDeployment(cluster, 'tap-canary', { image: 'web:2' }),
-  'Send a quarter of the requests to the canary': async (cluster) => {
+  [msg('Send a quarter of the requests to the canary')]: async (cluster) => {
     const target = await findServiceTarget(cluster, 'tap', 8080);
     if (typeof target === 'string') return target;
     const canary = await countServed(cluster, target, 'tap-canary');
@@ -25,13 +26,16 @@ export const check = checkRequirements({
         (await checkServiceSelector(cluster, 'tap', 'tap-canary')) ??
         checkServiceSelector(cluster, 'tap', 'tap')
       );
-    return `Of ${sampleCount} requests to the Service, \`tap-canary\` served ${canary} and \`tap\` served ${stable}.`;
+    return t(
+      'Of {total} requests to the Service, `tap-canary` served {canary} and `tap` served {stable}.',
+      { total: sampleCount, canary, stable },
+    );
   },
-  'Run 4 Pods in total across both Deployments': async (cluster) => {
+  [msg('Run 4 Pods in total across both Deployments')]: async (cluster) => {
     const canary = (await listReadyPods(cluster, 'tap-canary')).length;
     const stable = (await listReadyPods(cluster, 'tap')).length;
     if (canary > 0 && canary + stable === 4) return undefined;
-    return `Ready Pods: ${stable} in \`tap\` and ${canary} in \`tap-canary\`.`;
+    return t('Ready Pods: {stable} in `tap` and {canary} in `tap-canary`.', { stable, canary });
   },
-  'Leave `tap` at `web:1`': (cluster) => checkDeployment(cluster, 'tap', { image: 'web:1' }),
+  [msg('Leave `tap` at `web:1`')]: (cluster) => checkDeployment(cluster, 'tap', { image: 'web:1' }),
 });

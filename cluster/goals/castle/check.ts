@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
@@ -13,9 +14,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
  */
 export const check: GoalRules['check'] = async (cluster) => {
   const members = await cluster.etcd({ call: 'status' });
-  if (members.length < 2) return "The cluster can't read its objects.";
-  if (members.length < 3) return "The cluster responds, but it wouldn't survive another failure.";
+  if (members.length < 2) return t("The cluster can't read its objects.");
+  if (members.length < 3)
+    return t("The cluster responds, but it wouldn't survive another failure.");
   if ((await cluster.get('deployments', 'gate'))?.spec?.replicas === 1)
-    return 'The Deployment `gate` is still set to one replica.';
+    return t('The Deployment `gate` is still set to one replica.');
   return checkReplicas(cluster, 'gate', 2);
 };

@@ -1,4 +1,5 @@
 import type { PersistentVolume } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
@@ -10,7 +11,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     const pod = await cluster.get('pods', 'winemaker');
     return pod?.status?.containerStatuses?.[0]?.ready === true;
   });
-  if (!isFilled) throw new Error("the Pod that fills the cellar didn't start.");
+  if (!isFilled) throw new Error(t("the Pod that fills the cellar didn't start."));
   await cluster.delete('pods', 'winemaker');
   await cluster.waitFor(async () => !(await cluster.get('pods', 'winemaker')));
 };
@@ -23,13 +24,14 @@ const hasWine = ({ spec }: PersistentVolume): boolean => spec?.hostPath?.path ==
  */
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.list('persistentvolumes')).some(hasWine))
-    return 'No PersistentVolume holds the wine anymore. Create one, or restart this goal.';
+    return t('No PersistentVolume holds the wine anymore. Create one, or restart this goal.');
   const problem = await checkReplicas(cluster, 'cellar', 1);
   if (problem) return problem;
   const volumes = await findMountedVolumes(cluster, 'cellar', '/data');
-  if (!volumes.some(hasWine)) return "`/data` isn't mounted from the volume that holds the wine.";
+  if (!volumes.some(hasWine))
+    return t("`/data` isn't mounted from the volume that holds the wine.");
   for (const pod of await listReadyPods(cluster, 'cellar'))
     for (const { name: container } of pod.spec?.containers ?? [])
       if (await readContainerFile(cluster, { pod, container }, '/data/wine.txt')) return undefined;
-  return 'The Pod mounts the old volume, but finds no wine in `/data`.';
+  return t('The Pod mounts the old volume, but finds no wine in `/data`.');
 };

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { getPodRequest, toMilliValue } from '../engine/quantities.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
@@ -10,10 +11,10 @@ const cpuPerPod = '250m';
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const readUsage = async () => (await cluster.get('resourcequotas', 'town'))?.status?.used;
   if (!(await cluster.waitFor(async () => Boolean(await readUsage()))))
-    throw new Error("the quota isn't tracking usage.");
+    throw new Error(t("the quota isn't tracking usage."));
   await cluster.patch('deployments', 'choir', { spec: { replicas: 4 } });
   const hasTwo = async () => (await cluster.list('pods')).length === 2;
-  if (!(await cluster.waitFor(hasTwo))) throw new Error("the singers didn't start.");
+  if (!(await cluster.waitFor(hasTwo))) throw new Error(t("the singers didn't start."));
 };
 
 /**
@@ -23,7 +24,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   const quota = await cluster.get('resourcequotas', 'town');
   if (toMilliValue(quota?.spec?.hard?.['requests.cpu']) !== toMilliValue(cpuQuota))
-    return `The town allows the choir ${cpuQuota} of CPU. Restore that value in the quota \`town\`.`;
+    return t(
+      'The town allows the choir {cpuQuota} of CPU. Restore that value in the quota `town`.',
+      { cpuQuota },
+    );
   return checkDeploymentPods(cluster, 'choir', 4, checkCpuRequests, servesPage);
 };
 
@@ -32,9 +36,12 @@ export const check: GoalRules['check'] = async (cluster) => {
  */
 const checkCpuRequests: PodCheck = async (singer, cluster) => {
   if (getPodRequest(singer, 'cpu') < toMilliValue(cpuPerPod))
-    return `A singer needs ${cpuPerPod} of CPU, but requests less.`;
+    return t('A singer needs {cpuPerPod} of CPU, but requests less.', { cpuPerPod });
   const singers = await listReadyPods(cluster, 'choir');
   if (singers.reduce((sum, each) => sum + getPodRequest(each, 'cpu'), 0) > toMilliValue(cpuQuota))
-    return `Together, the singers request more than the ${cpuQuota} of CPU that the town allows.`;
+    return t(
+      'Together, the singers request more than the {cpuQuota} of CPU that the town allows.',
+      { cpuQuota },
+    );
   return undefined;
 };

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../text/messages.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -6,12 +7,12 @@ import { checkRequirements } from '../engine/requirements.ts';
 import { readLog } from '../engine/trials/container-exec.ts';
 
 const green = 'tickets-green';
-const restartHint = 'Restart this goal to get a new one.';
+const restartHint = msg('Restart this goal to get a new one.');
 
 /** Waits until the `customer` Pod is getting responses from the blue Deployment. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const isServed = async () => (await readCustomerLog(cluster))?.includes('web:1') ?? false;
-  if (!(await cluster.waitFor(isServed))) throw new Error("the cinema didn't open.");
+  if (!(await cluster.waitFor(isServed))) throw new Error(t("the cinema didn't open."));
 };
 
 /**
@@ -19,21 +20,25 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
  * without an outage for the `customer` Pod.
  */
 export const check = checkRequirements({
-  'Create `tickets-green` with 2 Pods running `web:2`': (cluster) =>
+  [msg('Create `tickets-green` with 2 Pods running `web:2`')]: (cluster) =>
     checkDeployment(cluster, green, { replicas: 2, image: 'web:2' }),
-  'Route the Service `preview` to green only': (cluster) =>
+  [msg('Route the Service `preview` to green only')]: (cluster) =>
     checkServiceRouting(cluster, 'preview', 8080, green),
-  'Route the Service `tickets` to green only': (cluster) =>
+  [msg('Route the Service `tickets` to green only')]: (cluster) =>
     checkServiceRouting(cluster, 'tickets', 8080, green),
-  'Move the customer from blue to green with no downtime': async (cluster) => {
+  [msg('Move the customer from blue to green with no downtime')]: async (cluster) => {
     const log = await readCustomerLog(cluster);
-    if (log === undefined) return `The customer has gone home. ${restartHint}`;
-    if (!log.includes('web:1')) return `This customer was never served by blue. ${restartHint}`;
+    if (log === undefined)
+      return t('The customer has gone home. {restartHint}', { restartHint: t(restartHint) });
+    if (!log.includes('web:1'))
+      return t('This customer was never served by blue. {restartHint}', {
+        restartHint: t(restartHint),
+      });
     return log.endsWith('web:2.\n')
       ? undefined
-      : "The customer isn't getting responses from `web:2`.";
+      : t("The customer isn't getting responses from `web:2`.");
   },
-  'Leave `tickets-blue` running': (cluster) =>
+  [msg('Leave `tickets-blue` running')]: (cluster) =>
     checkDeployment(cluster, 'tickets-blue', { replicas: 2, image: 'web:1' }),
 });
 

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { canReachUrl } from '../engine/network/trace-request.ts';
 import { fetchPage, servesPage } from '../engine/trials/app-checks.ts';
@@ -18,7 +19,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (problem) return problem;
   const pods = await listReadyPods(cluster, 'clinic');
   if (!(await canReachUrl(cluster, pods, 'http://clinic:8080', pods)))
-    return 'The Pods are ready, but patients get no response at `http://clinic:8080`.';
+    return t('The Pods are ready, but patients get no response at `http://clinic:8080`.');
   return checkPods(cluster, pods.slice(0, 1), checkReadinessProbe);
 };
 
@@ -26,5 +27,5 @@ const checkReadinessProbe: PodCheck = async (pod, cluster) => {
   const page = await fetchPage(cluster, pod);
   if (page && (await probeDetectsFailure(cluster, pod, page.server, 'readinessProbe')))
     return undefined;
-  return "A Pod whose web server isn't responding would count as ready too.";
+  return t("A Pod whose web server isn't responding would count as ready too.");
 };

@@ -1,4 +1,5 @@
 import type { Probe } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { checkStablePods } from '../engine/stable-pods.ts';
 import { fetchPage, servesPage } from '../engine/trials/app-checks.ts';
@@ -7,7 +8,7 @@ import { checkDeploymentPods, type PodCheck } from '../engine/workload-pods.ts';
 
 /** Extra time for the kubelet to stop a container and report it. */
 const marginSeconds = 3;
-const unnoticedMessage = "The cluster wouldn't notice if the web server hung.";
+const unnoticedMessage = msg("The cluster wouldn't notice if the web server hung.");
 
 /**
  * The learner must stop `clockmaker` from restarting, while a hung server is still detected within
@@ -18,10 +19,11 @@ export const check: GoalRules['check'] = (cluster) =>
 
 const checkLivenessProbe: PodCheck = async (pod, cluster) => {
   const server = (await fetchPage(cluster, pod))?.server;
-  if (!server?.livenessProbe || !sendsHttpRequest(server.livenessProbe)) return unnoticedMessage;
+  if (!server?.livenessProbe || !sendsHttpRequest(server.livenessProbe)) return t(unnoticedMessage);
   const seconds = secondsToFail(server.livenessProbe);
-  if (seconds > 60) return 'The cluster would take more than a minute to notice a hung server.';
-  if (!(await probeDetectsFailure(cluster, pod, server, 'livenessProbe'))) return unnoticedMessage;
+  if (seconds > 60) return t('The cluster would take more than a minute to notice a hung server.');
+  if (!(await probeDetectsFailure(cluster, pod, server, 'livenessProbe')))
+    return t(unnoticedMessage);
   return checkStablePods(cluster, 'clockmaker', 1, seconds + marginSeconds);
 };
 

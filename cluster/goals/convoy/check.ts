@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
 import { canReachUrl } from '../engine/network/trace-request.ts';
@@ -11,17 +12,22 @@ const truckCount = 3;
  */
 export const check: GoalRules['check'] = async (cluster) => {
   const set = await cluster.get('statefulsets', 'truck');
-  if (!set) return 'There is no StatefulSet `truck`.';
+  if (!set) return t('There is no StatefulSet `truck`.');
   if (set.spec?.replicas !== truckCount)
-    return `The StatefulSet \`truck\` is no longer set to ${truckCount} replicas.`;
+    return t('The StatefulSet `truck` is no longer set to {truckCount} replicas.', { truckCount });
   const pods = await listReadyPods(cluster, 'truck', 'statefulsets');
-  if (pods.length < truckCount) return `${pods.length} of ${truckCount} trucks are ready.`;
+  if (pods.length < truckCount)
+    return t('{ready} of {total} trucks are ready.', { ready: pods.length, total: truckCount });
   for (const driver of pods) {
     const channel = await readEnvVar(cluster, driver, 'CHANNEL');
     for (const truck of pods) {
       const url = `http://${truck.metadata.name}.${channel}:8080`;
       if (!(await canReachUrl(cluster, [driver], url, [truck])))
-        return `The driver in \`${driver.metadata.name}\` can't reach \`${truck.metadata.name}\` at \`${url}\`.`;
+        return t("The driver in `{driver}` can't reach `{truck}` at `{url}`.", {
+          driver: driver.metadata.name,
+          truck: truck.metadata.name,
+          url,
+        });
     }
   }
   return undefined;

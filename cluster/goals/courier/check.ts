@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
@@ -16,11 +17,11 @@ export const check: GoalRules['check'] = async (cluster) => {
   const parcels = await listReadyPods(office, 'parcels');
   for (const courier of await listReadyPods(cluster, 'courier')) {
     const url = await readEnvVar(cluster, courier, 'PARCELS_URL');
-    if (!url) return 'The courier has no variable `PARCELS_URL`.';
+    if (!url) return t('The courier has no variable `PARCELS_URL`.');
     const host = URL.parse(url.includes('://') ? url : `http://${url}`)?.hostname ?? '';
-    if (/^[\d.]+$/.test(host)) return 'The courier must use a name, not an IP address.';
+    if (/^[\d.]+$/.test(host)) return t('The courier must use a name, not an IP address.');
     if (!(await canReachUrl(cluster, [courier], url, parcels)))
-      return `The courier gets no response from the office at \`${url}\`.`;
+      return t('The courier gets no response from the office at `{url}`.', { url });
   }
   return undefined;
 };

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
@@ -11,5 +12,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (problem) return problem;
   const volumes = await findMountedVolumes(cluster, 'dairy', '/data');
   if (volumes.some(({ spec }) => spec?.hostPath?.path === '/goals/dairy')) return undefined;
-  return "`/data` isn't mounted from the volume `dairy-cold-room`.";
+  return t("`/data` isn't mounted from the volume `dairy-cold-room`.");
 };

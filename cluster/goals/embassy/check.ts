@@ -2,6 +2,8 @@
 // NetworkPolicy. Each requirement returns a description of the problem, or undefined if it's met.
 // Policies are also tested against hypothetical Pods (just a namespace and labels), so that they
 // must cover future Pods too.
+
+import { msg, t } from '../../../text/messages.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkAppsRunning, listAppPods } from '../engine/network/app-pods.ts';
 import { listBlockAddresses } from '../engine/network/block-addresses.ts';
@@ -37,7 +39,7 @@ const partners = [1, 12, 14, 127, 128, 254].map((host) => network + host);
  * external network.
  */
 export const check = checkRequirements({
-  'Let the consul reach the ministry, and no other Pods': async (cluster) => {
+  [msg('Let the consul reach the ministry, and no other Pods')]: async (cluster) => {
     const others = (await listPossibleServers(cluster)).filter(
       (each) => each.namespace !== homeNamespace || each.labels.app !== 'ministry',
     );
@@ -45,7 +47,7 @@ export const check = checkRequirements({
       (await checkBlocked(cluster, others, '53/TCP', '53/UDP')) ?? checkMinistryAccess(cluster)
     );
   },
-  'Allow port 53 only in `kube-system`': async (cluster) => {
+  [msg('Allow port 53 only in `kube-system`')]: async (cluster) => {
     const others = (await listPossibleServers(cluster)).filter(
       (each) => each.namespace !== 'kube-system',
     );
@@ -59,13 +61,16 @@ export const check = checkRequirements({
         protocol,
       );
       if (allowedConnection)
-        return `The consul can reach ${describeEndpoint(allowedConnection.server)} on ${protocol} port 53.`;
+        return t('The consul can reach {server} on {protocol} port 53.', {
+          server: describeEndpoint(allowedConnection.server),
+          protocol,
+        });
       if (!(await allowsAny(cluster, [consul], [nameServer], 53, protocol)))
-        return `The consul can't reach the DNS server over ${protocol}.`;
+        return t("The consul can't reach the DNS server over {protocol}.", { protocol });
     }
     return undefined;
   },
-  'Outside the cluster, allow only partners on port 443': async (cluster) => {
+  [msg('Outside the cluster, allow only partners on port 443')]: async (cluster) => {
     const nameServer = await findDnsAddress(cluster);
     const addresses = [blockedAddress, ...(await listBlockAddresses(cluster))];
     const isPartner = (address: string) =>
@@ -78,10 +83,10 @@ export const check = checkRequirements({
     if (problem) return problem;
     for (const partner of partners)
       if (!(await allowsAny(cluster, [consul], [partner], 443)))
-        return `The consul can't reach \`${partner}\` on port 443.`;
+        return t("The consul can't reach `{partner}` on port 443.", { partner });
     return undefined;
   },
-  "Keep all Pods running, and don't restrict the others": async (cluster) => {
+  [msg("Keep all Pods running, and don't restrict the others")]: async (cluster) => {
     const homeCluster = cluster.inNamespace(homeNamespace);
     const problem =
       (await checkAppsRunning(cluster, 'consul', 'visitor')) ??
@@ -91,7 +96,9 @@ export const check = checkRequirements({
     for (const caller of [...(await listAppPods(cluster, 'visitor')), { namespace, labels: {} }])
       for (const server of [...servers, externalAddress])
         if (!(await allowsAny(cluster, [caller], [server], 8080)))
-          return `Traffic on port 8080 no longer gets through ${describeConnection(caller, server)}.`;
+          return t('Traffic on port 8080 no longer gets through {connection}.', {
+            connection: describeConnection(caller, server),
+          });
     return undefined;
   },
 });
@@ -105,14 +112,14 @@ async function checkMinistryAccess(cluster: GoalCluster): Promise<string | undef
   const problem = await checkBlocked(cluster, ministries, '8080/TCP');
   if (problem) return problem;
   if (!(await canReachUrl(cluster, await listAppPods(cluster, 'consul'), url, ministries)))
-    return `The consul gets no response from the ministry at \`${url}\`.`;
+    return t('The consul gets no response from the ministry at `{url}`.', { url });
   const ministry = {
     namespace: homeNamespace,
     labels: { app: 'ministry' },
     spec: ministries[0]?.spec,
   };
   if (await allowsAny(cluster, [consul], [ministry], 8080)) return undefined;
-  return "A new Pod with `app=consul` couldn't reach a new ministry Pod.";
+  return t("A new Pod with `app=consul` couldn't reach a new ministry Pod.");
 }
 
 /**
@@ -136,7 +143,11 @@ async function checkBlocked(
       protocol,
     );
     if (allowedConnection)
-      return `A Pod with \`app=consul\` can reach ${describeEndpoint(allowedConnection.server)} on ${protocol} port ${allowedConnection.port}.`;
+      return t('A Pod with `app=consul` can reach {server} on {protocol} port {port}.', {
+        server: describeEndpoint(allowedConnection.server),
+        protocol,
+        port: allowedConnection.port,
+      });
   }
   return undefined;
 }

@@ -1,5 +1,7 @@
 // API callers are Pods that a goal runs to send requests to the apiserver, each under its own
 // ServiceAccount.
+
+import { t } from '../../../text/messages.ts';
 import { checkRunning } from './check-deployment.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { findContainerByCommand } from './trials/app-checks.ts';
@@ -57,13 +59,13 @@ export async function checkCaller(
   const commandLine = buildScript(cluster.namespace, loop).replace(/\s+/g, ' ');
   for (const pod of await listReadyPods(cluster, name)) {
     const container = findContainerByCommand(pod, commandLine)?.name;
-    if (!container) return `The code of the program \`${name}\` has changed.`;
+    if (!container) return t('The code of the program `{name}` has changed.', { name });
     const user = serviceAccountUser(cluster.namespace, pod.spec?.serviceAccountName ?? 'default');
     const token = await cacheTrial(cluster, [pod.metadata.uid, 'token'], () =>
       readContainerFile(cluster, { pod, container }, `${serviceAccountPath}/token`),
     );
     if (!token || !(await hasPermission(cluster, user, { verb: 'list', resource: 'configmaps' })))
-      return `The program \`${name}\` can no longer read the ConfigMaps.`;
+      return t('The program `{name}` can no longer read the ConfigMaps.', { name });
     const problem = await checkUser(user);
     if (problem) return problem;
   }

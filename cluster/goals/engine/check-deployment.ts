@@ -1,5 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
-import { pluralize } from '../../../text/words.ts';
+import { plural, t } from '../../../text/messages.ts';
 import { runsBuiltInServer } from '../../runtime/images/served-ports.ts';
 import { checkReplicas } from './check-replicas.ts';
 import type { GoalCluster } from './goal-cluster.ts';
@@ -14,12 +14,16 @@ export async function checkRunning(
   ...names: readonly string[]
 ): Promise<string | undefined> {
   for (const name of names) {
-    const subject = `The Deployment \`${name}\``;
     const desired = (await cluster.get('deployments', name))?.spec?.replicas ?? 1;
-    if (desired === 0) return `${subject} must keep running, but it's scaled to zero.`;
+    if (desired === 0)
+      return t("The Deployment `{name}` must keep running, but it's scaled to zero.", { name });
     const problem = await checkReplicas(cluster, name, desired);
-    if (problem) return problem.includes(`\`${name}\``) ? problem : `${subject}: ${problem}`;
-    if ((await listReadyPods(cluster, name)).length === 0) return `${subject} has no ready Pods.`;
+    if (problem)
+      return problem.includes(`\`${name}\``)
+        ? problem
+        : t('The Deployment `{name}`: {problem}', { name, problem });
+    if ((await listReadyPods(cluster, name)).length === 0)
+      return t('The Deployment `{name}` has no ready Pods.', { name });
   }
   return undefined;
 }
@@ -43,13 +47,22 @@ export async function checkDeployment(
 ): Promise<string | undefined> {
   const desired = (await cluster.get('deployments', name))?.spec?.replicas ?? replicas ?? 1;
   if (replicas && desired !== replicas)
-    return `The Deployment \`${name}\` is set to ${pluralize(desired, 'replica')} instead of ${replicas}.`;
+    return plural(
+      'The Deployment `{name}` is set to {count} replica instead of {expected}.',
+      'The Deployment `{name}` is set to {count} replicas instead of {expected}.',
+      desired,
+      { name, expected: replicas },
+    );
   const problem = await checkRunning(cluster, name);
   if (problem) return problem;
   const pods = await listReadyPods(cluster, name);
-  if (pods.length !== desired) return `The Deployment \`${name}\` is still replacing Pods.`;
+  if (pods.length !== desired)
+    return t('The Deployment `{name}` is still replacing Pods.', { name });
   if (image && !pods.every((pod) => runsServerImage(pod, image)))
-    return `The Pods of \`${name}\` aren't running the server from the image \`${image}\`.`;
+    return t("The Pods of `{name}` aren't running the server from the image `{image}`.", {
+      name,
+      image,
+    });
   return undefined;
 }
 

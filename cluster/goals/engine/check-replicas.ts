@@ -1,4 +1,4 @@
-import { pluralize } from '../../../text/words.ts';
+import { plural, t } from '../../../text/messages.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 
 /**
@@ -11,7 +11,7 @@ export async function checkReplicas(
   expected: number,
 ): Promise<string | undefined> {
   const deployment = await cluster.get('deployments', name);
-  if (!deployment) return `There is no Deployment \`${name}\`.`;
+  if (!deployment) return t('There is no Deployment `{name}`.', { name });
   const { metadata, spec, status } = deployment;
   const {
     readyReplicas = 0,
@@ -20,9 +20,15 @@ export async function checkReplicas(
     observedGeneration = 0,
   } = status ?? {};
   if (spec?.replicas !== expected)
-    return `The Deployment \`${name}\` is no longer set to ${pluralize(expected, 'replica')}.`;
-  if (readyReplicas < expected) return `${readyReplicas} of ${expected} Pods are ready.`;
+    return plural(
+      'The Deployment `{name}` is no longer set to {count} replica.',
+      'The Deployment `{name}` is no longer set to {count} replicas.',
+      expected,
+      { name },
+    );
+  if (readyReplicas < expected)
+    return t('{ready} of {total} Pods are ready.', { ready: readyReplicas, total: expected });
   const isSettled = updatedReplicas === expected && replicas === expected;
   if (isSettled && observedGeneration >= (metadata.generation ?? 0)) return undefined;
-  return `The Deployment \`${name}\` is still replacing Pods.`;
+  return t('The Deployment `{name}` is still replacing Pods.', { name });
 }

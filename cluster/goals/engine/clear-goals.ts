@@ -1,4 +1,5 @@
 import { type ApiResource, apiResources, type PersistentVolume, type Stored } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import { namespaceFinalizer } from '../../kubernetes/apiserver/defaults-and-validation/namespaces.ts';
 import { forceDelete, listObjects, listResources, type ObjectWithUrl } from './dynamic-objects.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
@@ -153,7 +154,7 @@ async function removeAll(
     if (round === maxRounds)
       throw (
         rejection?.reason ??
-        new Error(`${remaining[0]!.url} from an earlier goal couldn't be deleted.`)
+        new Error(t("{url} from an earlier goal couldn't be deleted.", { url: remaining[0]!.url }))
       );
   }
 }

@@ -1,3 +1,5 @@
+import { msg } from '../../../text/messages.ts';
+
 /** The CNCF exams whose domains are used to categorize goals. */
 export const exams = ['cka', 'ckad'] as const;
 export type Exam = (typeof exams)[number];
@@ -18,28 +20,28 @@ export const domains: readonly Domain[] = [
   {
     exam: 'cka',
     name: 'architecture',
-    title: 'Cluster Architecture, Installation & Configuration',
+    title: msg('Cluster Architecture, Installation & Configuration'),
     weight: 25,
   },
-  { exam: 'cka', name: 'workloads', title: 'Workloads & Scheduling', weight: 15 },
-  { exam: 'cka', name: 'networking', title: 'Services & Networking', weight: 20 },
-  { exam: 'cka', name: 'storage', title: 'Storage', weight: 10 },
-  { exam: 'cka', name: 'troubleshooting', title: 'Troubleshooting', weight: 30 },
-  { exam: 'ckad', name: 'design', title: 'Application Design and Build', weight: 20 },
-  { exam: 'ckad', name: 'deployment', title: 'Application Deployment', weight: 20 },
+  { exam: 'cka', name: 'workloads', title: msg('Workloads & Scheduling'), weight: 15 },
+  { exam: 'cka', name: 'networking', title: msg('Services & Networking'), weight: 20 },
+  { exam: 'cka', name: 'storage', title: msg('Storage'), weight: 10 },
+  { exam: 'cka', name: 'troubleshooting', title: msg('Troubleshooting'), weight: 30 },
+  { exam: 'ckad', name: 'design', title: msg('Application Design and Build'), weight: 20 },
+  { exam: 'ckad', name: 'deployment', title: msg('Application Deployment'), weight: 20 },
   {
     exam: 'ckad',
     name: 'observability',
-    title: 'Application Observability and Maintenance',
+    title: msg('Application Observability and Maintenance'),
     weight: 15,
   },
   {
     exam: 'ckad',
     name: 'configuration',
-    title: 'Application Environment, Configuration and Security',
+    title: msg('Application Environment, Configuration and Security'),
     weight: 25,
   },
-  { exam: 'ckad', name: 'networking', title: 'Services and Networking', weight: 20 },
+  { exam: 'ckad', name: 'networking', title: msg('Services and Networking'), weight: 20 },
 ];
 
 export function domainsOf(exam: Exam): Domain[] {

@@ -9,6 +9,7 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import type { ContainerLocation } from '../../kubernetes/http/pod-connection.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import type { Mistake } from '../../kubernetes/live/component-switches.ts';
@@ -122,7 +123,7 @@ export class GoalCluster {
   async request<T = Unstructured>(api: ApiRequest): Promise<T | undefined> {
     const response = await this.#connection.request({ web: toWebRequest(api) });
     if (!('web' in response))
-      throw new Error('failed' in response ? response.failed : 'no response');
+      throw new Error('failed' in response ? response.failed : t('no response'));
     const { status, body } = response.web;
     if (status === 404) return undefined;
     const value = body.startsWith('{') ? JSON.parse(body) : { message: body };
@@ -149,7 +150,8 @@ export class GoalCluster {
     const { apiVersion, kind } = apiResources[resource];
     const url = this.#urlOf(apiResources[resource]);
     const body = { apiVersion, kind, ...object };
-    if (!(await this.request({ method: 'POST', url, body }))) throw new Error(`${url} is missing`);
+    if (!(await this.request({ method: 'POST', url, body })))
+      throw new Error(t('{url} is missing', { url }));
   }
 
   /** Applies a JSON merge patch, in which null removes a field. */
@@ -171,14 +173,14 @@ export class GoalCluster {
     const response = await this.#connection.request({ etcd });
     if ('etcd' in response && 'value' in response.etcd)
       return response.etcd.value as EtcdResults[C];
-    throw new Error(`etcd didn't respond: ${JSON.stringify(response)}`);
+    throw new Error(t("etcd didn't respond: {response}", { response: JSON.stringify(response) }));
   }
 
   /** Queries a component, such as the DNS server. Rejects if the query fails. */
   async queryComponent<T>(query: ComponentQuery): Promise<T> {
     const response = await this.#connection.request({ question: query });
     if ('told' in response) return response.told as T;
-    throw new Error('failed' in response ? response.failed : 'no response');
+    throw new Error('failed' in response ? response.failed : t('no response'));
   }
 
   /**
@@ -188,7 +190,7 @@ export class GoalCluster {
   async dial(dial: Dial): Promise<Pick<Dial, 'address' | 'port'> | undefined> {
     const response = await this.#connection.request({ dial });
     if ('dial' in response) return typeof response.dial === 'string' ? undefined : response.dial;
-    throw new Error('failed' in response ? response.failed : 'no response');
+    throw new Error('failed' in response ? response.failed : t('no response'));
   }
 
   /** Returns a client for another namespace of the same cluster. */

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from './goal.ts';
 import { isGoalSetUp } from './setup-marker.ts';
 import { describeCannotTest } from './trials/cannot-test.ts';
@@ -5,11 +6,12 @@ import { describeCannotTest } from './trials/cannot-test.ts';
 /** Imports a goal's `check.ts`. The bundler includes every file that matches the dynamic import. */
 export async function loadRules(name: string): Promise<GoalRules> {
   const rules: GoalRules = await import(`../${name}/check.ts`);
-  const notSetUpMessage = `This goal isn't set up. Start it again: \`npx course cluster goal ${name}\``;
+  const describeNotSetUp = () =>
+    t("This goal isn't set up. Start it again: `npx course cluster goal {name}`", { name });
   return {
     ...rules,
     check: async (cluster) =>
       (await rules.check(cluster).catch(describeCannotTest)) ??
-      ((await isGoalSetUp(cluster)) ? undefined : notSetUpMessage),
+      ((await isGoalSetUp(cluster)) ? undefined : describeNotSetUp()),
   };
 }

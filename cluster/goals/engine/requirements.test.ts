@@ -19,7 +19,7 @@ it('returns the first problem followed by a checklist of all requirements', asyn
 
 it("marks a requirement that can't be tested as unmet, and explains why", async () => {
   const check = checkRequirements({
-    a: () => Promise.reject(new CannotTestError('test it here.')),
+    a: () => Promise.reject(new CannotTestError("The check can't test it here.")),
     b: met,
   });
   expect(await check(cluster)).toBe("The check can't test it here.\n○ a\n✓ b");

@@ -1,9 +1,10 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from './goal.ts';
 import { describeCannotTest } from './trials/cannot-test.ts';
 
 /**
  * Maps each requirement's title, which the learner sees, to the check that explains why it isn't
- * met.
+ * met. Mark the titles with `msg`.
  */
 export type Requirements = Readonly<Record<string, GoalRules['check']>>;
 
@@ -18,7 +19,7 @@ export function checkRequirements(requirements: Requirements): GoalRules['check'
       reasons.push(await check(cluster).catch(describeCannotTest));
     const firstReason = reasons.find((reason) => reason !== undefined);
     const checklist = Object.keys(requirements).map(
-      (name, index) => `${reasons[index] ? '○' : '✓'} ${name}`,
+      (name, index) => `${reasons[index] ? '○' : '✓'} ${t(name)}`,
     );
     return firstReason && [firstReason, ...checklist].join('\n');
   };

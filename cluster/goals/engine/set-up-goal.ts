@@ -1,5 +1,6 @@
 import type { Unstructured } from 'course/kit';
 import { parseAllDocuments } from 'yaml';
+import { t } from '../../../text/messages.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import { clearGoals } from './clear-goals.ts';
 import { builtInResources } from './dynamic-objects.ts';
@@ -70,7 +71,7 @@ async function buildGoal(
   if (conflict) throw new Error(conflict);
   for (const { url, object } of planned)
     if (!(await cluster.request({ method: 'POST', url, body: object })))
-      throw new Error(`${url} is missing`);
+      throw new Error(t('{url} is missing', { url }));
   await prepare?.(cluster);
 }
 
@@ -81,7 +82,10 @@ async function checkNameConflicts(
   for (const entry of planned) {
     const { kind, metadata } = entry.object;
     if (!entry.namespaced && (await cluster.request({ method: 'GET', url: urlOf(entry) })))
-      return `you already have a ${kind} "${metadata?.name}", and the goal needs that name.`;
+      return t('you already have a {kind} "{name}", and the goal needs that name.', {
+        kind: kind!,
+        name: metadata?.name ?? '',
+      });
   }
   return undefined;
 }

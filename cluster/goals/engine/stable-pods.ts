@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from './check-replicas.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 
@@ -18,7 +19,10 @@ export async function checkStablePods(
   if (problem) return problem;
   const hasChanged = async () => (await getContainerFingerprint(cluster)) !== before;
   if (await cluster.waitFor(hasChanged, seconds * pollsPerSecond))
-    return `The Pods of \`${name}\` haven't yet run for ${seconds} seconds without interruption.`;
+    return t("The Pods of `{name}` haven't yet run for {seconds} seconds without interruption.", {
+      name,
+      seconds,
+    });
   return checkReplicas(cluster, name, replicas);
 }
 

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type { PersistentVolumeClaim, Pod, Stored, VolumeMount } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { toNanoValue } from './quantities.ts';
 
@@ -42,13 +43,18 @@ export async function checkClaim(
     'persistentvolumeclaims',
     name,
   );
-  if (!claim) return `There is no PersistentVolumeClaim \`${name}\`.`;
-  const subject = `The claim \`${name}\``;
-  if (claim.metadata.deletionTimestamp) return `${subject} is being deleted.`;
+  if (!claim) return t('There is no PersistentVolumeClaim `{name}`.', { name });
+  if (claim.metadata.deletionTimestamp) return t('The claim `{name}` is being deleted.', { name });
   const requested = String(claim.spec?.resources?.requests?.storage ?? 0);
   if (toNanoValue(requested) !== toNanoValue(size))
-    return `${subject} requests ${requested} instead of ${size}.`;
+    return t('The claim `{name}` requests {requested} instead of {size}.', {
+      name,
+      requested,
+      size,
+    });
   if (!claim.spec?.accessModes?.includes('ReadWriteOnce'))
-    return `${subject} doesn't have the access mode \`ReadWriteOnce\`.`;
-  return claim.status?.phase === 'Bound' ? undefined : `${subject} isn't bound to a volume.`;
+    return t("The claim `{name}` doesn't have the access mode `ReadWriteOnce`.", { name });
+  return claim.status?.phase === 'Bound'
+    ? undefined
+    : t("The claim `{name}` isn't bound to a volume.", { name });
 }

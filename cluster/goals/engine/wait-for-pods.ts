@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from './check-replicas.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 
@@ -12,5 +13,5 @@ export async function waitForPods(
 ): Promise<void> {
   const areReady = async () => (await checkReplicas(cluster, name, count)) === undefined;
   if (!(await cluster.waitFor(areReady)))
-    throw new Error(`the Pods of ${name} didn't become ready`);
+    throw new Error(t("the Pods of {name} didn't become ready", { name }));
 }

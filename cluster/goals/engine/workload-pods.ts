@@ -1,4 +1,5 @@
 import { controllerOf, isPodReady, type Pod, type Stored } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from './check-replicas.ts';
 import type { GoalRules } from './goal.ts';
 import type { GoalCluster } from './goal-cluster.ts';
@@ -51,7 +52,7 @@ export function createPodCheck(
     const problem = await checkReplicas(cluster, name, replicas);
     if (problem) return problem;
     const [pod] = await listOwnedPods(cluster, await cluster.get('deployments', name));
-    return pod ? checkPod(pod, cluster) : `The Deployment \`${name}\` has no Pods.`;
+    return pod ? checkPod(pod, cluster) : t('The Deployment `{name}` has no Pods.', { name });
   };
 }
 
@@ -68,7 +69,8 @@ export async function checkDeploymentPods(
   const problem = await checkReplicas(cluster, name, replicas);
   if (problem) return problem;
   const pods = await listReadyPods(cluster, name);
-  if (pods.length < replicas) return `${pods.length} of ${replicas} Pods are ready.`;
+  if (pods.length < replicas)
+    return t('{ready} of {total} Pods are ready.', { ready: pods.length, total: replicas });
   return checkPods(cluster, pods, ...checks, matchesTemplateImages(name));
 }
 
@@ -85,7 +87,10 @@ function matchesTemplateImages(name: string): PodCheck {
     );
     return (
       changed &&
-      `The Pod \`${metadata.name}\` is ready, but the Deployment still specifies the image \`${changed.image}\` for its next Pod.`
+      t(
+        'The Pod `{name}` is ready, but the Deployment still specifies the image `{image}` for its next Pod.',
+        { name: metadata.name, image: changed.image! },
+      )
     );
   };
 }

@@ -1,4 +1,5 @@
 import type { Deployment, Service } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -23,7 +24,7 @@ export const check: GoalRules['check'] = async (cluster) => {
     await cluster.get('deployments', name),
     await cluster.get('services', name),
   );
-  if (liveMismatch) return `The shop ${liveMismatch}.`;
+  if (liveMismatch) return t('The shop {mismatch}.', { mismatch: liveMismatch });
   const deployed = (await listRevisions(cluster, name)).find(
     ({ info }) => info.status === 'deployed',
   );
@@ -31,22 +32,23 @@ export const check: GoalRules['check'] = async (cluster) => {
     findInManifest(deployed, 'Deployment', name),
     findInManifest(deployed, 'Service', name),
   );
-  if (releaseMismatch) return `In the Helm release, the shop ${releaseMismatch}.`;
+  if (releaseMismatch)
+    return t('In the Helm release, the shop {mismatch}.', { mismatch: releaseMismatch });
   return (await checkReplicas(cluster, name, 3)) ?? checkReachable(cluster);
 };
 
 async function checkReachable(cluster: GoalCluster): Promise<string | undefined> {
   const pods = await listReadyPods(cluster, name);
   if (await canReachUrl(cluster, pods.slice(0, 1), `http://${name}:8080`, pods)) return undefined;
-  return 'Customers get no response from the shop on port 8080 of its Service.';
+  return t('Customers get no response from the shop on port 8080 of its Service.');
 }
 
 /** Returns the first mismatch as a phrase that completes "The shop ...". */
 function describeMismatch(deployment?: Deployment, service?: Service): string | undefined {
-  if (!deployment) return `has no Deployment \`${name}\``;
+  if (!deployment) return t('shop::has no Deployment `{name}`', { name });
   if (!service?.spec?.ports?.some(({ port }) => port === 8080))
-    return 'has no Service on port 8080';
-  if (deployment.spec?.replicas !== 3) return "isn't set to 3 replicas";
+    return t('shop::has no Service on port 8080');
+  if (deployment.spec?.replicas !== 3) return t("shop::isn't set to 3 replicas");
   const image = deployment.spec.template.spec?.containers[0]?.image;
-  return image === 'web:2' ? undefined : "isn't on version 2";
+  return image === 'web:2' ? undefined : t("shop::isn't on version 2");
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { canReachUrl } from '../engine/network/trace-request.ts';
@@ -14,5 +15,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   const passengers = await listReadyPods(cluster, 'passenger');
   if (await canReachUrl(cluster, passengers, url, await listReadyPods(cluster, 'ferry')))
     return undefined;
-  return `The passenger gets no response from the ferry at \`${url}\`.`;
+  return t('The passenger gets no response from the ferry at `{url}`.', { url });
 };

@@ -1,4 +1,5 @@
 import { type Container, type Pod, quantityValue } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import { listContainers } from '../../kubernetes/objects/pod-resources.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -22,7 +23,7 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   const pods = list?.items ?? [];
   const nodes = await cluster.list('nodes');
   if (nodes.length < 2)
-    return 'the alarm and the parade need two nodes, but your cluster has only one.';
+    return t('the alarm and the parade need two nodes, but your cluster has only one.');
   for (const { metadata } of nodes) {
     const bytes = pods
       .filter(({ spec }) => spec?.nodeName === metadata.name)
@@ -31,7 +32,10 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
       )
       .reduce((sum, { resources }) => sum + quantityValue(resources?.requests?.memory ?? '0'), 0);
     if (bytes > quantityValue('3Gi'))
-      return `your Pods on ${metadata.name} request more than 3Gi of memory, so the goal would preempt them. Remove some of them first.`;
+      return t(
+        'your Pods on {node} request more than 3Gi of memory, so the goal would preempt them. Remove some of them first.',
+        { node: metadata.name },
+      );
   }
   return undefined;
 };
@@ -39,7 +43,7 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
 /** Waits for `alarm` to be ready, then creates the `parade` DaemonSet that preempts it. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const isAlarmReady = async () => !(await checkReplicas(cluster, 'alarm', 1));
-  if (!(await cluster.waitFor(isAlarmReady))) throw new Error("the alarm didn't start.");
+  if (!(await cluster.waitFor(isAlarmReady))) throw new Error(t("the alarm didn't start."));
   const container = {
     name: 'band',
     image: 'web:1',
@@ -51,7 +55,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
   });
   const isPreempted = await cluster.waitFor(async () => !(await isAlarmReady()));
-  if (!isPreempted) throw new Error("the parade didn't preempt the alarm.");
+  if (!isPreempted) throw new Error(t("the parade didn't preempt the alarm."));
 };
 
 /**
@@ -60,7 +64,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
  */
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.get('daemonsets', 'parade')))
-    return 'The parade is gone. Restart this goal to bring it back.';
+    return t('The parade is gone. Restart this goal to bring it back.');
   const problem = await checkDeploymentPods(
     cluster,
     'alarm',
@@ -70,16 +74,20 @@ export const check: GoalRules['check'] = async (cluster) => {
   );
   if (problem) return problem;
   const paradePods = await listReadyPods(cluster, 'parade', 'daemonsets');
-  if (paradePods.length === 0) return "The alarm is back, but none of the parade's Pods are ready.";
+  if (paradePods.length === 0)
+    return t("The alarm is back, but none of the parade's Pods are ready.");
   const untaintedNodes = (await cluster.list('nodes')).filter(({ spec }) => !spec?.taints?.length);
   if (paradePods.length < untaintedNodes.length - 1)
-    return 'The parade is missing more than one Pod.';
+    return t('The parade is missing more than one Pod.');
   return checkPods(cluster, paradePods, requestsAtLeast('5Gi'), servesPage);
 };
 
 function requestsAtLeast(memory: string): PodCheck {
   return (pod) =>
     getPodRequest(pod, 'memory') < toMilliValue(memory)
-      ? `The Pod \`${pod.metadata.name}\` needs ${memory} of memory, but requests less.`
+      ? t('The Pod `{pod}` needs {memory} of memory, but requests less.', {
+          pod: pod.metadata.name,
+          memory,
+        })
       : undefined;
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { toMilliValue } from '../engine/quantities.ts';
 import { checkStablePods } from '../engine/stable-pods.ts';
@@ -19,15 +20,17 @@ export const check: GoalRules['check'] = async (cluster) =>
 
 const checkFurnace: PodCheck = async (pod, cluster) => {
   const furnace = findContainerByCommand(pod, command);
-  if (!furnace) return "The furnace's command or arguments have changed.";
+  if (!furnace) return t("The furnace's command or arguments have changed.");
   const limit = toMilliValue(
     furnace.resources?.limits?.memory ?? pod.spec?.resources?.limits?.memory,
   );
   if (limit === 0 || limit > toMilliValue(maxMemoryLimit))
-    return `The furnace must have a memory limit of at most ${maxMemoryLimit}.`;
+    return t('The furnace must have a memory limit of at most {maxMemoryLimit}.', {
+      maxMemoryLimit,
+    });
   // On a busy machine, filling the memory can take longer than we watch the Pods, so reject a limit
   // that's too low up front.
-  if (limit <= toMilliValue(allocatedMemory)) return "The furnace doesn't stay running.";
+  if (limit <= toMilliValue(allocatedMemory)) return t("The furnace doesn't stay running.");
   const log = await readLog(cluster, { pod, container: furnace.name });
-  return log ? undefined : "The furnace hasn't started melting.";
+  return log ? undefined : t("The furnace hasn't started melting.");
 };

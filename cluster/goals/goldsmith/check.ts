@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
@@ -21,10 +22,12 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   const labels = (await cluster.get('namespaces', cluster.namespace))?.metadata.labels ?? {};
   if (labels[enforceLabel] !== 'restricted')
-    return `The namespace no longer has the label \`${enforceLabel}=restricted\`.`;
+    return t('The namespace no longer has the label `{label}=restricted`.', {
+      label: enforceLabel,
+    });
   const version = labels[`${enforceLabel}-version`] ?? 'latest';
   if (oldVersion.test(version))
-    return `The namespace enforces the rules of ${version}, which are less strict.`;
+    return t('The namespace enforces the rules of {version}, which are less strict.', { version });
   return (
     (await checkDeploymentPods(cluster, 'goldsmith', 2, servesPage)) ??
     checkNextPodAdmitted(cluster)
@@ -42,6 +45,8 @@ async function checkNextPodAdmitted(cluster: GoalCluster): Promise<string | unde
   return cluster.request({ method: 'POST', url, body }).then(
     () => undefined,
     (error: Error) =>
-      `The Pods are running, but the cluster would reject the next one: ${error.message}`,
+      t('The Pods are running, but the cluster would reject the next one: {reason}', {
+        reason: error.message,
+      }),
   );
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { findMountedVolumes } from '../engine/mounted-volumes.ts';
@@ -24,5 +25,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   const volumes = await findMountedVolumes(cluster, 'granary', '/data');
   return volumes.length > 0
     ? undefined
-    : "`/data` isn't on a PersistentVolume that outlives the Pod.";
+    : t("`/data` isn't on a PersistentVolume that outlives the Pod.");
 };

@@ -1,4 +1,5 @@
 import type { ConfigMap, Deployment } from 'course/kit';
+import { getMessages, msg, t } from '../../../text/messages.ts';
 import type { Release } from '../../addons/helm/releases/release.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
@@ -7,31 +8,34 @@ import { checkRequirements } from '../engine/requirements.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
 const name = 'plant-shop';
-const noReleaseMessage = `There is no deployed release \`${name}\` in this namespace.`;
+const noReleaseMessage = msg('There is no deployed release `{name}` in this namespace.');
 
 /**
  * The learner must install the `shop` chart with the given values, then upgrade its image while
  * keeping the other values.
  */
 export const check = checkRequirements({
-  'Install version 1 with the three values': async (cluster) => {
+  [msg('Install version 1 with the three values')]: async (cluster) => {
     const revisions = await listRevisions(cluster, name);
-    if (!revisions[0]) return noReleaseMessage;
+    if (!revisions[0]) return t(noReleaseMessage, { name });
     return revisions.some(isValidFirstInstall) ? undefined : checkRevision(revisions[0], 'web:1');
   },
-  'Upgrade to version 2 with the same values': async (cluster) => {
+  [msg('Upgrade to version 2 with the same values')]: async (cluster) => {
     const [latest, ...earlier] = await listRevisions(cluster, name);
-    if (!latest) return noReleaseMessage;
+    if (!latest) return t(noReleaseMessage, { name });
     if (earlier.some(isValidFirstInstall)) return checkRevision(latest, 'web:2');
-    return "The release wasn't upgraded from version 1 with the three values.";
+    return t("The release wasn't upgraded from version 1 with the three values.");
   },
-  'Run 2 Pods on version 2 with the color green': async (cluster) => {
+  [msg('Run 2 Pods on version 2 with the color green')]: async (cluster) => {
     const problem = await checkDeployment(cluster, name, { replicas: 2, image: 'web:2' });
     if (problem) return problem;
     for (const pod of await listReadyPods(cluster, name)) {
       const color = await readEnvVar(cluster, pod, 'COLOR');
       if (color !== 'green')
-        return `The Pod \`${pod.metadata.name}\` started with \`COLOR=${color}\`.`;
+        return t('The Pod `{pod}` started with `COLOR={color}`.', {
+          pod: pod.metadata.name,
+          color,
+        });
     }
     return undefined;
   },
@@ -46,13 +50,16 @@ function checkRevision(revision: Release, image: string): string | undefined {
   const { chart, version } = revision;
   const shop = findInManifest<Deployment>(revision, 'Deployment', name)?.spec;
   const mismatches = [
-    chart.metadata.name !== 'shop' && "isn't from the chart `shop`",
-    shop?.template?.spec?.containers?.[0]?.image !== image && `doesn't use the image \`${image}\``,
-    shop?.replicas !== 2 && "isn't set to 2 replicas",
+    chart.metadata.name !== 'shop' && t("revision::isn't from the chart `shop`"),
+    shop?.template?.spec?.containers?.[0]?.image !== image &&
+      t("revision::doesn't use the image `{image}`", { image }),
+    shop?.replicas !== 2 && t("revision::isn't set to 2 replicas"),
     findInManifest<ConfigMap>(revision, 'ConfigMap', name)?.data?.COLOR !== 'green' &&
-      "doesn't set the color to `green`",
-    findInManifest<Deployment>(revision, 'Deployment', `${name}-cache`) && 'has the cache enabled',
+      t("revision::doesn't set the color to `green`"),
+    findInManifest<Deployment>(revision, 'Deployment', `${name}-cache`) &&
+      t('revision::has the cache enabled'),
   ].filter((mismatch) => typeof mismatch === 'string');
   if (mismatches.length === 0) return undefined;
-  return `Revision ${version} ${new Intl.ListFormat('en').format(mismatches)}.`;
+  const list = new Intl.ListFormat(getMessages()?.language ?? 'en');
+  return t('Revision {version} {mismatches}.', { version, mismatches: list.format(mismatches) });
 }

@@ -1,4 +1,5 @@
 import type { Job } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { findContainerByCommand } from '../engine/trials/app-checks.ts';
 import { startJob } from './start-job.ts';
@@ -16,14 +17,14 @@ export const prepare: GoalRules['prepare'] = (cluster) => startJob(cluster, 'har
  */
 export const check: GoalRules['check'] = async (cluster) => {
   const cronJobSpec = (await cluster.get('cronjobs', 'harvest'))?.spec;
-  if (!cronJobSpec) return 'There is no CronJob `harvest`.';
+  if (!cronJobSpec) return t('There is no CronJob `harvest`.');
   const template = cronJobSpec.jobTemplate;
   if (cronJobSpec.suspend || template.spec?.suspend)
-    return 'The CronJob `harvest` no longer starts any work.';
+    return t('The CronJob `harvest` no longer starts any work.');
   if (!findContainerByCommand(template.spec?.template ?? {}, expectedCommand))
-    return "The farmer's command in the CronJob has changed.";
+    return t("The farmer's command in the CronJob has changed.");
   if (maxRunSeconds(template, 1 + (template.spec?.backoffLimit ?? 6)) > hourSeconds)
-    return 'A hung harvest would keep running for over an hour.';
+    return t('A hung harvest would keep running for over an hour.');
   const succeededJobUids = (await cluster.list('pods'))
     .filter(
       (pod) => pod.status?.phase === 'Succeeded' && findContainerByCommand(pod, expectedCommand),
@@ -32,7 +33,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   const finishedJobs = (await cluster.list('jobs')).filter(({ metadata }) =>
     succeededJobUids.includes(metadata.uid),
   );
-  if (finishedJobs.length === 0) return 'No Job has a Pod that has finished the harvest.';
+  if (finishedJobs.length === 0) return t('No Job has a Pod that has finished the harvest.');
   if (
     finishedJobs.some(
       (job) =>
@@ -40,7 +41,7 @@ export const check: GoalRules['check'] = async (cluster) => {
     )
   )
     return undefined;
-  return "A Job has finished the harvest, but not one with the CronJob's current settings.";
+  return t("A Job has finished the harvest, but not one with the CronJob's current settings.");
 };
 
 function imagesOf({ spec }: JobTemplate): string {

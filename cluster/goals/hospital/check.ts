@@ -1,4 +1,5 @@
 import { matchesLabelSelector, type Pod, type Stored } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import { countHealthy } from '../../kubernetes/components/disruption/count-healthy.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -10,18 +11,19 @@ import { listReadyPods } from '../engine/workload-pods.ts';
  * protect `surgery` and don't select `canteen`.
  */
 export const check = checkRequirements({
-  'Let a drain evict one `ward` Pod at a time': (cluster) => checkWardBudget(cluster, 2),
-  'Keep that true if `ward` grows to 6 Pods': (cluster) => checkWardBudget(cluster, 6),
-  'Prevent a drain from evicting the `surgery` Pod': async (cluster) => {
+  [msg('Let a drain evict one `ward` Pod at a time')]: (cluster) => checkWardBudget(cluster, 2),
+  [msg('Keep that true if `ward` grows to 6 Pods')]: (cluster) => checkWardBudget(cluster, 6),
+  [msg('Prevent a drain from evicting the `surgery` Pod')]: async (cluster) => {
     const result = await findBudget(cluster, 'surgery', 1);
     if (typeof result === 'string') return result;
     const rejection = await dryRunEviction(cluster, result.pod);
     if (rejection?.includes('disruption budget')) return undefined;
-    return rejection ?? 'A drain can evict the `surgery` Pod.';
+    return rejection ?? t('A drain can evict the `surgery` Pod.');
   },
-  'Leave `canteen` running, without a budget': async (cluster) => {
+  [msg('Leave `canteen` running, without a budget')]: async (cluster) => {
     const [budget] = await listBudgets(cluster, await listReadyPods(cluster, 'canteen'));
-    if (budget) return `The budget \`${budget.metadata.name}\` also selects \`canteen\`.`;
+    if (budget)
+      return t('The budget `{budget}` also selects `canteen`.', { budget: budget.metadata.name });
     return checkDeployment(cluster, 'canteen');
   },
 });
@@ -34,10 +36,14 @@ async function checkWardBudget(cluster: GoalCluster, size: number): Promise<stri
   const result = await findBudget(cluster, 'ward', 2);
   if (typeof result === 'string') return result;
   const rejection = await dryRunEviction(cluster, result.pod);
-  if (rejection) return `The apiserver refuses to evict a \`ward\` Pod: ${rejection}`;
+  if (rejection)
+    return t('The apiserver refuses to evict a `ward` Pod: {rejection}', { rejection });
   const { healthy, desiredHealthy } = countHealthy(result.budget, Array(size).fill(result.pod));
   if (healthy - desiredHealthy === 1) return undefined;
-  return `If \`ward\` has ${size} Pods, a drain can evict ${Math.max(0, healthy - desiredHealthy)} of them at once.`;
+  return t('If `ward` has {total} Pods, a drain can evict {count} of them at once.', {
+    total: size,
+    count: Math.max(0, healthy - desiredHealthy),
+  });
 }
 
 /**
@@ -49,13 +55,17 @@ async function findBudget(cluster: GoalCluster, name: string, minPods: number) {
   if (problem) return problem;
   const pods = await listReadyPods(cluster, name);
   const [pod] = pods;
-  if (!pod || pods.length < minPods) return `\`${name}\` must keep at least ${minPods} Pods.`;
+  if (!pod || pods.length < minPods)
+    return t('`{name}` must keep at least {minPods} Pods.', { name, minPods });
   const [budget, second] = await listBudgets(cluster, pods);
-  if (!budget) return `No budget selects the Pods of \`${name}\`.`;
-  if (second) return `More than one budget selects the Pods of \`${name}\`.`;
+  if (!budget) return t('No budget selects the Pods of `{name}`.', { name });
+  if (second) return t('More than one budget selects the Pods of `{name}`.', { name });
   const labels = (await cluster.get('deployments', name))?.spec?.template.metadata?.labels;
   if (matchesLabelSelector(budget.spec?.selector, labels)) return { budget, pod };
-  return `The budget \`${budget.metadata.name}\` wouldn't select the Pods of \`${name}\` after a rollout.`;
+  return t("The budget `{budget}` wouldn't select the Pods of `{name}` after a rollout.", {
+    budget: budget.metadata.name,
+    name,
+  });
 }
 
 async function listBudgets(cluster: GoalCluster, pods: readonly Stored<Pod>[]) {

@@ -1,3 +1,4 @@
+import { msg, t } from '../../../text/messages.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
@@ -26,23 +27,27 @@ const tokenPath = '/var/run/secrets/kubernetes.io/serviceaccount/token';
  * namespace's Pods, Pod logs and Deployments.
  */
 export const check = checkRequirements({
-  'Create the ServiceAccount `inspector`': async (cluster) =>
+  [msg('Create the ServiceAccount `inspector`')]: async (cluster) =>
     (await cluster.get('serviceaccounts', name))
       ? undefined
-      : 'There is no ServiceAccount `inspector`.',
-  'Let it read Pods, Pod logs and Deployments': checkRequiredPermissions,
-  'Grant nothing else, to it or to other accounts': async (cluster) =>
+      : t('There is no ServiceAccount `inspector`.'),
+  [msg('Let it read Pods, Pod logs and Deployments')]: checkRequiredPermissions,
+  [msg('Grant nothing else, to it or to other accounts')]: async (cluster) =>
     (await checkRequiredPermissions(cluster)) ??
-    (await checkExcessPermissions(cluster, user, 'The account `inspector`', isAllowed)) ??
+    (await checkExcessPermissions(cluster, user, t('The account `inspector`'), isAllowed)) ??
     checkDefaultAccount(cluster),
-  'Run the Pods as this account, with its token': async (cluster) => {
+  [msg('Run the Pods as this account, with its token')]: async (cluster) => {
     const problem = await checkDeployment(cluster, name);
     if (problem) return problem;
     for (const pod of await listReadyPods(cluster, name)) {
       const account = pod.spec?.serviceAccountName ?? 'default';
-      if (account !== name) return `The Pod \`${pod.metadata.name}\` runs as \`${account}\`.`;
+      if (account !== name)
+        return t('The Pod `{pod}` runs as `{account}`.', { pod: pod.metadata.name, account });
       if (!(await readContainerFile(cluster, { pod }, tokenPath)))
-        return `The Pod \`${pod.metadata.name}\` has no token at \`${tokenPath}\`.`;
+        return t('The Pod `{pod}` has no token at `{tokenPath}`.', {
+          pod: pod.metadata.name,
+          tokenPath,
+        });
     }
     return undefined;
   },
@@ -51,7 +56,10 @@ export const check = checkRequirements({
 async function checkRequiredPermissions(cluster: GoalCluster): Promise<string | undefined> {
   for (const permission of requiredPermissions)
     if (!(await hasPermission(cluster, user, permission)))
-      return `The account \`inspector\` isn't allowed to \`${permission.verb}\` \`${permission.resource}\`.`;
+      return t("The account `inspector` isn't allowed to `{verb}` `{resource}`.", {
+        verb: permission.verb,
+        resource: permission.resource,
+      });
   return undefined;
 }
 
@@ -70,6 +78,9 @@ function isAllowed({ verb, resource, namespace }: Permission): boolean {
 async function checkDefaultAccount(cluster: GoalCluster): Promise<string | undefined> {
   for (const permission of requiredPermissions)
     if (await hasPermission(cluster, serviceAccountUser(name, 'default'), permission))
-      return `The account \`default\` is also allowed to \`${permission.verb}\` \`${permission.resource}\`.`;
+      return t('The account `default` is also allowed to `{verb}` `{resource}`.', {
+        verb: permission.verb,
+        resource: permission.resource,
+      });
   return undefined;
 }

@@ -2,6 +2,7 @@
 // Secret and serving HTTPS through an Ingress. Each requirement returns a description of the
 // problem, or undefined if it's met.
 import type { ConfigMap } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -31,31 +32,35 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
  * over HTTPS through an Ingress.
  */
 export const check = checkRequirements({
-  'Put the certificate in the Secret `jeweller-tls`': async (cluster) => {
+  [msg('Put the certificate in the Secret `jeweller-tls`')]: async (cluster) => {
     const secret = await cluster.get('secrets', 'jeweller-tls');
-    if (!secret) return 'There is no Secret `jeweller-tls`.';
-    if (secret.type !== 'kubernetes.io/tls') return `The Secret has the type \`${secret.type}\`.`;
+    if (!secret) return t('There is no Secret `jeweller-tls`.');
+    if (secret.type !== 'kubernetes.io/tls')
+      return t('The Secret has the type `{type}`.', { type: secret.type! });
     if (await isOriginalCertificate(cluster, atob(secret.data?.['tls.crt'] ?? '')))
       return undefined;
-    return "The Secret's `tls.crt` isn't the certificate that was delivered.";
+    return t("The Secret's `tls.crt` isn't the certificate that was delivered.");
   },
-  'Route every path on the host to `showcase`': checkRoute,
-  'Serve HTTPS with this certificate': async (cluster) => {
+  [msg('Route every path on the host to `showcase`')]: checkRoute,
+  [msg('Serve HTTPS with this certificate')]: async (cluster) => {
     if (!(await isOriginalCertificate(cluster, (await callRouter(cluster, host)).certificate)))
-      return `The router doesn't present the jeweler's certificate for \`${host}\`.`;
+      return t("The router doesn't present the jeweler's certificate for `{host}`.", { host });
     const ingresses = await cluster.list('ingresses');
     const entries = ingresses.flatMap(({ spec }) => spec?.tls ?? []);
     if (!entries.some(({ secretName }) => secretName === 'jeweller-tls'))
-      return 'The router gets the certificate from a Secret other than `jeweller-tls`.';
+      return t('The router gets the certificate from a Secret other than `jeweller-tls`.');
     return (
       (await checkRoute(cluster)) ??
       (await checkAppsRunning(cluster, 'showcase')) ??
       checkHttpsResponse(cluster)
     );
   },
-  'Remove the key from all ConfigMaps': async (cluster) => {
+  [msg('Remove the key from all ConfigMaps')]: async (cluster) => {
     const configMap = (await cluster.list('configmaps')).find(containsPrivateKey);
-    return configMap && `The ConfigMap \`${configMap.metadata.name}\` holds a private key.`;
+    return (
+      configMap &&
+      t('The ConfigMap `{configMap}` holds a private key.', { configMap: configMap.metadata.name })
+    );
   },
 });
 
@@ -85,7 +90,10 @@ async function checkRoute(cluster: GoalCluster): Promise<string | undefined> {
     });
     if ('status' in route) return route.message;
     if (route.service !== `${cluster.namespace}/showcase`)
-      return `The router sends \`${path}\` to the Service \`${route.service}\`.`;
+      return t('The router sends `{path}` to the Service `{service}`.', {
+        path,
+        service: route.service,
+      });
   }
   return undefined;
 }
@@ -105,5 +113,5 @@ async function checkHttpsResponse(cluster: GoalCluster): Promise<string | undefi
   );
   return hasResponded
     ? undefined
-    : 'HTTPS requests get no response from a Pod of the Deployment `showcase`.';
+    : t('HTTPS requests get no response from a Pod of the Deployment `showcase`.');
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkCaller, startCallers } from '../engine/api-callers.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import {
@@ -29,12 +30,17 @@ export const check: GoalRules['check'] = async (cluster) => {
       users.set(user, name);
       return (await hasPermission(cluster, user, { verb: 'watch', resource: 'configmaps' }))
         ? undefined
-        : 'One program is still fetching all the orders over and over.';
+        : t('One program is still fetching all the orders over and over.');
     });
     if (problem) return problem;
   }
   for (const [user, name] of users) {
-    const extra = await checkExcessPermissions(cluster, user, `The program \`${name}\``, isAllowed);
+    const extra = await checkExcessPermissions(
+      cluster,
+      user,
+      t('The program `{name}`', { name }),
+      isAllowed,
+    );
     if (extra) return extra;
   }
   return undefined;

@@ -1,4 +1,5 @@
 import type { Container } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { PodMetrics } from '../../kubernetes/node/metrics/metrics.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -20,11 +21,11 @@ const findContainer = (containers: readonly Container[] = []) =>
 
 async function checkReport(cluster: GoalCluster): Promise<string | undefined> {
   const report = await cluster.get('configmaps', 'report');
-  if (!report) return 'There is no ConfigMap `report`.';
+  if (!report) return t('There is no ConfigMap `report`.');
   const reportedName = report.data?.hungriest?.trim();
-  if (!reportedName) return 'The ConfigMap `report` has nothing under the key `hungriest`.';
+  if (!reportedName) return t('The ConfigMap `report` has nothing under the key `hungriest`.');
   if (/^(deployment(\.apps)?\/)?dryer$/.test(reportedName)) return undefined;
-  return `\`${reportedName}\` isn't the Deployment whose Pod uses the most memory.`;
+  return t("`{name}` isn't the Deployment whose Pod uses the most memory.", { name: reportedName });
 }
 
 const checkRequest = createPodCheck('dryer', 1, async ({ metadata, spec }, cluster) => {
@@ -32,23 +33,23 @@ const checkRequest = createPodCheck('dryer', 1, async ({ metadata, spec }, clust
     spec?.resources?.requests?.memory ??
       findContainer(spec?.containers)?.resources?.requests?.memory,
   );
-  const tooLowMessage = 'The hungriest Pod uses more memory than it requests.';
+  const tooLowMessage = t('The hungriest Pod uses more memory than it requests.');
   // The first measurement may be taken before the memory is filled, so compare with the known load
   // too.
   if (request <= toNanoValue(dryerLoad)) return tooLowMessage;
   const url = `/apis/metrics.k8s.io/v1beta1/namespaces/${cluster.namespace}/pods/${metadata.name}`;
   const metrics = await cluster.request<PodMetrics>({ method: 'GET', url });
   const used = metrics?.containers.find(({ name }) => name === 'machine')?.usage.memory;
-  if (!used) return 'The new Pod has no metrics yet. They can take up to 15 seconds.';
+  if (!used) return t('The new Pod has no metrics yet. They can take up to 15 seconds.');
   return toNanoValue(used) > request ? tooLowMessage : undefined;
 });
 
 const checkLimit = createPodCheck('dryer', 1, async ({ spec }) => {
   const limit =
     findContainer(spec?.containers)?.resources?.limits?.memory ?? spec?.resources?.limits?.memory;
-  if (!toNanoValue(limit)) return 'The hungriest Pod has no memory limit.';
+  if (!toNanoValue(limit)) return t('The hungriest Pod has no memory limit.');
   return toNanoValue(limit) > toNanoValue(maxMemoryLimit)
-    ? `Its memory limit is ${limit}.`
+    ? t('Its memory limit is {limit}.', { limit: limit! })
     : undefined;
 });
 
@@ -57,11 +58,13 @@ const checkWorkloadsUnchanged: GoalRules['check'] = async (cluster) => {
     const problem = await createPodCheck(name, 1, async ({ spec }) => {
       const container = findContainer(spec?.containers);
       if (commandLineOf(container) !== `stress --vm ${load} --vm-hang 0`)
-        return `The command in the \`${name}\` Pod has changed.`;
+        return t('The command in the `{name}` Pod has changed.', { name });
       const { requests, limits } = container?.resources ?? {};
       const isSame =
         !request || (toNanoValue(requests?.memory) === toNanoValue(request) && !limits?.memory);
-      return isSame ? undefined : `The \`${name}\` Pod must request ${request} and have no limit.`;
+      return isSame
+        ? undefined
+        : t('The `{name}` Pod must request {request} and have no limit.', { name, request });
     })(cluster);
     if (problem) return problem;
   }
@@ -73,8 +76,8 @@ const checkWorkloadsUnchanged: GoalRules['check'] = async (cluster) => {
  * its usage and a limit of at most 300Mi.
  */
 export const check = checkRequirements({
-  'Name the hungriest Deployment in `report`': checkReport,
-  'Make it request at least the memory it uses': checkRequest,
-  'Limit its memory to at most 300Mi': checkLimit,
-  'Leave everything else unchanged': checkWorkloadsUnchanged,
+  [msg('Name the hungriest Deployment in `report`')]: checkReport,
+  [msg('Make it request at least the memory it uses')]: checkRequest,
+  [msg('Limit its memory to at most 300Mi')]: checkLimit,
+  [msg('Leave everything else unchanged')]: checkWorkloadsUnchanged,
 });

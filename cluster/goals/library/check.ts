@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { selectsNextPod } from '../engine/network/policy-queries.ts';
@@ -10,7 +11,7 @@ const url = 'http://library:8080';
  * The learner must make the Service `library` route to both Pods, in a way that survives a rollout.
  */
 export const check: GoalRules['check'] = async (cluster) => {
-  if (!(await cluster.get('services', 'library'))) return 'There is no Service `library`.';
+  if (!(await cluster.get('services', 'library'))) return t('There is no Service `library`.');
   const problem = await checkRunning(cluster, 'library');
   if (problem) return problem;
   const pods = await listReadyPods(cluster, 'library');
@@ -18,9 +19,14 @@ export const check: GoalRules['check'] = async (cluster) => {
   const destinations = await Promise.all(clients.map((pod) => traceUrl(cluster, pod, url, pods)));
   const reached = new Set(destinations.flat().filter(Boolean)).size;
   if (reached < 2)
-    return `On port 8080, the Service \`library\` reaches ${reached} of 2 Pods from the Deployment.`;
+    return t(
+      'On port 8080, the Service `library` reaches {reached} of 2 Pods from the Deployment.',
+      { reached },
+    );
   if (!(await canReachUrl(cluster, clients, url, pods)))
-    return `Not every visitor gets a response from the Deployment at \`${url}\`.`;
+    return t('Not every visitor gets a response from the Deployment at `{url}`.', { url });
   if (await selectsNextPod(cluster, 'library')) return undefined;
-  return "Visitors get a response, but the Service wouldn't select the Pods after the next rollout.";
+  return t(
+    "Visitors get a response, but the Service wouldn't select the Pods after the next rollout.",
+  );
 };

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 
 const key = '/lighthouse/keeper';
@@ -18,11 +19,11 @@ export const cleanUp: GoalRules['cleanUp'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   const { kvs } = await cluster.etcd({ call: 'range', key });
   const [kv] = kvs;
-  if (!kv) return 'The lighthouse has no keeper.';
-  if (kv.value !== 'ada') return `The keeper is ${kv.value}.`;
-  if (!kv.lease) return 'The keeper is ada, but her name would stay even if she left.';
+  if (!kv) return t('The lighthouse has no keeper.');
+  if (kv.value !== 'ada') return t('The keeper is {name}.', { name: kv.value });
+  if (!kv.lease) return t('The keeper is ada, but her name would stay even if she left.');
   const { grantedTtl } = await cluster.etcd({ call: 'timeToLive', lease: kv.lease });
   return grantedTtl > maxTtlSeconds
-    ? `If ada leaves, her name stays for ${grantedTtl} seconds.`
+    ? t('If ada leaves, her name stays for {seconds} seconds.', { seconds: grantedTtl })
     : undefined;
 };

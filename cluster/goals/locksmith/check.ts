@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
@@ -15,6 +16,6 @@ export const check: GoalRules['check'] = async (cluster) => {
       ...(spec?.containers ?? []),
     ])
       if (!(securityContext?.runAsNonRoot ?? spec?.securityContext?.runAsNonRoot))
-        return `The security setting \`runAsNonRoot\` isn't in effect for \`${name}\`.`;
+        return t("The security setting `runAsNonRoot` isn't in effect for `{name}`.", { name });
   return undefined;
 };

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 
@@ -7,9 +8,9 @@ const customerUidAnnotation = 'market.example/customer';
 
 export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   const hasTwoNodes = async () => (await cluster.list('nodes')).length > 1;
-  if (!(await cluster.waitFor(hasTwoNodes, 20))) return 'the cluster has only one node.';
+  if (!(await cluster.waitFor(hasTwoNodes, 20))) return t('the cluster has only one node.');
   if (!(await cluster.get('nodes', node))?.spec?.unschedulable) return undefined;
-  return `${node} is cordoned. Uncordon it first: kubectl uncordon ${node}`;
+  return t('{node} is cordoned. Uncordon it first: kubectl uncordon {node}', { node });
 };
 
 /** Uncordons the node that the learner drained. */
@@ -31,7 +32,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     const isServed = hasPodOnNode && customer?.status?.phase === 'Running';
     return isServed && !(await checkReplicas(cluster, 'market', 1));
   });
-  if (!isOpen) throw new Error("the market didn't open.");
+  if (!isOpen) throw new Error(t("the market didn't open."));
   const annotations = {
     [customerUidAnnotation]: (await cluster.get('pods', 'customer'))?.metadata.uid,
   };
@@ -47,11 +48,11 @@ export const check: GoalRules['check'] = async (cluster) => {
   const customer = pods.find(({ metadata }) => metadata.name === 'customer');
   const namespace = await cluster.get('namespaces', cluster.namespace);
   const uid = namespace?.metadata.annotations?.[customerUidAnnotation] ?? customer?.metadata.uid;
-  const restartHint = 'Restart this goal to get a new one.';
+  const restartHint = t('Restart this goal to get a new one.');
   if (!customer || customer.metadata.uid !== uid)
-    return `The first customer is gone. ${restartHint}`;
+    return t('The first customer is gone. {restartHint}', { restartHint });
   if (customer.status?.phase !== 'Running')
-    return `The customer got no response and went home. ${restartHint}`;
+    return t('The customer got no response and went home. {restartHint}', { restartHint });
   const podsOnNode = pods.filter(
     ({ metadata, spec }) =>
       spec?.nodeName === node &&
@@ -59,9 +60,9 @@ export const check: GoalRules['check'] = async (cluster) => {
         metadata.ownerReferences?.[0]?.name.startsWith('market-')),
   );
   if (podsOnNode.length > 0)
-    return `The customer is happy, but the market still has Pods on ${node}.`;
+    return t('The customer is happy, but the market still has Pods on {node}.', { node });
   const nodeObject = await cluster.get('nodes', node);
-  if (!nodeObject?.spec?.unschedulable) return `The node ${node} isn't cordoned.`;
+  if (!nodeObject?.spec?.unschedulable) return t("The node {node} isn't cordoned.", { node });
   const deployment = await cluster.get('deployments', 'market');
   return checkReplicas(cluster, 'market', Math.max(1, deployment?.spec?.replicas ?? 1));
 };

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
@@ -17,4 +18,7 @@ export const check: GoalRules['check'] = async (cluster) => {
 const checkOpeningTime: PodCheck = async (pod, cluster) =>
   (await readEnvVar(cluster, pod, 'OPEN')).trim() === openingTime
     ? undefined
-    : `The museum is running, but its variable \`OPEN\` isn't \`${openingTime}\`. A container only gets its variables when it starts.`;
+    : t(
+        "The museum is running, but its variable `OPEN` isn't `{openingTime}`. A container only gets its variables when it starts.",
+        { openingTime },
+      );

@@ -1,4 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { checkRequirements } from '../engine/requirements.ts';
@@ -7,7 +8,7 @@ import { createPodCheck } from '../engine/workload-pods.ts';
 
 const editorCommand =
   'sh -c mkdir -p "$POD_FILES/news"; while sleep 1; do echo story $(od -An -N4 -tx4 /dev/urandom) >> "$POD_FILES/news/news.log"; done';
-const noTickerMessage = 'The Pod has no running container `ticker`.';
+const noTickerMessage = msg('The Pod has no running container `ticker`.');
 /**
  * The editor writes one line per second, so lines measure time: two new lines, plus five for the
  * ticker's five-second limit.
@@ -34,7 +35,7 @@ async function checkTickerOutput(
   cluster: GoalCluster,
 ): Promise<string | undefined> {
   const tickerId = findTickerId(pod);
-  if (!tickerId) return noTickerMessage;
+  if (!tickerId) return t(noTickerMessage);
   const readStories = async (): Promise<string[]> => {
     const file = await readContainerFile(cluster, { pod, container: 'editor' }, '/news/news.log');
     return file?.match(/story \w{8}/g) ?? [];
@@ -54,10 +55,10 @@ async function checkTickerOutput(
   // Check twice in a row, because a ticker that only prints occasionally could be on time once.
   const hasPrinted = (await printsNextLines()) && (await printsNextLines());
   if (findTickerId(await cluster.get('pods', pod.metadata.name)) !== tickerId)
-    return "The container `ticker` doesn't stay running.";
+    return t("The container `ticker` doesn't stay running.");
   return hasPrinted
     ? undefined
-    : "The editor's new lines don't appear in the log of `ticker` within 5 seconds.";
+    : t("The editor's new lines don't appear in the log of `ticker` within 5 seconds.");
 }
 
 /**
@@ -65,13 +66,16 @@ async function checkTickerOutput(
  * log.
  */
 export const check = checkRequirements({
-  'Leave the command of `editor` unchanged': createPodCheck('newsroom', 1, async ({ spec }) =>
-    commandLineOf(spec?.containers.find(({ name }) => name === 'editor')) === editorCommand
-      ? undefined
-      : 'The command of the container `editor` has changed.',
+  [msg('Leave the command of `editor` unchanged')]: createPodCheck(
+    'newsroom',
+    1,
+    async ({ spec }) =>
+      commandLineOf(spec?.containers.find(({ name }) => name === 'editor')) === editorCommand
+        ? undefined
+        : t('The command of the container `editor` has changed.'),
   ),
-  'Add the sidecar `ticker`': createPodCheck('newsroom', 1, async (pod) =>
-    findTickerId(pod) ? undefined : noTickerMessage,
+  [msg('Add the sidecar `ticker`')]: createPodCheck('newsroom', 1, async (pod) =>
+    findTickerId(pod) ? undefined : t(noTickerMessage),
   ),
-  'Show each new line in its log': createPodCheck('newsroom', 1, checkTickerOutput),
+  [msg('Show each new line in its log')]: createPodCheck('newsroom', 1, checkTickerOutput),
 });

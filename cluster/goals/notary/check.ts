@@ -2,6 +2,7 @@
 // user Nora, and denying another request. Each requirement returns a description of the problem, or
 // undefined if it's met.
 import type { CertificateSigningRequest } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import { readSigningRequest } from '../../kubernetes/objects/certificates/signing-request.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -20,7 +21,9 @@ const resource = 'configmaps';
 
 export const findConflict: GoalRules['findConflict'] = async (cluster) =>
   (await cluster.get(csrResource, name)) &&
-  `you already have a CertificateSigningRequest "${name}", and the goal needs that name.`;
+  t('you already have a CertificateSigningRequest "{name}", and the goal needs that name.', {
+    name,
+  });
 
 /**
  * The CertificateSigningRequest is cluster-scoped, so it isn't deleted with the namespace. The
@@ -33,25 +36,35 @@ export const cleanUp: GoalRules['cleanUp'] = (cluster) => cluster.delete(csrReso
  * ConfigMaps, and deny the request `notary-guest`.
  */
 export const check = checkRequirements({
-  'Request a certificate for `nora`': async (cluster) =>
+  [msg('Request a certificate for `nora`')]: async (cluster) =>
     checkSigningRequest(await cluster.get(csrResource, name)),
-  'Have the cluster issue the certificate': async (cluster) => {
+  [msg('Have the cluster issue the certificate')]: async (cluster) => {
     const request = await cluster.get(csrResource, name);
     const rejection = findCondition(request, 'Failed') ?? findCondition(request, 'Denied');
     if (rejection)
-      return `The request \`${name}\` is \`${rejection.type}\`: ${rejection.message ?? ''}`;
-    if (!findCondition(request, 'Approved')) return `The request \`${name}\` hasn't been approved.`;
-    return request?.status?.certificate ? undefined : `The request \`${name}\` has no certificate.`;
+      return t('The request `{name}` is `{status}`: {reason}', {
+        name,
+        status: rejection.type,
+        reason: rejection.message ?? '',
+      });
+    if (!findCondition(request, 'Approved'))
+      return t("The request `{name}` hasn't been approved.", { name });
+    return request?.status?.certificate
+      ? undefined
+      : t('The request `{name}` has no certificate.', { name });
   },
-  'Grant Nora her ConfigMap permissions, and nothing else': async (cluster) =>
+  [msg('Grant Nora her ConfigMap permissions, and nothing else')]: async (cluster) =>
     (await checkRequiredPermissions(cluster)) ??
     (await checkExcessPermissions(cluster, 'nora', 'Nora', isAllowed)) ??
     checkNoOtherSubjects(cluster),
-  'Deny the request `notary-guest`': async (cluster) => {
+  [msg('Deny the request `notary-guest`')]: async (cluster) => {
     const request = await cluster.get(csrResource, 'notary-guest');
     if (findCondition(request, 'Denied')) return undefined;
-    if (request && !findCondition(request, 'Approved')) return '`notary-guest` is still pending.';
-    return `\`notary-guest\` is ${request ? 'approved' : 'gone'}, so you can't deny it. Restart this goal.`;
+    if (request && !findCondition(request, 'Approved'))
+      return t('`notary-guest` is still pending.');
+    return request
+      ? t("`notary-guest` is approved, so you can't deny it. Restart this goal.")
+      : t("`notary-guest` is gone, so you can't deny it. Restart this goal.");
   },
 });
 
@@ -60,22 +73,24 @@ function findCondition(request: CertificateSigningRequest | undefined, type: str
 }
 
 function checkSigningRequest(request: CertificateSigningRequest | undefined): string | undefined {
-  if (!request) return `There is no CertificateSigningRequest \`${name}\`.`;
+  if (!request) return t('There is no CertificateSigningRequest `{name}`.', { name });
   const { signerName, usages, expirationSeconds = Number.POSITIVE_INFINITY } = request.spec;
   const { commonName, organizations } = readSigningRequest(request.spec.request);
-  if (commonName !== 'nora') return `The request is for the user \`${commonName}\`.`;
-  if (organizations.length > 0) return `The request puts Nora in the group \`${organizations}\`.`;
+  if (commonName !== 'nora')
+    return t('The request is for the user `{user}`.', { user: commonName });
+  if (organizations.length > 0)
+    return t('The request puts Nora in the group `{group}`.', { group: organizations.join() });
   if (signerName !== signer || !usages?.includes('client auth'))
-    return "The request isn't for a certificate that authenticates a user to the apiserver.";
-  return expirationSeconds > 24 * 3600 ? 'The request is for more than one day.' : undefined;
+    return t("The request isn't for a certificate that authenticates a user to the apiserver.");
+  return expirationSeconds > 24 * 3600 ? t('The request is for more than one day.') : undefined;
 }
 
 async function checkRequiredPermissions(cluster: GoalCluster): Promise<string | undefined> {
   for (const verb of verbs) {
     if (!(await hasPermission(cluster, 'nora', { verb, resource })))
-      return `Nora isn't allowed to \`${verb}\` \`${resource}\`.`;
+      return t("Nora isn't allowed to `{verb}` `{resource}`.", { verb, resource });
     if (await hasPermission(cluster, 'any-other-user', { verb, resource }))
-      return `Every other user is also allowed to \`${verb}\` \`${resource}\`.`;
+      return t('Every other user is also allowed to `{verb}` `{resource}`.', { verb, resource });
   }
   return undefined;
 }
@@ -89,7 +104,11 @@ async function checkNoOtherSubjects(cluster: GoalCluster): Promise<string | unde
     const other = subjects.find((each) => each.kind !== 'User' || each.name !== 'nora');
     const roles = roleRef.kind === 'Role' ? 'roles' : 'clusterroles';
     if (other && (await cluster.get(roles, roleRef.name)))
-      return `The RoleBinding \`${metadata.name}\` grants permissions to the ${other.kind} \`${other.name}\`.`;
+      return t('The RoleBinding `{binding}` grants permissions to the {kind} `{name}`.', {
+        binding: metadata.name,
+        kind: other.kind,
+        name: other.name,
+      });
   }
   return undefined;
 }

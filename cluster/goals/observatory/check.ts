@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { getPodRequest, toMilliValue } from '../engine/quantities.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
@@ -15,8 +16,13 @@ export const check: GoalRules['check'] = (cluster) =>
 const checkMemoryRequest: PodCheck = (pod) => {
   const request = getPodRequest(pod, 'memory');
   if (request < toMilliValue(requiredMemory))
-    return `The telescope needs ${requiredMemory} of memory, but its Pod requests less.`;
+    return t('The telescope needs {requiredMemory} of memory, but its Pod requests less.', {
+      requiredMemory,
+    });
   return request > 2 * toMilliValue(requiredMemory)
-    ? `The telescope needs ${requiredMemory} of memory, but its Pod requests more than twice as much.`
+    ? t(
+        'The telescope needs {requiredMemory} of memory, but its Pod requests more than twice as much.',
+        { requiredMemory },
+      )
     : undefined;
 };

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { forceDelete } from '../engine/dynamic-objects.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -34,9 +35,11 @@ export const cleanUp: GoalRules['cleanUp'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   const remaining = await listTrees(cluster, 'orchard');
   if (!remaining?.some(({ metadata }) => metadata.name === 'apple' && !metadata.deletionTimestamp))
-    return 'Something in the namespace `orchard` was deleted. Restart this goal to get it back.';
+    return t('Something in the namespace `orchard` was deleted. Restart this goal to get it back.');
   if (await cluster.get('namespaces', northNamespace))
-    return `The namespace \`${northNamespace}\` still exists.`;
+    return t('The namespace `{namespace}` still exists.', { namespace: northNamespace });
   if (!(await listTrees(cluster, northNamespace))?.length) return undefined;
-  return `The namespace \`${northNamespace}\` is gone, but the cluster still stores objects from it.`;
+  return t('The namespace `{namespace}` is gone, but the cluster still stores objects from it.', {
+    namespace: northNamespace,
+  });
 };

@@ -1,4 +1,5 @@
 import type { Container, Pod, Stored } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
@@ -15,30 +16,36 @@ const [path, code] = ['/etc/safe/code', 'aspirin-42'];
  * Secret.
  */
 export const check = checkRequirements({
-  'Create the ConfigMap `opening` with the hours': async (cluster) => {
+  [msg('Create the ConfigMap `opening` with the hours')]: async (cluster) => {
     const map = await cluster.get('configmaps', 'opening');
-    if (!map) return 'There is no ConfigMap `opening`.';
-    return checkValue(`The key \`${variable}\` in \`opening\``, map.data?.[variable], hours);
+    if (!map) return t('There is no ConfigMap `opening`.');
+    return checkValue(
+      t('The key `{variable}` in `opening`', { variable }),
+      map.data?.[variable],
+      hours,
+    );
   },
-  'Create the Secret `safe` with the code': async (cluster) => {
+  [msg('Create the Secret `safe` with the code')]: async (cluster) => {
     const secret = await cluster.get('secrets', 'safe');
-    if (!secret) return 'There is no Secret `safe`.';
+    if (!secret) return t('There is no Secret `safe`.');
     const value = secret.data?.code && Buffer.from(secret.data.code, 'base64').toString();
-    return checkValue('The key `code` in `safe`', value, code);
+    return checkValue(t('The key `code` in `safe`'), value, code);
   },
-  'Set the variable `HOURS` from the ConfigMap': (cluster) =>
+  [msg('Set the variable `HOURS` from the ConfigMap')]: (cluster) =>
     withCounterContainer(cluster, async (pod, container) => {
       if (!comesFromConfigMap(container, variable))
-        return `The container \`counter\` doesn't get the variable \`${variable}\` from \`opening\`.`;
+        return t("The container `counter` doesn't get the variable `{variable}` from `opening`.", {
+          variable,
+        });
       const value = await readEnvVar(cluster, pod, variable);
-      return checkValue(`In the running container, \`${variable}\``, value, hours);
+      return checkValue(t('In the running container, `{name}`', { name: variable }), value, hours);
     }),
-  'Mount `/etc/safe/code` from the Secret': (cluster) =>
+  [msg('Mount `/etc/safe/code` from the Secret')]: (cluster) =>
     withCounterContainer(cluster, async (pod, container) => {
       if (!mountsSecret(pod, container))
-        return `In the container \`counter\`, \`${path}\` isn't mounted from \`safe\`.`;
+        return t("In the container `counter`, `{path}` isn't mounted from `safe`.", { path });
       const text = await readContainerFile(cluster, { pod, container: container.name }, path);
-      return checkValue(`In the running container, \`${path}\``, text, code);
+      return checkValue(t('In the running container, `{name}`', { name: path }), text, code);
     }),
 });
 
@@ -48,8 +55,12 @@ function checkValue(
   expected: string,
 ): string | undefined {
   if (actual === expected) return undefined;
-  if (!actual) return `${subject} is missing or empty.`;
-  return `${subject} contains \`${JSON.stringify(actual)}\` instead of \`"${expected}"\`.`;
+  if (!actual) return t('{subject} is missing or empty.', { subject });
+  return t('{subject} contains `{actual}` instead of `"{expected}"`.', {
+    subject,
+    actual: JSON.stringify(actual),
+    expected,
+  });
 }
 
 async function withCounterContainer(
@@ -60,7 +71,7 @@ async function withCounterContainer(
   if (problem) return problem;
   const [pod] = await listReadyPods(cluster, 'pharmacy');
   const container = pod?.spec?.containers.find(({ name }) => name === 'counter');
-  return pod && container ? checkContainer(pod, container) : 'No Pod has a container `counter`.';
+  return pod && container ? checkContainer(pod, container) : t('No Pod has a container `counter`.');
 }
 
 /**

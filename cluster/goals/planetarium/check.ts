@@ -1,4 +1,5 @@
 import type { Pod } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { toMilliValue } from '../engine/quantities.ts';
 
@@ -13,7 +14,7 @@ function findRunningShow(pod: Pod | undefined) {
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const findId = async () => findRunningShow(await cluster.get('pods', 'projector'))?.containerID;
   if (!(await cluster.waitFor(async () => Boolean(await findId()))))
-    throw new Error("the Pod projector didn't start.");
+    throw new Error(t("the Pod projector didn't start."));
   const annotations = { [originalIdAnnotation]: await findId() };
   await cluster.patch('pods', 'projector', { metadata: { annotations } });
 };
@@ -23,8 +24,11 @@ export const check: GoalRules['check'] = async (cluster) => {
   const pod = await cluster.get('pods', 'projector');
   const show = findRunningShow(pod);
   if (!show || show.containerID !== pod?.metadata.annotations?.[originalIdAnnotation])
-    return 'The show was interrupted. Restart this goal to try again.';
+    return t('The show was interrupted. Restart this goal to try again.');
   const limit = show.resources?.limits?.memory;
   if (toMilliValue(limit) >= toMilliValue(minMemoryLimit)) return undefined;
-  return `The container is running with a memory limit of ${limit}, and needs ${minMemoryLimit}.`;
+  return t('The container is running with a memory limit of {limit}, and needs {minMemoryLimit}.', {
+    limit: limit!,
+    minMemoryLimit,
+  });
 };

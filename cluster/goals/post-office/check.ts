@@ -1,4 +1,5 @@
 import type { Stored } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 
@@ -15,7 +16,9 @@ const maxPolls = 40;
 /** Deleting the CRD would also delete the learner's own Greetings. */
 export const findConflict: GoalRules['findConflict'] = async (cluster) =>
   (await hasLearnerGreetings(cluster))
-    ? 'you already have Greetings, and the goal has to start without that kind. `kubectl get greetings -A` lists them.'
+    ? t(
+        'you already have Greetings, and the goal has to start without that kind. `kubectl get greetings -A` lists them.',
+      )
     : undefined;
 
 /** Deletes the learner's CRD, which is cluster-scoped and has no goal label. */
@@ -44,9 +47,9 @@ async function hasLearnerGreetings(cluster: GoalCluster): Promise<boolean> {
  */
 export const check: GoalRules['check'] = async (cluster) => {
   const greeting = await ensureGreeting(cluster);
-  if (!greeting) return "The cluster doesn't serve Greetings at `course.example/v1`.";
+  if (!greeting) return t("The cluster doesn't serve Greetings at `course.example/v1`.");
   const { to } = greeting.spec ?? {};
-  if (!to) return "The cluster drops a Greeting's `to` field.";
+  if (!to) return t("The cluster drops a Greeting's `to` field.");
   return (
     (await checkText(cluster, 'visitor', to)) ??
     withSecondGreeting(cluster, () => checkUpdate(cluster, to))
@@ -107,9 +110,14 @@ async function checkText(
     return actual === expected;
   };
   if (await cluster.waitFor(matches, maxPolls)) return undefined;
-  const instead =
-    actual === undefined
-      ? `there is no ConfigMap \`${name}\` with a \`text\` key`
-      : `its ConfigMap says "${actual}"`;
-  return `The Greeting \`${name}\` is for ${to}, but ${instead}.`;
+  return actual === undefined
+    ? t(
+        'The Greeting `{name}` is for {recipient}, but there is no ConfigMap `{name}` with a `text` key.',
+        { name, recipient: to },
+      )
+    : t('The Greeting `{name}` is for {recipient}, but its ConfigMap says "{actual}".', {
+        name,
+        recipient: to,
+        actual,
+      });
 }

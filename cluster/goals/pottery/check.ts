@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { checkStablePods } from '../engine/stable-pods.ts';
 import { findContainerByCommand } from '../engine/trials/app-checks.ts';
@@ -18,11 +19,11 @@ export const check: GoalRules['check'] = async (cluster) =>
 
 const checkPotterOutput: PodCheck = async (pod, cluster) => {
   const potter = findContainerByCommand(pod, script);
-  if (!potter) return "The Pod no longer runs the potter's original script.";
+  if (!potter) return t("The Pod no longer runs the potter's original script.");
   const log = await readLog(cluster, { pod, container: potter.name });
   const [, color] = /I made a (.*?) cup/s.exec(log) ?? [];
-  if (color === undefined) return "The potter hasn't made a cup.";
+  if (color === undefined) return t("The potter hasn't made a cup.");
   return color.trim().toLowerCase() === 'blue'
     ? undefined
-    : `The cups must be blue, not \`${color}\`.`;
+    : t('The cups must be blue, not `{color}`.', { color });
 };

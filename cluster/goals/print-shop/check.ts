@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { checkStablePods } from '../engine/stable-pods.ts';
 import { findContainerByCommand } from '../engine/trials/app-checks.ts';
@@ -17,10 +18,10 @@ export const check: GoalRules['check'] = async (cluster) =>
 
 const checkPress: PodCheck = async (pod, cluster) => {
   const press = findContainerByCommand(pod, script);
-  if (!press) return "The Pod no longer runs the print shop's original script.";
+  if (!press) return t("The Pod no longer runs the print shop's original script.");
   if (!press.securityContext?.readOnlyRootFilesystem)
-    return 'The container no longer has the security setting `readOnlyRootFilesystem`.';
-  if (press.securityContext.privileged) return 'The container is now privileged.';
+    return t('The container no longer has the security setting `readOnlyRootFilesystem`.');
+  if (press.securityContext.privileged) return t('The container is now privileged.');
   const log = await readLog(cluster, { pod, container: press.name });
-  return log.includes('I printed a page.') ? undefined : "The press hasn't printed a page.";
+  return log.includes('I printed a page.') ? undefined : t("The press hasn't printed a page.");
 };

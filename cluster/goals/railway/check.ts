@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -20,7 +21,7 @@ const image = 'web:2';
 /** Performs a real upgrade, so that the rollout history shows what changed. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   if (!(await cluster.waitFor(async () => (await listReadyPods(cluster, 'signals')).length > 0)))
-    throw new Error("the signals didn't start.");
+    throw new Error(t("the signals didn't start."));
   const containers = [{ name: 'signals', image, ports: [{ containerPort: 8080 }] }];
   const labels = { 'railway.example/role': 'control-plane' };
   await cluster.patch('deployments', 'signals', {
@@ -43,10 +44,10 @@ export const check: GoalRules['check'] = async (cluster) =>
 async function checkCurrentPodsConnect(cluster: GoalCluster): Promise<string | undefined> {
   const signals = await listReadyPods(cluster, 'signals');
   if (!signals.every(({ spec }) => spec?.containers.some((each) => each.image === image)))
-    return `The signals must stay on \`${image}\`.`;
+    return t('The signals must stay on `{image}`.', { image });
   if (await canReachUrl(cluster, await listReadyPods(cluster, 'train'), url, signals))
     return undefined;
-  return `The trains get no response from the signals at \`${url}\`.`;
+  return t('The trains get no response from the signals at `{url}`.', { url });
 }
 
 async function checkNextPodsConnect(cluster: GoalCluster): Promise<string | undefined> {
@@ -55,7 +56,7 @@ async function checkNextPodsConnect(cluster: GoalCluster): Promise<string | unde
   const canResolve =
     (await selectsNextPod(cluster, 'signals')) && (await canReachDns(cluster, train));
   if (canResolve && (await allowsAny(cluster, [train], [signals], 8080))) return undefined;
-  return 'The trains are running, but they would stop once the current Pods are replaced.';
+  return t('The trains are running, but they would stop once the current Pods are replaced.');
 }
 
 async function checkOtherTrafficBlocked(cluster: GoalCluster): Promise<string | undefined> {
@@ -73,7 +74,9 @@ async function checkOtherTrafficBlocked(cluster: GoalCluster): Promise<string | 
   const others = [...kiosk, ...samplePods, externalAddress];
   const ingress = await findAllowedConnection(cluster, others, await listWithNext('signals'), 8080);
   if (ingress)
-    return `The trains are running, but ${describeEndpoint(ingress.caller)} can also reach the signals.`;
+    return t('The trains are running, but {caller} can also reach the signals.', {
+      caller: describeEndpoint(ingress.caller),
+    });
   const egress = await findAllowedConnection(
     cluster,
     await listWithNext('train'),
@@ -82,6 +85,9 @@ async function checkOtherTrafficBlocked(cluster: GoalCluster): Promise<string | 
   );
   return (
     egress &&
-    `The trains are running, but they can also reach ${describeEndpoint(egress.server)} on port ${egress.port}.`
+    t('The trains are running, but they can also reach {server} on port {port}.', {
+      server: describeEndpoint(egress.server),
+      port: egress.port,
+    })
   );
 }

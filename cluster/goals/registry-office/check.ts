@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
 import { waitForPods } from '../engine/wait-for-pods.ts';
@@ -27,8 +28,9 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
  */
 export const check: GoalRules['check'] = async (cluster) => {
   const register = await cluster.get('configmaps', 'register');
-  if (!register) return 'There is no ConfigMap `register`.';
+  if (!register) return t('There is no ConfigMap `register`.');
   const found = Object.entries(tuesday).filter(([key, text]) => register.data?.[key] === text);
-  if (found.length < 3) return `The register has ${found.length} of its 3 entries.`;
+  if (found.length < 3)
+    return t('The register has {count} of its 3 entries.', { count: found.length });
   return checkDeploymentPods(cluster, 'clerk', 1, servesPage);
 };

@@ -5,6 +5,7 @@ import {
   type PodSpec,
   type StringMap,
 } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
@@ -19,19 +20,22 @@ const node = 'node-1';
 export const check: GoalRules['check'] = async (cluster) => {
   const nodeObject = await cluster.get('nodes', node);
   if (nodeObject && nodeObject.metadata.labels?.['kubernetes.io/hostname'] !== node)
-    return `The node must keep its label \`kubernetes.io/hostname=${node}\`.`;
+    return t('The node must keep its label `kubernetes.io/hostname={node}`.', { node });
   const spec = await readPodSpec(cluster, 'sawmill');
   const other = (await cluster.list('nodes')).find(
     (each) => each.metadata.name !== node && spec && allowsNode(spec, each),
   );
-  if (other) return `The Deployment allows its Pods to run on the node \`${other.metadata.name}\`.`;
+  if (other)
+    return t('The Deployment allows its Pods to run on the node `{node}`.', {
+      node: other.metadata.name,
+    });
   return checkDeploymentPods(cluster, 'sawmill', 3, checkRunsOnNode, servesPage);
 };
 
 const checkRunsOnNode: PodCheck = ({ metadata, spec }) =>
   spec?.nodeName === node
     ? undefined
-    : `The Pod \`${metadata.name}\` isn't running on \`${node}\`.`;
+    : t("The Pod `{name}` isn't running on `{node}`.", { name: metadata.name, node });
 
 function allowsNode({ nodeName, nodeSelector = {}, affinity }: PodSpec, nodeObject: Node): boolean {
   const { name = '', labels } = nodeObject.metadata ?? {};

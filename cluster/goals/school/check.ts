@@ -2,6 +2,7 @@
 // learner may name the objects freely, so the rules are tested by creating Pods in dry-run mode.
 // Each requirement returns a description of the problem, or undefined if it's met.
 import type { Container, Pod } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { toNanoValue } from '../engine/quantities.ts';
@@ -56,26 +57,34 @@ function dryRunPod(
   };
   const url = `/api/v1/namespaces/${cluster.namespace}/pods?dryRun=All`;
   return cluster.request<Pod>({ method: 'POST', url, body }).then(
-    (pod) => pod ?? 'the namespace is gone',
+    (pod) => pod ?? t('the namespace is gone'),
     ({ message }: Error) => message,
   );
 }
 
-function checkDefaultValues(prefix: string, { spec }: Pod): string | undefined {
+function checkDefaultValues(message: string, { spec }: Pod): string | undefined {
   const mismatched = spec?.containers.find(
     (each) => getRequestedMillicores(each) !== 100 || getMemoryLimitBytes(each) !== 128 * mebibyte,
   );
   if (!mismatched) return undefined;
   const { requests, limits } = mismatched.resources ?? {};
-  const cpu = requests?.cpu ? `a CPU request of ${requests.cpu}` : 'no CPU request';
-  const memory = limits?.memory ? `a memory limit of ${limits.memory}` : 'no memory limit';
-  return `${prefix} ${cpu} and ${memory}.`;
+  const cpu = requests?.cpu
+    ? t('a CPU request of {cpu}', { cpu: requests.cpu })
+    : t('no CPU request');
+  const memory = limits?.memory
+    ? t('a memory limit of {memory}', { memory: limits.memory })
+    : t('no memory limit');
+  return t(message, { cpu, memory });
 }
 
 const checkDefaults: GoalRules['check'] = async (cluster) => {
   const pod = await dryRunPod(cluster, [{}]);
-  if (typeof pod === 'string') return `A Pod that specifies no resources is rejected: ${pod}`;
-  return checkDefaultValues('A container that specifies no resources gets', pod);
+  if (typeof pod === 'string')
+    return t('A Pod that specifies no resources is rejected: {reason}', { reason: pod });
+  return checkDefaultValues(
+    msg('A container that specifies no resources gets {cpu} and {memory}.'),
+    pod,
+  );
 };
 
 const checkMaxMemory: GoalRules['check'] = async (cluster) => {
@@ -85,9 +94,12 @@ const checkMaxMemory: GoalRules['check'] = async (cluster) => {
     return typeof result === 'string' && !result.includes('exceeded quota') && result;
   };
   const rejection = await findRejection(512 * mebibyte);
-  if (rejection) return `A container with a memory limit of 512Mi is rejected: ${rejection}`;
+  if (rejection)
+    return t('A container with a memory limit of 512Mi is rejected: {reason}', {
+      reason: rejection,
+    });
   if (await findRejection(513 * mebibyte)) return undefined;
-  return 'No per-container rule rejects a memory limit of 513Mi.';
+  return t('No per-container rule rejects a memory limit of 513Mi.');
 };
 
 /**
@@ -105,18 +117,28 @@ function createQuotaCheck(
       .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
       .flatMap(({ spec }) => spec?.containers ?? [])
       .reduce((rest, container) => rest - amountOf(container), total);
+    const quota = t(description);
     if (remaining <= 0)
-      return `The Pods already add up to ${description} or more, so the check can't test another Pod.`;
+      return t("The Pods already add up to {quota} or more, so the check can't test another Pod.", {
+        quota,
+      });
     const buildResources = (sum: number) =>
       Promise.all(splitInThree(sum).map((part) => sizeContainer(cluster, { [unit]: part })));
     const fitting = await dryRunPod(cluster, await buildResources(remaining));
     if (typeof fitting === 'string')
-      return `A Pod that brings the total to ${description} is rejected: ${fitting}`;
+      return t('A Pod that brings the total to {quota} is rejected: {reason}', {
+        quota,
+        reason: fitting,
+      });
     // A quota's scope may exclude Pods that have a deadline, so try both.
     for (const deadline of [undefined, 60]) {
       const over = await dryRunPod(cluster, await buildResources(remaining + step), deadline);
       if (typeof over !== 'string' || !over.includes('exceeded quota'))
-        return `No quota rejects a Pod${deadline ? ' with a deadline' : ''} that brings the total above ${description}.`;
+        return deadline
+          ? t('No quota rejects a Pod with a deadline that brings the total above {quota}.', {
+              quota,
+            })
+          : t('No quota rejects a Pod that brings the total above {quota}.', { quota });
     }
     return undefined;
   };
@@ -133,21 +155,21 @@ function splitInThree(sum: number): number[] {
  * and get `classroom` running with those defaults.
  */
 export const check = checkRequirements({
-  'Give containers default resources': checkDefaults,
-  'Reject containers with a memory limit above 512Mi': checkMaxMemory,
-  'Cap total CPU requests at 1 CPU': createQuotaCheck(
-    '1 CPU of requests',
+  [msg('Give containers default resources')]: checkDefaults,
+  [msg('Reject containers with a memory limit above 512Mi')]: checkMaxMemory,
+  [msg('Cap total CPU requests at 1 CPU')]: createQuotaCheck(
+    msg('1 CPU of requests'),
     [1000, 1],
     getRequestedMillicores,
     'millis',
   ),
-  'Cap total memory limits at 1Gi': createQuotaCheck(
-    '1Gi of memory limits',
+  [msg('Cap total memory limits at 1Gi')]: createQuotaCheck(
+    msg('1Gi of memory limits'),
     [1024 * mebibyte, mebibyte],
     getMemoryLimitBytes,
     'bytes',
   ),
-  'Run `classroom` with the defaults': createPodCheck('classroom', 1, async (pod) =>
-    checkDefaultValues('The `classroom` Pod has', pod),
+  [msg('Run `classroom` with the defaults')]: createPodCheck('classroom', 1, async (pod) =>
+    checkDefaultValues(msg('The `classroom` Pod has {cpu} and {memory}.'), pod),
   ),
 });

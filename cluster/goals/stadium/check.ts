@@ -1,4 +1,5 @@
 import type { HorizontalPodAutoscaler } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -16,35 +17,44 @@ function createAutoscalerCheck(
 ): GoalRules['check'] {
   return async (cluster) => {
     const autoscaler = await cluster.get('horizontalpodautoscalers', 'stadium');
-    if (!autoscaler) return 'There is no HorizontalPodAutoscaler `stadium`.';
+    if (!autoscaler) return t('There is no HorizontalPodAutoscaler `stadium`.');
     const { kind, name } = autoscaler.spec?.scaleTargetRef ?? {};
     if (kind === 'Deployment' && name === 'stadium') return checkAutoscaler(autoscaler, cluster);
-    return `The autoscaler scales the ${kind} \`${name}\` instead of the Deployment \`stadium\`.`;
+    return t('The autoscaler scales the {kind} `{name}` instead of the Deployment `stadium`.', {
+      kind: kind!,
+      name: name!,
+    });
   };
 }
 
 const checkRequest: GoalRules['check'] = async (cluster) => {
   const pods = await listOwnedPods(cluster, await cluster.get('deployments', 'stadium'));
-  if (pods.length === 0) return 'No Pod belongs to a Deployment `stadium`.';
+  if (pods.length === 0) return t('No Pod belongs to a Deployment `stadium`.');
   const allMatch = pods.every(({ spec }) => {
     const gate = spec?.containers.find(({ name }) => name === 'gate');
     return toNanoValue(gate?.resources?.requests?.cpu) === toNanoValue('20m');
   });
-  return allMatch ? undefined : "In one of the `stadium` Pods, `gate` doesn't request 20m of CPU.";
+  return allMatch
+    ? undefined
+    : t("In one of the `stadium` Pods, `gate` doesn't request 20m of CPU.");
 };
 
 async function checkTarget({ spec }: HorizontalPodAutoscaler): Promise<string | undefined> {
   const { minReplicas = 1, maxReplicas, metrics = [] } = spec ?? {};
   if (minReplicas !== expectedMin || maxReplicas !== expectedMax)
-    return `The autoscaler keeps between ${minReplicas} and ${maxReplicas} Pods.`;
+    return t('The autoscaler keeps between {minReplicas} and {maxReplicas} Pods.', {
+      minReplicas,
+      maxReplicas: maxReplicas!,
+    });
   const targetsHalf = metrics.map(({ resource, containerResource }) => {
     const { name, target } = resource ?? containerResource ?? {};
     const isHalf =
       target?.averageUtilization === 50 || toNanoValue(target?.averageValue) === toNanoValue('10m');
     return name === 'cpu' && isHalf;
   });
-  if (!targetsHalf.includes(true)) return "The autoscaler doesn't target 50% of the CPU request.";
-  return targetsHalf.includes(false) ? 'The autoscaler also has another target.' : undefined;
+  if (!targetsHalf.includes(true))
+    return t("The autoscaler doesn't target 50% of the CPU request.");
+  return targetsHalf.includes(false) ? t('The autoscaler also has another target.') : undefined;
 }
 
 /**
@@ -61,11 +71,14 @@ async function checkScaledUp(
     (each) => each.type === 'ScalingActive' && each.status === 'True',
   );
   if (!isActive || !used)
-    return "The autoscaler doesn't know the load. It checks every 15 seconds.";
+    return t("The autoscaler doesn't know the load. It checks every 15 seconds.");
   const isNeeded = toNanoValue(used) * BigInt(status?.currentReplicas ?? 1) > toNanoValue('20m');
   const { spec } = (await cluster.get('deployments', 'stadium')) ?? {};
   if (!isNeeded || status?.desiredReplicas !== expectedMax || spec?.replicas !== expectedMax)
-    return `The load hasn't made the autoscaler scale to ${expectedMax} Pods. It checks every 15 seconds.`;
+    return t(
+      "The load hasn't made the autoscaler scale to {count} Pods. It checks every 15 seconds.",
+      { count: expectedMax },
+    );
   return checkReplicas(cluster, 'stadium', expectedMax);
 }
 
@@ -74,14 +87,14 @@ async function checkScaledUp(
  * CPU usage.
  */
 export const check = checkRequirements({
-  'Request 20m of CPU for each gate': checkRequest,
-  'Autoscale from 1 to 3 Pods at 50% of the request': createAutoscalerCheck(checkTarget),
-  'Wait 60 seconds before scaling down': createAutoscalerCheck(async ({ spec }) => {
+  [msg('Request 20m of CPU for each gate')]: checkRequest,
+  [msg('Autoscale from 1 to 3 Pods at 50% of the request')]: createAutoscalerCheck(checkTarget),
+  [msg('Wait 60 seconds before scaling down')]: createAutoscalerCheck(async ({ spec }) => {
     const { stabilizationWindowSeconds: seconds = 300, selectPolicy } =
       spec?.behavior?.scaleDown ?? {};
-    if (selectPolicy === 'Disabled') return 'The autoscaler would never remove a Pod.';
+    if (selectPolicy === 'Disabled') return t('The autoscaler would never remove a Pod.');
     if (seconds === windowSeconds) return undefined;
-    return `The autoscaler would wait ${seconds} seconds before removing Pods.`;
+    return t('The autoscaler would wait {seconds} seconds before removing Pods.', { seconds });
   }),
-  'Let the load scale it to 3 ready Pods': createAutoscalerCheck(checkScaledUp),
+  [msg('Let the load scale it to 3 ready Pods')]: createAutoscalerCheck(checkScaledUp),
 });

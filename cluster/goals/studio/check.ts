@@ -1,4 +1,5 @@
 import type { Container, Pod, Stored } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkAppsRunning, listAppPods } from '../engine/network/app-pods.ts';
@@ -33,8 +34,8 @@ const checkEachContainer =
           inferFromSpec(pod, container) ?? (await inspectContainer(cluster, pod, container.name));
         const violation = properties
           ? findViolation({ pod, container, properties })
-          : "can't run a shell right now";
-        if (violation) return `The container \`${container.name}\` ${violation}.`;
+          : t("The container `{name}` can't run a shell right now.", { name: container.name });
+        if (violation) return violation;
       }
     return undefined;
   };
@@ -44,7 +45,9 @@ const checkWritable = ({ pod, container, properties }: InspectedContainer, path:
   const containers = pod.spec?.containers ?? [];
   const painter = containers.find(({ name }) => name === 'painter') ?? containers[0];
   return (
-    container === painter && !properties.includes(`writes=${path}`) && `can't write to \`${path}\``
+    container === painter &&
+    !properties.includes(`writes=${path}`) &&
+    t("The container `{name}` can't write to `{path}`.", { name: container.name, path })
   );
 };
 
@@ -53,26 +56,34 @@ const checkWritable = ({ pod, container, properties }: InspectedContainer, path:
  * escalation, keeping `/canvas` and `/tmp` writable.
  */
 export const check = checkRequirements({
-  'Run every container as user 1000': checkEachContainer(
-    ({ properties }) =>
-      properties[0] !== 'user=1000' && `runs as ${properties[0]?.replace('=', ' ')}`,
+  [msg('Run every container as user 1000')]: checkEachContainer(
+    ({ container, properties }) =>
+      properties[0] !== 'user=1000' &&
+      t('The container `{name}` runs as user {user}.', {
+        name: container.name,
+        user: properties[0]?.replace('user=', '') ?? '',
+      }),
   ),
   // Check the spec, because containers here have a single group, so `runAsGroup` looks the same
   // from inside. In a real cluster, it would leave the volumes owned by root.
-  'Make group 2000 own the volumes': checkEachContainer((inspected) =>
+  [msg('Make group 2000 own the volumes')]: checkEachContainer((inspected) =>
     inspected.pod.spec?.securityContext?.fsGroup === 2000
       ? checkWritable(inspected, '/canvas')
-      : "is in a Pod that doesn't assign its volumes to group 2000",
+      : t("The container `{name}` is in a Pod that doesn't assign its volumes to group 2000.", {
+          name: inspected.container.name,
+        }),
   ),
-  'Make the root filesystem read-only': checkEachContainer(
-    ({ properties }) => properties.includes('writes=/') && 'can write to its root filesystem',
+  [msg('Make the root filesystem read-only')]: checkEachContainer(
+    ({ container, properties }) =>
+      properties.includes('writes=/') &&
+      t('The container `{name}` can write to its root filesystem.', { name: container.name }),
   ),
-  'Prevent privilege escalation': checkEachContainer(
+  [msg('Prevent privilege escalation')]: checkEachContainer(
     ({ container }) =>
       container.securityContext?.allowPrivilegeEscalation !== false &&
-      'is allowed to gain more privileges',
+      t('The container `{name}` is allowed to gain more privileges.', { name: container.name }),
   ),
-  'Keep `/tmp` writable for the painter': checkEachContainer((inspected) =>
+  [msg('Keep `/tmp` writable for the painter')]: checkEachContainer((inspected) =>
     checkWritable(inspected, '/tmp'),
   ),
 });
@@ -87,7 +98,7 @@ function inferFromSpec({ spec }: Pod, container: Container): string[] | undefine
   const { runAsUser = spec.securityContext?.runAsUser, readOnlyRootFilesystem } =
     container.securityContext ?? {};
   return [
-    `user=${runAsUser ?? '(image default)'}`,
+    `user=${runAsUser ?? t('(image default)')}`,
     ...(readOnlyRootFilesystem ? [] : ['writes=/']),
   ];
 }
@@ -98,7 +109,7 @@ function inspectContainer(
   container: string,
 ): Promise<string[] | undefined> {
   return cacheTrial(cluster, [pod.metadata.uid, container], async () => {
-    const subject = "a container's privileges";
+    const subject = t("a container's privileges");
     const { exitCode, output } = await runConfined(cluster, { pod, container }, script, subject);
     return exitCode === 0 ? output.split('\n') : undefined;
   });

@@ -1,4 +1,5 @@
 import type { Stored } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { readEnvVar } from '../engine/network/app-pods.ts';
@@ -15,15 +16,15 @@ const generatedNamePattern = /^wedding-cloth-[24-9bcdfghkmt]{10}$/;
  * image, labels and generated ConfigMap.
  */
 export const check = checkRequirements({
-  'Build `wedding-fitting` from the base with an overlay': async (cluster) => {
+  [msg('Build `wedding-fitting` from the base with an overlay')]: async (cluster) => {
     const deployment = await cluster.get('deployments', name);
-    if (!deployment) return `There is no Deployment \`${name}\`.`;
+    if (!deployment) return t('There is no Deployment `{name}`.', { name });
     const origin = deployment.metadata.annotations?.['config.kubernetes.io/origin'];
-    if (!origin) return `The Deployment \`${name}\` has no origin annotation.`;
+    if (!origin) return t('The Deployment `{name}` has no origin annotation.', { name });
     if (/^path: .+\/fitting\.yaml$/m.test(origin)) return undefined;
-    return `The origin of \`${name}\` isn't a file \`fitting.yaml\` in another directory.`;
+    return t("The origin of `{name}` isn't a file `fitting.yaml` in another directory.", { name });
   },
-  'Give it 2 Pods running `web:2`': async (cluster) => {
+  [msg('Give it 2 Pods running `web:2`')]: async (cluster) => {
     const problem = await checkDeployment(cluster, name, { replicas: 2, image: 'web:2' });
     if (problem) return problem;
     const { replicas, template } =
@@ -33,9 +34,9 @@ export const check = checkRequirements({
       template?.spec?.containers.some(({ image }) => `/${image}`.endsWith('/web:2'))
     )
       return undefined;
-    return "The overlay you applied doesn't specify 2 Pods with `web:2`.";
+    return t("The overlay you applied doesn't specify 2 Pods with `web:2`.");
   },
-  'Set `CLOTH=silk` in the generated ConfigMap': async (cluster) => {
+  [msg('Set `CLOTH=silk` in the generated ConfigMap')]: async (cluster) => {
     const problem = await checkEnvVars(cluster, name, 'silk');
     if (problem) return problem;
     const [pod] = await listReadyPods(cluster, name);
@@ -45,17 +46,17 @@ export const check = checkRequirements({
       .find((each) => generatedNamePattern.test(each));
     const configMap = used ? readLastApplied(await cluster.get('configmaps', used)) : undefined;
     if (!configMap)
-      return "The silk doesn't come from a ConfigMap `wedding-cloth` with a hash in its name.";
+      return t("The silk doesn't come from a ConfigMap `wedding-cloth` with a hash in its name.");
     if (configMap.data?.CLOTH === 'silk') return undefined;
-    return `The overlay generated \`${used}\` without \`CLOTH=silk\`.`;
+    return t('The overlay generated `{configMap}` without `CLOTH=silk`.', { configMap: used! });
   },
-  'Make the Service select them by `line=wedding`': async (cluster) => {
+  [msg('Make the Service select them by `line=wedding`')]: async (cluster) => {
     const routingProblem = await checkServiceRouting(cluster, name, 8080, name);
     if (routingProblem || (await cluster.get('services', name))?.spec?.selector?.line === 'wedding')
       return routingProblem;
-    return `The Service \`${name}\` doesn't select by \`line=wedding\`.`;
+    return t("The Service `{name}` doesn't select by `line=wedding`.", { name });
   },
-  'Leave `fitting` unchanged': async (cluster) =>
+  [msg('Leave `fitting` unchanged')]: async (cluster) =>
     (await checkDeployment(cluster, 'fitting', { replicas: 1, image: 'web:1' })) ??
     (await checkEnvVars(cluster, 'fitting', 'wool')) ??
     checkServiceRouting(cluster, 'fitting', 8080, 'fitting'),
@@ -70,8 +71,12 @@ async function checkEnvVars(
   for (const pod of pods)
     for (const [variable, expected] of Object.entries({ CLOTH: cloth, BUTTONS: 'horn' }))
       if ((await readEnvVar(cluster, pod, variable)) !== expected)
-        return `The Pod \`${pod.metadata.name}\` doesn't have \`${variable}=${expected}\`.`;
-  return pods.length > 0 ? undefined : `No Pod of \`${deployment}\` is ready.`;
+        return t("The Pod `{pod}` doesn't have `{variable}={expected}`.", {
+          pod: pod.metadata.name,
+          variable,
+          expected,
+        });
+  return pods.length > 0 ? undefined : t('No Pod of `{deployment}` is ready.', { deployment });
 }
 
 /**

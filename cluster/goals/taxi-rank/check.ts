@@ -1,3 +1,4 @@
+import { msg, t } from '../../../text/messages.ts';
 import { checkDeployment } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { externalAddress } from '../engine/network/policy-queries.ts';
@@ -16,7 +17,10 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
     const services = await cluster.inNamespace(metadata.name).list('services');
     const owner = services.find(({ spec }) => spec?.ports?.some((p) => p.nodePort === nodePort));
     if (owner)
-      return `your Service "${owner.metadata.name}" in "${metadata.name}" uses node port ${nodePort}, which the goal needs.`;
+      return t(
+        'your Service "{service}" in "{namespace}" uses node port {nodePort}, which the goal needs.',
+        { service: owner.metadata.name, namespace: metadata.name, nodePort },
+      );
   }
   return undefined;
 };
@@ -26,7 +30,7 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
  * port by name.
  */
 export const check = checkRequirements({
-  'Name port 8080 of the Pods `http`': async (cluster) => {
+  [msg('Name port 8080 of the Pods `http`')]: async (cluster) => {
     const problem = await checkDeployment(cluster, 'dispatch', { replicas: 2, image: 'web:1' });
     if (problem) return problem;
     const areNamed = (await listReadyPods(cluster, 'dispatch')).every(({ spec }) =>
@@ -34,16 +38,16 @@ export const check = checkRequirements({
         .flatMap(({ ports = [] }) => ports)
         .some(({ name, containerPort }) => name === 'http' && containerPort === 8080),
     );
-    return areNamed ? undefined : "In the `dispatch` Pods, port 8080 isn't named `http`.";
+    return areNamed ? undefined : t("In the `dispatch` Pods, port 8080 isn't named `http`.");
   },
-  "Route the Service's port 80 to `dispatch` only": (cluster) =>
+  [msg("Route the Service's port 80 to `dispatch` only")]: (cluster) =>
     checkServiceRouting(cluster, 'dispatch', 80, 'dispatch'),
-  'Refer to the target port by name': async (cluster) => {
+  [msg('Refer to the target port by name')]: async (cluster) => {
     const { ports = [] } = (await cluster.get('services', 'dispatch'))?.spec ?? {};
     if (ports.some(({ port, targetPort }) => port === 80 && targetPort === 'http')) return;
-    return "Port 80 of the Service `dispatch` doesn't target the port name `http`.";
+    return t("Port 80 of the Service `dispatch` doesn't target the port name `http`.");
   },
-  'Expose the Pods on port 30606 of every node': async (cluster) => {
+  [msg('Expose the Pods on port 30606 of every node')]: async (cluster) => {
     for (const { metadata, status } of await cluster.list('nodes')) {
       const { address = '' } = status?.addresses?.find(({ type }) => type === 'InternalIP') ?? {};
       const count = await countServed(
@@ -52,9 +56,12 @@ export const check = checkRequirements({
         'dispatch',
       );
       if (count < sampleCount)
-        return `The Pods of \`dispatch\` served ${count} of ${sampleCount} requests from outside the cluster to port ${nodePort} on \`${metadata.name}\`.`;
+        return t(
+          'The Pods of `dispatch` served {count} of {total} requests from outside the cluster to port {nodePort} on `{node}`.',
+          { count, total: sampleCount, nodePort, node: metadata.name },
+        );
     }
     return undefined;
   },
-  'Leave `accounts` running': (cluster) => checkDeployment(cluster, 'accounts'),
+  [msg('Leave `accounts` running')]: (cluster) => checkDeployment(cluster, 'accounts'),
 });

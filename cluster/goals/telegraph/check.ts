@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { listServedPorts } from '../../runtime/images/served-ports.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -16,14 +17,14 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (problem) return problem;
   const senders = await listReadyPods(cluster, 'sender');
   if (!(await canReachUrl(cluster, senders, url, await listReadyPods(cluster, 'receiver'))))
-    return `The sender gets no response from the receiver at \`${url}\`.`;
+    return t('The sender gets no response from the receiver at `{url}`.', { url });
   const newspaper = await listReadyPods(cluster, 'newspaper');
   const ports = newspaper.flatMap(({ spec }) => spec?.containers.flatMap(listServedPorts) ?? []);
   if (await allowsAny(cluster, senders, newspaper, ports))
-    return 'Telegrams arrive, but the sender can also reach the newspaper.';
+    return t('Telegrams arrive, but the sender can also reach the newspaper.');
   if (await allowsAny(cluster, senders, [await predictNextPod(cluster, 'newspaper')], ports))
-    return 'Telegrams arrive, but the sender could reach a new newspaper Pod.';
+    return t('Telegrams arrive, but the sender could reach a new newspaper Pod.');
   if (await allowsAny(cluster, senders, [externalAddress], [80, 443, 8080]))
-    return 'Telegrams arrive, but the sender can also reach web servers outside the cluster.';
+    return t('Telegrams arrive, but the sender can also reach web servers outside the cluster.');
   return undefined;
 };

@@ -1,4 +1,5 @@
 import type { Container } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { readPodSpec } from '../engine/pod-template.ts';
@@ -17,14 +18,14 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   const spec = await readPodSpec(cluster, 'theater');
   if (spec && !spec.containers.some(isFirstVersion))
-    return "The Deployment `theater` isn't set to version 1.";
+    return t("The Deployment `theater` isn't set to version 1.");
   return checkDeploymentPods(cluster, 'theater', 3, checkServesFirstVersion);
 };
 
 const checkServesFirstVersion: PodCheck = async (pod, cluster) =>
   isFirstVersion((await fetchPage(cluster, pod))?.server)
     ? undefined
-    : `The Pod \`${pod.metadata.name}\` isn't showing version 1.`;
+    : t("The Pod `{pod}` isn't showing version 1.", { pod: pod.metadata.name });
 
 function isFirstVersion(container?: Container): boolean {
   return /(^|\/)web:1$/.test(container?.image ?? '');

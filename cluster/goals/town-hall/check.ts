@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { isComponentHealthy } from '../engine/component-health.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { servesPage } from '../engine/trials/app-checks.ts';
@@ -18,5 +19,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   const problem = await checkDeploymentPods(cluster, 'desk', 3, servesPage);
   if (problem) return problem;
   if (await isComponentHealthy(cluster, 'scheduler')) return requirePodStarts(cluster);
-  return "The Pods are ready, but the cluster wouldn't find a node for a new Pod.";
+  return t("The Pods are ready, but the cluster wouldn't find a node for a new Pod.");
 };

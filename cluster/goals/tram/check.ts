@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import type { RouteResult } from '../../kubernetes/components/ingress-router/queries.ts';
 import { hostClient } from '../../runtime/network/firewall.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
@@ -26,7 +27,11 @@ export const check: GoalRules['check'] = async (cluster) => {
         about: { host, path },
       });
       if ('status' in route || !(await canReachTarget(cluster, hostClient.ip, route, pods)))
-        return `A request for \`${host}${path}\` gets no response from \`${app}\`.`;
+        return t('A request for `{host}{path}` gets no response from `{app}`.', {
+          host,
+          path,
+          app,
+        });
     }
   }
   return undefined;

@@ -1,5 +1,5 @@
 import type { Job, Pod, Stored } from 'course/kit';
-import { pluralize } from '../../../text/words.ts';
+import { msg, plural, t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
@@ -15,7 +15,7 @@ function createJobCheck(
 ): GoalRules['check'] {
   return async (cluster) => {
     const job = await cluster.get('jobs', 'picking');
-    return job ? checkJob(job, cluster) : 'There is no Job `picking`.';
+    return job ? checkJob(job, cluster) : t('There is no Job `picking`.');
   };
 }
 
@@ -31,15 +31,22 @@ async function listSucceededPods(job: Stored<Job>, cluster: GoalCluster): Promis
 async function checkCompleted(job: Stored<Job>, cluster: GoalCluster): Promise<string | undefined> {
   const hasCondition = (type: string) =>
     job.status?.conditions?.some((each) => each.type === type && each.status === 'True');
-  if (hasCondition('Failed')) return 'The Job has failed. Delete it and create it again.';
+  if (hasCondition('Failed')) return t('The Job has failed. Delete it and create it again.');
   const succeeded = await listSucceededPods(job, cluster);
   if (succeeded.length !== completions)
-    return `The Job has ${pluralize(succeeded.length, 'successful Pod')}, but there are ${completions} rows.`;
-  if (!hasCondition('Complete')) return "The Job hasn't completed.";
+    return plural(
+      'The Job has {count} successful Pod, but there are {rows} rows.',
+      'The Job has {count} successful Pods, but there are {rows} rows.',
+      succeeded.length,
+      { rows: completions },
+    );
+  if (!hasCondition('Complete')) return t("The Job hasn't completed.");
   for (const pod of succeeded) {
     const { from, to } = getRunInterval(pod);
     if (!(to - from >= minRunMs && (await readLog(cluster, { pod })).includes('picked')))
-      return `The Pod \`${pod.metadata.name}\` didn't run for 3 seconds and print \`picked\`.`;
+      return t("The Pod `{pod}` didn't run for 3 seconds and print `picked`.", {
+        pod: pod.metadata.name,
+      });
   }
   return undefined;
 }
@@ -52,11 +59,17 @@ async function checkParallelism(
   const runs = (await listSucceededPods(job, cluster)).map(getRunInterval);
   const countAt = (time: number) => runs.filter(({ from, to }) => from <= time && time < to).length;
   const maxConcurrent = Math.max(0, ...runs.map(({ from }) => countAt(from)));
-  if (maxConcurrent > parallelism) return `${maxConcurrent} Pods ran at the same time.`;
+  if (maxConcurrent > parallelism)
+    return t('{count} Pods ran at the same time.', { count: maxConcurrent });
   const allowed = job.spec?.parallelism ?? 1;
-  if (allowed !== parallelism) return `The Job lets ${pluralize(allowed, 'Pod')} run at a time.`;
+  if (allowed !== parallelism)
+    return plural(
+      'The Job lets {count} Pod run at a time.',
+      'The Job lets {count} Pods run at a time.',
+      allowed,
+    );
   return maxConcurrent < parallelism
-    ? 'None of the finished Pods ran at the same time as another.'
+    ? t('None of the finished Pods ran at the same time as another.')
     : undefined;
 }
 
@@ -65,15 +78,17 @@ async function checkParallelism(
  * at most two retries.
  */
 export const check = checkRequirements({
-  'Complete the Job with 4 successful Pods': createJobCheck(checkCompleted),
-  'Run 2 Pods at a time': createJobCheck(checkParallelism),
-  'Stop the Job after 120 seconds': createJobCheck(async ({ spec }) => {
+  [msg('Complete the Job with 4 successful Pods')]: createJobCheck(checkCompleted),
+  [msg('Run 2 Pods at a time')]: createJobCheck(checkParallelism),
+  [msg('Stop the Job after 120 seconds')]: createJobCheck(async ({ spec }) => {
     const seconds = spec?.activeDeadlineSeconds;
-    if (seconds === undefined) return 'The Job as a whole has no deadline.';
-    return seconds === deadlineSeconds ? undefined : `The Job's deadline is ${seconds} seconds.`;
+    if (seconds === undefined) return t('The Job as a whole has no deadline.');
+    return seconds === deadlineSeconds
+      ? undefined
+      : t("The Job's deadline is {seconds} seconds.", { seconds });
   }),
-  'Allow at most 2 retries': createJobCheck(async ({ spec }) => {
+  [msg('Allow at most 2 retries')]: createJobCheck(async ({ spec }) => {
     const limit = spec?.backoffLimit ?? 6;
-    return limit <= maxRetries ? undefined : `The Job would retry ${limit} times.`;
+    return limit <= maxRetries ? undefined : t('The Job would retry {limit} times.', { limit });
   }),
 });

@@ -1,4 +1,5 @@
 import { apiResources, type ResourceName, type Webhook } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -48,18 +49,21 @@ const inspected = { services: { ports: [{ port: 80 }] }, ingresses: { defaultBac
  * webhook still blocks Services and Ingresses.
  */
 export const check: GoalRules['check'] = async (cluster) => {
-  if (await findRejection(cluster, 'configmaps')) return 'The warehouse rejects new ConfigMaps.';
+  if (await findRejection(cluster, 'configmaps')) return t('The warehouse rejects new ConfigMaps.');
   for (const resource of ['services', 'ingresses'] as const) {
     const { kind } = apiResources[resource];
     const rejection = await findRejection(cluster, resource, inspected[resource]);
-    if (!rejection) return `A new ${kind} is accepted without an inspection.`;
+    if (!rejection) return t('A new {kind} is accepted without an inspection.', { kind });
     if (!rejection.includes('webhook'))
-      return `A new ${kind} is rejected, but the inspector is never asked.`;
+      return t('A new {kind} is rejected, but the inspector is never asked.', { kind });
     if (!(await findRejection(cluster, resource, inspected[resource], { app: name })))
-      return `A new ${kind} with the label \`app=${name}\` is accepted without an inspection.`;
+      return t('A new {kind} with the label `app={name}` is accepted without an inspection.', {
+        kind,
+        name,
+      });
   }
   if (await findRejection(cluster, 'pods', { containers: [{ name: 'packer', image: 'web:1' }] }))
-    return 'The warehouse rejects new Pods.';
+    return t('The warehouse rejects new Pods.');
   return checkReplicas(cluster, name, 2);
 };
 

@@ -1,3 +1,4 @@
+import { t } from '../../../text/messages.ts';
 import { isReady } from '../../diagnosis/objects.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -20,7 +21,7 @@ const unknownStatus = {
  */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   if (!(await cluster.waitFor(async () => (await checkGuardPods(cluster)) === undefined)))
-    throw new Error("the Pods of guard didn't become ready");
+    throw new Error(t("the Pods of guard didn't become ready"));
   await cluster.interfere({ do: 'stop-component', component: stoppedNode });
   const node = await cluster.get('nodes', stoppedNode);
   const conditions = node?.status?.conditions?.map((each) => ({ ...each, ...unknownStatus }));
@@ -46,13 +47,13 @@ export const check: GoalRules['check'] = async (cluster) =>
   requirePodStarts(cluster, stoppedNode);
 
 async function checkGuardPods(cluster: GoalCluster): Promise<string | undefined> {
-  if (!(await cluster.get('daemonsets', 'guard'))) return 'There is no DaemonSet `guard`.';
+  if (!(await cluster.get('daemonsets', 'guard'))) return t('There is no DaemonSet `guard`.');
   const guards = await listReadyPods(cluster, 'guard', 'daemonsets');
   for (const name of ['node-1', 'node-2']) {
     if (!guards.some(({ spec }) => spec?.nodeName === name))
-      return `There is no ready guard on \`${name}\`.`;
+      return t('There is no ready guard on `{node}`.', { node: name });
     if (!isReady((await cluster.get('nodes', name)) ?? {}))
-      return `The node \`${name}\` isn't ready.`;
+      return t("The node `{name}` isn't ready.", { name });
   }
   return undefined;
 }

@@ -8,6 +8,7 @@ import {
   type Stored,
 } from 'course/kit';
 import { newControllerRef } from '#small-cluster';
+import { t } from '../../../text/messages.ts';
 import { findNextTime } from '../../kubernetes/components/cronjob/find-next-time.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -45,25 +46,25 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
  */
 export const check: GoalRules['check'] = async (cluster) => {
   const cronJob = await cluster.get('cronjobs', name);
-  if (!cronJob?.spec) return `There is no CronJob \`${name}\`.`;
+  if (!cronJob?.spec) return t('There is no CronJob `{name}`.', { name });
   const { suspend, schedule, jobTemplate } = cronJob.spec;
   if (suspend || !runsEveryMinute(schedule))
-    return "The CronJob isn't set to start a Job every minute.";
+    return t("The CronJob isn't set to start a Job every minute.");
   if (!findContainerByCommand(jobTemplate.spec?.template ?? {}, expectedCommand))
-    return 'The Jobs no longer run the same program.';
+    return t('The Jobs no longer run the same program.');
   const isLimited = (await cluster.list('resourcequotas')).some(
     ({ spec }) =>
       !spec?.scopes && !spec?.scopeSelector && Number(spec?.hard?.['count/jobs.batch']) <= maxJobs,
   );
-  if (!isLimited) return 'The namespace can now hold more Jobs than the administrators allow.';
+  if (!isLimited) return t('The namespace can now hold more Jobs than the administrators allow.');
   if (cronJob.spec.successfulJobsHistoryLimit === 0 || ttlOf(jobTemplate) < 60)
-    return "The latest Job and its log aren't kept until the next one starts.";
+    return t("The latest Job and its log aren't kept until the next one starts.");
   const jobs = await cluster.list('jobs');
   if (!jobs.some((job) => isScheduled(job) && isComplete(job)))
-    return "The CronJob hasn't completed a new Job.";
+    return t("The CronJob hasn't completed a new Job.");
   return countRetainedJobs(cronJob, jobs) < maxJobs
     ? undefined
-    : 'A new Job has run, but in a few minutes the Jobs will stop again.';
+    : t('A new Job has run, but in a few minutes the Jobs will stop again.');
 };
 
 /**

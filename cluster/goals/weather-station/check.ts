@@ -2,6 +2,7 @@
 // file on every node, including one with a "storm" taint. Each requirement returns a description of
 // the problem, or undefined if it's met.
 import { isPodReady, type Node, type Pod, type Stored } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkRequirements } from '../engine/requirements.ts';
@@ -31,7 +32,7 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
   const nodeExists = async () => Boolean(await cluster.get('nodes', taintedNode));
   return (await cluster.waitFor(nodeExists, 20))
     ? undefined
-    : `the cluster has no node ${taintedNode}.`;
+    : t('the cluster has no node {node}.', { node: taintedNode });
 };
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
@@ -43,7 +44,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   const { exitCode } = await withTrialPod(cluster, { containers, volumes }, (pod) =>
     runInContainer(cluster, { pod }, `echo '${windReading}' > "$POD_FILES/logs/wind.log"`),
   );
-  if (exitCode !== 0) throw new Error("a Pod can't write to its node's directory.");
+  if (exitCode !== 0) throw new Error(t("a Pod can't write to its node's directory."));
   await setStormTaints(cluster, [stormTaint]);
 };
 
@@ -51,18 +52,21 @@ export const cleanUp: GoalRules['cleanUp'] = (cluster) => setStormTaints(cluster
 
 const checkNodes: GoalRules['check'] = async (cluster) => {
   const set = await cluster.get('daemonsets', 'sensor');
-  if (!set) return 'There is no DaemonSet `sensor`.';
+  if (!set) return t('There is no DaemonSet `sensor`.');
   const ready = (await listOwnedPods(cluster, set)).filter(isPodReady);
   const nodes = (await cluster.list('nodes')).map(({ metadata }) => metadata.name);
   const uncoveredNode = nodes.find((node) => !ready.some(({ spec }) => spec?.nodeName === node));
-  if (uncoveredNode) return `There is no ready sensor on \`${uncoveredNode}\`.`;
+  if (uncoveredNode) return t('There is no ready sensor on `{node}`.', { node: uncoveredNode });
   // A Pod that was scheduled while the taint was removed keeps running, so check the DaemonSet's
   // status too.
   const { desiredNumberScheduled = 0, updatedNumberScheduled = 0 } = set.status ?? {};
   if (desiredNumberScheduled < nodes.length)
-    return `The DaemonSet would start a new sensor on only ${desiredNumberScheduled} of ${nodes.length} nodes.`;
+    return t('The DaemonSet would start a new sensor on only {count} of {total} nodes.', {
+      count: desiredNumberScheduled,
+      total: nodes.length,
+    });
   return updatedNumberScheduled < nodes.length
-    ? 'Some sensors still use an old template.'
+    ? t('Some sensors still use an old template.')
     : undefined;
 };
 
@@ -72,10 +76,10 @@ function checkSensors(
   return async (cluster) => {
     const pods = await listOwnedPods(cluster, await cluster.get('daemonsets', 'sensor'));
     const ready = pods.filter(isPodReady);
-    if (ready.length === 0) return 'No sensor is ready.';
+    if (ready.length === 0) return t('No sensor is ready.');
     for (const pod of ready) {
       const problem = await checkSensor(pod, cluster);
-      if (problem) return `The sensor on \`${pod.spec?.nodeName}\` ${problem}.`;
+      if (problem) return t(problem, { node: pod.spec?.nodeName ?? '' });
     }
     return undefined;
   };
@@ -86,23 +90,29 @@ function checkSensors(
  * mounted read-only.
  */
 export const check = checkRequirements({
-  'Run a ready sensor on every node': checkNodes,
-  'Keep the taint on the node in the storm': async (cluster) => {
+  [msg('Run a ready sensor on every node')]: checkNodes,
+  [msg('Keep the taint on the node in the storm')]: async (cluster) => {
     const taints = taintsOf(await cluster.get('nodes', taintedNode));
     if (taints.some((each) => isStormTaint(each) && each.effect === stormTaint.effect))
       return undefined;
-    return `\`${taintedNode}\` no longer has the taint \`${stormTaint.key}:${stormTaint.effect}\`.`;
+    return t('`{node}` no longer has the taint `{key}:{effect}`.', {
+      node: taintedNode,
+      key: stormTaint.key,
+      effect: stormTaint.effect,
+    });
   },
-  "Let each sensor read its node's `wind.log`": checkSensors(async (pod, cluster) => {
+  [msg("Let each sensor read its node's `wind.log`")]: checkSensors(async (pod, cluster) => {
     const mounted = findMountAt(pod, '/logs')?.name;
     if (!pod.spec?.volumes?.some(({ name, hostPath }) => name === mounted && hostPath))
-      return "doesn't mount a directory from its node at `/logs`";
+      return msg("The sensor on `{node}` doesn't mount a directory from its node at `/logs`.");
     const file = await readContainerFile(cluster, { pod }, '/logs/wind.log');
     return file?.includes(windReading)
       ? undefined
-      : "can't find the wind reading in `/logs/wind.log`";
+      : msg("The sensor on `{node}` can't find the wind reading in `/logs/wind.log`.");
   }),
-  'Mount the directory read-only': checkSensors(async (pod) =>
-    findMountAt(pod, '/logs')?.readOnly ? undefined : "doesn't mount `/logs` read-only",
+  [msg('Mount the directory read-only')]: checkSensors(async (pod) =>
+    findMountAt(pod, '/logs')?.readOnly
+      ? undefined
+      : msg("The sensor on `{node}` doesn't mount `/logs` read-only."),
   ),
 });

@@ -1,4 +1,5 @@
 import type { Container, PodSpec } from 'course/kit';
+import { t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import { fetchPage } from '../engine/trials/app-checks.ts';
 import { cacheTrial } from '../engine/trials/cache-trial.ts';
@@ -14,17 +15,17 @@ export const check: GoalRules['check'] = (cluster) =>
 
 const checkGeneratedPage: PodCheck = async (pod, cluster) => {
   const loom = pod.spec?.initContainers?.find(({ name }) => name === 'loom');
-  if (!loom) return 'The container `loom` no longer runs before the shop opens.';
+  if (!loom) return t('The container `loom` no longer runs before the shop opens.');
   const page = await fetchPage(cluster, pod, '/cloth.html');
-  if (!page) return "The Pod is ready, but it doesn't serve the page `/cloth.html`.";
+  if (!page) return t("The Pod is ready, but it doesn't serve the page `/cloth.html`.");
   const patterns = Object.values((await cluster.get('configmaps', 'patterns'))?.data ?? {});
   if (!usesPatterns(loom, pod.spec!) || !patterns.some((text) => page.body.includes(text.trim())))
-    return "The loom doesn't generate the page from the ConfigMap `patterns`.";
+    return t("The loom doesn't generate the page from the ConfigMap `patterns`.");
   const probe = page.server.readinessProbe;
   const tryWithoutLoom = async () =>
     probe && probeFailsInIsolation(cluster, pod, page.server, probe);
   if (await cacheTrial(cluster, pod.metadata.uid, tryWithoutLoom)) return undefined;
-  return 'The Pod would be ready even if the loom generated no page.';
+  return t('The Pod would be ready even if the loom generated no page.');
 };
 
 /**

@@ -1,4 +1,5 @@
 import { type Container, isPodReady, type Pod, type Stored } from 'course/kit';
+import { msg, t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
@@ -22,30 +23,50 @@ function checkMiller(checkContainer: MillerCheck): GoalRules['check'] {
     const miller = pod.spec?.containers.find(({ name }) => name === 'miller');
     if (miller?.image === 'web:1' && !commandLineOf(miller))
       return checkContainer(pod, miller, cluster);
-    return 'The Pod has no container `miller` running the program from the image `web:1`.';
+    return t('The Pod has no container `miller` running the program from the image `web:1`.');
   });
 }
+
+const probeMessages = {
+  readiness: {
+    unnoticed: msg('An unresponsive miller would stay ready.'),
+    portOnly: msg('An unresponsive miller that keeps its port open would stay ready.'),
+    tooSlow: msg('An unresponsive miller would stay ready for over a minute.'),
+  },
+  liveness: {
+    unnoticed: msg('An unresponsive miller would not be restarted.'),
+    portOnly: msg('An unresponsive miller that keeps its port open would not be restarted.'),
+    tooSlow: msg('An unresponsive miller would not be restarted for over a minute.'),
+  },
+};
 
 function checkProbe(kind: 'readiness' | 'liveness', period: number, failures: number) {
   return checkMiller(async (pod, miller, cluster) => {
     const probe = miller[`${kind}Probe`];
-    const outcome = kind === 'readiness' ? 'stay ready' : 'not be restarted';
-    const unnoticedMessage = `An unresponsive miller would ${outcome}.`;
-    if (!probe) return unnoticedMessage;
+    const messages = probeMessages[kind];
+    if (!probe) return t(messages.unnoticed);
     // The trial Pod can't detect this, because its copy of the container doesn't listen on the
     // port.
     if (probe.tcpSocket || /\bnc\b.* -\w*z/.test(probe.exec?.command?.join(' ') ?? ''))
-      return `An unresponsive miller that keeps its port open would ${outcome}.`;
+      return t(messages.portOnly);
     const { periodSeconds = 10, failureThreshold = 3 } = probe;
     if (Math.max(probe.initialDelaySeconds ?? 0, probe.timeoutSeconds ?? 1) > 60)
-      return `An unresponsive miller would ${outcome} for over a minute.`;
+      return t(messages.tooSlow);
     if (periodSeconds !== period)
-      return `The ${kind} probe runs every ${periodSeconds}s instead of every ${period}s.`;
+      return t('The {kind} probe runs every {actual}s instead of every {expected}s.', {
+        kind,
+        actual: periodSeconds,
+        expected: period,
+      });
     if (failureThreshold !== failures)
-      return `The ${kind} probe's failure threshold is ${failureThreshold} instead of ${failures}.`;
+      return t("The {kind} probe's failure threshold is {actual} instead of {expected}.", {
+        kind,
+        actual: failureThreshold,
+        expected: failures,
+      });
     return (await probeDetectsFailure(cluster, pod, miller, `${kind}Probe`))
       ? undefined
-      : unnoticedMessage;
+      : t(messages.unnoticed);
   });
 }
 
@@ -76,14 +97,14 @@ function passesLiveness(
  * failure thresholds.
  */
 export const check = checkRequirements({
-  'Mark an unresponsive miller as not ready': checkProbe('readiness', 2, 2),
-  'Restart an unresponsive miller': checkProbe('liveness', 5, 6),
-  'Let a healthy miller pass both probes': checkMiller(async (pod, miller, cluster) => {
-    if (!miller.readinessProbe || !miller.livenessProbe) return 'The miller is missing a probe.';
+  [msg('Mark an unresponsive miller as not ready')]: checkProbe('readiness', 2, 2),
+  [msg('Restart an unresponsive miller')]: checkProbe('liveness', 5, 6),
+  [msg('Let a healthy miller pass both probes')]: checkMiller(async (pod, miller, cluster) => {
+    if (!miller.readinessProbe || !miller.livenessProbe) return t('The miller is missing a probe.');
     const passes = await cacheTrial(cluster, [pod.metadata.uid, 'healthy'], () =>
       passesLiveness(cluster, pod, miller),
     );
-    if (passes === undefined) return 'The liveness probe has no result yet.';
-    return passes ? undefined : 'A healthy miller would be restarted too.';
+    if (passes === undefined) return t('The liveness probe has no result yet.');
+    return passes ? undefined : t('A healthy miller would be restarted too.');
   }),
 });

@@ -14,6 +14,7 @@ import {
   markGoalReached,
   openProgress,
 } from '../../../../learner/index.ts';
+import { activateLanguage, getCurrentLanguage } from '../../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { printColored } from '../../../terminal.ts';
 import { addWorkspaceFlag, type ClusterOptions, requireCluster } from '../current-cluster.ts';
@@ -36,7 +37,8 @@ const pace = { now: () => performance.now(), pause: () => setTimeout(250) };
 /** Runs a timed series of goals and prints the results by exam domain. */
 export async function drill(options: DrillOptions): Promise<ExitCode> {
   const request = { ...options, seed: options.seed ?? randomInt(100_000) };
-  const goals = readGoals(courseRoot);
+  const language = activateLanguage(getCurrentLanguage(options.workspace));
+  const goals = readGoals(courseRoot, language);
   const plan = planDrill(goals, request, await findMissingPrerequisites(goals));
   const workspace = findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion });
   const progress = openProgress(workspace);

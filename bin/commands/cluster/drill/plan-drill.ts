@@ -7,6 +7,7 @@ import {
   isInDomain,
 } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
+import { joinSentences, t } from '../../../../text/messages.ts';
 import { getUnmetNeeds } from '../goal/goal-list.ts';
 import { drawGoals } from './draw-goals.ts';
 import type { Drill, DrillRequest } from './drill-state.ts';
@@ -29,8 +30,11 @@ export function planDrill(
   const goals = drawGoals(available, domains, request.goals, request.seed);
   if (goals.length === 0)
     throw new UsageError(
-      ['No goals are available for this drill.', ...formatUnavailableGoals(leftOut)].join(' '),
-      'Choose another domain. To list all goals, run `npx course cluster goal`.',
+      joinSentences([
+        t('No goals are available for this drill.'),
+        ...formatUnavailableGoals(leftOut),
+      ]),
+      t('Choose another domain. To list all goals, run `npx course cluster goal`.'),
     );
   const { minutes = goals.length * minutesPerGoal } = request;
   return { exam: domains[0].exam, domains, goals, requestedCount: request.goals, minutes, leftOut };
@@ -39,7 +43,7 @@ export function planDrill(
 function findDomains({ exam, domain }: DrillRequest): [Domain, ...Domain[]] {
   const matchingExams = exams.filter((each) => (exam?.toLowerCase() ?? each) === each);
   if (matchingExams.length === 0)
-    throw new UsageError(`Unknown exam "${exam}".`, `Choose ${exams.join(' or ')}.`);
+    throw new UsageError(t('Unknown exam "{exam}".', { exam: exam! }), t('Choose cka or ckad.'));
   for (const each of matchingExams) {
     const [first, ...rest] = domainsOf(each).filter(
       ({ name }) => (domain?.toLowerCase() ?? name) === name,
@@ -53,7 +57,12 @@ function findDomains({ exam, domain }: DrillRequest): [Domain, ...Domain[]] {
         .join(', ')}`,
   );
   throw new UsageError(
-    `Unknown domain "${domain}"${exam ? ` for the ${exam.toUpperCase()}` : ''}.`,
-    ['Choose one of these:', ...lines].join('\n'),
+    exam
+      ? t('Unknown domain "{domain}" for the {exam}.', {
+          domain: domain!,
+          exam: exam.toUpperCase(),
+        })
+      : t('Unknown domain "{domain}".', { domain: domain! }),
+    [t('Choose one of these:'), ...lines].join('\n'),
   );
 }

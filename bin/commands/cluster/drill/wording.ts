@@ -1,7 +1,15 @@
 import { type Domain, type Exam, type Goal, isInDomain } from '../../../../cluster/index.ts';
+import { addGoalNotice } from '../../../../content/index.ts';
 import type { UsageError } from '../../../../platform/index.ts';
 import { escapeControlChars } from '../../../../text/index.ts';
-import { pluralize } from '../../../../text/words.ts';
+import {
+  joinItems,
+  joinSentences,
+  joinWithAnd,
+  msg,
+  plural,
+  t,
+} from '../../../../text/messages.ts';
 import {
   formatNamespaceNote,
   formatShellBlock,
@@ -21,17 +29,19 @@ const shellCommand = 'npx course cluster shell --drill';
 
 /** Exam topics that the drill doesn't cover. See docs/goals.md for the full list. */
 const uncoveredTopics: Readonly<Record<Exam, string>> = {
-  cka: 'install and upgrade a cluster with kubeadm, and to work on its machines',
-  ckad: 'build container images',
+  cka: msg(
+    'The real CKA also asks you to install and upgrade a cluster with kubeadm, and to work on its machines.',
+  ),
+  ckad: msg('The real CKAD also asks you to build container images.'),
 };
 
 const outcomeLabels: Readonly<Record<Outcome, string>> = {
-  reached: 'reached',
-  skipped: 'skipped',
-  open: 'stopped',
-  'out-of-time': 'out of time',
-  failed: 'failed to run',
-  'not-begun': 'not started',
+  reached: msg('outcome::reached'),
+  skipped: msg('outcome::skipped'),
+  open: msg('outcome::stopped'),
+  'out-of-time': msg('outcome::out of time'),
+  failed: msg('outcome::failed to run'),
+  'not-begun': msg('outcome::not started'),
 };
 
 /**
@@ -45,17 +55,29 @@ export function formatDrillIntro(
   const name = exam.toUpperCase();
   const selectionNote =
     domains.length === 1
-      ? `The goals are from the ${name} domain "${domains[0]?.title}".`
-      : `The goals are weighted by domain, like the ${name}.`;
+      ? t('The goals are from the {exam} domain "{domain}".', {
+          exam: name,
+          domain: t(domains[0]!.title),
+        })
+      : t('The goals are weighted by domain, like the {exam}.', { exam: name });
   const shortageNote =
     goals.length < requestedCount
-      ? ` Only ${pluralize(goals.length, 'goal')} ${goals.length === 1 ? 'is' : 'are'} available.`
+      ? plural('Only {count} goal is available.', 'Only {count} goals are available.', goals.length)
       : '';
+  const title = t('Drill: {goals} in {time}', {
+    goals: plural('{count} goal', '{count} goals', goals.length),
+    time: plural('{count} minute', '{count} minutes', minutes),
+  });
   return renderParagraphs(
-    `# Drill: ${pluralize(goals.length, 'goal')} in ${pluralize(minutes, 'minute')}`,
-    `${selectionNote}${shortageNote} In some you fix something, and in others you build something. The real ${name} also asks you to ${uncoveredTopics[exam]}.`,
+    `# ${title}`,
+    joinSentences([
+      selectionNote,
+      shortageNote,
+      t('In some you fix something, and in others you build something.'),
+      t(uncoveredTopics[exam]),
+    ]),
     ...formatUnavailableGoals(leftOut),
-    'Work in a second terminal, and keep it open for the whole drill:',
+    t('Work in a second terminal, and keep it open for the whole drill:'),
     formatShellBlock(`${cd} && ${shellCommand}`),
   );
 }
@@ -63,17 +85,24 @@ export function formatDrillIntro(
 /** Lists the goals that can't run on this machine, and why. */
 export function formatUnavailableGoals(leftOut: readonly UnavailableGoal[]): string[] {
   if (leftOut.length === 0) return [];
-  const names = leftOut.map(({ goal, lacks }) => `${goal.name} (needs ${lacks.join(' and ')})`);
-  return [`Left out because they can't run on this computer: ${names.join(', ')}.`];
+  const names = leftOut.map(({ goal, lacks }) =>
+    t('{name} (needs {tools})', { name: goal.name, tools: joinWithAnd(lacks) }),
+  );
+  return [
+    t("Left out because they can't run on this computer: {goals}.", { goals: joinItems(names) }),
+  ];
 }
 
 /** Formats a goal's task. Omits the domain, which would give too much away. */
 export function formatRoundStart(goal: Goal, position: RoundPosition): string {
-  const title = `# Goal ${position.number} of ${position.count}: ${goal.title}`;
-  const throwawayNote = `This goal runs on a throwaway cluster. A shell opened with \`${shellCommand}\` switches to it automatically.`;
+  const title = `# ${t('Goal {number} of {count}: {title}', { number: position.number, count: position.count, title: goal.title })}`;
+  const throwawayNote = t(
+    'This goal runs on a throwaway cluster. A shell opened with `{command}` switches to it automatically.',
+    { command: shellCommand },
+  );
   return renderParagraphs(
     title,
-    goal.task + formatNamespaceNote(goal),
+    addGoalNotice(goal, goal.task) + formatNamespaceNote(goal),
     ...(goal.throwaway ? [throwawayNote] : []),
   );
 }
@@ -81,21 +110,25 @@ export function formatRoundStart(goal: Goal, position: RoundPosition): string {
 /** Formats the prompt line that shows the time left. */
 export function formatClock({ msLeft }: RoundPosition): string {
   const time =
-    msLeft > 60_000 ? `${Math.ceil(msLeft / 60_000)} min` : `${Math.ceil(msLeft / 10_000) * 10} s`;
-  return `[${time} left] hint, skip or stop: `;
+    msLeft > 60_000
+      ? t('{minutes} min', { minutes: Math.ceil(msLeft / 60_000) })
+      : t('{seconds} s', { seconds: Math.ceil(msLeft / 10_000) * 10 });
+  return `${t('[{time} left] hint, skip or stop:', { time })} `;
 }
 
 /** Formats the help shown when the player types a shell command into the drill's terminal. */
 export function formatUnknownInput(): string {
   return renderParagraphs(
-    'This terminal only tracks the drill, and accepts `hint`, `skip` or `stop`. For your own commands, open a second terminal and run:',
+    t(
+      'This terminal only tracks the drill, and accepts `hint`, `skip` or `stop`. For your own commands, open a second terminal and run:',
+    ),
     formatShellBlock(shellCommand),
   );
 }
 
 export function formatRoundEnd({ goal, outcome, elapsedMs }: Round): string {
   return renderParagraphs(
-    `**${goal.name}: ${outcomeLabels[outcome]} after ${formatElapsed(elapsedMs)}.**`,
+    `**${t('{name}: {outcome} after {time}.', { name: goal.name, outcome: t(outcomeLabels[outcome]), time: formatElapsed(elapsedMs) })}**`,
   );
 }
 
@@ -114,13 +147,13 @@ export function formatDrillResult(drill: Drill, rounds: readonly Round[]): strin
   return [
     ...reached.map(({ goal }) =>
       renderParagraphs(
-        `## What happened in ${goal.name}`,
+        `## ${t('What happened in {name}', { name: goal.name })}`,
         goal.explanation,
         suggestModelSolution(goal.name),
       ),
     ),
     renderParagraphs(
-      `# Result: ${reached.length} of ${pluralize(rounds.length, 'goal')} reached in ${formatElapsed(ms)}`,
+      `# ${plural('Result: {reached} of {count} goal reached in {time}', 'Result: {reached} of {count} goals reached in {time}', rounds.length, { reached: reached.length, time: formatElapsed(ms) })}`,
     ),
     ...drill.domains
       .flatMap((domain) => formatDomainResult(domain, rounds, nameWidth))
@@ -133,7 +166,7 @@ export function formatRepeatCommand({ exam, domain, goals, minutes, seed }: Dril
   const flags = Object.entries({ exam, domain, goals, minutes, seed })
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `--${name} ${value}`);
-  return `\nTo repeat this drill:\n  npx course cluster drill ${flags.join(' ')}\n`;
+  return `\n${t('To repeat this drill:\n  npx course cluster drill {flags}', { flags: flags.join(' ') })}\n`;
 }
 
 function formatDomainResult(
@@ -145,17 +178,28 @@ function formatDomainResult(
   if (rounds.length === 0) return [];
   const lessons = new Set(rounds.filter(needsLesson).map(({ goal }) => goal.lesson));
   return [
-    `${domain.title}: ${rounds.filter(isReached).length} of ${rounds.length}`,
+    t('{domain}: {reached} of {total}', {
+      domain: t(domain.title),
+      reached: rounds.filter(isReached).length,
+      total: rounds.length,
+    }),
     ...rounds.map((round) => formatRoundResult(round, nameWidth)),
-    ...[...lessons].map((id) => `    Review: npx course read ${id}`),
+    ...[...lessons].map((id) => `    ${t('Review: npx course read {id}', { id })}`),
   ];
 }
 
 function formatRoundResult(round: Round, nameWidth: number): string {
   const { goal, outcome, elapsedMs, hints } = round;
-  const time = elapsedMs > 0 ? ` after ${formatElapsed(elapsedMs)}` : '';
-  const hintNote = hints > 0 ? `, with ${pluralize(hints, 'hint')}` : '';
-  return `  ${isReached(round) ? '✓' : '·'} ${goal.name.padEnd(nameWidth)}  ${outcomeLabels[outcome]}${time}${hintNote}`;
+  const label = t(outcomeLabels[outcome]);
+  const result =
+    elapsedMs > 0
+      ? t('{outcome} after {time}', { outcome: label, time: formatElapsed(elapsedMs) })
+      : label;
+  const summary =
+    hints > 0
+      ? plural('{result}, with {count} hint', '{result}, with {count} hints', hints, { result })
+      : result;
+  return `  ${isReached(round) ? '✓' : '·'} ${goal.name.padEnd(nameWidth)}  ${summary}`;
 }
 
 /**
@@ -173,7 +217,9 @@ function isReached({ outcome }: Round): boolean {
 /** Formats a duration as `4 min 5 s`. */
 function formatElapsed(ms: number): string {
   const seconds = Math.round(ms / 1000);
-  return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+  return seconds < 60
+    ? t('{seconds} s', { seconds })
+    : t('{minutes} min {seconds} s', { minutes: Math.floor(seconds / 60), seconds: seconds % 60 });
 }
 
 function renderParagraphs(...paragraphs: string[]): string {

@@ -7,6 +7,7 @@ import {
   type ThrowawayCluster,
 } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { type ClusterOptions, findWorkspaceRoot, requireCluster } from '../current-cluster.ts';
 
 const pauseMs = 250;
@@ -54,8 +55,8 @@ function withOwnCluster(options: ClusterOptions): WithCluster {
     cluster ??= requireCluster(options, findWorkspaceRoot(options));
     return send(await cluster).catch(() => {
       throw new UsageError(
-        'Your cluster has stopped.',
-        'To restart it, run: npx course cluster up',
+        t('Your cluster has stopped.'),
+        t('To restart it, run: npx course cluster up'),
       );
     });
   };
@@ -69,10 +70,10 @@ function withThrowawayCluster(throwaway: ThrowawayCluster): WithCluster {
       .then((cluster) => cluster && send(cluster))
       .catch(() => undefined);
     if (response !== undefined) return response;
-    if (throwaway.goal === goal) throw new Error("it isn't running right now");
+    if (throwaway.goal === goal) throw new Error(t("it isn't running right now"));
     throw new UsageError(
-      `The throwaway cluster for the "${goal}" goal no longer exists.`,
-      `To start the goal again, run: npx course cluster goal ${goal}`,
+      t('The throwaway cluster for the "{goal}" goal no longer exists.', { goal: goal! }),
+      t('To start the goal again, run: npx course cluster goal {goal}', { goal: goal! }),
     );
   };
 }

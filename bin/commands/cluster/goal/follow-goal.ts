@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
 import { UsageError } from '../../../../platform/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
 
 /** Returns what the goal still needs, or undefined once it's reached. */
@@ -107,6 +108,6 @@ export async function checkOnce(check: GoalCheck): Promise<string | undefined> {
     return await check();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    return `The cluster returned an error: ${(error as Error).message}`;
+    return t('The cluster returned an error: {message}', { message: (error as Error).message });
   }
 }

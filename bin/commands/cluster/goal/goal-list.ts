@@ -8,6 +8,7 @@ import {
   renderLines,
   truncateAtWord,
 } from '../../../../text/index.ts';
+import { joinItems, joinSentences, joinWithAnd, msg, t } from '../../../../text/messages.ts';
 import { renderMarkdown } from './wording.ts';
 
 /** The learner's progress and machine, which personalize the list. */
@@ -17,10 +18,10 @@ export interface PlayerStatus {
   readonly lacking: readonly GoalNeed[];
 }
 
-const levels = { easy: 'Easy', medium: 'Medium', hard: 'Hard' };
+const levels = { easy: msg('Easy'), medium: msg('Medium'), hard: msg('Hard') };
 const sections = Object.entries(levels).flatMap(([level, title]) => [
   { level, kind: 'repair', title },
-  { level, kind: 'build', title: `${title}, build tasks` },
+  { level, kind: 'build', title },
 ]);
 const domainNames = [...new Set(domains.map(({ name }) => name))];
 
@@ -40,7 +41,13 @@ export function formatGoalList(
   const rows = sections.flatMap(({ kind, level, title }) => {
     const sectionGoals = goals.filter((goal) => goal.kind === kind && goal.level === level);
     if (sectionGoals.length === 0) return [];
-    const head = line(`${title}: ${formatReachedCount(sectionGoals, player)}`, 'heading');
+    const values = { level: t(title), progress: formatReachedCount(sectionGoals, player) };
+    const head = line(
+      kind === 'build'
+        ? t('{level}, build tasks: {progress}', values)
+        : t('{level}: {progress}', values),
+      'heading',
+    );
     return [
       head,
       ...sectionGoals.flatMap((goal) => formatGoalRow(goal, allGoals, player, domain)),
@@ -53,9 +60,15 @@ export function formatGoalList(
   );
   const footer = [
     domain === undefined
-      ? `In each goal, you use kubectl to fix or build something on your cluster. To list a single CKA or CKAD domain, add \`--domain\` with one of these: ${domainNames.join(', ')}.`
+      ? t(
+          'In each goal, you use kubectl to fix or build something on your cluster. To list a single CKA or CKAD domain, add `--domain` with one of these: {domains}.',
+          { domains: joinItems(domainNames) },
+        )
       : formatDomainWeight(domain),
-    `${formatReachedCount(goals, player)}. ${suggestNextGoal(goals, player)}`,
+    t('{progress}. {suggestion}', {
+      progress: formatReachedCount(goals, player),
+      suggestion: suggestNextGoal(goals, player),
+    }),
   ];
   return table + renderMarkdown(footer.join('\n\n'));
 }
@@ -74,15 +87,17 @@ export function suggestNextGoal(
     (goal) => !isReached(goal, player.progress),
   );
   const next = unreached.find((goal) => getUnmetNeeds(goal, player).length === 0) ?? unreached[0];
-  return next ? `Next: npx course cluster goal ${next.name}` : 'You can repeat any goal.';
+  return next
+    ? t('Next: npx course cluster goal {name}', { name: next.name })
+    : t('You can repeat any goal.');
 }
 
 function selectDomain(goals: readonly Goal[], domain: string): Goal[] {
   if (domainNames.includes(domain))
     return goals.filter((goal) => exams.some((exam) => goal[exam] === domain));
   throw new UsageError(
-    `Unknown domain "${domain}".`,
-    `Choose one of these: ${domainNames.join(', ')}`,
+    t('Unknown domain "{domain}".', { domain }),
+    t('Choose one of these: {domains}', { domains: joinItems(domainNames) }),
   );
 }
 
@@ -98,21 +113,37 @@ function formatGoalRow(
     domain === undefined ? (goal.cka ?? goal.ckad ?? '').padEnd(maxLength(domainNames) + 1) : '';
   const mark = isReached(goal, player.progress) ? line('✓', 'pass') : line('·');
   const row = [...mark, ...line(` ${name} `), ...line(domainColumn, 'muted'), ...line(goal.title)];
-  const unmetNeeds = getUnmetNeeds(goal, player).join(' and ');
+  const unmetNeeds = joinWithAnd(getUnmetNeeds(goal, player));
   return unmetNeeds
-    ? [row, line(`    needs ${unmetNeeds} (missing on this computer)`, 'warning')]
+    ? [
+        row,
+        line(
+          `    ${t('needs {tools} (missing on this computer)', { tools: unmetNeeds })}`,
+          'warning',
+        ),
+      ]
     : [row];
 }
 
 function formatDomainWeight(domain: string): string {
-  return domains
-    .filter(({ name }) => name === domain)
-    .map(({ exam, title, weight }) => `"${title}" is ${weight}% of the ${exam.toUpperCase()}.`)
-    .join(' ');
+  return joinSentences(
+    domains
+      .filter(({ name }) => name === domain)
+      .map(({ exam, title, weight }) =>
+        t('"{title}" is {weight}% of the {exam}.', {
+          title: t(title),
+          weight,
+          exam: exam.toUpperCase(),
+        }),
+      ),
+  );
 }
 
 function formatReachedCount(goals: readonly Goal[], player: PlayerStatus): string {
-  return `${goals.filter((goal) => isReached(goal, player.progress)).length} of ${goals.length} reached`;
+  return t('{reached} of {total} reached', {
+    reached: goals.filter((goal) => isReached(goal, player.progress)).length,
+    total: goals.length,
+  });
 }
 
 /** Returns the goal's prerequisites that this machine is missing. */

@@ -22,6 +22,8 @@ import {
 } from '../../../../learner/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { closestId } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
+import { activateLanguage, getCurrentLanguage } from '../../../choose-language.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { getPageStyle, printColored } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
@@ -38,7 +40,6 @@ import {
   formatModelSolution,
   formatQuitMessage,
   formatWrongTerminal,
-  goalClearedMessage,
 } from './wording.ts';
 
 interface GoalOptions extends ClusterOptions {
@@ -57,14 +58,15 @@ interface GoalOptions extends ClusterOptions {
  * cluster stays so that the learner can keep trying.
  */
 export async function goal(name: string | undefined, options: GoalOptions): Promise<ExitCode> {
-  const goals = readGoals(courseRoot);
+  const language = activateLanguage(getCurrentLanguage(options.workspace));
+  const goals = readGoals(courseRoot, language);
   const selected = name === undefined ? undefined : findGoal(goals, name);
   if (options.leave) return leaveGoal(options);
   const flag = (['check', 'solution'] as const).find((each) => options[each]);
   if (!selected && flag)
     throw new UsageError(
-      `--${flag} needs the name of a goal.`,
-      `For example: npx course cluster goal bakery --${flag}`,
+      t('--{flag} needs the name of a goal.', { flag }),
+      t('For example: npx course cluster goal bakery --{flag}', { flag }),
     );
   if (!selected) return listGoals(goals, options);
   if (options.solution) {
@@ -107,7 +109,7 @@ async function listGoals(
 
 async function leaveGoal(options: ClusterOptions): Promise<ExitCode> {
   await withGoalErrors(clearGoals(await connectGoal(options)));
-  print(goalClearedMessage);
+  print(`${t('No goal is set up on your cluster now. Your own objects are still there.')}\n`);
   return exitCode.success;
 }
 
@@ -119,8 +121,10 @@ function findGoal(goals: readonly Goal[], name: string): Goal {
     goals.map((each) => each.name),
   );
   throw new UsageError(
-    `Unknown goal "${name}".`,
-    `Did you mean ${closest}? To list all goals, run \`npx course cluster goal\`.`,
+    t('Unknown goal "{name}".', { name }),
+    t('Did you mean {closest}? To list all goals, run `npx course cluster goal`.', {
+      closest: closest!,
+    }),
   );
 }
 
@@ -167,8 +171,10 @@ export async function withGoalErrors<T>(operation: Promise<T>): Promise<T> {
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new UsageError(
-      `This goal can't run on your cluster right now: ${(error as Error).message}`,
-      'To check on your cluster, run `npx course cluster status`.',
+      t("This goal can't run on your cluster right now: {reason}", {
+        reason: (error as Error).message,
+      }),
+      t('To check on your cluster, run `npx course cluster status`.'),
     );
   }
 }
@@ -180,8 +186,8 @@ export async function withGoalErrors<T>(operation: Promise<T>): Promise<T> {
 function abortOnInterrupt(): AbortSignal {
   const controller = new AbortController();
   const reason = new UsageError(
-    "You interrupted the goal's setup.",
-    'Everything it had created has been removed.',
+    t("You interrupted the goal's setup."),
+    t('Everything it had created has been removed.'),
   );
   void waitForInterrupt().then(() => controller.abort(reason));
   return controller.signal;
@@ -199,8 +205,8 @@ async function checkGoal(selected: Goal, _: ProgressFile, options: GoalOptions):
     : !selected.throwaway && (await withGoalErrors(isGoalSetUp(cluster)));
   if (!isSetUp)
     throw new UsageError(
-      `The "${name}" goal isn't set up on your cluster.`,
-      `To start it, run: npx course cluster goal ${name}`,
+      t('The "{name}" goal isn\'t set up on your cluster.', { name }),
+      t('To start it, run: npx course cluster goal {name}', { name }),
     );
   const missing = await checkUntilSettled(() => check(cluster));
   if (missing !== undefined) print(formatMissing(missing));

@@ -1,21 +1,23 @@
 import { canIsolatePods, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
+import { joinWithAnd, t } from '../../../../text/messages.ts';
 import { isInstalled } from '../installed-programs.ts';
 import { getInstallCommand, type LessonTool } from '../lesson-tools.ts';
 
 interface Prerequisite {
   isMet(): boolean | Promise<boolean>;
-  readonly advice: string;
+  advice(): string;
 }
 
 const prerequisites: Record<GoalNeed, Prerequisite> = {
   bubblewrap: {
     isMet: () => canIsolatePods(),
-    advice: 'bubblewrap only works on Linux. Run `npx course doctor` to see how to get it.',
+    advice: () =>
+      t('bubblewrap only works on Linux. Run `npx course doctor` to see how to get it.'),
   },
   helm: {
     isMet: () => isInstalled('helm'),
-    advice: 'Install Helm: https://helm.sh/docs/intro/install/',
+    advice: () => t('Install Helm: https://helm.sh/docs/intro/install/'),
   },
   etcdctl: toolPrerequisite('etcdctl'),
   openssl: toolPrerequisite('openssl'),
@@ -24,7 +26,7 @@ const prerequisites: Record<GoalNeed, Prerequisite> = {
 function toolPrerequisite(tool: LessonTool): Prerequisite {
   return {
     isMet: () => isInstalled(tool),
-    advice: `Install ${tool}: ${getInstallCommand([tool])}`,
+    advice: () => t('Install {tool}: {command}', { tool, command: getInstallCommand([tool]) }),
   };
 }
 
@@ -43,7 +45,10 @@ export async function requirePrerequisites(goal: Pick<Goal, 'name' | 'needs'>): 
   const missing = await findMissingPrerequisites([goal]);
   if (missing.length === 0) return;
   throw new UsageError(
-    `The "${goal.name}" goal needs ${missing.join(' and ')}, which this computer doesn't have.`,
-    missing.map((need) => prerequisites[need].advice).join('\n'),
+    t('The "{name}" goal needs {tools}, which this computer doesn\'t have.', {
+      name: goal.name,
+      tools: joinWithAnd(missing),
+    }),
+    missing.map((need) => prerequisites[need].advice()).join('\n'),
   );
 }

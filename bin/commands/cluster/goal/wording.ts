@@ -1,6 +1,12 @@
 import type { Goal } from '../../../../cluster/index.ts';
-import { createPrintOptions, parseMarkdown, typesetAll } from '../../../../content/index.ts';
+import {
+  addGoalNotice,
+  createPrintOptions,
+  parseMarkdown,
+  typesetAll,
+} from '../../../../content/index.ts';
 import { escapeControlChars, renderLines } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { getPageStyle } from '../../../terminal.ts';
 
 /**
@@ -8,20 +14,24 @@ import { getPageStyle } from '../../../terminal.ts';
  * the goal. `cd` is the command that changes to the workspace.
  */
 export function formatGoalTask(goal: Goal, isWatching: boolean, cd: string): string {
-  const { name, title, task, throwaway } = goal;
+  const { name, title, throwaway } = goal;
   const closing = isWatching
-    ? 'This terminal will tell you when you reach the goal. Press Enter for a hint, or Ctrl+C to quit.'
-    : `Then check whether you've reached the goal:\n\n${formatShellBlock(`npx course cluster goal ${name} --check`)}`;
-  const instructions = `${throwaway ? throwawayAdvice : 'Work in a second terminal:'}\n\n${formatShellBlock(`${cd} && npx course cluster shell`)}${formatNamespaceNote(goal)}\n\n${closing}`;
-  return `${renderMarkdown(`# ${title}\n\n${task}\n\n${instructions}`)}\n`;
+    ? t(
+        'This terminal will tell you when you reach the goal. Press Enter for a hint, or Ctrl+C to quit.',
+      )
+    : `${t("Then check whether you've reached the goal:")}\n\n${formatShellBlock(`npx course cluster goal ${name} --check`)}`;
+  const instructions = `${throwaway ? t(throwawayAdvice) : t('Work in a second terminal:')}\n\n${formatShellBlock(`${cd} && npx course cluster shell`)}${formatNamespaceNote(goal)}\n\n${closing}`;
+  return `${renderMarkdown(`# ${title}\n\n${addGoalNotice(goal, goal.task)}\n\n${instructions}`)}\n`;
 }
 
-const throwawayAdvice =
-  "This goal runs on a throwaway cluster, so your own cluster isn't affected. Only a new shell can connect to it, so open one in a second terminal:";
+const throwawayAdvice = msg(
+  "This goal runs on a throwaway cluster, so your own cluster isn't affected. Only a new shell can connect to it, so open one in a second terminal:",
+);
 
 /** Formats what's still missing, omitting the lines that `before` already had. */
 export function formatMissing(missing: string, before = ''): string {
-  const linesOf = (text: string) => `Not yet: ${escapeControlChars(text)}`.split('\n');
+  const linesOf = (text: string) =>
+    t('Not yet: {missing}', { missing: escapeControlChars(text) }).split('\n');
   const previousLines = linesOf(before);
   return linesOf(missing)
     .filter((line) => !previousLines.includes(line))
@@ -35,7 +45,7 @@ export function formatMissing(missing: string, before = ''): string {
  */
 export function formatNamespaceNote({ name, objects }: Goal): string {
   return objects
-    ? `\n\nThe goal starts in the \`${name}\` namespace, so add \`-n ${name}\` to your commands.`
+    ? `\n\n${t('The goal starts in the `{name}` namespace, so add `-n {name}` to your commands.', { name })}`
     : '';
 }
 
@@ -44,40 +54,37 @@ export function formatNamespaceNote({ name, objects }: Goal): string {
  * goal.
  */
 export function formatWrongTerminal(cd: string): string {
-  return `\n${renderMarkdown(`This terminal only tracks the goal. For a hint, press Enter on an empty line. For your own commands, open a second terminal and run:\n\n${formatShellBlock(`${cd} && npx course cluster shell`)}`)}\n`;
+  return `\n${renderMarkdown(`${t('This terminal only tracks the goal. For a hint, press Enter on an empty line. For your own commands, open a second terminal and run:')}\n\n${formatShellBlock(`${cd} && npx course cluster shell`)}`)}\n`;
 }
 
 /** Formats the message shown when the player quits before reaching the goal. */
 export function formatQuitMessage({ name, throwaway }: Goal): string {
   if (throwaway)
-    return `\nQuitting deletes the throwaway cluster. To try again: npx course cluster goal ${name}\n`;
-  return `\nThe goal is still set up. To check it later: npx course cluster goal ${name} --check\n${removeAdvice}\n`;
+    return `\n${t('Quitting deletes the throwaway cluster. To try again: npx course cluster goal {name}', { name })}\n`;
+  return `\n${t('The goal is still set up. To check it later: npx course cluster goal {name} --check', { name })}\n${t(removeAdvice)}\n`;
 }
 
-export const removeAdvice = 'To remove it from your cluster: npx course cluster goal --leave';
-
-/** Shown after `cluster goal --leave`. */
-export const goalClearedMessage =
-  'No goal is set up on your cluster now. Your own objects are still there.\n';
+export const removeAdvice = msg('To remove it from your cluster: npx course cluster goal --leave');
 
 /**
  * Formats hint `number`, counting from 1. The first hint omits the lesson, whose name would give
  * too much away.
  */
 export function formatGoalHint({ name, hints, lesson }: Goal, number: number): string {
-  const title = `**${name}, hint ${number} of ${hints.length}**`;
-  const lessonNote = number > 1 ? `\n\nThis lesson explains it: \`npx course read ${lesson}\`` : '';
+  const title = `**${t('{name}, hint {number} of {total}', { name, number, total: hints.length })}**`;
+  const lessonNote =
+    number > 1 ? `\n\n${t('This lesson explains it: `npx course read {lesson}`', { lesson })}` : '';
   return `\n${renderMarkdown(`${title}\n\n${hints[number - 1]}${lessonNote}`)}\n`;
 }
 
 /** Formats the model solution, which is the goal's last hint. */
 export function formatModelSolution({ name, hints }: Goal): string {
-  return `\n${renderMarkdown(`**${name}, model solution**\n\n${hints.at(-1)}`)}\n`;
+  return `\n${renderMarkdown(`**${t('{name}, model solution', { name })}**\n\n${hints.at(-1)}`)}\n`;
 }
 
 /** Returns Markdown that explains how to see the model solution. */
 export function suggestModelSolution(name: string): string {
-  return `Compare your solution with the model solution:\n\n${formatShellBlock(`npx course cluster goal ${name} --solution`)}`;
+  return `${t('Compare your solution with the model solution:')}\n\n${formatShellBlock(`npx course cluster goal ${name} --solution`)}`;
 }
 
 /** Formats the message shown when the goal is reached. `next` suggests the next goal. */
@@ -87,18 +94,20 @@ export function formatGoalReached(
 ): string {
   const briefCommands = exercises.map((id) => `npx course brief ${id}`);
   const paragraphs = [
-    "You've reached the goal.",
-    '## What happened',
+    t("You've reached the goal."),
+    `## ${t('What happened')}`,
     explanation,
     ...(source && !explanation.includes(source)
-      ? [`This goal is based on a real outage: ${source}`]
+      ? [t('This goal is based on a real outage: {source}', { source })]
       : []),
     suggestModelSolution(name),
-    'To learn more, read the lesson or build these components yourself:',
+    t('To learn more, read the lesson or build these components yourself:'),
     formatShellBlock([`npx course read ${lesson}`, ...briefCommands].join('\n')),
     throwaway
-      ? 'The throwaway cluster has been deleted. Run `exit` to leave its shell.'
-      : `The goal stays set up until you start another one. ${removeAdvice}`,
+      ? t('The throwaway cluster has been deleted. Run `exit` to leave its shell.')
+      : t('The goal stays set up until you start another one. {removeAdvice}', {
+          removeAdvice: t(removeAdvice),
+        }),
     next,
   ];
   return `\n${renderMarkdown(paragraphs.join('\n\n'))}`;

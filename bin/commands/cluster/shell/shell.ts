@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { activateLanguage, getCurrentLanguage } from '../../../choose-language.ts';
 import { printText } from '../../../terminal.ts';
 import { type ClusterOptions, findWorkspaceRoot, requireCluster } from '../current-cluster.ts';
 import { getClusterEnvironment } from '../environment.ts';
@@ -15,6 +16,7 @@ import { prepareShell } from './prepare-shell.ts';
 
 /** Opens the user's shell with kubectl and etcdctl connected to the cluster. */
 export async function shell(options: ClusterOptions & { readonly drill?: boolean }): Promise<void> {
+  activateLanguage(getCurrentLanguage(options.workspace));
   const root = options.drill ? findWorkspaceRoot(options) : undefined;
   const cluster = await requireCluster(options, root);
   const variables = {

@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
 import { listKeys } from '../../input/move-keys.ts';
@@ -26,38 +27,39 @@ export const clusterKeys: readonly ClusterKey[] = [
   ...listKeys(move),
   {
     keys: ['tab', 'right', 'l'],
-    description: 'Next pane',
+    description: msg('Next pane'),
     footer: ({ nextPane }) => ({ rank: 1, label: paneLabels[nextPane] }),
     press: (state) => ({ state: clusterReducer(state, { type: 'go-to-pane', by: 1 }) }),
   },
   {
     keys: ['shift+tab', 'left', 'h'],
-    description: 'Previous pane',
+    description: msg('Previous pane'),
     press: (state) => ({ state: clusterReducer(state, { type: 'go-to-pane', by: -1 }) }),
   },
   {
     keys: ['s'],
-    description: 'Stop or restore the selected node or etcd member',
+    description: msg('Stop or restore the selected node or etcd member'),
     footer: ({ machineAction }) => ({
       rank: 1,
       label: machineAction ? machineActionLabels[machineAction] : '',
     }),
     disabledReason: ({ machineAction }) =>
-      machineAction === null && 'Press Tab to select a node or an etcd member first.',
+      machineAction === null && msg('Press Tab to select a node or an etcd member first.'),
     press: (state) => toggleMachine(state, selectedRow(state)),
   },
   {
     keys: ['L'],
-    description: 'Stop the etcd leader',
-    footer: ({ pane }) => (pane === 'machines' ? { rank: 3, label: 'stop leader' } : null),
-    disabledReason: ({ hasLeader }) => !hasLeader && "There's no etcd leader right now.",
+    description: msg('Stop the etcd leader'),
+    footer: ({ pane }) =>
+      pane === 'machines' ? { rank: 3, label: msg('key::stop leader') } : null,
+    disabledReason: ({ hasLeader }) => !hasLeader && msg("There's no etcd leader right now."),
     press: stopLeader,
   },
   {
     keys: ['enter'],
-    description: 'Open the exercise for this code',
-    footer: { rank: 4, label: 'exercise' },
-    disabledReason: ({ hasExercise }) => !hasExercise && 'This line has no related exercise.',
+    description: msg('Open the exercise for this code'),
+    footer: { rank: 4, label: msg('key::exercise') },
+    disabledReason: ({ hasExercise }) => !hasExercise && msg('This line has no related exercise.'),
     press: (state) => {
       const id = selectedRow(state)!.exercise!;
       return { state, navigation: { to: 'item', item: { kind: 'exercise', id } } };
@@ -65,11 +67,11 @@ export const clusterKeys: readonly ClusterKey[] = [
   },
   {
     keys: ['e'],
-    description: 'Open your file at the line that failed',
-    footer: { rank: 2, label: 'edit' },
+    description: msg('Open your file at the line that failed'),
+    footer: { rank: 2, label: msg('key::edit') },
     disabledReason: ({ hasLocation, hasEditor }) =>
-      (!hasLocation && "This line doesn't point to any of your files.") ||
-      (!hasEditor && 'No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.'),
+      (!hasLocation && msg("This line doesn't point to any of your files.")) ||
+      (!hasEditor && msg('No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.')),
     press: (state) => {
       const { errorLocation, exercise } = selectedRow(state)!;
       const target = { at: errorLocation!, name: null };
@@ -78,38 +80,41 @@ export const clusterKeys: readonly ClusterKey[] = [
   },
   {
     keys: ['p'],
-    description: 'Pause or resume live updates',
+    description: msg('Pause or resume live updates'),
     footer: ({ paused, manualRefresh }) => ({
       rank: 3,
-      label: manualRefresh ? 'refresh' : paused ? 'resume' : 'pause',
+      label: manualRefresh ? msg('key::refresh') : paused ? msg('key::resume') : msg('key::pause'),
     }),
     press: togglePause,
   },
   {
     keys: ['m'],
-    description: 'Show only requests from you and your code, or all',
+    description: msg('Show only requests from you and your code, or all'),
     footer: ({ pane, onlyMine }) =>
-      pane === 'log' ? { rank: 3, label: onlyMine ? 'everyone' : 'only mine' } : null,
+      pane === 'log'
+        ? { rank: 3, label: onlyMine ? msg('key::everyone') : msg('key::only mine') }
+        : null,
     press: (state) => ({ state: { ...state, onlyMine: !state.onlyMine } }),
   },
   {
     keys: ['a'],
-    description: 'Show everything, or only changes',
-    footer: ({ pane }) => (pane === 'log' ? { rank: 6, label: 'all' } : null),
+    description: msg('Show everything, or only changes'),
+    footer: ({ pane }) => (pane === 'log' ? { rank: 6, label: msg('key::all') } : null),
     press: (state) => ({ state: { ...state, showsAll: !state.showsAll } }),
   },
   {
     keys: ['r'],
-    description: 'Switch resource (Pods, Deployments and so on)',
-    footer: ({ pane }) => (pane === 'objects' ? { rank: 2, label: 'resource' } : null),
-    disabledReason: ({ resourceCount }) => resourceCount < 2 && 'There are no other objects.',
+    description: msg('Switch resource (Pods, Deployments and so on)'),
+    footer: ({ pane }) => (pane === 'objects' ? { rank: 2, label: msg('key::resource') } : null),
+    disabledReason: ({ resourceCount }) => resourceCount < 2 && msg('There are no other objects.'),
     press: (state) => ({ state: { ...state, resource: nextResource(state) } }),
   },
   {
     keys: ['n'],
-    description: 'Switch namespace, or show all',
-    footer: ({ pane }) => (pane === 'objects' ? { rank: 3, label: 'namespace' } : null),
-    disabledReason: ({ namespaceCount }) => namespaceCount < 2 && 'Only one namespace has objects.',
+    description: msg('Switch namespace, or show all'),
+    footer: ({ pane }) => (pane === 'objects' ? { rank: 3, label: msg('key::namespace') } : null),
+    disabledReason: ({ namespaceCount }) =>
+      namespaceCount < 2 && msg('Only one namespace has objects.'),
     press: (state) => ({ state: { ...state, namespace: nextNamespace(state) } }),
   },
   backKey,
@@ -120,9 +125,9 @@ export const clusterKeys: readonly ClusterKey[] = [
 export const noClusterKeys: readonly ClusterKey[] = [
   {
     keys: ['enter'],
-    description: 'Start your cluster',
-    footer: { rank: 1, label: 'start' },
-    disabledReason: ({ starting }) => starting && 'The cluster is already starting.',
+    description: msg('Start your cluster'),
+    footer: { rank: 1, label: msg('key::start') },
+    disabledReason: ({ starting }) => starting && msg('The cluster is already starting.'),
     press: (state) => ({
       state: { ...state, status: 'starting', error: null },
       effects: [{ effect: 'start-cluster' }],

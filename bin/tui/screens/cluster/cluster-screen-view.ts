@@ -12,6 +12,7 @@ import {
   withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import { renderPicture } from '../../../pictures/render-picture.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { joinHorizontally, panel, panelBorder } from '../../components/panel.ts';
@@ -34,15 +35,15 @@ import { messages } from './wording.ts';
 export const clusterScreenView: ScreenView<ClusterState> = {
   header: ({ view, status, goal }) => [
     [
-      span(`${goal?.throwaway ? 'temporary cluster' : 'my-cluster'} › `, 'muted'),
-      span(messages.statuses[status], 'title'),
+      span(`${goal?.throwaway ? t('temporary cluster') : 'my-cluster'} › `, 'muted'),
+      span(t(messages.statuses[status]), 'title'),
     ],
     view && status === 'live' ? healthSummary(view) : [],
   ],
   status: ({ paused, status }, context) => {
     if (status !== 'live') return [];
-    if (isManualRefresh(context)) return [span(messages.manualRefresh, 'muted')];
-    return paused ? [span(messages.paused, 'warning')] : [];
+    if (isManualRefresh(context)) return [span(t(messages.manualRefresh), 'muted')];
+    return paused ? [span(t(messages.paused), 'warning')] : [];
   },
   body: drawBody,
 };
@@ -63,9 +64,15 @@ function healthSummary({ nodes, members }: ClusterView): Line {
   const ready = nodes.filter((node) => node.ready).length;
   const running = members.filter((member) => member.runs).length;
   return [
-    span(`${ready} of ${nodes.length} nodes ready`, ready < nodes.length ? 'warning' : 'muted'),
+    span(
+      t('{ready} of {total} nodes ready', { ready, total: nodes.length }),
+      ready < nodes.length ? 'warning' : 'muted',
+    ),
     span(', ', 'muted'),
-    span(`etcd ${running} of ${members.length}`, running < members.length ? 'warning' : 'muted'),
+    span(
+      t('etcd {running} of {total}', { running, total: members.length }),
+      running < members.length ? 'warning' : 'muted',
+    ),
   ];
 }
 
@@ -86,7 +93,7 @@ function drawBody(state: ClusterState, context: ScreenContext): Line[] {
   };
   if (!layout.sideBySide && layout.picture > 0 && hasPods(state))
     return [
-      ruleLine(messages.titles.picture, paneFilterNote(state, 'objects'), columns, false),
+      ruleLine(t(messages.titles.picture), paneFilterNote(state, 'objects'), columns, false),
       ...fitBlock(
         indentLines(drawClusterPicture(state, columns - 2, layout.picture), ' '),
         columns,
@@ -103,7 +110,7 @@ function drawBody(state: ClusterState, context: ScreenContext): Line[] {
   const leftWidth = columns - rightColumns - 1;
   const picture = panel({
     screenReader: false,
-    title: [span(messages.titles.picture, 'strong')],
+    title: [span(t(messages.titles.picture), 'strong')],
     lines: drawClusterPicture(state, leftWidth - panelBorder.columns, layout.picture),
     width: leftWidth,
     height: layout.picture + panelBorder.rows,
@@ -151,7 +158,7 @@ function narratePodPlacement(state: ClusterState, columns: number): Line[] {
 /** Renders the placeholder that is shown until a cluster is connected. */
 function drawPlaceholder({ status, error }: ClusterState, { size, cd }: ScreenContext): Line[] {
   const width = Math.min(72, size.columns - 4);
-  const message = status === 'live' ? '' : messages[status];
+  const message = status === 'live' ? '' : t(messages[status]);
   const lines = [
     ...wrapLine([span(message)], width),
     ...(status === 'absent'

@@ -1,3 +1,4 @@
+import { msg } from '../../../../text/messages.ts';
 import type { Screen } from '../screen.ts';
 import { type ClusterKeyContext, getClusterKeyContext } from './cluster-key-context.ts';
 import { clusterKeys, noClusterKeys } from './cluster-keys.ts';
@@ -11,8 +12,8 @@ import { type ClusterState, type Pane, receiveSnapshot, selectRow } from './clus
 export const clusterScreen: Screen<ClusterState, ClusterKeyContext, 'cluster' | 'no-cluster'> = {
   kind: 'cluster',
   modes: {
-    cluster: { title: 'Live cluster', keys: clusterKeys },
-    'no-cluster': { title: 'Cluster not running', keys: noClusterKeys },
+    cluster: { title: msg('Live cluster'), keys: clusterKeys },
+    'no-cluster': { title: msg('Cluster not running'), keys: noClusterKeys },
   },
   mode: ({ status }) => (status === 'live' ? 'cluster' : 'no-cluster'),
   keyContext: getClusterKeyContext,

@@ -1,3 +1,4 @@
+import { t } from '../../../../text/messages.ts';
 import type { SourceLocation } from '../../ports.ts';
 
 /**
@@ -22,6 +23,6 @@ export function parseErrorLocation(
 export function summarizeError(error: string): string {
   const location = parseErrorLocation(error);
   return location
-    ? `failed at ${location.file.split('/')[1]}:${location.line}`
-    : `failed: ${error}`;
+    ? t('failed at {file}:{line}', { file: location.file.split('/')[1]!, line: location.line })
+    : t('failed: {error}', { error });
 }

@@ -1,11 +1,12 @@
 import { breakCommand } from '../../../../content/index.ts';
 import { type Line, span, wrapLine } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { ClusterState, Pane } from './cluster-state.ts';
 import { pluralKindOf } from './log/parse-request.ts';
 import { messages } from './wording.ts';
 
 export function paneTitle({ resource }: ClusterState, pane: Pane): string {
-  return pane === 'objects' ? pluralKindOf(resource) : messages.titles[pane];
+  return pane === 'objects' ? pluralKindOf(resource) : t(messages.titles[pane]);
 }
 
 /** Describes the pane's active filters. */
@@ -15,7 +16,7 @@ export function paneFilterNote(
 ): string {
   if (pane === 'objects') return messages.inNamespace(namespace);
   if (pane !== 'log') return '';
-  return [onlyMine && messages.onlyMine, showsAll && messages.all].filter(Boolean).join(', ');
+  return [onlyMine && t(messages.onlyMine), showsAll && t(messages.all)].filter(Boolean).join(', ');
 }
 
 /** Renders the placeholder for a pane without rows. */
@@ -27,12 +28,12 @@ export function emptyPane(
 ): Line[] {
   if (pane === 'log')
     return wrapLine(
-      [span(onlyMine ? messages.noLearnerRequests : messages.noRequests, 'muted')],
+      [span(t(onlyMine ? messages.noLearnerRequests : messages.noRequests), 'muted')],
       columns,
     );
   if (resource !== 'pods') return [[span(messages.noObjects(resource), 'muted')]];
   return [
-    [span(messages.noPods)],
+    [span(t(messages.noPods))],
     ...messages.suggestedCommands(cd()).flatMap((command) => commandLines(command, columns)),
   ];
 }

@@ -5,6 +5,7 @@ import type {
   PartPicture,
   PodPicture,
 } from '../../../../exercises/simulation/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { ClusterView, NodeView, ObjectView } from '../../ports.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { formatRequest } from './log/format-request.ts';
@@ -38,7 +39,9 @@ export function toClusterPicture(view: ClusterView, state: ClusterState): Cluste
       name: node.name,
       isReady: node.ready,
       pods: podsOn(node),
-      note: [node.cut && 'cut off', node.unschedulable && 'cordoned'].filter(Boolean).join(', '),
+      note: [node.cut && t('node::cut off'), node.unschedulable && t('node::cordoned')]
+        .filter(Boolean)
+        .join(', '),
     })),
     waiting: podsOn(),
     ...(request && { call: toCallPicture(request) }),
@@ -63,7 +66,12 @@ function toComponentRow(name: string, { components, parts }: ClusterView): PartP
     .filter((component) => component.stopped)
     .map((component) => component.name);
   if (stopped.length === 0) return { name, mine };
-  return { name, mine, note: `stopped: ${stopped.join(', ')}`, isWrong: true };
+  return {
+    name,
+    mine,
+    note: t('stopped: {components}', { components: stopped.join(', ') }),
+    isWrong: true,
+  };
 }
 
 function toCallPicture(request: LoggedRequest): CallPicture {

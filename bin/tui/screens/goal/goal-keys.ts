@@ -1,3 +1,4 @@
+import { msg, t } from '../../../../text/messages.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import type { MoveKeyContext } from '../../input/key-context.ts';
@@ -36,8 +37,11 @@ export interface GoalKeyContext extends MoveKeyContext {
 export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   {
     keys: ['enter'],
-    description: "Set up the goal, or open the next one once you've reached it",
-    footer: ({ status }) => ({ rank: 1, label: status === 'reached' ? 'next goal' : 'set up' }),
+    description: msg("Set up the goal, or open the next one once you've reached it"),
+    footer: ({ status }) => ({
+      rank: 1,
+      label: status === 'reached' ? msg('key::next goal') : msg('key::set up'),
+    }),
     disabledReason: ({ status, hasNext }) => {
       if (status === 'reached') return !hasNext && messages.noNext;
       return status === 'playing' ? messages.alreadySetUp : status !== 'absent' && messages.busy;
@@ -46,23 +50,23 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   },
   {
     keys: ['s'],
-    description: 'Open a kubectl shell in this terminal (exit to return)',
-    footer: ({ status }) => (status === 'playing' ? { rank: 1, label: 'shell' } : null),
+    description: msg('Open a kubectl shell in this terminal (exit to return)'),
+    footer: ({ status }) => (status === 'playing' ? { rank: 1, label: msg('key::shell') } : null),
     disabledReason: ifNotSetUp,
     press: (state) => ({ state, effects: [{ effect: 'open-shell', goal: state.goal }] }),
   },
   {
     keys: ['t'],
-    description: 'Open a kubectl shell in a new tmux pane',
-    footer: ({ status }) => (status === 'playing' ? { rank: 5, label: 'pane' } : null),
+    description: msg('Open a kubectl shell in a new tmux pane'),
+    footer: ({ status }) => (status === 'playing' ? { rank: 5, label: msg('key::pane') } : null),
     disabledReason: (keyContext) =>
       ifNotSetUp(keyContext) || (!keyContext.hasPanes && messages.noTmux),
     press: (state) => ({ state, effects: [{ effect: 'open-pane' }] }),
   },
   {
     keys: ['h'],
-    description: 'Show the next hint',
-    footer: { rank: 2, label: 'hint' },
+    description: msg('Show the next hint'),
+    footer: { rank: 2, label: msg('key::hint') },
     disabledReason: (keyContext) =>
       ifNotSetUp(keyContext) ||
       (keyContext.status === 'reached'
@@ -72,8 +76,8 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   },
   {
     keys: ['K'],
-    description: "Watch the goal's cluster",
-    footer: { rank: 6, label: 'cluster' },
+    description: msg("Watch the goal's cluster"),
+    footer: { rank: 6, label: msg('key::cluster') },
     disabledReason: ifNotSetUp,
     press: (state) => {
       const { goal } = state;
@@ -83,8 +87,8 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   },
   {
     keys: ['l'],
-    description: "Open the goal's lesson",
-    footer: ({ status }) => ({ rank: status === 'reached' ? 2 : 8, label: 'lesson' }),
+    description: msg("Open the goal's lesson"),
+    footer: ({ status }) => ({ rank: status === 'reached' ? 2 : 8, label: msg('key::lesson') }),
     press: (state) => ({
       state,
       navigation: { to: 'item', item: { kind: 'lesson', id: state.goal.lesson } },
@@ -92,14 +96,14 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
   },
   {
     keys: ['R'],
-    description: 'Restart the goal from scratch',
+    description: msg('Restart the goal from scratch'),
     disabledReason: ifNotSetUp,
     press: setUp,
   },
   {
     keys: ['x'],
-    description: 'Leave the goal and delete its objects',
-    footer: { rank: 3, label: 'remove' },
+    description: msg('Leave the goal and delete its objects'),
+    footer: { rank: 3, label: msg('key::remove') },
     disabledReason: ifNotSetUp,
     press: (state) => ({
       state: { ...state, status: 'leaving', detail: null, top: 0 },
@@ -115,7 +119,7 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
     press: (state) => ({
       state,
       navigation: { to: 'back' },
-      ...((isSetUp(state) || state.status === 'setting-up') && { message: messages.stillSetUp }),
+      ...((isSetUp(state) || state.status === 'setting-up') && { message: t(messages.stillSetUp) }),
     }),
   },
   ...appKeys,

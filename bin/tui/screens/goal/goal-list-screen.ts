@@ -8,6 +8,8 @@ import {
   span,
   withStyle,
 } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
+import { difficultyLabel } from '../../components/item-labels.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { statusSymbol } from '../../components/symbols.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
@@ -26,18 +28,24 @@ import {
 } from './goal-state.ts';
 import { messages } from './wording.ts';
 
+const spokenStatuses = {
+  open: msg('status::open'),
+  started: msg('status::started'),
+  done: msg('status::done'),
+};
+
 /** Lists all goals from easiest to hardest. The home screen only shows the next few. */
 export const goalListScreen: Screen<GoalListState, MoveKeyContext> = {
   kind: 'goals',
   modes: {
     goals: {
-      title: 'All goals',
+      title: msg('All goals'),
       keys: [
         ...listKeys(move),
         {
           keys: ['enter'],
-          description: 'Open the selected goal',
-          footer: { rank: 1, label: 'open' },
+          description: msg('Open the selected goal'),
+          footer: { rank: 1, label: msg('key::open') },
           press: (state, { goals }) => ({
             state,
             navigation: { to: 'screen', screen: createGoalState(goals[state.selected]!) },
@@ -56,10 +64,10 @@ export const goalListScreen: Screen<GoalListState, MoveKeyContext> = {
   mouse: { onClick: { row: (state, _, at) => ({ state: { ...state, selected: Number(at) } }) } },
   view: {
     header: (_, context) => [
-      [span('Goals', 'title')],
+      [span(t('Goals'), 'title')],
       [span(formatReachedCount(context), 'muted')],
     ],
-    status: () => [span(messages.about, 'muted')],
+    status: () => [span(t(messages.about), 'muted')],
     body: drawList,
   },
 };
@@ -99,11 +107,12 @@ function goalLine(
 ): Line {
   const width = Math.min(size.columns - 2, 88);
   const status = goalItemStatus(goal, progress);
-  const marker = screenReader ? span(`${status}:`) : statusSymbol(status);
+  const marker = screenReader ? span(`${t(spokenStatuses[status])}:`) : statusSymbol(status);
   const left = [span(isSelected ? '▸ ' : '  ', 'accent'), marker, span(` ${goal.title}`)];
+  const level = difficultyLabel(goal.level);
   const row = justifyLine(
     left,
-    [span(goal.kind === 'build' ? `build, ${goal.level}` : goal.level, 'muted')],
+    [span(goal.kind === 'build' ? t('build, {level}', { level }) : level, 'muted')],
     width,
   );
   return isSelected ? withStyle(fitLine(row, width), 'selected') : row;

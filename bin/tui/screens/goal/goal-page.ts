@@ -1,4 +1,4 @@
-import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
+import { addGoalNotice, parseMarkdown, typesetAll } from '../../../../content/index.ts';
 import { titleOf } from '../../../../learner/index.ts';
 import {
   escapeControlChars,
@@ -10,6 +10,7 @@ import {
   withStyle,
   wrapLine,
 } from '../../../../text/index.ts';
+import { joinSentences, t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { findItem, type ScreenContext } from '../../session/screen-context.ts';
 import { clampTop, createPage, type Page, visibleLines } from '../../text/page.ts';
@@ -45,15 +46,16 @@ export function drawGoal(state: GoalState, context: ScreenContext): Line[] {
 function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   const { goal, status } = state;
   if (status === 'reached') return [messages.explanation(goal), messages.solution(goal)];
-  if (status !== 'playing') return [goal.task];
+  const task = addGoalNotice(goal, goal.task);
+  if (status !== 'playing') return [task];
   const instructions = [
-    goal.throwaway && messages.temporaryCluster,
+    goal.throwaway ? t(messages.temporaryCluster) : '',
     goal.objects && messages.namespace(goal),
     messages.shell(context.hasPanes),
-  ].filter(Boolean);
+  ];
   return [
-    goal.task,
-    `${instructions.join(' ')}\n\n\`\`\`sh\n${context.goalShellCommand()}\n\`\`\``,
+    task,
+    `${joinSentences(instructions)}\n\n\`\`\`sh\n${context.goalShellCommand()}\n\`\`\``,
     ...revealedHints(state, context.progress).map(
       (hint, index) => `${messages.hint(index + 1, goal)} ${hint}`,
     ),
@@ -74,7 +76,7 @@ function statusLines(
   context: ScreenContext,
   width: number,
 ): Line[] {
-  const defaultText = messages.statuses[status];
+  const defaultText = t(messages.statuses[status]);
   if (status === 'reached') {
     const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
     const suggestions = [
@@ -116,7 +118,7 @@ function podLines({ goal, status, view }: GoalState, context: ScreenContext): Li
   const note = rows.length > shown.length ? messages.morePods(rows.length - shown.length) : '';
   const lines = shown.map((row) => row.draw(columns - 2));
   return [
-    ruleLine(messages.pods, note, columns, false),
-    ...indentLines(rows.length > 0 ? lines : [[span(messages.noPods, 'muted')]], ' '),
+    ruleLine(t(messages.pods), note, columns, false),
+    ...indentLines(rows.length > 0 ? lines : [[span(t(messages.noPods), 'muted')]], ' '),
   ];
 }

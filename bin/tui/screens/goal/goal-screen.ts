@@ -1,4 +1,5 @@
 import { span } from '../../../../text/index.ts';
+import { msg, t } from '../../../../text/messages.ts';
 import { scrollEdges } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import { type GoalKeyContext, goalKeys } from './goal-keys.ts';
@@ -12,7 +13,7 @@ import { messages } from './wording.ts';
  */
 export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   kind: 'goal',
-  modes: { goal: { title: 'Goal', keys: goalKeys } },
+  modes: { goal: { title: msg('Goal'), keys: goalKeys } },
   mode: () => 'goal',
   keyContext: (state, context) => ({
     ...scrollEdges(goalPage(state, context), state.top),
@@ -29,6 +30,11 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
       detail,
       top: status === state.status ? state.top : 0,
     }),
+    // The learner can switch languages in a lesson that's open on top of this screen.
+    'goals-read': (state, { goals }) => ({
+      ...state,
+      goal: goals.find(({ name }) => name === state.goal.name) ?? state.goal,
+    }),
     'cluster-updated': (state, { view }) => ({ ...state, view }),
     'cluster-absent': (state) => ({ ...state, view: null }),
   },
@@ -39,13 +45,13 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   }),
   view: {
     header: ({ goal }, { progress }) => [
-      [span('Goals › ', 'muted'), span(goal.title, 'title')],
+      [span(`${t('Goals')} › `, 'muted'), span(goal.title, 'title')],
       [span(formatGoalSummary(goal, progress), 'muted')],
     ],
     status: (state, context) =>
       scrollEdges(goalPage(state, context), state.top).atEnd
         ? []
-        : [span(messages.moreBelow, 'muted')],
+        : [span(t(messages.moreBelow), 'muted')],
     body: drawGoal,
   },
 };

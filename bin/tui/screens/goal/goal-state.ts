@@ -1,4 +1,6 @@
 import { goalProgress, isReached } from '../../../../learner/index.ts';
+import { t } from '../../../../text/messages.ts';
+import { difficultyLabel } from '../../components/item-labels.ts';
 import type { ClusterView, Goal, Progress } from '../../ports.ts';
 import type { ItemStatus, ScreenContext } from '../../session/screen-context.ts';
 
@@ -58,7 +60,10 @@ export function goalAfter({ name }: Goal, { goals, progress }: ScreenContext): G
 
 /** Formats a summary such as `goal, easy, not reached yet`. */
 export function formatGoalSummary(goal: Goal, progress: Progress): string {
-  return `goal, ${goal.level}, ${isReached(goal, progress) ? 'reached' : 'not reached yet'}`;
+  const level = difficultyLabel(goal.level);
+  return isReached(goal, progress)
+    ? t('goal, {level}, reached', { level })
+    : t('goal, {level}, not reached yet', { level });
 }
 
 /** Returns `done` if the goal was reached, `started` if it was ever set up, and `open` otherwise. */
@@ -69,7 +74,10 @@ export function goalItemStatus(goal: Goal, progress: Progress): ItemStatus {
 
 /** Formats a count such as `3 of 40 reached`. */
 export function formatReachedCount({ goals, progress }: ScreenContext): string {
-  return `${goals.filter((goal) => isReached(goal, progress)).length} of ${goals.length} reached`;
+  return t('{reached} of {total} reached', {
+    reached: goals.filter((goal) => isReached(goal, progress)).length,
+    total: goals.length,
+  });
 }
 
 /** Returns the index of the first unreached goal, or 0 if all are reached. */

@@ -1,4 +1,5 @@
 import type { Container, Pod, Stored } from 'course/kit';
+import { t } from '../../../../text/messages.ts';
 import type { ContainerEnvQuery } from '../../../kubernetes/components/kubelet/kubelet.ts';
 import { checkRunning } from '../check-deployment.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
@@ -23,7 +24,7 @@ export async function checkAppsRunning(
     const problem = await checkRunning(cluster, app);
     if (problem) return problem;
     if ((await listAppPods(cluster, app)).length === 0)
-      return `No running Pod has the label \`app=${app}\`.`;
+      return t('No running Pod has the label `app={app}`.', { app });
   }
   return undefined;
 }

@@ -2,6 +2,7 @@
 // opening sockets. A query lists sources and destinations, and the result has, for each source, the
 // indexes of the destinations that it can't reach.
 import type { Pod, Stored } from 'course/kit';
+import { t } from '../../../../text/messages.ts';
 import type {
   Destination,
   Peer,
@@ -103,10 +104,14 @@ async function queryNetworkPlugin(cluster: GoalCluster, query: PolicyQuery) {
   const about: PolicyQuery = hasHypotheticalPod ? { from: [], to: [], whatIf: query } : query;
   const denied = await cluster.queryComponent<PolicyQueryResult>({ to: 'network plugin', about });
   if (!denied)
-    throw new CannotTestError("test a connection, because the network plugin isn't ready.");
+    throw new CannotTestError(
+      t("The check can't test a connection, because the network plugin isn't ready."),
+    );
   if (denied.length === query.from.length) return denied;
   throw new CannotTestError(
-    'test connections from other Pods, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.',
+    t(
+      "The check can't test connections from other Pods, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.",
+    ),
   );
 }
 

@@ -1,6 +1,7 @@
 // We can't test every possible Pod and port. Policies can only distinguish them by the labels and
 // ports that they mention, so a few samples cover all cases.
 import type { LabelSelector, NetworkPolicy } from 'course/kit';
+import { t } from '../../../../text/messages.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import type { HypotheticalPod, NetworkEndpoint } from './policy-queries.ts';
 
@@ -41,17 +42,26 @@ export async function listSamplePorts(cluster: GoalCluster): Promise<number[]> {
 
 /** Describes an endpoint for use in the middle of a sentence. */
 export function describeEndpoint(endpoint: NetworkEndpoint): string {
-  if (typeof endpoint === 'string') return `the external address \`${endpoint}\``;
-  if ('metadata' in endpoint) return `the Pod \`${endpoint.metadata.name}\``;
+  if (typeof endpoint === 'string')
+    return t('the external address `{address}`', { address: endpoint });
+  if ('metadata' in endpoint) return t('the Pod `{name}`', { name: endpoint.metadata.name });
   const pairs = Object.entries(endpoint.labels).map((pair) => pair.join('='));
-  const labels = pairs.length > 0 ? `with \`${pairs}\`` : 'without labels';
-  return `a new Pod ${labels} in the namespace \`${endpoint.namespace}\``;
+  const { namespace } = endpoint;
+  return pairs.length > 0
+    ? t('a new Pod with `{labels}` in the namespace `{namespace}`', {
+        labels: pairs.join(),
+        namespace,
+      })
+    : t('a new Pod without labels in the namespace `{namespace}`', { namespace });
 }
 
 /** Describes both ends of a connection, without repeating a description that fits both. */
 export function describeConnection(caller: NetworkEndpoint, server: NetworkEndpoint): string {
   const [from, to] = [describeEndpoint(caller), describeEndpoint(server)];
-  return `from ${from} to ${from === to ? 'another such Pod' : to}`;
+  return t('from {caller} to {server}', {
+    caller: from,
+    server: from === to ? t('another such Pod') : to,
+  });
 }
 
 async function listRules(cluster: GoalCluster) {

@@ -1,5 +1,6 @@
 // Queries kube-proxy for how it distributes a Service's traffic, without opening sockets.
 import { matchesLabelSelector, type Service } from 'course/kit';
+import { t } from '../../../../text/messages.ts';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { listReadyPods } from '../workload-pods.ts';
@@ -44,10 +45,13 @@ export async function findServiceTarget(
   port: number,
 ): Promise<Target | string> {
   const { clusterIP: address, ports } = (await findService(cluster, service))?.spec ?? {};
-  if (!ports) return `There is no Service \`${service}\` with a port.`;
-  if (!address || address === 'None') return `The Service \`${service}\` has no cluster IP.`;
+  if (!ports) return t('There is no Service `{service}` with a port.', { service });
+  if (!address || address === 'None')
+    return t('The Service `{service}` has no cluster IP.', { service });
   const hasPort = ports.some((each) => each.port === port);
-  return hasPort ? { address, port } : `The Service \`${service}\` has no port ${port}.`;
+  return hasPort
+    ? { address, port }
+    : t('The Service `{service}` has no port {port}.', { service, port });
 }
 
 /**
@@ -64,7 +68,10 @@ export async function checkServiceRouting(
   if (typeof target === 'string') return target;
   const count = await countServed(cluster, target, deployment);
   if (count < sampleCount)
-    return `The Pods of \`${deployment}\` served ${count} of ${sampleCount} requests to the Service \`${service}\`.`;
+    return t(
+      'The Pods of `{deployment}` served {count} of {total} requests to the Service `{service}`.',
+      { deployment, count, total: sampleCount, service },
+    );
   return checkServiceSelector(cluster, service, deployment);
 }
 
@@ -80,7 +87,10 @@ export async function checkServiceSelector(
   const matchLabels = (await findService(cluster, service))?.spec?.selector;
   const labels = (await cluster.get('deployments', deployment))?.spec?.template.metadata?.labels;
   if (matchLabels && matchesLabelSelector({ matchLabels }, labels)) return undefined;
-  return `The Service \`${service}\` wouldn't select the Pods of \`${deployment}\` after a rollout.`;
+  return t("The Service `{service}` wouldn't select the Pods of `{deployment}` after a rollout.", {
+    service,
+    deployment,
+  });
 }
 
 /**

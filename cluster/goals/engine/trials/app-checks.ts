@@ -1,6 +1,7 @@
 // Tests whether the app in a ready Pod really works. Readiness isn't enough, because a container
 // that only sleeps is ready too.
 import type { Container, Pod, Stored } from 'course/kit';
+import { t } from '../../../../text/messages.ts';
 import { listServedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { commandLineOf } from '../pod-template.ts';
@@ -38,7 +39,7 @@ export function fetchPage(
 export const servesPage: PodCheck = async (pod, cluster) =>
   (await fetchPage(cluster, pod))
     ? undefined
-    : `The Pod \`${pod.metadata.name}\` is ready, but it isn't serving a web page.`;
+    : t("The Pod `{pod}` is ready, but it isn't serving a web page.", { pod: pod.metadata.name });
 
 /**
  * Finds the container that runs this command line, however it's split across `command`, `args` and

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
+import { t } from '../../../../text/messages.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { CannotTestError } from './cannot-test.ts';
 
@@ -24,10 +25,12 @@ export async function callRouter(
   const port = await connection.findHttpsPort?.();
   if (!port)
     throw new CannotTestError(
-      "test HTTPS, because this cluster's router doesn't serve it. Run `npx course cluster down`, then `npx course cluster up`.",
+      t(
+        "The check can't test HTTPS, because this cluster's router doesn't serve it. Run `npx course cluster down`, then `npx course cluster up`.",
+      ),
     );
   const socket = connect({ host: '127.0.0.1', port, servername: host, rejectUnauthorized: false });
-  socket.setTimeout(3000, () => socket.destroy(new Error('no response')));
+  socket.setTimeout(3000, () => socket.destroy(new Error(t('no response'))));
   try {
     await once(socket, 'secureConnect');
     const certificate = String(socket.getPeerX509Certificate());

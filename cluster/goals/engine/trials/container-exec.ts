@@ -1,5 +1,6 @@
 // Lets checks run commands and read files and logs in running containers. Requires real machines.
 import type { Pod, Stored } from 'course/kit';
+import { t } from '../../../../text/messages.ts';
 import type { ContainerResponse, GoalCluster } from '../goal-cluster.ts';
 import { CannotTestError } from './cannot-test.ts';
 
@@ -33,7 +34,10 @@ export async function runConfined(
 ): Promise<ContainerResponse> {
   if (!(await runInContainer(cluster, target, ':')).isConfined)
     throw new CannotTestError(
-      `test ${subject} without bubblewrap. \`npx course doctor\` explains how to install it.`,
+      t(
+        "The check can't test {subject} without bubblewrap. `npx course doctor` explains how to install it.",
+        { subject },
+      ),
     );
   return runInContainer(cluster, target, script);
 }
@@ -85,6 +89,8 @@ async function accessContainer(
   const response = await cluster.connection.accessContainer?.({ at, command });
   if (response) return response;
   throw new CannotTestError(
-    'run a command in a Pod, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.',
+    t(
+      "The check can't run a command in a Pod, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.",
+    ),
   );
 }

@@ -1,6 +1,7 @@
 // Checks permissions by querying the authorizer, so it doesn't matter which roles and bindings
 // grant them.
 import type { SelfSubjectRulesReview, SubjectAccessReview } from 'course/kit';
+import { t } from '../../../../text/messages.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 
 /**
@@ -67,7 +68,10 @@ export async function checkExcessPermissions(
       (permission) => !isAllowed(permission),
     );
     if (extra)
-      return `${displayName} has more permissions than it needs: ${formatPermission(extra)}.`;
+      return t('{user} has more permissions than it needs: {permission}.', {
+        user: displayName,
+        permission: formatPermission(extra),
+      });
   }
   return undefined;
 }
@@ -82,8 +86,14 @@ export function isSafeReadOnly({ verb, resource }: Permission): boolean {
 }
 
 function formatPermission({ verb, resource, name, namespace }: Permission): string {
-  const where = `in the namespace \`${namespace}\``;
-  return `\`${verb}\` on \`${resource}\`${name ? ` named \`${name}\`` : ''} ${where}`;
+  return name
+    ? t('`{verb}` on `{resource}` named `{name}` in the namespace `{namespace}`', {
+        verb,
+        resource,
+        name,
+        namespace,
+      })
+    : t('`{verb}` on `{resource}` in the namespace `{namespace}`', { verb, resource, namespace });
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   type Stored,
 } from 'course/kit';
 import { quoteShellArg } from '../../../../platform/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { cacheTrial } from './cache-trial.ts';
 import { CannotTestError } from './cannot-test.ts';
@@ -48,9 +49,12 @@ export async function withTrialPod<T>(
     .catch(({ message }: Error) => {
       // Strip the random suffix, so that the message stays the same between polls.
       const reason = message.replace(/(course-trial)-\w*/g, '$1');
-      throw new CannotTestError(`run a test Pod, because the cluster rejected it: ${reason}`);
+      throw new CannotTestError(
+        t("The check can't run a test Pod, because the cluster rejected it: {reason}", { reason }),
+      );
     });
-  if (!created) throw new CannotTestError('run a test Pod, because the namespace is gone.');
+  if (!created)
+    throw new CannotTestError(t("The check can't run a test Pod, because the namespace is gone."));
   try {
     return await use(await waitForStart(cluster, created.metadata.name));
   } finally {
@@ -76,16 +80,21 @@ async function waitForStart(cluster: GoalCluster, name: string): Promise<Stored<
       phase === 'Failed' ? { message } : conditions.find((each) => each.reason === 'Unschedulable');
     if (rejection)
       throw new CannotTestError(
-        `run a test Pod, because no node will run it: ${rejection.message ?? phase}`,
+        t("The check can't run a test Pod, because no node will run it: {reason}", {
+          reason: rejection.message ?? phase!,
+        }),
       );
-    if (!pod) throw new CannotTestError('run a test Pod, because someone deleted it.');
+    if (!pod)
+      throw new CannotTestError(t("The check can't run a test Pod, because someone deleted it."));
     return containerStatuses.length > 0 && containerStatuses.every(({ state }) => state?.running);
   };
   if (await cluster.waitFor(hasStarted)) return pod!;
-  const where = pod?.spec?.nodeName
-    ? `didn't start on \`${pod.spec.nodeName}\``
-    : "wasn't scheduled";
-  throw new CannotTestError(`run a test Pod, because it ${where}.`);
+  const node = pod?.spec?.nodeName;
+  throw new CannotTestError(
+    node
+      ? t("The check can't run a test Pod, because it didn't start on `{node}`.", { node })
+      : t("The check can't run a test Pod, because it wasn't scheduled."),
+  );
 }
 
 /**
@@ -114,10 +123,14 @@ export async function probeDetectsFailure(
       const line = probeCommand.map(quoteShellArg).join(' ');
       const { exitCode, isConfined } = await runInContainer(cluster, { pod: copy }, line);
       if (exitCode === null)
-        throw new CannotTestError('test the probe, because its Pod has terminated.');
+        throw new CannotTestError(
+          t("The check can't test the probe, because its Pod has terminated."),
+        );
       if (exitCode === 0 && !isConfined && /\b(curl|wget|nc)\b/.test(line))
         throw new CannotTestError(
-          'test this probe: without bubblewrap, a program on your computer might respond to it. Use `httpGet`.',
+          t(
+            "The check can't test this probe: without bubblewrap, a program on your computer might respond to it. Use `httpGet`.",
+          ),
         );
       return exitCode !== 0;
     });
@@ -144,7 +157,9 @@ export function probeFailsInIsolation(
       return hasFailed || isPodReady((await cluster.get('pods', metadata.name)) ?? {});
     };
     if (await cluster.waitFor(hasResult)) return hasFailed;
-    throw new CannotTestError("test the probe, because the kubelet isn't running it.");
+    throw new CannotTestError(
+      t("The check can't test the probe, because the kubelet isn't running it."),
+    );
   });
 }
 
@@ -170,7 +185,10 @@ async function copyStaleFiles(
     if (read.exitCode !== 0) continue;
     if (!read.isConfined && !path.startsWith('$POD_FILES'))
       throw new CannotTestError(
-        `test a probe that reads \`${path}\`: without bubblewrap, that's a file on your computer.`,
+        t(
+          "The check can't test a probe that reads `{path}`: without bubblewrap, that's a file on your computer.",
+          { path },
+        ),
       );
     const write = `mkdir -p "$(dirname "$f")"; echo '${read.output}' | base64 -d > "$f"`;
     await runInContainer(

@@ -2,6 +2,7 @@
 // `event`, a component's error (`fault`), or a count of calls to the learner's code (`work`). An
 // entry's `own` flag means that the learner's code sent the request.
 import { fitLine, type Line, span } from '../../../../../text/index.ts';
+import { msg, t } from '../../../../../text/messages.ts';
 import type { ActivityEntry, ClusterView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
@@ -69,10 +70,15 @@ function toRow(entry: ActivityEntry, key: string): Row {
     };
   if (entry.kind === 'event') {
     const { object, reason, message } = entry;
-    return { key, draw, describe: () => `Event for ${object}. ${reason}: ${message}` };
+    return {
+      key,
+      draw,
+      describe: () => t('Event for {object}. {reason}: {message}', { object, reason, message }),
+    };
   }
   if (entry.kind === 'work') {
-    const describe = () => `Your code handled this change. ${formatCallCounts(entry.calls)}.`;
+    const describe = () =>
+      t('Your code handled this change. {calls}.', { calls: formatCallCounts(entry.calls) });
     return { key, draw, describe, exercise: Object.keys(entry.calls)[0] };
   }
   const errorLocation = parseErrorLocation(entry.message);
@@ -110,13 +116,20 @@ function entryColumns(entry: ActivityEntry): readonly [who: Line, ...what: Line]
     const { warning, object, message } = entry;
     const style = warning ? 'warning' : 'muted';
     return [
-      [span(`${warning ? 'warning' : 'event'} for ${shortenObjectName(object)}`, style)],
+      [
+        span(
+          t(warning ? msg('warning for {object}') : msg('event for {object}'), {
+            object: shortenObjectName(object),
+          }),
+          style,
+        ),
+      ],
       span(message, style),
     ];
   }
   if (entry.kind === 'work')
     return [
-      [span(`your ${entry.component}`, 'accent', 'strong')],
+      [span(t('your {component}', { component: entry.component }), 'accent', 'strong')],
       span(formatCallCounts(entry.calls)),
     ];
   const { own, who: sender, status } = entry;
@@ -131,7 +144,7 @@ function entryColumns(entry: ActivityEntry): readonly [who: Line, ...what: Line]
 /** Formats call counts, such as `Calls: watch 12`. */
 function formatCallCounts(calls: Readonly<Record<string, number>>): string {
   const counts = Object.entries(calls).map(([id, count]) => `${id.split('/')[1]} ${count}`);
-  return `Calls: ${counts.join(', ')}`;
+  return t('Calls: {counts}', { counts: counts.join(', ') });
 }
 
 /**

@@ -1,4 +1,5 @@
 import { fitLine, type Line, type Span, span } from '../../../../../text/index.ts';
+import { t } from '../../../../../text/messages.ts';
 import type { ClusterView, MemberView, NodeView } from '../../../ports.ts';
 import type { Row } from '../row.ts';
 import {
@@ -20,8 +21,11 @@ function nodeRow(node: NodeView): Row {
     draw: () => drawMachine(name, nodeState(node)),
     describe: () =>
       cut
-        ? `The kubelet on ${name} can't reach the apiserver, but its containers keep running. Press s to reconnect it.`
-        : `${name} runs Pods. Press s to disconnect it from the apiserver.`,
+        ? t(
+            "The kubelet on {node} can't reach the apiserver, but its containers keep running. Press s to reconnect it.",
+            { node: name },
+          )
+        : t('{node} runs Pods. Press s to disconnect it from the apiserver.', { node: name }),
     toggle: cut
       ? { action: { do: 'reconnect-node', node: name }, note: nodeReconnectedNote(name) }
       : { action: { do: 'cut-node', node: name }, note: nodeDisconnectedNote(name) },
@@ -31,8 +35,8 @@ function nodeRow(node: NodeView): Row {
 function nodeState({ ready, cut, unschedulable }: NodeView): Span[] {
   return [
     ready ? span('Ready', 'pass') : span('NotReady', 'fail'),
-    ...(cut ? [span(', cut off', 'warning')] : []),
-    ...(unschedulable ? [span(', cordoned', 'warning')] : []),
+    ...(cut ? [span(t(', cut off'), 'warning')] : []),
+    ...(unschedulable ? [span(t(', cordoned'), 'warning')] : []),
   ];
 }
 
@@ -53,20 +57,20 @@ function memberRow(member: MemberView, members: readonly MemberView[]): Row {
  * revision for a follower (it reveals lag).
  */
 function memberState({ runs, leads, term, revision }: MemberView, columns: number): Span[] {
-  if (!runs) return [span('stopped', 'fail')];
-  const numbers = [`, term ${term}`, `, revision ${revision}`];
+  if (!runs) return [span(t('member::stopped'), 'fail')];
+  const numbers = [t(', term {term}', { term }), t(', revision {revision}', { revision })];
   return [
-    leads ? span('leader', 'accent', 'strong') : span('follower'),
+    leads ? span(t('member::leader'), 'accent', 'strong') : span(t('member::follower')),
     span(columns < 40 ? numbers[leads ? 0 : 1]! : numbers.join(''), 'muted'),
   ];
 }
 
 function explainMember({ id, runs, leads }: MemberView): string {
-  if (!runs) return `etcd member ${id} is stopped. Press s to restart it.`;
+  if (!runs) return t('etcd member {id} is stopped. Press s to restart it.', { id });
   const role = leads
-    ? 'The leader handles every write and replicates it to the other members.'
-    : 'A follower keeps a copy of all the data.';
-  return `${role} Press s to stop this member.`;
+    ? t('The leader handles every write and replicates it to the other members.')
+    : t('A follower keeps a copy of all the data.');
+  return t('{role} Press s to stop this member.', { role });
 }
 
 function drawMachine(name: string, state: readonly Span[]): Line {

@@ -1,4 +1,5 @@
 import { fitLine, span } from '../../../../../text/index.ts';
+import { t } from '../../../../../text/messages.ts';
 import type { ClusterView, ObjectView } from '../../../ports.ts';
 import { formatSince } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';
@@ -56,7 +57,9 @@ function drawObject(object: ObjectView, name: string, columns: number, now: numb
     ...fitLine([span(state, isWell ? 'pass' : 'warning')], stateColumns - 1),
     span(' '),
     ...fitLine([span(node)], nodeColumns),
-    ...(timeWidth > 0 ? [span(`since ${formatSince(now - ageMs, now)}`, 'muted')] : []),
+    ...(timeWidth > 0
+      ? [span(t('since {time}', { time: formatSince(now - ageMs, now) }), 'muted')]
+      : []),
   ];
 }
 
@@ -68,9 +71,9 @@ export function truncateStart(name: string, columns: number): string {
 function explainObject({ resource, namespace, name, node, isWell }: ObjectView): string {
   const command = `kubectl describe ${kindOf(resource).toLowerCase()} ${name}`;
   const namespaceFlag = namespace && namespace !== 'default' ? ` -n ${namespace}` : '';
-  const detailsHint = `Run \`${command}${namespaceFlag}\` for details.`;
+  const detailsHint = t('Run `{command}` for details.', { command: command + namespaceFlag });
   if (resource !== 'pods' || isWell) return detailsHint;
   return node
-    ? `The kubelet on ${node} manages this Pod. ${detailsHint}`
-    : `This Pod is waiting for the scheduler to pick a node. ${detailsHint}`;
+    ? t('The kubelet on {node} manages this Pod. {detailsHint}', { node, detailsHint })
+    : t('This Pod is waiting for the scheduler to pick a node. {detailsHint}', { detailsHint });
 }

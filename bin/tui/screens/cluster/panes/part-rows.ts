@@ -1,5 +1,5 @@
 import { fitLine, type Line, type Span, span } from '../../../../../text/index.ts';
-import { formatList } from '../../../../../text/words.ts';
+import { joinSentences, joinWithAnd, t } from '../../../../../text/messages.ts';
 import type { ClusterView, ComponentView } from '../../../ports.ts';
 import { formatClockTime } from '../clock-time.ts';
 import { parseErrorLocation, summarizeError } from '../error-location.ts';
@@ -19,7 +19,7 @@ export function partRows({ components, parts, at }: ClusterView): Row[] {
       key: component.name,
       draw: (columns) => drawComponent(component, componentParts, columns),
       describe: () =>
-        [...describeFailure(component, at), ...describeParts(componentParts)].join(' '),
+        joinSentences([...describeFailure(component, at), ...describeParts(componentParts)]),
       exercise:
         location?.exercise ??
         (componentParts.find(({ own }) => !own) ?? componentParts[0])?.exercise,
@@ -39,18 +39,18 @@ function drawComponent(
     return [
       ...fitLine([span(name)], columns - 10),
       span(' '),
-      fault ? span('✗ failed', 'fail') : ownership(componentParts),
+      fault ? span(t('✗ failed'), 'fail') : ownership(componentParts),
     ];
   return [...fitLine([span(name)], 26), ...fitLine([ownership(componentParts)], 11), ...errorSpans];
 }
 
 function ownership(componentParts: readonly Part[]): Span {
   const learnerCount = componentParts.filter((part) => part.own).length;
-  if (learnerCount === 0) return span('reference', 'muted');
+  if (learnerCount === 0) return span(t('reference'), 'muted');
   const text =
     learnerCount === componentParts.length
-      ? 'your code'
-      : `${learnerCount}/${componentParts.length} yours`;
+      ? t('your code')
+      : t('{count}/{total} yours', { count: learnerCount, total: componentParts.length });
   return span(text, 'accent', 'strong');
 }
 
@@ -58,17 +58,23 @@ function describeFailure({ fault, backsOffUntil = 0 }: ComponentView, now: numbe
   if (!fault) return [];
   return [
     fault,
-    ...(backsOffUntil > now ? [`It will restart at ${formatClockTime(backsOffUntil)}.`] : []),
+    ...(backsOffUntil > now
+      ? [t('It will restart at {time}.', { time: formatClockTime(backsOffUntil) })]
+      : []),
   ];
 }
 
 function describeParts(componentParts: readonly Part[]): string[] {
   const formatParts = (parts: readonly Part[]) =>
-    formatList(parts.map(({ exercise, note }) => (note ? `${exercise} (${note})` : exercise)));
+    joinWithAnd(parts.map(({ exercise, note }) => (note ? `${exercise} (${note})` : exercise)));
   const learnerParts = componentParts.filter((part) => part.own);
   const referenceParts = componentParts.filter((part) => !part.own);
   return [
-    ...(learnerParts.length > 0 ? [`Yours: ${formatParts(learnerParts)}.`] : []),
-    ...(referenceParts.length > 0 ? [`Reference: ${formatParts(referenceParts)}.`] : []),
+    ...(learnerParts.length > 0
+      ? [t('Yours: {parts}.', { parts: formatParts(learnerParts) })]
+      : []),
+    ...(referenceParts.length > 0
+      ? [t('Reference: {parts}.', { parts: formatParts(referenceParts) })]
+      : []),
   ];
 }
