@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { renderBuiltPage, saveBuiltPage } from '../built/built-page.ts';
 import { builtWords } from '../built/wording.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { printData, printText } from '../terminal.ts';
 
@@ -9,7 +10,8 @@ import { printData, printText } from '../terminal.ts';
  * UsageError.
  */
 export async function built(options: { workspace?: string; save?: boolean }): Promise<void> {
-  const session = await openSession(options.workspace);
+  const language = activateLanguage(getCurrentLanguage(options.workspace));
+  const session = await openSession(options.workspace, language);
   const page = renderBuiltPage(session);
   if (!options.save) return void printData(page);
   const { workspace } = session;

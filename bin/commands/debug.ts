@@ -15,7 +15,7 @@ import {
   type LearnerSession,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { chooseLanguage } from '../choose-language.ts';
+import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { openSession } from '../session.ts';
@@ -38,8 +38,7 @@ interface DebugOptions {
  * verdict. The debugging session doesn't affect the verdict.
  */
 export async function debug(id: string | undefined, options: DebugOptions): Promise<ExitCode> {
-  // Reject an unknown language now, rather than after the debugging session.
-  chooseLanguage(undefined);
+  activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
   const exercise = id ? findExercise(session.catalog, id) : findCurrentExercise(session);
   const debugPort = await openDebugPort(options.port, `My ${exercise.file}`).catch(

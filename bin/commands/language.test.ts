@@ -112,6 +112,7 @@ it('stores the same results and progress in every language', () => {
 
 it.each([
   'list --json',
+  'nftables --json',
   'grade etcd/mvcc-store --seed 1 --json',
   'trace etcd/mvcc-store --seed 1 --json',
   ...reporters

@@ -15,6 +15,10 @@ import { getPageStyle, printColored } from '../terminal.ts';
 export function read(id: string): void {
   const language = activateLanguage(getCurrentLanguage());
   const head = findLesson(readLessonHeads(courseRoot, language), id);
-  const lesson = readLesson(head, readGlossary(courseRoot, language), readGoals(courseRoot));
+  const lesson = readLesson(
+    head,
+    readGlossary(courseRoot, language),
+    readGoals(courseRoot, language),
+  );
   printColored(formatLesson(lesson, getPageStyle(), () => formatCd(process.cwd())));
 }
