@@ -1,4 +1,4 @@
-import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
+import { addGoalNotice, parseMarkdown, typesetAll } from '../../../../content/index.ts';
 import { translateStepTitle } from '../../../../grader/index.ts';
 import { formatEarnedPoints, titleOf } from '../../../../learner/index.ts';
 import {
@@ -59,7 +59,7 @@ export function detailLines(item: Entry, context: ScreenContext, width: number):
 }
 
 function goalLines(goal: Goal, context: ScreenContext, width: number): Line[] {
-  const task = typesetAll(parseMarkdown(goal.task), { ...context, width });
+  const task = typesetAll(parseMarkdown(addGoalNotice(goal, goal.task)), { ...context, width });
   return [...wrapLine([span(t(goalMessages.onMap), 'muted')], width), [], ...task];
 }
 
