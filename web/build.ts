@@ -11,10 +11,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { build } from 'esbuild';
+import { build, type Metafile } from 'esbuild';
 import { listLanguages } from '../exercises/index.ts';
 import { courseRoot } from '../grader/index.ts';
 import { writeLicenses } from '../scripts/licenses.mjs';
+import { withMessages } from '../text/messages.ts';
 import { bundleLanguageScript, listBundles } from './bundles.ts';
 import { readCourseFiles } from './course-files.ts';
 import { localizeAddress } from './frame/addresses.ts';
@@ -22,7 +23,8 @@ import { renderPage, type Site } from './frame/layout.ts';
 import { createFrontPage } from './front/page.ts';
 import { writeGradingFiles } from './grading/build.ts';
 import { writePackedCourse } from './install/packed-course.ts';
-import { readCourse } from './reading/course.ts';
+import { listMessageAssets } from './message-assets.ts';
+import { type Course, readCourse } from './reading/course.ts';
 import { listReadingPages } from './reading/pages.ts';
 import { listPassages } from './reading/search/passages.ts';
 import { writeSimulation } from './simulation/build.ts';
@@ -53,8 +55,7 @@ for (const course of courses) {
       site,
       localizeAddress(page.address.replace(/\/$/, '/index.html'), words.language),
     );
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, renderPage(page, words, shared));
+    writeFile(path, renderPage(page, words, shared));
   }
 }
 
@@ -72,22 +73,31 @@ async function writeAssets(): Promise<string> {
   writeGradingFiles(outdir);
   for (const simulation of original.simulations.values()) await writeSimulation(simulation, outdir);
   writeFileSync(join(outdir, declarationsName), JSON.stringify(readDeclarations()));
-  for (const course of courses) {
-    const { language } = course.words;
-    writeFileSync(join(outdir, `course.${language}.json`), JSON.stringify(readCourseFiles(course)));
-    writeFileSync(join(outdir, `search.${language}.json`), JSON.stringify(listPassages(course)));
-    for (const [name, html] of typesetExercises(course)) {
-      mkdirSync(dirname(join(outdir, name)), { recursive: true });
-      writeFileSync(join(outdir, name), JSON.stringify(html));
-    }
-  }
   const metafiles = bundles.map(({ metafile }) => metafile);
+  for (const course of courses) writeLanguageAssets(course, metafiles, outdir);
   writeLicenses(metafiles, join(site, 'THIRD-PARTY-LICENSES.txt'));
   await packing;
   const folder = `assets/${hashFolder(outdir)}`;
   rmSync(join(site, folder), { recursive: true, force: true });
   renameSync(outdir, join(site, folder));
   return folder;
+}
+
+function writeLanguageAssets(course: Course, metafiles: readonly Metafile[], outdir: string): void {
+  const { language, catalog } = course.words;
+  const write = (name: string, content: string) => writeFile(join(outdir, name), content);
+  write(`course.${language}.json`, JSON.stringify(readCourseFiles(course)));
+  write(
+    `search.${language}.json`,
+    JSON.stringify(withMessages(catalog, () => listPassages(course))),
+  );
+  for (const [name, html] of typesetExercises(course)) write(name, JSON.stringify(html));
+  if (catalog) for (const asset of listMessageAssets(catalog, metafiles)) write(...asset);
+}
+
+function writeFile(path: string, content: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content);
 }
 
 function hashFolder(folder: string): string {

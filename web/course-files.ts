@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { itemsOf } from '../learner/index.ts';
 import type { Course } from './reading/course.ts';
 
 /** The files that the workbench reads, as a pattern per directory. */
@@ -16,13 +17,20 @@ const declaredTypes = 'dist/declared-types.json.gz';
  * Returns the course files that the workbench needs, keyed by path. Entries ending in
  * `.gz` aren't compressed yet.
  */
-export function readCourseFiles({ lessons }: Course): Record<string, string> {
+export function readCourseFiles(course: Course): Record<string, string> {
   const paths = Object.entries(filePatterns).flatMap(([dir, pattern]) => listFiles(dir, pattern));
   // Lessons have their own pages, so the workbench only needs enough to put them in order.
-  const lessonHeads = JSON.stringify(lessons, ['id', 'component', 'title', 'minutes', 'language']);
+  const lessonHeads = JSON.stringify(course.lessons, [
+    'id',
+    'component',
+    'title',
+    'minutes',
+    'language',
+  ]);
   const existenceOnlyPaths = listFiles('exercises', /^[^/]+\/[^/]+\/(simulation|scene)\.ts$/);
   return Object.fromEntries([
     ...['package.json', ...paths].map((path) => [path, readFileSync(path, 'utf8')]),
+    ['exercise-titles.json', JSON.stringify(course.original ? getExerciseTitles(course) : {})],
     ['lessons/heads.json', lessonHeads],
     [declaredTypes, gunzipSync(readFileSync(declaredTypes)).toString()],
     ...existenceOnlyPaths.map((path) => [path, '']),
@@ -31,6 +39,12 @@ export function readCourseFiles({ lessons }: Course): Record<string, string> {
       readSimulationMetadata(path),
     ]),
   ]);
+}
+
+/** Maps ids to titles, because the workbench has no translated briefs to take them from. */
+function getExerciseTitles({ outline }: Course): Record<string, string> {
+  const exercises = itemsOf(outline).filter((item) => item.kind === 'exercise');
+  return Object.fromEntries(exercises.map(({ id, exercise }) => [id, exercise.title]));
 }
 
 /** Reads a built simulation without its code, which is loaded when it's played. */

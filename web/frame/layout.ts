@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { Markup, markup } from '../../text/index.ts';
+import { withMessages } from '../../text/messages.ts';
 import {
   contentsAddress,
   frontAddress,
@@ -63,6 +64,11 @@ const navLinks: Readonly<Record<string, string>> = {
   'frame.install': installAddress,
 };
 
+/** Returns the name of the script that sets the catalog for a bundle's calls to `t`. */
+export function messageScriptAsset(bundle: string, language: string): string {
+  return `messages/${bundle}.${language}.js`;
+}
+
 /** Renders a page's complete HTML in the language of `messages`. */
 export function renderPage(page: Page, messages: SiteMessages, site: Site): string {
   const { assets, languages, languageScript } = site;
@@ -84,6 +90,10 @@ export function renderPage(page: Page, messages: SiteMessages, site: Site): stri
   const scriptHashes = scripts.map(
     (script) => `'sha256-${createHash('sha256').update(script).digest('base64')}'`,
   );
+  // Deferred scripts and modules download in parallel and run in order.
+  const messageScript = messages.catalog
+    ? markup`<script defer src="${link(`${assets}/${messageScriptAsset(page.bundle, messages.language)}`)}"></script>`
+    : null;
   return markup`<!doctype html>
 <html lang="${messages.language}" data-root="${root}" data-assets="${assets}" style="--fonts: ${messages.translate('frame.fonts')}">
 <head>
@@ -98,14 +108,14 @@ export function renderPage(page: Page, messages: SiteMessages, site: Site): stri
 ${languages.map(({ language }) => markup`<link rel="alternate" hreflang="${language}" href="${translatedUrl(language)}">`)}
 ${scripts.map((script) => new Markup(`<script>${script}</script>`))}
 <link rel="stylesheet" href="${link(`${assets}/${page.bundle}.css`)}">
-<script type="module" src="${link(`${assets}/${page.bundle}.js`)}"></script>
+${messageScript}<script type="module" src="${link(`${assets}/${page.bundle}.js`)}"></script>
 </head>
 <body data-words="${JSON.stringify(messages.pick(page.messageSections))}">
 <header class="site-bar">
 <a class="site-name" href="${link(frontAddress)}">${logo}<span>${siteName}</span></a>
 <nav aria-label="${messages.translate('frame.site')}">${tools ? [links.slice(0, 2), tools] : links}${languageLinks}</nav>
 </header>
-${page.body(link, assets)}
+${withMessages(messages.catalog, () => page.body(link, assets))}
 </body>
 </html>
 `.text;

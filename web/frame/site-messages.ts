@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as v from 'valibot';
-import { phrase, readWording, readYaml, type Wording } from '../../content/index.ts';
-import { validateContent } from '../../exercises/index.ts';
+import { phrase, readMessages, readWording, readYaml, type Wording } from '../../content/index.ts';
+import { type Exercise, readTextFile, validateContent } from '../../exercises/index.ts';
 import { formatMinutes } from '../../learner/index.ts';
 import { Markup, markup, originalLanguage } from '../../text/index.ts';
-import { interpolate } from '../../text/messages.ts';
+import { interpolate, type MessageCatalog, withMessages } from '../../text/messages.ts';
 
 type Values = Parameters<typeof interpolate>[1] & object;
 
@@ -18,7 +18,10 @@ const SectionsSchema = v.record(v.string(), v.record(v.string(), v.string('a tex
 export class SiteMessages {
   /** The language's native name. */
   readonly name: string;
+  /** The translations for `t`, which the site shares with the terminal. Undefined for English. */
+  readonly catalog: MessageCatalog | undefined;
   readonly #wording: Wording;
+  readonly #briefLanguages = new Map<string, string>();
   readonly #messages: Readonly<Record<string, string>>;
 
   /** Throws an AuthorError if a wording file is invalid. */
@@ -27,8 +30,9 @@ export class SiteMessages {
     readonly language: string,
   ) {
     this.#wording = readWording(root, language);
+    this.catalog = readMessages(root, language);
     this.name = this.#wording.name;
-    this.#messages = { ...readMessages(root, originalLanguage), ...readMessages(root, language) };
+    this.#messages = { ...readSections(root, originalLanguage), ...readSections(root, language) };
   }
 
   translate(key: string, values?: Values): string {
@@ -49,7 +53,8 @@ export class SiteMessages {
   }
 
   formatDuration(minutes: number): string {
-    const [amount = '', unit, rest = ''] = formatMinutes(minutes).split(' ');
+    const english = withMessages(undefined, () => formatMinutes(minutes));
+    const [amount = '', unit, rest = ''] = english.split(' ');
     return this.translate(`time.${rest ? 'both' : unit}`, { amount, rest });
   }
 
@@ -69,6 +74,16 @@ export class SiteMessages {
     return language !== this.language && markup` lang="${language}"`;
   }
 
+  /** Returns the language of an exercise's brief and title. Every sidebar asks, so it's cached. */
+  getBriefLanguage(exercise: Exercise): string {
+    if (!this.#briefLanguages.has(exercise.id))
+      this.#briefLanguages.set(
+        exercise.id,
+        readTextFile(exercise, 'brief', this.language).language,
+      );
+    return this.#briefLanguages.get(exercise.id)!;
+  }
+
   /** Returns the messages in the given sections, by key. */
   pick(sections: readonly string[]): Record<string, string> {
     const all = Object.entries(this.#messages);
@@ -76,7 +91,7 @@ export class SiteMessages {
   }
 }
 
-function readMessages(root: string, language: string): Record<string, string> {
+function readSections(root: string, language: string): Record<string, string> {
   const files = readdirSync(join(root, 'web'), { recursive: true, encoding: 'utf8' })
     .filter((file) => basename(file) === `wording.${language}.yaml`)
     .sort();

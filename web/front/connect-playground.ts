@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 
 import { narrateCluster } from '#simulation';
-import { originalLanguage } from '../../text/index.ts';
+import { getMessages, joinSentences } from '../../text/messages.ts';
 import { element } from '../frame/element.ts';
 import { assetUrl } from '../frame/site-url.ts';
 import { translate } from '../frame/translate.ts';
@@ -57,12 +57,12 @@ export function connectPlayground(): void {
 
 function startPlayer(show: (playback: Playback) => void): Player {
   const worker = new Worker(assetUrl('playground.js'));
+  if (getMessages()) worker.postMessage(getMessages());
   const player = new Player((action) => worker.postMessage(action), show);
   worker.onmessage = ({ data }) => player.receive(data);
   worker.onerror = () => {
     worker.terminate();
     element('playground').toggleAttribute('disabled', true);
-    element('told').removeAttribute('lang');
     setText('told', translate('playground.noCluster'));
   };
   return player;
@@ -75,7 +75,6 @@ function showNarration({ frame, isPaused, isAtStart, isAtEnd }: Playback): void 
     translate(count === 1 ? 'playground.replica' : 'playground.replicas', { count }),
   );
   setText('told', frame.text);
-  element('told').lang = originalLanguage;
   setText('pause', translate(isPaused ? 'playground.play' : 'playground.pause'));
   element('pause').classList.toggle('primary', isPaused);
   // Unlike `disabled`, this leaves the keyboard focus on the button.
@@ -92,7 +91,7 @@ function showFunctionStatus({ frame, latest }: Playback): void {
 }
 
 function announce({ frame, isAtEnd }: Playback): void {
-  setText('heard', isAtEnd ? narrateCluster(frame.picture).join(' ') : frame.text);
+  setText('heard', isAtEnd ? joinSentences(narrateCluster(frame.picture)) : frame.text);
 }
 
 /** Tells the stylesheet how far the cluster can scroll before its nodes would leave the screen. */

@@ -1,4 +1,4 @@
-import { type Markup, markup, originalLanguage } from '../../text/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { exerciseAddress, frontAddress, lessonAddress } from '../frame/addresses.ts';
 import type { Link, Page } from '../frame/layout.ts';
 import type { SiteMessages } from '../frame/site-messages.ts';
@@ -15,7 +15,7 @@ import { Playground } from './playground/playground.ts';
  */
 export async function createFrontPage(course: Course): Promise<Page> {
   const { words } = course;
-  const firstFrame = (await Playground.open()).now;
+  const playground = await Playground.open();
   return {
     address: frontAddress,
     description: words.translate('front.promise'),
@@ -26,7 +26,7 @@ export async function createFrontPage(course: Course): Promise<Page> {
 <div><h1>${words.translate('front.heading')}</h1><p>${words.translate('front.promise')}</p></div>
 <p class="start"><a class="button primary" id="start" href="${link(exerciseAddress('start/warm-up'))}">${words.translate('front.start')}</a><small id="start-note">${words.translate('front.startNote')}</small></p>
 </div>
-${playgroundMarkup(firstFrame, words, link)}
+${playgroundMarkup(playground.now, words, link)}
 <ol class="how">
 <li><h2>${words.translate('front.read')}</h2><p>${words.html('front.aboutRead', { first: link(lessonAddress('course/the-whole')) })}</p></li>
 <li><h2>${words.translate('front.write')}</h2><p>${words.translate('front.aboutWrite')}</p></li>
@@ -41,7 +41,6 @@ ${playgroundMarkup(firstFrame, words, link)}
 
 /** Renders the playground, with its controls disabled until the cluster is running. */
 function playgroundMarkup(firstFrame: PlaygroundFrame, words: SiteMessages, link: Link): Markup {
-  const englishLang = words.langAttribute(originalLanguage);
   const presetButtons = Object.keys(indexLines).map(
     (name) =>
       markup`<button type="button" data-line="${name}">${words.translate(`playground.${name}`)}</button>`,
@@ -57,15 +56,15 @@ function playgroundMarkup(firstFrame: PlaygroundFrame, words: SiteMessages, link
 <div class="card-head"><span>Deployment <code>web</code></span>
 <span class="stepper"><button type="button" data-scale="-1" aria-label="${words.translate('playground.less')}">−</button><span id="replicas">${words.translate('playground.replicas', { count: firstFrame.replicas })}</span><button type="button" data-scale="1" aria-label="${words.translate('playground.more')}">+</button></span>
 </div>
-<div id="picture"${englishLang}>${pictureMarkup(firstFrame.picture, firstFrame)}</div>
+<div id="picture">${pictureMarkup(firstFrame.picture, firstFrame)}</div>
 <div class="narration"><p id="told">${words.translate('playground.notLoaded')}</p>
 <div role="group" aria-label="${words.translate('playground.narration')}">${playbackButtons}</div></div>
-<p id="heard" class="visually-hidden" role="log"${englishLang}></p>
+<p id="heard" class="visually-hidden" role="log"></p>
 </section>
 <section class="card" id="function" aria-label="${words.translate('playground.function')}">
 <div class="card-head"><span>${words.html('playground.chooses')}</span></div>
 <div id="code"><pre>${formatChooseNode()}</pre></div>
-<p id="trouble" role="status"${englishLang}></p>
+<p id="trouble" role="status"></p>
 <div class="goal" role="status">
 <p id="challenge">${words.html('playground.challenge', { warmUp })}</p>
 <p id="praise" hidden><span>${words.html('playground.praise')}</span> <a class="button primary" href="${warmUp}">${words.translate('playground.toWarmUp')}</a></p>

@@ -1,3 +1,4 @@
+import { clipText, textWidth } from '#simulation';
 import type { PlaygroundAction, PlaygroundFrame } from './playground/frame.ts';
 
 /**
@@ -86,6 +87,6 @@ export class Player {
 }
 
 function getDisplayMs({ text, picture }: PlaygroundFrame, previous?: PlaygroundFrame): number {
-  if (!picture.call) return text.length < 60 ? shortTextMs : newTextMs;
-  return text.slice(0, 15) === previous?.text.slice(0, 15) ? similarTextMs : newTextMs;
+  if (!picture.call) return textWidth(text) < 60 ? shortTextMs : newTextMs;
+  return clipText(text, 15) === clipText(previous?.text ?? '', 15) ? similarTextMs : newTextMs;
 }

@@ -17,6 +17,8 @@ import {
   withLocation,
 } from '../../grader/browser.ts';
 import type { SimulationFrame, SimulationInput } from '../../grader/index.ts';
+import { getMessages, t } from '../../text/messages.ts';
+import { loadSimulationMessages } from '../simulation/simulation-messages.ts';
 import type { PartSpec } from '../worker/protocol.ts';
 import { fetchJsonAsset } from './fetch-json-asset.ts';
 import { FreshWorker } from './fresh-worker.ts';
@@ -50,7 +52,10 @@ export class Simulator implements Pick<NodeSimulator, keyof NodeSimulator> {
   /** Loads the simulation and its parts. Throws if a part is missing. */
   static async open({ owner, catalog, own }: SimulationRequest): Promise<Simulator> {
     FreshWorker.prepare();
-    const code = await fetchJsonAsset<SimulationCode>(`simulations/${owner.id}.json`);
+    const [code] = await Promise.all([
+      fetchJsonAsset<SimulationCode>(`simulations/${owner.id}.json`),
+      loadSimulationMessages(owner.id),
+    ]);
     const exercises = listPartExercises(owner, code.uses, catalog);
     const parts = exercises.map(({ id }) => id);
     return new Simulator(code, await placeParts(code, exercises, own), parts);
@@ -61,7 +66,12 @@ export class Simulator implements Pick<NodeSimulator, keyof NodeSimulator> {
       this.lastFrame = undefined;
       this.worker?.stop();
       this.worker = FreshWorker.take();
-      const begin = { simulation: this.placement.simulation, parts: await this.loadParts(), seed };
+      const begin = {
+        simulation: this.placement.simulation,
+        parts: await this.loadParts(),
+        seed,
+        messages: getMessages(),
+      };
       return this.waitForFrames({ begin, inputs });
     });
   }
@@ -119,7 +129,12 @@ export class Simulator implements Pick<NodeSimulator, keyof NodeSimulator> {
       stack &&
       this.placement.learnerParts.find(({ id }) => id === stack.part)?.files.locate(stack.text);
     if (location)
-      frames.push(withLocation(frames.pop()!, `${location.file}, line ${location.line}`));
+      frames.push(
+        withLocation(
+          frames.pop()!,
+          t('{file}, line {line}', { file: location.file, line: location.line }),
+        ),
+      );
     this.lastFrame = frames.at(-1) ?? this.lastFrame;
     return frames;
   }
@@ -129,7 +144,7 @@ export class Simulator implements Pick<NodeSimulator, keyof NodeSimulator> {
     if (this.placement.learnerParts.length === 0)
       throw new SimulationInternalError('the simulation never finishes');
     this.lastFrame = createFailureFrame(this.lastFrame, [
-      `The simulation stopped: ${new SandboxLostError('timed-out').message}.`,
+      t('The simulation stopped: {reason}.', { reason: new SandboxLostError('timed-out').message }),
     ]);
     return [this.lastFrame];
   }

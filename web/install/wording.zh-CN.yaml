@@ -1,7 +1,7 @@
 # translated by a model from wording.en.yaml bd2c8d2821c7
 install:
   heading: 安装课程
-  about: 安装版还提供可以用真正的 <code>kubectl</code> 操作的集群、让你动手修复集群的目标（goal）和调试器，你也可以用自己的编辑器。它需要 <a href="https://nodejs.org" target="_blank">Node</a> 20.19 或更新的版本。
+  about: 安装版还提供可以用真正的 <code>kubectl</code> 操作的集群、让你动手修复集群的实战任务和调试器，你也可以用自己的编辑器。它需要 <a href="https://nodejs.org" target="_blank">Node</a> 20.19 或更新的版本。
   download: 下载 <a href="{address}" download>{file}</a>，在它所在的文件夹里打开终端。
   intoFolder: 把课程安装到新文件夹里：
   installCommands: 安装课程的命令

@@ -10,6 +10,7 @@ import {
   shortName,
 } from '#simulation';
 import { type Markup, markup } from '../../text/index.ts';
+import { msg, t } from '../../text/messages.ts';
 
 /**
  * Makes the picture interactive: each Pod is a button and each node has a switch. The caller
@@ -19,6 +20,13 @@ export interface PictureControls {
   /** The nodes that are switched off. */
   readonly off: readonly string[];
 }
+
+const itemStates = {
+  new: msg('item::new'),
+  gone: msg('item::gone'),
+  missing: msg('item::missing'),
+  wrong: msg('item::wrong'),
+};
 
 interface Context {
   readonly call: CallPicture | undefined;
@@ -45,7 +53,7 @@ export function pictureMarkup(picture: ClusterPicture, controls?: PictureControl
   const hasLabelRow = label ? !labeledPart : parts.length > 0 && !isInRows;
   const unscheduledRow =
     (nodes.length > 0 || waiting.length > 0) &&
-    markup`<div class="lane"><span>${waiting.length > 0 && 'no node yet'}</span>${podsMarkup(waiting, context)}</div>`;
+    markup`<div class="lane"><span>${waiting.length > 0 && t('lane::no node yet')}</span>${podsMarkup(waiting, context)}</div>`;
   const nodesRow = markup`<ul class="nodes">${nodes.map((node) => nodeMarkup(node, context))}</ul>`;
   // An interactive picture has no labels, so its unscheduled Pods can take the label's place.
   return markup`<div class="${classes('picture', isInRows ? 'in-rows' : 'in-columns')}">
@@ -59,13 +67,13 @@ ${controls ? [unscheduledRow, nodesRow] : [nodesRow, unscheduledRow]}
 function partMarkup(part: PartPicture, label: Markup | null, { call }: Context): Markup {
   const { name, items = [], note, isWrong, mine } = part;
   return markup`<li class="${classes('part', mine && 'mine', getCallRole(name, call))}">
-<b>${name}${mine === true && !name.startsWith('your ') && markup` <small>your code</small>`}</b>
+<b>${name}${mine === true && !name.startsWith(t('prefix::your ')) && markup` <small>${t('your code')}</small>`}</b>
 <span>${label}${items.map(itemMarkup)}${note ? noteMarkup(note, isWrong) : null}</span>
 </li>`;
 }
 
 function itemMarkup({ text, state, mine }: ItemPicture): Markup {
-  return markup`<code class="${classes('item', state, mine && 'mine')}">${text}${state !== undefined && markup` <small>${state}</small>`}</code> `;
+  return markup`<code class="${classes('item', state, mine && 'mine')}">${text}${state !== undefined && markup` <small>${t(itemStates[state])}</small>`}</code> `;
 }
 
 /** The label spells out the call's ends unless the picture shows both of them. */
@@ -74,7 +82,11 @@ function labelMarkup(
   shown: readonly { readonly name: string }[],
 ): Markup {
   const showsEnds = [from, to].every((end) => shown.some(({ name }) => name === end));
-  return markup`<span class="${classes('call-label', mine && 'mine')}"><span class="${showsEnds && 'visually-hidden'}">${from} → ${to}: </span>${label}</span>`;
+  return markup`<span class="${classes('call-label', mine && 'mine')}"><span class="${showsEnds && 'visually-hidden'}">${t('{from} → {to}: ', { from: nameEnd(from), to: nameEnd(to) })}</span>${label}</span>`;
+}
+
+function nameEnd(name: string): string {
+  return name === 'you' ? t('you') : name;
 }
 
 function getCallRole(name: string, call: CallPicture | undefined): string {
@@ -85,8 +97,10 @@ function nodeMarkup(node: NodePicture, context: Context): Markup {
   const { call, controls } = context;
   const { name, isReady, load } = node;
   const isOn = !controls?.off.includes(name);
-  const problems = [!isReady && 'not ready', isOverloaded(node) && 'overloaded'].filter(Boolean);
-  const note = [...problems, node.note].filter(Boolean).join(', ');
+  const problems = [!isReady && t('not ready'), isOverloaded(node) && t('overloaded')].filter(
+    Boolean,
+  );
+  const note = [...problems, node.note].filter(Boolean).join(t('clauses::, '));
   const isWrong = node.isWrong || problems.length > 0;
   return markup`<li class="${classes('node', isWrong && 'wrong', !isOn && 'off', getCallRole(name, call))}">
 <p><b>${name}</b>${controls ? markup`<button type="button" role="switch" aria-checked="${String(isOn)}" aria-label="${name}" data-node="${name}"></button>` : null}</p>
@@ -104,11 +118,11 @@ function podMarkup(pod: PodPicture, { call, controls, maxRequests }: Context): M
   const { name, state, requests, note, mine } = pod;
   const { symbol, label } = podSymbols[state];
   const [, prefix = '', suffix = ''] = /^(.*-)?(.*)$/.exec(shortName(name)) ?? [];
-  const content = markup`<i aria-hidden="true">${symbol}</i><span class="name"><span>${prefix}</span>${suffix}</span><span class="visually-hidden"> ${label}</span>`;
+  const content = markup`<i aria-hidden="true">${symbol}</i><span class="name"><span>${prefix}</span>${suffix}</span><span class="visually-hidden"> ${t(label)}</span>`;
   return markup`<li class="${classes('pod', state, mine && 'mine', getCallRole(name, call))}" data-key="pod-${name}">
-${controls ? markup`<button type="button" data-pod="${name}" title="Delete ${shortName(name)}"><span class="visually-hidden">Delete: </span>${content}</button>` : markup`<span>${content}</span>`}
+${controls ? markup`<button type="button" data-pod="${name}" title="${t('Delete {pod}', { pod: shortName(name) })}"><span class="visually-hidden">${t('Delete: ')}</span>${content}</button>` : markup`<span>${content}</span>`}
 ${note ? markup`<small>${note}</small>` : null}
-${requests !== undefined && markup`<small class="load">${barMarkup(requests / maxRequests)}${requests}<span class="visually-hidden"> requests</span></small>`}
+${requests !== undefined && markup`<small class="load">${barMarkup(requests / maxRequests)}${requests}<span class="visually-hidden"> ${t('legend::requests')}</span></small>`}
 </li>`;
 }
 

@@ -10,7 +10,7 @@ import {
   type OutlineItem,
   titleOf,
 } from '../../learner/index.ts';
-import { type Markup, markup, originalLanguage } from '../../text/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
 import type { SiteMessages } from '../frame/site-messages.ts';
 import type { Course } from './course.ts';
@@ -37,8 +37,7 @@ export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
 /** Renders a milestone. `show-progress.ts` fills in its progress bar and count. */
 function milestoneMarkup({ title, items }: Milestone, words: SiteMessages, link: Link): Markup {
   const time = words.formatDuration(minutesLeft(items, noProgress));
-  const name = words.phrase(title);
-  return markup`<li><div class="milestone"><h4>${name}</h4><small>${words.translate('contents.about', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${name}"></progress> <small></small></span></div>
+  return markup`<li><div class="milestone"><h4>${title}</h4><small>${words.translate('contents.about', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${title}"></progress> <small></small></span></div>
 <div>${items.map((item) => stepLink(item, words, link))}</div></li>`;
 }
 
@@ -67,7 +66,8 @@ export function itemLink(
 }
 
 export function itemTitle(item: OutlineItem, words: SiteMessages): Markup {
-  const language = item.kind === 'lesson' ? item.lesson.language : originalLanguage;
+  const language =
+    item.kind === 'lesson' ? item.lesson.language : words.getBriefLanguage(item.exercise);
   return markup`<span class="item-title"${words.langAttribute(language)}>${titleOf(item)}</span>`;
 }
 

@@ -30,6 +30,10 @@ describe.each(course.lessons.filter(({ wording }) => wording))(
   },
 );
 
+it('renders the first frame of a core-path simulation in Chinese', () => {
+  expect(pageOf('etcd/revisions', course)).toMatch(/"simulation-entry">.*<p lang="zh-CN">[^<]*。</);
+});
+
 it('shows a notice on an untranslated lesson and marks it as English', () => {
   const untranslated = { ...course, lessons: english.lessons };
   const html = pageOf('etcd/revisions', untranslated);

@@ -55,7 +55,11 @@ function typesetDiagram({ text, alt }: BlockOf<'diagram'>): Markup {
 /** Renders a simulation's first frame. The page's script takes it from there. */
 function typesetSimulation({ id }: BlockOf<'simulation'>, context: RenderContext): Markup {
   const { words, simulations } = context.course;
-  const player = simulationMarkup(simulations.get(id)!.initialState, words.translate.bind(words));
+  const { initialState, language } = simulations.get(id)!;
+  const player = simulationMarkup(initialState, {
+    translate: words.translate.bind(words),
+    language,
+  });
   return markup`<figure data-simulation="${id}"${context.words.langAttribute(words.language)}>${player}
 <figcaption><noscript>${words.translate('simulation.needsScripts')}</noscript> <a href="${context.link(simulationAddress(id))}">${words.translate('simulation.withYourCode')}</a></figcaption></figure>`;
 }

@@ -4,6 +4,8 @@ import type { SceneEvent } from '../../cluster/index.ts';
 import { loadScene } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { t } from '../../text/messages.ts';
+import { translateTitle } from '../workbench/translate-title.ts';
 
 /**
  * Plays a scene with the files in the workspace at `root`. In a browser, even passing files run on
@@ -20,7 +22,11 @@ export async function* playScene(
   const exercises = readCatalog(courseRoot).filter((exercise) => exercise.id in scene.listens);
   const failing = passes === undefined && (await findFirstFailing(root, exercises, signal));
   if (failing && exercises.length > 1) {
-    const text = `This scene runs your own code, so "${failing.title}" (${failing.file}) has to pass first.`;
+    const { title, file } = translateTitle(failing);
+    const text = t('This scene runs your own code, so "{title}" ({file}) has to pass first.', {
+      title,
+      file,
+    });
     yield { kind: 'end', ok: false, text };
     return;
   }

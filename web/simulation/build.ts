@@ -5,8 +5,10 @@ import { transform } from 'esbuild';
 import { createSimulationState, type SimulationState } from '../../bin/index.ts';
 import type { Lesson } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
-import { loadReferenceCode, readBuiltSimulation } from '../../grader/browser.ts';
+import { loadReferenceCode, loadSimulation, readBuiltSimulation } from '../../grader/browser.ts';
 import { listSimulationParts } from '../../grader/index.ts';
+import { originalLanguage } from '../../text/index.ts';
+import type { MessageCatalog } from '../../text/messages.ts';
 import { type ReferenceSimulation, referenceSimulationAsset } from './reference-simulation.ts';
 import { createReferenceRunner } from './worker/reference-runner.ts';
 
@@ -14,6 +16,8 @@ import { createReferenceRunner } from './worker/reference-runner.ts';
 export interface PreparedSimulation {
   readonly asset: ReferenceSimulation;
   readonly initialState: SimulationState;
+  /** The language of its frames. */
+  readonly language: string;
 }
 
 /** Compiles the reference solutions of every lesson's simulation, and computes its first frame. */
@@ -41,12 +45,38 @@ async function prepareSimulation(
       reference: await loadReferenceCode(catalog.find((exercise) => exercise.id === part)!),
     })),
   );
+  return playFirstFrame(id, { title, about, code, parts });
+}
+
+/** Computes the first frames again in the catalog's language. */
+export function translateSimulations(
+  simulations: ReadonlyMap<string, PreparedSimulation>,
+  messages: MessageCatalog | undefined,
+): ReadonlyMap<string, PreparedSimulation> {
+  if (!messages) return simulations;
+  return new Map(
+    [...simulations].map(([id, { asset }]) => [id, playFirstFrame(id, asset, messages)]),
+  );
+}
+
+/** Returns the language that a compiled simulation plays in when it's given this catalog. */
+export function getNarrationLanguage(code: string, messages?: MessageCatalog): string {
+  return messages && loadSimulation(code).isTranslatable ? messages.language : originalLanguage;
+}
+
+function playFirstFrame(
+  id: string,
+  asset: ReferenceSimulation,
+  messages?: MessageCatalog,
+): PreparedSimulation {
+  const { title, about, code, parts } = asset;
   const state = createSimulationState(id);
-  const begin = { simulation: code, parts, seed: state.seed };
+  const begin = { simulation: code, parts, seed: state.seed, messages };
   const result = createReferenceRunner().execute({ begin, inputs: [] });
   if (result.type === 'error') throw new Error(`The simulation ${id} failed: ${result.message}`);
   return {
-    asset: { title, about, code, parts },
+    asset,
+    language: getNarrationLanguage(code, messages),
     initialState: { ...state, info: { title, intro: about }, moments: result.frames },
   };
 }

@@ -15,9 +15,11 @@ import {
   toggleRunning,
 } from '../../bin/index.ts';
 import { Playback } from './playback.ts';
+import { loadSimulationMessages } from './simulation-messages.ts';
 import { SimulationView } from './simulation-view.ts';
 
 interface MountOptions {
+  readonly id: string;
   /** Called again to retry, and for every run that uses the learner's code, to pick up edits. */
   readonly open: () => Promise<SimulationPlayer>;
   /** The exercises for which the player runs the learner's file. */
@@ -44,11 +46,17 @@ const commands: Record<string, (state: SimulationState, value: string) => Simula
 /** Plays a simulation in `host`, which is either empty or holds its prerendered first frame. */
 export function mountSimulation(
   host: HTMLElement,
-  { open, learnerParts = [], signal }: MountOptions,
+  { id, open, learnerParts = [], signal }: MountOptions,
 ): void {
   if (signal?.aborted) return;
   const view = new SimulationView(host);
-  const playback = new Playback(open, (state) => view.render(state));
+  const openAndSetLanguage = async (): Promise<SimulationPlayer> => {
+    const player = await open();
+    // The player has just fetched the messages, so they come from the cache.
+    view.setLanguage(await loadSimulationMessages(id));
+    return player;
+  };
+  const playback = new Playback(openAndSetLanguage, (state) => view.render(state));
   connectControls(view, playback, signal);
   pauseOffScreen(view.root, playback, signal);
   signal?.addEventListener('abort', () => playback.close());

@@ -8,7 +8,8 @@ export function mountWhenNear(host: HTMLElement): void {
     (entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
       observer.disconnect();
-      mountSimulation(host, { open: () => openReferencePlayer(host.dataset.simulation!) });
+      const id = host.dataset.simulation!;
+      mountSimulation(host, { id, open: () => openReferencePlayer(id) });
     },
     { rootMargin: '25% 0px' },
   );

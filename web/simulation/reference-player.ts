@@ -2,6 +2,7 @@
 import type { SimulationPlayer } from '../../bin/index.ts';
 import type { PlayCommand, PlayEvent } from '../../grader/browser.ts';
 import type { SimulationFrame } from '../../grader/index.ts';
+import { getMessages } from '../../text/messages.ts';
 import { assetUrl } from '../frame/site-url.ts';
 import { translate } from '../frame/translate.ts';
 import { fetchJsonAsset } from '../grading/fetch-json-asset.ts';
@@ -10,6 +11,7 @@ import {
   type ReferenceSimulation,
   referenceSimulationAsset,
 } from './reference-simulation.ts';
+import { loadSimulationMessages } from './simulation-messages.ts';
 
 type Response = Exclude<PlayEvent, { type: 'sandbox-ready' }>;
 
@@ -19,11 +21,15 @@ export async function openReferencePlayer(id: string): Promise<SimulationPlayer>
   const send = connect(worker);
   try {
     const asset = referenceSimulationAsset(id);
-    const { title, about, code, parts } = await fetchJsonAsset<ReferenceSimulation>(asset);
+    const [{ title, about, code, parts }] = await Promise.all([
+      fetchJsonAsset<ReferenceSimulation>(asset),
+      loadSimulationMessages(id),
+    ]);
     return {
       title,
       about,
-      begin: (seed, inputs) => send({ begin: { simulation: code, parts, seed }, inputs }),
+      begin: (seed, inputs) =>
+        send({ begin: { simulation: code, parts, seed, messages: getMessages() }, inputs }),
       applyInputs: (inputs) => send({ inputs }),
       close: async () => worker.terminate(),
     };

@@ -1,5 +1,4 @@
 // The player's HTML. It needs no DOM, so the build can render a lesson's first frame with it.
-// Simulations aren't translated, which is why their own text is marked as English.
 import type { Choice } from '#simulation';
 import {
   canStep,
@@ -9,11 +8,16 @@ import {
   isAtEnd,
   type SimulationState,
 } from '../../bin/index.ts';
-import { type Markup, markup } from '../../text/index.ts';
+import { type Markup, markup, originalLanguage } from '../../text/index.ts';
+import { joinSentences, t } from '../../text/messages.ts';
 import type { translate } from '../frame/translate.ts';
 import { frameMarkup } from '../picture/frame-markup.ts';
 
-type Translate = typeof translate;
+export interface PlayerLocale {
+  readonly translate: typeof translate;
+  /** The language of the simulation's own text, which can be English on a translated page. */
+  readonly language: string;
+}
 
 /** The path of each main button's icon, on a 16 by 16 grid. */
 const icons = {
@@ -28,51 +32,63 @@ const icons = {
 const speeds = ['slow', 'normal', 'fast', 'fastest'] as const;
 
 /** Renders the whole player. `SimulationView` then updates its parts. */
-export function simulationMarkup(state: SimulationState, t: Translate): Markup {
+export function simulationMarkup(state: SimulationState, locale: PlayerLocale): Markup {
+  const { translate, language } = locale;
   const frame = getCurrentMoment(state);
-  return markup`<div class="simulation" role="group" aria-label="${t('simulation.label')}">
-<div class="simulation-intro" lang="en">${introMarkup(state)}</div>
+  return markup`<div class="simulation" role="group" aria-label="${translate('simulation.label')}">
+<div class="simulation-intro">${introMarkup(state)}</div>
 <div class="simulation-stage">
-<div class="simulation-picture" lang="en">${frame && frameMarkup(frame)}</div>
-<div class="simulation-log" role="group" tabindex="0" aria-label="${t('simulation.log')}"><div class="simulation-history"></div><div class="simulation-now" aria-live="polite" aria-atomic="true">${entryMarkup(state, 0, t)}</div></div>
+<div class="simulation-picture" lang="${language}">${frame && frameMarkup(frame)}</div>
+<div class="simulation-log" role="group" tabindex="0" aria-label="${translate('simulation.log')}"><div class="simulation-history"></div><div class="simulation-now" aria-live="polite" aria-atomic="true">${entryMarkup(state, 0, locale)}</div></div>
 </div>
-<div class="simulation-controls">${controlsMarkup(state, t)}</div>
+<div class="simulation-controls">${controlsMarkup(state, locale)}</div>
 </div>`;
 }
 
 export function introMarkup({ info }: SimulationState): Markup {
-  return markup`${info && markup`<strong>${info.title}</strong><p>${info.intro}</p>`}`;
+  return markup`${info && markup`<strong>${t(info.title)}</strong><p>${t(info.intro)}</p>`}`;
 }
 
 /** Renders the narration of the frame at `index`, with the choice that led to it. */
-export function entryMarkup(state: SimulationState, index: number, t: Translate): Markup {
+export function entryMarkup(
+  state: SimulationState,
+  index: number,
+  { translate, language }: PlayerLocale,
+): Markup {
   const { sentences = [], chapter, part = '' } = state.moments[index] ?? {};
   const chosen = getChosenLabel(state, index);
   const startsChapter = chapter !== undefined && chapter !== state.moments[index - 1]?.chapter;
   return markup`<div class="simulation-entry"><span>${index > 0 && index}</span> <div>${[
-    startsChapter && markup`<b lang="en">${chapter}</b>`,
-    chosen !== null && markup`<b>${t('simulation.chosen')} <span lang="en">${chosen}</span></b>`,
+    startsChapter && markup`<b lang="${language}">${chapter}</b>`,
+    chosen !== null &&
+      markup`<b>${translate('simulation.chosen')} <span lang="${language}">${chosen}</span></b>`,
     state.learnerParts.includes(part) &&
-      markup`<b class="simulation-yours">${t('simulation.yourCode', { part })}</b>`,
-    markup`<p lang="en">${sentences.join(' ')}</p>`,
+      markup`<b class="simulation-yours">${translate('simulation.yourCode', { part })}</b>`,
+    markup`<p lang="${language}">${language === originalLanguage ? sentences.join(' ') : joinSentences(sentences)}</p>`,
   ]}</div></div>`;
 }
 
 /** Says that the run is over, once its last frame is showing. */
-export function endMarkup(state: SimulationState, t: Translate): Markup | false {
+export function endMarkup(
+  state: SimulationState,
+  { translate, language }: PlayerLocale,
+): Markup | false {
   const reason = isAtEnd(state) ? getEndReason(state) : null;
   if (reason === null) return false;
   const isNarrated = getCurrentMoment(state)!.sentences.includes(reason);
-  return markup`<p class="simulation-note">${!isNarrated && markup`<span lang="en">${reason}</span> `}${t('simulation.over')}</p>`;
+  return markup`<p class="simulation-note">${!isNarrated && markup`<span lang="${language}">${reason}</span> `}${translate('simulation.over')}</p>`;
 }
 
 /** Buttons use `aria-disabled`, since a `disabled` one would lose the focus and ignore taps. */
-export function controlsMarkup(state: SimulationState, t: Translate): Markup {
+export function controlsMarkup(
+  state: SimulationState,
+  { translate, language }: PlayerLocale,
+): Markup {
   if (state.error !== null)
-    return markup`<section class="simulation-error"><p role="alert">${state.error}</p><button type="button" name="retry">${t('simulation.retry')}</button></section>`;
+    return markup`<section class="simulation-error"><p role="alert">${state.error}</p><button type="button" name="retry">${translate('simulation.retry')}</button></section>`;
   const canAdvance = !state.isStarting && canStep(state);
   const button = (name: keyof typeof icons, isEnabled: boolean, label: string = name): Markup =>
-    markup`<button type="button" name="${name}"${name === 'step' && markup` class="primary"`} aria-disabled="${String(!isEnabled)}"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="${icons[name]}"/></svg>${t(`simulation.${label}`)}</button>`;
+    markup`<button type="button" name="${name}"${name === 'step' && markup` class="primary"`} aria-disabled="${String(!isEnabled)}"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="${icons[name]}"/></svg>${translate(`simulation.${label}`)}</button>`;
   const choices = getCurrentMoment(state)?.choices ?? [];
   const hasChoices = state.moments.some((frame) => frame.choices.length > 0);
   return markup`<div class="simulation-buttons">${[
@@ -82,20 +98,20 @@ export function controlsMarkup(state: SimulationState, t: Translate): Markup {
     button('step', canAdvance, state.isStarting ? 'loading' : 'step'),
   ]}</div>
 <div class="simulation-options">${[
-    hasChoices && markup`<b>${t('simulation.choices', { count: choices.length })}</b>`,
-    speedMarkup(state, t),
+    hasChoices && markup`<b>${translate('simulation.choices', { count: choices.length })}</b>`,
+    speedMarkup(state, translate),
     hasChoices &&
-      markup`<button type="button" name="newRun" title="${t('simulation.aboutNewRun')}" aria-disabled="${String(state.isStarting)}">${t('simulation.newRun')}</button>`,
+      markup`<button type="button" name="newRun" title="${translate('simulation.aboutNewRun')}" aria-disabled="${String(state.isStarting)}">${translate('simulation.newRun')}</button>`,
   ]}</div>
-<div class="simulation-choices" lang="en" tabindex="-1">${choices.map((choice) => choiceMarkup(choice, canAdvance))}</div>`;
+<div class="simulation-choices" lang="${language}" tabindex="-1">${choices.map((choice) => choiceMarkup(choice, canAdvance))}</div>`;
 }
 
-function speedMarkup({ pace }: SimulationState, t: Translate): Markup {
+function speedMarkup({ pace }: SimulationState, translate: PlayerLocale['translate']): Markup {
   const options = speeds.map(
     (speed, index) =>
-      markup`<option${index === pace && ' selected'}>${t(`simulation.${speed}`)}</option>`,
+      markup`<option${index === pace && ' selected'}>${translate(`simulation.${speed}`)}</option>`,
   );
-  return markup`<label>${t('simulation.speed')} <select autocomplete="off">${options}</select></label>`;
+  return markup`<label>${translate('simulation.speed')} <select autocomplete="off">${options}</select></label>`;
 }
 
 function choiceMarkup({ id, label, why }: Choice, canAdvance: boolean): Markup {

@@ -8,7 +8,7 @@ import {
   type SimulationState,
 } from '../../bin/index.ts';
 import type { SimulationFrame } from '../../grader/index.ts';
-import { type Markup, markup } from '../../text/index.ts';
+import { type Markup, markup, originalLanguage } from '../../text/index.ts';
 import { translate } from '../frame/translate.ts';
 import { FrameView } from '../picture/frame-view.ts';
 import { keepInPlace } from './keep-in-place.ts';
@@ -17,6 +17,7 @@ import {
   endMarkup,
   entryMarkup,
   introMarkup,
+  type PlayerLocale,
   simulationMarkup,
 } from './simulation-markup.ts';
 
@@ -31,12 +32,19 @@ export class SimulationView {
   readonly #picture: FrameView;
   #frame: SimulationFrame | undefined;
   #stageWidth = 0;
+  #locale: PlayerLocale = { translate, language: originalLanguage };
 
   constructor(host: HTMLElement) {
     if (!host.firstElementChild)
-      host.innerHTML = simulationMarkup(createSimulationState(''), translate).text;
+      host.innerHTML = simulationMarkup(createSimulationState(''), this.#locale).text;
     this.root = host.querySelector('.simulation')!;
     this.#picture = new FrameView(this.#get('picture'));
+  }
+
+  /** Sets the language that the simulation's own text is marked with. */
+  setLanguage(language: string): void {
+    this.#locale = { translate, language };
+    this.#get('picture').lang = language;
   }
 
   /** While a run is starting, the previous one stays on screen. */
@@ -55,7 +63,7 @@ export class SimulationView {
 
   /** Adds a note to the narration that says why a choice is unavailable. */
   explainUnavailable(why: string): void {
-    const note = markup`<p class="simulation-note">${translate('simulation.unavailable')} <span lang="en">${why}</span></p>`;
+    const note = markup`<p class="simulation-note">${translate('simulation.unavailable')} <span lang="${this.#locale.language}">${why}</span></p>`;
     this.root.querySelector('.simulation-note')?.remove();
     this.#get('now').insertAdjacentHTML('beforeend', note.text);
     this.#get('now').lastElementChild!.scrollIntoView({ block: 'nearest' });
@@ -64,7 +72,7 @@ export class SimulationView {
   #showControls(state: SimulationState): void {
     const controls = this.#get('controls');
     const focused = controls.querySelector(':focus');
-    this.#update('controls', controlsMarkup(state, translate));
+    this.#update('controls', controlsMarkup(state, this.#locale));
     if (focused && focused !== document.activeElement)
       controls
         .querySelector<HTMLElement>('[name=step], [name=retry]')!
@@ -79,7 +87,7 @@ export class SimulationView {
     this.#showHistory(state);
     this.#update(
       'now',
-      markup`${entryMarkup(state, state.position, translate)}${endMarkup(state, translate)}`,
+      markup`${entryMarkup(state, state.position, this.#locale)}${endMarkup(state, this.#locale)}`,
     );
     this.#growStage();
     this.#get('log').scrollTop = this.#get('history').offsetHeight;
@@ -90,7 +98,7 @@ export class SimulationView {
     const history = this.#get('history');
     while (history.childElementCount > state.position) history.lastElementChild!.remove();
     for (let index = history.childElementCount; index < state.position; index++)
-      history.insertAdjacentHTML('beforeend', entryMarkup(state, index, translate).text);
+      history.insertAdjacentHTML('beforeend', entryMarkup(state, index, this.#locale).text);
   }
 
   /** Makes room for the frame. The stage never shrinks back, unless its width has changed. */

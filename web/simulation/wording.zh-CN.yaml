@@ -6,16 +6,16 @@ simulation:
   play: 播放
   pause: 暂停
   reset: 重置
-  newRun: 新一轮
+  newRun: 重新开始
   aboutNewRun: 换一组随机事件，从头开始
   speed: 速度
   slow: 慢
   normal: 正常
   fast: 快
   fastest: 最快
-  choices: 选项（{count}）
+  choices: 操作（{count}）
   chosen: 你：
-  unavailable: 这个选项现在不可用。
+  unavailable: 这个操作现在不可用。
   log: 发生了什么
   yourCode: 你的代码：{part}
   over: 你可以后退，或者重置后从头开始。

@@ -3,8 +3,8 @@ storage:
   heading: 我的工作区
   location: 你的代码和进度只保存在这台设备的这个浏览器里，不会上传。清除本站数据或关闭无痕窗口，它们就会被删除。
   persistent: 这个浏览器已同意不会自行删除你的代码和进度。
-  mayEvict: 磁盘空间不足时，这个浏览器可能会删除你的代码和进度。保险起见，请下载一份副本。
-  mayExpire: 如果连续七天没有访问本站，Safari 以及 iPhone 和 iPad 上的所有浏览器都可能删除你的代码和进度。暂停学习前，请下载一份副本。
+  mayEvict: 磁盘空间不足时，这个浏览器可能会删除你的代码和进度。保险起见，请下载一份备份。
+  mayExpire: 如果连续七天没有访问本站，Safari 以及 iPhone 和 iPad 上的所有浏览器都可能删除你的代码和进度。暂停学习前，请下载一份备份。
   download: 下载
   aboutDownload: 把全部内容保存为 <code>my-cluster.zip</code>。
   loadZip: 导入工作区
@@ -37,5 +37,5 @@ storage:
   full: 你的代码和进度没有保存，浏览器的存储空间可能已满。请腾出一些空间，或者在离开前下载工作区。
   blocked: 这个浏览器禁止本页使用存储，所以你的代码和进度没有保存。请在离开前下载工作区。
   insecure: 本页没有使用 HTTPS，所以你的代码和进度没有保存。请在离开前下载工作区。
-  stubConflict: 新版的初始代码与你的修改冲突，所以你的文件保持不变：{files}。
-  stubMerged: 新版的初始代码已与你的修改合并：{files}。
+  stubConflict: 新版的起始代码与你的修改冲突，所以你的文件保持不变：{files}。
+  stubMerged: 新版的起始代码已与你的修改合并：{files}。

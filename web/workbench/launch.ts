@@ -12,6 +12,7 @@ import type { Route } from './routes.ts';
 import { mountScene } from './scene-view.ts';
 import { mountLearnerSimulation } from './simulation-view.ts';
 import { mountSummary } from './summary-view.ts';
+import { translateTitle } from './translate-title.ts';
 import { createWorkbench, type Workbench } from './workbench.ts';
 
 const siteName = document.title.split(' · ').at(-1);
@@ -71,6 +72,8 @@ function backLink(route: Route, { context, progress }: Workbench): Markup {
   if (!context.course.catalog.some(({ id }) => id === simulation))
     return markup`<a href="#lesson/${simulation}">← ${route.title ?? simulation}</a>`;
   const last = context.course.catalog.find(({ id }) => id === progress.read().place.id);
-  const { id, title } = last?.simulation === simulation ? last : context.exercise(simulation);
+  const { id, title } = translateTitle(
+    last?.simulation === simulation ? last : context.exercise(simulation),
+  );
   return markup`<a href="#${id}">← ${translate('workbench.toExercise', { title })}</a>`;
 }

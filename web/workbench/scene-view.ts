@@ -15,6 +15,7 @@ import {
 } from '../../bin/index.ts';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
+import { joinItems } from '../../text/messages.ts';
 import { translate } from '../frame/translate.ts';
 import { PictureView } from '../picture/picture-view.ts';
 import { playScene } from '../scenes/play-scene.ts';
@@ -121,7 +122,7 @@ function captionMarkup(state: SceneState): Markup {
   const shown = shownEvents(state);
   const events = captionEvents(shown);
   const commands = events.flatMap((event) => (event.kind === 'step' ? event.commands : []));
-  return markup`${events.map(eventMarkup)}<p class="muted" lang="en">${findCastEvent(shown)?.text ?? ''}</p>
+  return markup`${events.map(eventMarkup)}<p class="muted">${findCastEvent(shown)?.text ?? ''}</p>
 ${commands.length > 0 && markup`<details><summary>${translate('scene.commands')}</summary><pre>${commands.join('\n')}</pre></details>`}`;
 }
 
@@ -130,19 +131,19 @@ function eventMarkup(event: SceneEvent): Markup | null {
     case 'picture':
       return null;
     case 'step':
-      return markup`<p lang="en"><b>${event.text}</b></p>`;
+      return markup`<p><b>${event.text}</b></p>`;
     case 'call': {
       const { stoodIn, asked, answered, meaning } = event;
       const label = Array.isArray(stoodIn)
-        ? translate('scene.mixedCode', { steps: stoodIn.join(', ') })
+        ? translate('scene.mixedCode', { steps: joinItems(stoodIn) })
         : translate(stoodIn ? 'scene.referenceCode' : 'scene.yourCode');
-      return markup`<pre><small>${label}</small>\n${asked}\n<b>→ ${answered}</b></pre><p lang="en">${meaning}</p>`;
+      return markup`<pre><small>${label}</small>\n${asked}\n<b>→ ${answered}</b></pre><p>${meaning}</p>`;
     }
     case 'end': {
       const succeeded = event.ok || event.outcome === 'right';
-      return markup`<p class="${succeeded ? 'pass' : 'fail'}" lang="en">${succeeded ? '✓' : '✗'} ${event.text}</p>`;
+      return markup`<p class="${succeeded ? 'pass' : 'fail'}">${succeeded ? '✓' : '✗'} ${event.text}</p>`;
     }
     default:
-      return markup`<p lang="en">${event.text}</p>`;
+      return markup`<p>${event.text}</p>`;
   }
 }

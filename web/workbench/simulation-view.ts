@@ -1,5 +1,6 @@
 import { hasPassed } from '../../learner/index.ts';
 import { markup } from '../../text/index.ts';
+import { joinItems, t } from '../../text/messages.ts';
 import { translate } from '../frame/translate.ts';
 import { mountSimulation } from '../simulation/mount-simulation.ts';
 import { render } from './dom.ts';
@@ -25,14 +26,18 @@ export function mountLearnerSimulation(
     render(
       choice,
       passed.length > 0
-        ? markup`<label><input type="checkbox" checked> ${translate('workbench.useMyCode', { parts: passed.join(', ') })}</label>`
+        ? markup`<label><input type="checkbox" checked> ${translate('workbench.useMyCode', { parts: joinItems(passed) })}</label>`
         : markup`${translate('workbench.usesReference')}`,
     );
     const learnerParts = choice.querySelector('input')?.checked ? passed : [];
     const player = document.createElement('div');
     host.lastElementChild!.replaceWith(player);
     mountSimulation(player, {
-      open: () => simulator.open(id, learnerParts).catch(rethrowWithoutCommand),
+      id,
+      open: () =>
+        simulator
+          .open(id, learnerParts)
+          .catch((error) => rethrowWithoutCommand(error, learnerParts)),
       learnerParts,
       signal: run.signal,
     });
@@ -44,6 +49,14 @@ export function mountLearnerSimulation(
 }
 
 /** Drops the advice to run a command, because the browser has none. */
-function rethrowWithoutCommand(cause: Error): never {
-  throw new Error(cause.message.replace(/, or run "npx course[^.]*/, ''), { cause });
+function rethrowWithoutCommand(cause: Error, parts: readonly string[]): never {
+  const message = parts.reduce(
+    (text, id) =>
+      text.replace(
+        t('Fix the file, or run "npx course grade {id}" for details.', { id }),
+        t('Fix the file.'),
+      ),
+    cause.message,
+  );
+  throw new Error(message, { cause });
 }

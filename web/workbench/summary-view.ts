@@ -1,6 +1,7 @@
 import { builtWords, summarizeBuilt } from '../../bin/index.ts';
 import { storyId } from '../../cluster/index.ts';
 import { markup } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { installAddress } from '../frame/addresses.ts';
 import { translate } from '../frame/translate.ts';
 import { inlineCodeMarkup } from './code-markup.ts';
@@ -22,16 +23,16 @@ export function mountSummary(
   const stats = workspace.measureBuilt();
   const files = passed.map(
     ({ id, file, does }) =>
-      markup`<li><a href="#${id}">${file}</a> <small>${builtWords.lines(stats[id]!)}, ${builtWords.tests(stats[id]!)}</small><p>${inlineCodeMarkup(does ?? '')}</p></li>`,
+      markup`<li><a href="#${id}">${file}</a> <small>${builtWords.lines(stats[id]!)}${t('clauses::, ')}${builtWords.tests(stats[id]!)}</small><p>${inlineCodeMarkup(t(does ?? ''))}</p></li>`,
   );
   host.innerHTML =
     markup`${ending && markup`<h2 class="pass">✓ ${translate(`summary.${ending}`)}</h2>`}
-<p lang="en">${builtWords.written('You', passed.length, Object.values(stats))}</p>
+<p>${builtWords.written('You', passed.length, Object.values(stats))}</p>
 <p class="actions"><button type="button" data-action="saveSummary" data-download>${translate('workbench.downloadWorkspace')}</button>
 ${ending && markup`<a class="button" href="#finale">${translate('routes.finale')}</a>`}
 <a class="button" href="#simulation/${storyId}">${translate('routes.story')}</a></p>
 <p class="muted">${translate('summary.aboutDownload')} <a href="${installAddress}">${translate('summary.install')}</a></p>
-<ul class="built" lang="en">${files}</ul>`.text;
+<ul class="built">${files}</ul>`.text;
   // This runs before the click reaches the document, which starts the download.
   onAction(host, { saveSummary: () => workspace.saveBuilt() }, signal);
 }

@@ -3,12 +3,12 @@ workbench:
   about: 在浏览器里编写 Kubernetes 的各个组件，边写边运行测试。
   yourWork: 我的工作区
   downloadWorkspace: 下载工作区
-  task: 题目
+  task: 说明
   code: 代码
   cluster: 集群
   simulation: 模拟
   lesson: 阅读课文
-  next: 下一步：{title}
+  next: 继续：{title}
   milestone: 里程碑 {number}/{total}：{title}
   useMyCode: 使用我的代码：{parts}
   carriedOver: 你在首页写的函数已经放进编辑器了。
@@ -110,20 +110,20 @@ tools:
   noImports: 这个练习不需要用到 kit。
   widen: 加宽
   changes: 改动
-  changesTitle: 你对初始代码的改动
+  changesTitle: 你对起始代码的改动
   compare: 对比
   compareTitle: 你的文件与参考答案的对比
   diffLegend: 标有 + 的行只在你的文件里，标有 − 的行只在另一个文件里。
   identical: 没有差异。
   solution: 参考答案
   solutionTitle: 参考答案
-  guide: 真实源码
-  guideTitle: 真实源码导读
+  guide: 源码导读
+  guideTitle: 上游源码导读
   answer: 查看答案
   reset: 重置
   resetTitle: 重新开始这个练习？
-  aboutReset: 文件将恢复为初始代码。你的版本会先备份，之后可以在这个对话框里还原。
-  confirmReset: 恢复为初始代码
+  aboutReset: 文件将恢复为起始代码。你的版本会先备份，之后可以在这个对话框里还原。
+  confirmReset: 恢复为起始代码
   undoReset: 撤销上一次重置
   trace: 查看完整过程
   traceTitle: 测试的完整过程
@@ -133,7 +133,7 @@ scene:
   title: 代码运行演示
   watch: 观看运行
   enlarge: 放大
-  backToTask: 返回题目
+  backToTask: 返回练习说明
   preparing: 正在启动模拟集群……
   cannotRun: 代码能运行后，这里会重新显示集群。
   play: 播放
@@ -145,7 +145,7 @@ scene:
   commands: 等效的命令
   yourCode: 你的代码
   referenceCode: 参考答案
-  mixedCode: 你的代码，其中 {steps} 使用参考答案
+  mixedCode: 你的代码，其中{steps}使用参考答案
 summary:
   empty: 你还没有完成集群的任何组件。
   short-way: 核心路线已完成

@@ -17,6 +17,7 @@ import { updateStubs } from '../storage/update-stubs.ts';
 import { withReadingEvents } from '../storage/with-reading-events.ts';
 import { pauseGradingAfterCrash } from './after-crash.ts';
 import { Editor } from './editor/editor.ts';
+import { translateTitle } from './translate-title.ts';
 
 /** What the workbench's views share. The ports are the ones that the terminal UI uses. */
 export interface Workbench
@@ -33,7 +34,7 @@ export function createWorkbench(): Workbench {
   const crashMarker = new CrashMarker();
   const catalog = readCatalog(courseRoot);
   const lessons = JSON.parse(readFileSync(join(courseRoot, 'lessons/heads.json'), 'utf8'));
-  const outline = buildOutline(lessons, catalog);
+  const outline = buildOutline(lessons, catalog.map(translateTitle));
   const context = new LearnerContext({ catalog, outline }, undefined);
   if (!context.hasWorkspace) context.create();
   const updateNotice = updateStubs(context);

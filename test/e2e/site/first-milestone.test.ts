@@ -2,8 +2,9 @@
 // Set SCREENSHOTS to a directory to save a picture of every stop, and DARK=1 for dark mode.
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { courseRoot } from '../../../grader/index.ts';
+import { frontAddress, localizeAddress } from '../../../web/frame/addresses.ts';
 import { nightly } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
 
@@ -12,19 +13,69 @@ const fitSolution = readFileSync(
   'utf8',
 );
 
+const english = {
+  language: 'en',
+  replicas: '6 replicas',
+  praise: 'Well done!',
+  passed: 'Passed',
+  firstLesson: 'Cluster architecture',
+  secondLesson: 'Resource requests',
+  hint: 'Show a hint',
+  usesReference: 'uses the reference solution',
+  milestone: 'Milestone 1 of 5 reached',
+  usesOwnCode: 'Your code runs',
+  download: 'Download',
+  watch: 'Watch it run',
+  back: 'Back to the task',
+  nextLesson: 'ReplicaSets',
+  firstNode: 'the first',
+  code: 'Code',
+};
+
+const chinese: typeof english = {
+  language: 'zh-CN',
+  replicas: '6 个副本',
+  praise: '做得好',
+  passed: '已通过',
+  firstLesson: '集群架构',
+  secondLesson: '资源请求',
+  hint: '查看提示',
+  usesReference: '参考答案',
+  milestone: '已达成里程碑 1/5',
+  usesOwnCode: '你的代码',
+  download: '下载',
+  watch: '观看运行',
+  back: '返回练习说明',
+  nextLesson: 'ReplicaSet',
+  firstNode: '选第一个',
+  code: '代码',
+};
+
+/** Finds three English words in a row, except in code and in links to other sites. */
+const findEnglishProse = `(() => {
+  const page = document.body.cloneNode(true);
+  for (const each of page.querySelectorAll('pre, code, noscript, .cm-editor, a[href^="https:"]')) each.remove();
+  return page.textContent.match(/[A-Za-z]+( [a-z]+){2,}/g) ?? [];
+})()`;
+
 describeInBrowsers((context) => {
-  async function walk(width: number): Promise<void> {
-    const visitor = await context.visit(`milestone-${width}`);
+  async function walk(texts: typeof english, width: number): Promise<void> {
+    const name = `${texts.language}-${width}`;
+    const visitor = await context.visit(
+      `milestone-${name}`,
+      localizeAddress(frontAddress, texts.language),
+    );
     const { tab } = visitor;
-    const showPane = (name: string) => width < 860 && visitor.click('#tabs button', name);
+    const showPane = (pane: string) => width < 860 && visitor.click('#tabs button', pane);
     const inspect = async (stop: string) => {
       expect(await visitor.listA11yViolations(), stop).toEqual([]);
       expect(await tab.evaluate('document.documentElement.scrollWidth'), stop).toBeLessThanOrEqual(
         width,
       );
+      if (texts !== english) expect.soft(await tab.evaluate(findEnglishProse), stop).toEqual([]);
       const folder = process.env.SCREENSHOTS;
       if (folder)
-        writeFileSync(join(folder, `${context.name}-${width}-${stop}.png`), await tab.screenshot());
+        writeFileSync(join(folder, `${context.name}-${name}-${stop}.png`), await tab.screenshot());
     };
     const readLesson = async (title: string, stop: string) => {
       await visitor.expectText('article h1').toContain(title);
@@ -41,45 +92,49 @@ describeInBrowsers((context) => {
     };
 
     await tab.resize(width, 768);
-    await visitor.waitFor('6 replicas');
-    await visitor.click('button', 'the first');
+    await visitor.waitFor(texts.replicas);
+    await visitor.click('button', texts.firstNode);
     await visitor.click('.cm-line', 'const index');
     for (const key of ['End', ...'ready.sort((a,b)=>a.pods-b.pods);']) await tab.press(key);
-    await visitor.waitFor('Well done!');
+    await visitor.waitFor(texts.praise);
     await inspect('1-front');
 
     await visitor.click('#praise a');
-    await visitor.expectText('#headline').toContain('Passed');
+    await visitor.expectText('#headline').toContain(texts.passed);
     await visitor.expectText('#cluster .node').toContain('node-2');
     await inspect('2-warm-up');
     await visitor.click('#next');
-    await readLesson('Cluster architecture', '3-lesson');
-    await readLesson('Resource requests', '4-lesson');
+    await readLesson(texts.firstLesson, '3-lesson');
+    await readLesson(texts.secondLesson, '4-lesson');
 
-    await visitor.click('#hints button', 'Show a hint');
-    await visitor.expectText('#cluster').toContain('uses the reference solution');
+    await visitor.click('#hints button', texts.hint);
+    await visitor.expectText('#cluster').toContain(texts.usesReference);
     await inspect('5-task');
-    await showPane('Code');
+    await showPane(texts.code);
     await visitor.paste(fitSolution);
-    await visitor.waitFor('Milestone 1 of 5 reached');
-    await visitor.expectText('#cluster').toContain('Your code runs');
+    await visitor.waitFor(texts.milestone);
+    await visitor.expectText('#cluster').toContain(texts.usesOwnCode);
     await inspect('6-milestone');
-    await visitor.click('.milestone-reached button', 'Download');
+    await visitor.click('.milestone-reached button', texts.download);
     const zip = join(context.folder, 'my-cluster.zip');
     await expect.poll(() => existsSync(zip) && statSync(zip).size > 0).toBe(true);
     rmSync(zip);
     // WebKit's download bar takes some of the viewport.
     await tab.resize(width, 768);
 
-    await visitor.click('#verdict a', 'Watch it run');
-    await visitor.waitFor('Back to the task');
+    await visitor.click('#verdict a', texts.watch);
+    await visitor.waitFor(texts.back);
     await visitor.skipScene();
     await visitor.expectText('.caption .pass').toContain('✓');
     await inspect('7-scene');
     await visitor.click('#next');
-    await visitor.expectText('article h1').toBe('ReplicaSets');
+    await visitor.expectText('article h1').toBe(texts.nextLesson);
+    const catalogs = [...context.host.loaded.keys()].filter((path) => path.includes('/messages/'));
+    expect(catalogs.length > 0).toBe(texts !== english);
   }
 
-  it('Next leads through the first milestone on a laptop', () => walk(1366));
-  it('Next leads through the first milestone on a phone', nightly, () => walk(390));
+  describe.each([english, chinese])('in $language', (texts) => {
+    it('Next leads through the first milestone on a laptop', () => walk(texts, 1366));
+    it('Next leads through the first milestone on a phone', nightly, () => walk(texts, 390));
+  });
 });

@@ -38,7 +38,7 @@ describeInBrowsers((context) => {
       await visitor.tab.goTo(`${context.host.urlOf('follows')}zh-CN/search/?q=修订版本`);
       await visitor.waitFor('条结果');
       expect(await visitor.tab.evaluate("document.querySelector('mark').textContent")).toBe(
-        '修订版本',
+        'revision',
       );
     },
   );
@@ -51,13 +51,20 @@ describeInBrowsers((context) => {
     await visitor.waitFor('0 of 4 correct');
   });
 
-  inChromium("search results mark an exercise's title as English", async () => {
+  inChromium("search results show an exercise's translated title", async () => {
     const visitor = await context.visit('titles', 'zh-CN/search/?q=mvcc-store');
-    await visitor.waitFor('条结果');
-    const link = `document.querySelector('.results a[href$="etcd/mvcc-store"]')`;
-    expect(await visitor.tab.evaluate(`[${link}.lang, ${link}.nextSibling.lang].join()`)).toBe(
-      'en,zh-CN',
-    );
+    await visitor.expectText('.results a[href$="etcd/mvcc-store"]:lang(zh)').toMatch(/\p{sc=Han}/u);
+  });
+
+  inChromium.each([
+    ['etcd/mvcc-store', 'zh-CN'],
+    ['etcd/raft-leader-election', 'en'],
+  ])('the simulation %s has a Chinese title and is narrated in %s', async (id, language) => {
+    const visitor = await context.visit('narrated', `zh-CN/workbench.html#simulation/${id}`);
+    await visitor.expectText('.simulation-intro strong').toMatch(/\p{sc=Han}/u);
+    await visitor
+      .expectText(`.simulation-now p:lang(${language})`)
+      .toMatch(language === 'en' ? /^\P{sc=Han}+$/u : /。$/);
   });
 
   inChromium(

@@ -129,7 +129,7 @@ export class Visitor {
   /** Waits until the scene has been computed, then jumps to its end. */
   async skipScene(): Promise<void> {
     await this.expectText('main > :not([hidden]) .scene-controls span').toContain('/');
-    await this.click('.scene-controls button', 'End');
+    await this.click('.scene-controls [data-action=end]');
   }
 
   async clickDownload(): Promise<void> {

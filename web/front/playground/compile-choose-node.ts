@@ -1,5 +1,6 @@
 import { seededRandom } from 'course/kit';
 import type { NodeLoad } from '#exercise/start/warm-up';
+import { t } from '../../../text/messages.ts';
 import { stripTypes } from '../../grading/type-stripper.ts';
 import { loopGuard } from '../../worker/protocol.ts';
 
@@ -19,11 +20,14 @@ const seed = 8;
 /** Compiles the visitor's code. Rejects with an error worded for the visitor. */
 export async function compileChooseNode(text: string): Promise<ChooseNode> {
   const { code } = await stripTypes(text, { sourcefile: 'choose-node.ts' }).catch((error) => {
-    throw new Error(`Line ${error.errors[0].location.line} has a syntax error: ${error.message}.`);
+    const { line } = error.errors[0].location;
+    throw new Error(
+      t('Line {line} has a syntax error: {reason}.', { line, reason: error.message }),
+    );
   });
   let iterations = 0;
   const guard = () => {
-    if (++iterations > maxLoopIterations) throw new Error('infinite loop');
+    if (++iterations > maxLoopIterations) throw new Error(t('infinite loop'));
   };
   const random = seededRandom(seed);
   const math = Object.create(Math, { random: { value: () => random.next() } });
@@ -36,7 +40,9 @@ export async function compileChooseNode(text: string): Promise<ChooseNode> {
     const chosen = runVisitorCode(() => visitorFunction(structuredClone(nodes)));
     if (chosen === null || names.includes(chosen)) return chosen;
     const shown = runVisitorCode(() => JSON.stringify(chosen) ?? String(chosen)).slice(0, 60);
-    throw new Error(`Your function returned ${shown}. It must return a node's name or null.`);
+    throw new Error(
+      t("Your function returned {value}. It must return a node's name or null.", { value: shown }),
+    );
   };
 }
 
@@ -44,7 +50,8 @@ function runVisitorCode<T>(run: () => T): T {
   try {
     return run();
   } catch (error) {
-    throw new Error(`Your function failed: ${error instanceof Error ? error.message : error}.`);
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new Error(t('Your function failed: {reason}.', { reason }));
   }
 }
 

@@ -1,10 +1,11 @@
 import {
   type CallPicture,
   type ClusterPicture,
+  type PartPicture,
   type PodPicture,
-  pluralize,
   shortName,
 } from '#simulation';
+import { msg, plural, t } from '../../../text/messages.ts';
 
 /** The cluster state that the narration is based on. */
 export interface NarrationState extends Pick<ClusterPicture, 'nodes' | 'waiting'> {
@@ -19,10 +20,10 @@ export interface Narration {
 
 /** The labels of the components in the diagram. */
 export const componentLabels = {
-  deployment: 'Deployment controller',
-  replicaSet: 'ReplicaSet controller',
-  scheduler: 'Scheduler',
-  node: 'Node controller',
+  deployment: msg('component::Deployment controller'),
+  replicaSet: msg('component::ReplicaSet controller'),
+  scheduler: msg('component::Scheduler'),
+  node: msg('component::Node controller'),
 } as const;
 
 type Narrator = (before: NarrationState, after: NarrationState) => Narration | undefined;
@@ -31,28 +32,51 @@ type Narrator = (before: NarrationState, after: NarrationState) => Narration | u
 export const narrators: Readonly<Record<string, Narrator>> = {
   'deployment controller': (before, { desiredReplicas }) => {
     if (desiredReplicas === before.desiredReplicas) return undefined;
-    const text = `The Deployment controller scales its ReplicaSet to ${pluralize(desiredReplicas, 'Pod')}.`;
-    return createNarration(text, componentLabels.deployment, componentLabels.replicaSet);
+    const text = plural(
+      'The Deployment controller scales its ReplicaSet to {count} Pod.',
+      'The Deployment controller scales its ReplicaSet to {count} Pods.',
+      desiredReplicas,
+    );
+    return createNarration(text, t(componentLabels.deployment), t(componentLabels.replicaSet));
   },
   'replicaset controller': (before, after) => {
     const [created, deleted] = [listPodsOnlyIn(after, before), listPodsOnlyIn(before, after)];
-    const [pods, verb] = created.length > 0 ? [created, 'creates'] : [deleted, 'deletes'];
+    const pods = created.length > 0 ? created : deleted;
     if (pods.length === 0) return undefined;
-    const observation = `wants ${pluralize(after.desiredReplicas, 'Pod')} and sees ${listActivePods(before).length}`;
-    const text = `The ReplicaSet controller ${observation}, so it ${verb} ${pods.length}.`;
-    return createNarration(text, componentLabels.replicaSet, pods[0]!.name);
+    const values = {
+      wanted: countPods(after.desiredReplicas),
+      seen: listActivePods(before).length,
+      change: pods.length,
+    };
+    const text =
+      created.length > 0
+        ? t(
+            'The ReplicaSet controller wants {wanted} and sees {seen}, so it creates {change}.',
+            values,
+          )
+        : t(
+            'The ReplicaSet controller wants {wanted} and sees {seen}, so it deletes {change}.',
+            values,
+          );
+    return createNarration(text, t(componentLabels.replicaSet), pods[0]!.name);
   },
   'node lifecycle controller': (before, after) => {
     const lost = after.nodes.find(({ isReady }, at) => !isReady && before.nodes[at]?.isReady);
     if (!lost) return undefined;
-    const text = `After almost a minute without a heartbeat, the node controller marks ${lost.name} as not ready.`;
-    return createNarration(text, componentLabels.node, lost.name);
+    const text = t(
+      'After almost a minute without a heartbeat, the node controller marks {node} as not ready.',
+      { node: lost.name },
+    );
+    return createNarration(text, t(componentLabels.node), lost.name);
   },
   'taint eviction controller': (before, after) => {
     const evicted = listPodsOnlyIn(before, after);
     if (evicted.length === 0) return undefined;
-    const text = `The node is still unreachable, so the node controller evicts ${formatPods(evicted)}. Only its kubelet can confirm the deletion.`;
-    return createNarration(text, componentLabels.node, evicted[0]!.name);
+    const text = t(
+      'The node is still unreachable, so the node controller evicts {pods}. Only its kubelet can confirm the deletion.',
+      { pods: formatPods(evicted) },
+    );
+    return createNarration(text, t(componentLabels.node), evicted[0]!.name);
   },
 };
 
@@ -73,20 +97,44 @@ export function narrateKubelet(
     nodeAfter!.pods.every((each) => each.name !== pod.name),
   );
   const actions = [
-    nodeAfter!.isReady && !nodeBefore!.isReady && 'reports that the node is ready',
-    gone.length > 0 && `stops ${formatPods(gone)}`,
-    started.length > 0 && `starts ${formatPods(started)}`,
+    nodeAfter!.isReady && !nodeBefore!.isReady && t('kubelet::reports that the node is ready'),
+    gone.length > 0 && t('kubelet::stops {pods}', { pods: formatPods(gone) }),
+    started.length > 0 && t('kubelet::starts {pods}', { pods: formatPods(started) }),
   ].filter(Boolean);
   if (actions.length === 0) return undefined;
   return createNarration(
-    `The kubelet on ${name} ${actions.join(' and ')}.`,
+    t('The kubelet on {node} {actions}.', {
+      node: name,
+      actions: actions.join(t('kubelet:: and ')),
+    }),
     name,
     started[0]?.name ?? name,
   );
 }
 
+/** Returns the diagram's components, each with a note on its state. */
+export function describeComponents(state: NarrationState, replicas: number): PartPicture[] {
+  const [wanted, seen] = [state.desiredReplicas, listActivePods(state).length];
+  const ready = state.nodes.filter(({ isReady }) => isReady).length;
+  return [
+    {
+      name: t(componentLabels.deployment),
+      note: plural('web: {count} replica', 'web: {count} replicas', replicas),
+    },
+    {
+      name: t(componentLabels.replicaSet),
+      note: t('wants {wanted}, sees {seen}', { wanted, seen }),
+    },
+    { name: t(componentLabels.scheduler), note: t('calls chooseNode'), mine: true },
+    {
+      name: t(componentLabels.node),
+      note: t('nodes::{ready} of {total} ready', { ready, total: state.nodes.length }),
+    },
+  ];
+}
+
 /** Lists the Pods that aren't being deleted. */
-export function listActivePods({ nodes, waiting }: NarrationState): PodPicture[] {
+function listActivePods({ nodes, waiting }: NarrationState): PodPicture[] {
   const all = [...nodes.flatMap(({ pods }) => pods), ...waiting];
   return all.filter(({ state }) => state !== 'leaving');
 }
@@ -101,5 +149,9 @@ function listPodsOnlyIn(state: NarrationState, other: NarrationState): PodPictur
 }
 
 function formatPods(pods: readonly PodPicture[]): string {
-  return pods.length === 1 ? shortName(pods[0]!.name) : pluralize(pods.length, 'Pod');
+  return pods.length === 1 ? shortName(pods[0]!.name) : countPods(pods.length);
+}
+
+function countPods(count: number): string {
+  return plural('{count} Pod', '{count} Pods', count);
 }

@@ -1,6 +1,6 @@
 import type { Node, Pod, ReplicaSet } from 'course/kit';
 import { webDeployment } from '#scene';
-import { describeCluster, pluralize, shortName } from '#simulation';
+import { describeCluster, shortName } from '#simulation';
 import {
   ClusterClient,
   FakeMachine,
@@ -9,6 +9,7 @@ import {
   SimulatedBackend,
   simulatedClusterOptions,
 } from '../../../cluster/browser.ts';
+import { msg, plural, t } from '../../../text/messages.ts';
 import { type ChooseNode, compileChooseNode, formatChooseNodeCall } from './compile-choose-node.ts';
 import {
   formatChooseNode,
@@ -19,7 +20,7 @@ import {
 import {
   componentLabels,
   createNarration,
-  listActivePods,
+  describeComponents,
   type Narration,
   type NarrationState,
   narrateKubelet,
@@ -30,8 +31,9 @@ import { spreadsEvenly } from './spreads-evenly.ts';
 const pods = '/api/v1/namespaces/default/pods';
 const apps = '/apis/apps/v1/namespaces/default';
 const initialReplicas = 4;
-const keepsPreviousVersion =
-  'Your code has an error, so the scheduler keeps using the previous version.';
+const keepsPreviousVersion = msg(
+  'Your code has an error, so the scheduler keeps using the previous version.',
+);
 /**
  * How many idle seconds pass before the cluster counts as settled. The longer wait applies after a
  * node is switched, since a node that's off takes about 50 seconds to be noticed.
@@ -107,10 +109,12 @@ export class Playground {
   }
 
   #describeSettled(): string {
-    if (this.#compileError) return keepsPreviousVersion;
+    if (this.#compileError) return t(keepsPreviousVersion);
     if (this.#state.waiting.length === 0)
-      return 'All is well. Click a Pod to delete it, or turn off a node.';
-    return `The Pods stay pending because your function ${this.#runtimeError ? 'fails' : 'returns no node for them'}.`;
+      return t('All is well. Click a Pod to delete it, or turn off a node.');
+    return this.#runtimeError
+      ? t('The Pods stay pending because your function fails.')
+      : t('The Pods stay pending because your function returns no node for them.');
   }
 
   async #applyAction(action: PlaygroundAction): Promise<Narration> {
@@ -119,12 +123,18 @@ export class Playground {
         this.#replicas = Math.max(0, Math.min(maxReplicas, this.#replicas + action.by));
         const scale = { metadata: { name: 'web' }, spec: { replicas: this.#replicas } };
         await this.client.request('PUT', `${apps}/deployments/web/scale`, scale);
-        return { text: `The Deployment now asks for ${pluralize(this.#replicas, 'Pod')}.` };
+        return {
+          text: plural(
+            'The Deployment now asks for {count} Pod.',
+            'The Deployment now asks for {count} Pods.',
+            this.#replicas,
+          ),
+        };
       }
       case 'delete':
         // The Pod may already be gone, so ignore the response.
         await this.client.send('DELETE', `${pods}/${action.pod}`);
-        return { text: `You delete ${shortName(action.pod)}.` };
+        return { text: t('You delete {pod}.', { pod: shortName(action.pod) }) };
       case 'switch': {
         const { node } = action;
         const isOn = this.#offNodes.delete(node);
@@ -133,7 +143,11 @@ export class Playground {
           { deed: { do: isOn ? 'reconnect-node' : 'cut-node', node } },
           'done',
         );
-        return { text: `You turn ${isOn ? 'on' : 'off'} ${node}. Nothing has noticed yet.` };
+        return {
+          text: isOn
+            ? t('You turn on {node}. Nothing has noticed yet.', { node })
+            : t('You turn off {node}. Nothing has noticed yet.', { node }),
+        };
       }
       case 'choose':
       case 'restore':
@@ -150,7 +164,7 @@ export class Playground {
       this.chooseNode = await compileChooseNode(code);
     } catch (error) {
       this.#compileError = (error as Error).message;
-      return { text: keepsPreviousVersion };
+      return { text: t(keepsPreviousVersion) };
     }
     this.#compileError = undefined;
     this.#runtimeError = undefined;
@@ -158,7 +172,7 @@ export class Playground {
     this.#spreadsEvenly = await spreadsEvenly(code);
     await this.client.request('DELETE', `${pods}?gracePeriodSeconds=0`);
     return {
-      text: 'Pods never move, so the page deletes them all and your function places new ones.',
+      text: t('Pods never move, so the page deletes them all and your function places new ones.'),
     };
   }
 
@@ -210,8 +224,11 @@ export class Playground {
       });
       await this.#refreshState();
       yield createNarration(
-        `The scheduler calls your function and binds ${shortName(name)} to ${node}.`,
-        componentLabels.scheduler,
+        t('The scheduler calls your function and binds {pod} to {node}.', {
+          pod: shortName(name),
+          node,
+        }),
+        t(componentLabels.scheduler),
         node,
       );
     }
@@ -224,7 +241,7 @@ export class Playground {
       this.#runtimeError = undefined;
       return chosen;
     } catch (error) {
-      this.#lastCall = formatChooseNodeCall(loads, '✗ failed');
+      this.#lastCall = formatChooseNodeCall(loads, t('✗ failed'));
       this.#runtimeError = (error as Error).message;
       return null;
     }
@@ -241,19 +258,8 @@ export class Playground {
   }
 
   #createFrame({ text, call }: Narration): PlaygroundFrame {
-    const { nodes, waiting, desiredReplicas } = this.#state;
-    const parts = [
-      { name: componentLabels.deployment, note: `web: ${pluralize(this.#replicas, 'replica')}` },
-      {
-        name: componentLabels.replicaSet,
-        note: `wants ${desiredReplicas}, sees ${listActivePods(this.#state).length}`,
-      },
-      { name: componentLabels.scheduler, note: 'calls chooseNode', mine: true },
-      {
-        name: componentLabels.node,
-        note: `${nodes.filter(({ isReady }) => isReady).length} of ${nodes.length} ready`,
-      },
-    ];
+    const { nodes, waiting } = this.#state;
+    const parts = describeComponents(this.#state, this.#replicas);
     const picture = { parts, nodes, waiting, call };
     const error = this.#compileError ?? this.#runtimeError;
     return {

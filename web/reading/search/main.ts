@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 import { highlightWords, type SearchResult, searchDocuments } from '../../../bin/index.ts';
-import { markup, originalLanguage } from '../../../text/index.ts';
+import { markup } from '../../../text/index.ts';
+import { joinSentences } from '../../../text/messages.ts';
 import { assetUrl, pageUrl } from '../../frame/site-url.ts';
 import { translate } from '../../frame/translate.ts';
 import { watchProgress } from '../../storage/page-progress.ts';
@@ -50,16 +51,14 @@ function describeResults(results: readonly SearchResult[], query: string): strin
     results.every(({ isPartial }) => isPartial) && translate('results.partial'),
     translate(count === 1 ? 'results.one' : countKey, { count, shown: maxResults }),
   ];
-  return sentences.filter(Boolean).join(' ');
+  return joinSentences(sentences.map((sentence) => sentence || ''));
 }
 
 function resultRow({ doc, excerpt, words }: SearchResult) {
   const { kind, title, address, within, language } = doc as Passage;
-  // An exercise's title stays in English even if its brief is translated.
-  const titleLanguage = kind === 'exercise' ? originalLanguage : language;
   const mark = (plain: string) =>
     highlightWords([{ text: plain }], words).map((span) =>
       span.as ? markup`<mark>${span.text}</mark>` : span.text,
     );
-  return markup`<li><small>${translate(`results.${kind}`)}${within ? markup` · <span lang="${language}">${within}</span>` : ''}</small> <a href="${pageUrl(address)}" lang="${titleLanguage}">${mark(title)}</a><p lang="${language}">${mark(excerptAround(excerpt, words[0] ?? ''))}</p></li>`;
+  return markup`<li><small>${translate(`results.${kind}`)}${within ? markup` · <span lang="${language}">${within}</span>` : ''}</small> <a href="${pageUrl(address)}" lang="${language}">${mark(title)}</a><p lang="${language}">${mark(excerptAround(excerpt, words[0] ?? ''))}</p></li>`;
 }

@@ -3,7 +3,7 @@ search:
   needsScripts: 搜索需要 JavaScript。这些页面没有它也能用：<a href="{contents}">目录</a>、<a href="{glossary}">术语表</a>。
 results:
   about: 搜索课文、练习和术语表。
-  lesson: 课
+  lesson: 课文
   exercise: 练习
   term: 术语
   one: 1 条结果。

@@ -1,5 +1,5 @@
 import type { Block } from '../../../content/index.ts';
-import type { Step } from '../../../grader/index.ts';
+import { parseStepNumber, type Step, translateStepTitle } from '../../../grader/index.ts';
 import { type Line, type Markup, markup, plainText } from '../../../text/index.ts';
 import { typeset } from '../../reading/typeset.ts';
 import { type RenderContext, typesetSpan } from '../../reading/typeset-line.ts';
@@ -34,15 +34,16 @@ function parseHeading(block: Block, steps: readonly Step[]): Heading | undefined
   if (block.kind !== 'paragraph') return undefined;
   const plainFrom = block.text.findIndex(({ as }) => !as?.includes('strong'));
   if (plainFrom < 0) {
-    const title = plainText(block.text);
-    const step = steps.find(({ groups }) => groups.includes(title))?.number;
+    const title = translateStepTitle(plainText(block.text));
+    const step = steps.find(({ groups }) => groups.map(translateStepTitle).includes(title))?.number;
     return { title, step, isOpen: !step };
   }
   const rest = block.text.slice(plainFrom);
-  const number = /^ \(step (\d+).*\)$/.exec(plainText(rest))?.[1];
-  if (!number) return undefined;
+  // A paragraph that goes on after the parentheses has text that a heading would lose.
+  const step = /\p{Pe}$/u.test(plainText(rest)) && parseStepNumber(plainText(rest));
+  if (!step) return undefined;
   const functions = rest.filter(({ as }) => as?.includes('code'));
-  return { title: plainText(block.text.slice(0, plainFrom)), step: Number(number), functions };
+  return { title: translateStepTitle(plainText(block.text.slice(0, plainFrom))), step, functions };
 }
 
 function sectionMarkup({ title, step, functions = [], isOpen }: Heading, body: Markup[]): Markup {

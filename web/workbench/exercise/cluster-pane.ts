@@ -2,6 +2,7 @@ import { PreviewRenderer, startsWithPreview } from '../../../bin/index.ts';
 import type { Exercise } from '../../../exercises/index.ts';
 import type { ResultRecord } from '../../../grader/index.ts';
 import { markup } from '../../../text/index.ts';
+import { joinSentences } from '../../../text/messages.ts';
 import { element } from '../../frame/element.ts';
 import { translate } from '../../frame/translate.ts';
 import { FrameView } from '../../picture/frame-view.ts';
@@ -75,8 +76,9 @@ function mountPreview(host: HTMLElement, workbench: Workbench): Run {
     const { moment } = action;
     stage.hidden = !moment?.picture.length;
     if (moment) view.show(moment);
-    host.lastElementChild!.textContent =
-      moment?.sentences.join(' ') ?? translate('scene.cannotRun');
+    host.lastElementChild!.textContent = moment
+      ? joinSentences(moment.sentences)
+      : translate('scene.cannotRun');
   });
   return ({ exercise }) => void previews.render(exercise);
 }

@@ -24,7 +24,7 @@ it('no text tells the reader to press a key of the terminal UI', () => {
   expect(matches).toBeNull();
 });
 
-it('marks an untranslated brief as English, and quotes translated rules', () => {
-  expect(texts.get('exercises/etcd/lease.zh-CN.json')!.brief).toMatch(/^<div lang="en">/);
+it('marks a brief with its language, and quotes translated rules', () => {
+  expect(texts.get('exercises/start/warm-up.zh-CN.json')!.brief).toMatch(/^<div lang="zh-CN">/);
   expect(texts.get('exercises/start/warm-up.zh-CN.json')!.rules[0]!.translation).toContain('节点');
 });

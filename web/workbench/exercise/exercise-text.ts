@@ -5,6 +5,7 @@ import { type Exercise, readGuide, readHints, readTextFile } from '../../../exer
 import { getExerciseSteps, parseRules, type Rule, translateRules } from '../../../grader/index.ts';
 import { itemsOf, listMilestones } from '../../../learner/index.ts';
 import { line, type Markup, markup, originalLanguage, plainText } from '../../../text/index.ts';
+import { withMessages } from '../../../text/messages.ts';
 import { lessonAddress } from '../../frame/addresses.ts';
 import type { Course } from '../../reading/course.ts';
 import { definitionPopover } from '../../reading/lesson-page.ts';
@@ -31,7 +32,7 @@ export function typesetExercises(course: Course): [name: string, html: ExerciseH
     .filter((item) => item.kind === 'exercise')
     .map(({ exercise }) => [
       `exercises/${exercise.id}.${course.words.language}.json`,
-      typesetExercise(exercise, course),
+      withMessages(course.words.catalog, () => typesetExercise(exercise, course)),
     ]);
 }
 
@@ -76,7 +77,7 @@ function typesetExercise(exercise: Exercise, course: Course): ExerciseHtml {
       markup`${[...context.terms].map((term) => definitionPopover(term, course, context.link))}`
         .text,
     rules: isTranslated ? translateRules(rules, brief.text) : rules,
-    milestone: milestone && words.phrase(milestone.title),
+    milestone: milestone?.title,
   };
 }
 

@@ -5,6 +5,7 @@ import {
   type Milestone,
 } from '../../../learner/index.ts';
 import { type Markup, markup } from '../../../text/index.ts';
+import { joinSentences, t } from '../../../text/messages.ts';
 import { translate } from '../../frame/translate.ts';
 import { inlineCodeMarkup } from '../code-markup.ts';
 import type { VerdictOptions } from '../verdict/verdict-options.ts';
@@ -30,7 +31,7 @@ export function milestoneReachedMarkup(options: VerdictOptions): Markup | null {
   if (milestone && !isMilestoneReached(milestone, options.progress)) return null;
   return markup`<div class="milestone-reached">
 ${milestone ? markup`<h2>${describe('verdict.milestone', milestone, options)}</h2>` : null}
-${options.exercise.does ? markup`<p>${translate('verdict.works')} <span lang="en">${inlineCodeMarkup(options.exercise.does)}</span></p>` : null}
+${options.exercise.does ? markup`<p>${inlineCodeMarkup(joinSentences([translate('verdict.works'), t(options.exercise.does)]))}</p>` : null}
 <p class="muted">${options.storageRisk ?? translate('verdict.backUp')}</p>
 <button type="button" data-download>${translate('workbench.downloadWorkspace')}</button></div>`;
 }

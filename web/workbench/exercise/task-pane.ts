@@ -1,5 +1,5 @@
 import { getGroupHints, type OpenHints } from '../../../bin/index.ts';
-import type { EvaluatedStep, Step } from '../../../grader/index.ts';
+import { type EvaluatedStep, type Step, translateStepTitle } from '../../../grader/index.ts';
 import { Markup, markup } from '../../../text/index.ts';
 import { element } from '../../frame/element.ts';
 import { translate } from '../../frame/translate.ts';
@@ -50,7 +50,7 @@ export function hintsMarkup(
   const hints = levels
     .slice(0, revealed)
     .map((html) => markup`<li class="hint" tabindex="-1">${new Markup(html)}</li>`);
-  return markup`<div class="text" tabindex="0"><h2>${translate('hints.title', { group })}</h2><ol>${hints}</ol></div>
+  return markup`<div class="text" tabindex="0"><h2>${translate('hints.title', { group: translateStepTitle(group) })}</h2><ol>${hints}</ol></div>
 <div class="bar"><span>${translate('hints.count', { revealed, total: levels.length })}</span>
 <span>${revealed < levels.length && actionButton('nextHint', 'hints.next', group)} ${actionButton('closeHints', 'hints.close')}</span></div>`;
 }

@@ -5,6 +5,7 @@ import {
   listAdvice,
   listGroupPoints,
   type ResultRecord,
+  translateStepTitle,
 } from '../../../grader/index.ts';
 import { hasPassed } from '../../../learner/index.ts';
 import { type Markup, markup } from '../../../text/index.ts';
@@ -39,7 +40,8 @@ export function verdictMarkup(state: ExerciseState, options: VerdictOptions): Ma
 
 function nextStepMarkup({ step, exercise }: VerdictOptions): Markup | null {
   if (!step) return null;
-  const { number, title } = step;
+  const { number } = step;
+  const title = translateStepTitle(step.title);
   const total = getExerciseSteps(exercise).length;
   return markup`<p class="next-step"><b>${translate('verdict.step', { number, total, title })}</b> ${actionButton('goToStep', 'verdict.goToStep')}</p>`;
 }
@@ -79,7 +81,7 @@ function groupsMarkup(record: ResultRecord, { exercise }: VerdictOptions): Marku
       state === 'waiting'
         ? translate('verdict.toDo')
         : translate('verdict.tests', { passed, total: tests.length });
-    return markup`<tr data-state="${state}"><th scope="row" lang="en"><i aria-hidden="true">${symbols[state]}</i> ${group}</th><td>${result}</td><td>${translate('verdict.points', { earned, worth })}</td></tr>`;
+    return markup`<tr data-state="${state}"><th scope="row"><i aria-hidden="true">${symbols[state]}</i> ${translateStepTitle(group)}</th><td>${result}</td><td>${translate('verdict.points', { earned, worth })}</td></tr>`;
   });
   return markup`<table class="groups"><tbody>${rows}</tbody></table>`;
 }
