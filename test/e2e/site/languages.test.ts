@@ -37,9 +37,7 @@ describeInBrowsers((context) => {
       await visitor.waitFor('Search the lessons');
       await visitor.tab.goTo(`${context.host.urlOf('follows')}zh-CN/search/?q=修订版本`);
       await visitor.waitFor('条结果');
-      expect(await visitor.tab.evaluate("document.querySelector('mark').textContent")).toBe(
-        'revision',
-      );
+      await visitor.expectText('mark').toContain('revision');
     },
   );
 
@@ -58,7 +56,7 @@ describeInBrowsers((context) => {
 
   inChromium.each([
     ['etcd/mvcc-store', 'zh-CN'],
-    ['etcd/raft-leader-election', 'en'],
+    ['etcd/raft-log-replication', 'en'],
   ])('the simulation %s has a Chinese title and is narrated in %s', async (id, language) => {
     const visitor = await context.visit('narrated', `zh-CN/workbench.html#simulation/${id}`);
     await visitor.expectText('.simulation-intro strong').toMatch(/\p{sc=Han}/u);

@@ -63,7 +63,13 @@ const chineseCases: Case[] = [
   ['什么是修订版本？', 'etcd/revisions'],
   ['墓碑压缩', 'etcd/revisions'],
   ['调度器如何选择节点', 'scheduler/overview'],
-  ['污点和容忍度的区别', 'scheduler/overview'],
+  ['污点和容忍度的区别', 'scheduler/taints-and-tolerations'],
+  ['什么是 revision？', 'etcd/revisions'],
+  ['Leader 选举', 'controllers/leader-election', 'etcd/raft-elections'],
+  ['领导者选举', 'controllers/leader-election', 'etcd/raft-elections'],
+  ['终结器', 'controllers/garbage-collection'],
+  ['持久卷申领', 'controllers/volumes'],
+  ['基于角色的访问控制', 'apiserver/authorization'],
 ];
 
 const english = await readCourse();

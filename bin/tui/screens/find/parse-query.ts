@@ -1,5 +1,6 @@
 import { foldForSearch, hasWideChar } from '../../../../text/index.ts';
 import { escapeRegExp } from '../../text/find-match-ranges.ts';
+import type { SearchIndex } from './search-index.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 /** A word to search for, with its inflections. */
@@ -28,20 +29,19 @@ const stopWords: ReadonlySet<string> = new Set(
 );
 
 /** Extracts the keywords from what somebody typed, which may be a question and may have typos. */
-export function parseQuery(query: string, vocabulary: Vocabulary): Query {
+export function parseQuery(query: string, { vocabulary, aliases }: SearchIndex): Query {
   const folded = foldForSearch(query).replaceAll('’', "'").trim();
   const text = folded.replace(/[a-z\d']+/g, (word) =>
     stopWords.has(word) ? word : (vocabulary.correct(word) ?? word),
   );
   // "Work" is filler in "how do Services work", but not in "work queue".
-  const words = text
-    .replace(/ works?\??$/, '')
-    .split(/\s+/)
-    .flatMap((chunk) => splitChunk(chunk, vocabulary));
+  const words = splitAtAliases(text.replace(/ works?\??$/, ''), [...aliases.keys()]).flatMap(
+    (chunk) => (aliases.has(chunk) ? chunk : splitChunk(chunk, vocabulary)),
+  );
   const joined = joinCompounds(words, vocabulary);
   const topical = joined.filter((word) => !isStopWord(word));
   const keywords = [...new Set(topical.length > 0 ? topical : joined)].map((word) =>
-    toKeyword(word, vocabulary),
+    toKeyword(word, vocabulary, aliases.get(word)),
   );
   return { text, isCorrected: text !== folded, keywords };
 }
@@ -49,6 +49,19 @@ export function parseQuery(query: string, vocabulary: Vocabulary): Query {
 /** A lone Chinese character is nearly always a particle or a pronoun. */
 function isStopWord(word: string): boolean {
   return stopWords.has(word) || (word.length === 1 && hasWideChar(word));
+}
+
+/**
+ * Splits text at spaces and around aliases, which word segmentation would break up. An alias of one
+ * or two characters is too often part of another word.
+ */
+function splitAtAliases(text: string, aliases: readonly string[]): string[] {
+  const alias = aliases.find((each) => each.length > 2 && text.includes(each));
+  if (!alias) return text.split(/\s+/);
+  return text
+    .split(alias)
+    .flatMap((part) => [alias, ...splitAtAliases(part, aliases)])
+    .slice(1);
 }
 
 /** Keeps an id or a phrase whole if the course has it, and otherwise splits it into words. */
@@ -69,10 +82,10 @@ function joinCompounds(words: readonly string[], vocabulary: Vocabulary): string
     : [first, ...joinCompounds(words.slice(1), vocabulary)];
 }
 
-function toKeyword(text: string, vocabulary: Vocabulary): Keyword {
-  const spellings = [text, vocabulary.split(text) ?? text];
+function toKeyword(text: string, vocabulary: Vocabulary, synonym = text): Keyword {
+  const spellings = new Set([text, vocabulary.split(text) ?? text, synonym]);
   const inflections = vocabulary.listForms(text).map((form) => `\\b${form}\\b`);
-  const source = [...spellings.map(escapeRegExp), ...inflections].join('|');
+  const source = [...Array.from(spellings, escapeRegExp), ...inflections].join('|');
   const boundary = /^\w/.test(text) ? '\\b' : '';
   return {
     text,

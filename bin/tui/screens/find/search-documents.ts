@@ -35,7 +35,7 @@ const partialMatchRanks = 5;
 export const searchDocuments = memoizeLast(
   (documents: readonly SearchDocument[], text: string): readonly SearchResult[] => {
     const index = getIndex(documents);
-    const query = parseQuery(text, index.vocabulary);
+    const query = parseQuery(text, index);
     const results = rankEntries(index, query).map((match) => toResult(match, query, documents));
     return results.filter(({ isPartial }, at) => !isPartial || at < partialMatchRanks);
   },

@@ -1,4 +1,4 @@
-import { foldForSearch } from '../../../../text/index.ts';
+import { foldForSearch, hasWideChar } from '../../../../text/index.ts';
 import type { SearchDocument } from '../../ports.ts';
 import { Vocabulary } from './vocabulary.ts';
 
@@ -23,6 +23,8 @@ export interface SearchIndex {
   /** The lessons that were split into sections, each put back together. */
   readonly wholeLessons: readonly IndexEntry[];
   readonly vocabulary: Vocabulary;
+  /** Maps other translations of a glossary term to the word that the lessons use. Longest first. */
+  readonly aliases: ReadonlyMap<string, string>;
 }
 
 export function createSearchIndex(documents: readonly Section[]): SearchIndex {
@@ -38,7 +40,19 @@ export function createSearchIndex(documents: readonly Section[]): SearchIndex {
     if (kind !== 'lesson' || within || sections.length === 0) return [];
     return { ...entry, paragraphs: [entry, ...sections].flatMap(({ paragraphs }) => paragraphs) };
   });
-  return { entries, wholeLessons, vocabulary: new Vocabulary(texts.join('\n')) };
+  const vocabulary = new Vocabulary(texts.join('\n'));
+  return { entries, wholeLessons, vocabulary, aliases: mapAliases(documents) };
+}
+
+function mapAliases(documents: readonly SearchDocument[]): Map<string, string> {
+  const pairs = documents
+    .filter(({ kind }) => kind === 'term')
+    .flatMap(({ id, names = [] }) =>
+      names
+        .filter((name) => name !== id && hasWideChar(name))
+        .map((name) => [foldForSearch(name), foldForSearch(id)] as const),
+    );
+  return new Map(pairs.sort(([a], [b]) => b.length - a.length));
 }
 
 function createEntry(doc: SearchDocument): IndexEntry {
