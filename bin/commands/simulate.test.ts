@@ -141,3 +141,13 @@ it("wraps the heading's list of the learner's parts to the terminal width", () =
     'a/third, seed 1',
   ]);
 });
+
+it('translates its text, but not its JSON', async () => {
+  const args = ['mvcc-store', '--steps', '2'];
+  const inChinese = (...flags: string[]) =>
+    runCourseInProcess(folder, ['simulate', ...args, ...flags], { COURSE_LANGUAGE: 'zh-CN' });
+  const { out } = await inChinese();
+  expect(out).toContain('使用参考答案');
+  expect(out).not.toMatch(/\b(the|with|Step|Choices)\b/);
+  expect((await inChinese('--json')).out).toBe((await run(...args, '--json')).out);
+});

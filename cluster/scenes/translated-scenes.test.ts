@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, afterEach, expect, it } from 'vitest';
+import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { drawCluster } from '#simulation';
 import { readMessages } from '../../content/index.ts';
 import { readCatalog } from '../../exercises/index.ts';
@@ -10,6 +10,7 @@ import { setMessages } from '../../text/messages.ts';
 import { finaleId, loadScene } from './load-scene.ts';
 import { playUnfinished, rehearseScene } from './rehearse-scene.ts';
 import type { SceneEvent } from './scene-event.ts';
+import { type SceneSetup, simulateScene } from './simulate-scene.ts';
 import { unfinishedFiles } from './testing/unfinished-files.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'course-translated-'));
@@ -44,7 +45,6 @@ it.each([
   ['etcd/watch', 'looks-for-the-previous-value-in-the-present'],
   ['apiserver/registry', 'last-write-wins'],
   ['kubelet/compute-pod-actions', 'restarts-what-has-succeeded'],
-  ['controllers/replicaset', 'step 1'],
 ])('plays %s the same way in any language for %s', async (id, name) => {
   const { write } = unfinishedFiles.find((each) => each.id === id && each.name === name)!;
   const path = join(root, `${id}.ts`);
@@ -57,6 +57,25 @@ it.each([
   const english = await play();
   setMessages(indistinct);
   expect(await play()).toEqual(english);
+});
+
+it.each([
+  [[4], 'right'],
+  [[3, 4], 'wrong'],
+  [[], 'wrong'],
+])('with step 4 unwritten, a mismatch that blames steps %j ends as %s', async (steps, outcome) => {
+  setMessages(indistinct);
+  const standalone = vi.fn().mockResolvedValueOnce({ expected: '?', actual: '?', steps });
+  const setup: SceneSetup = {
+    standIns: new Map([['sync', [4]]]),
+    isUnwritten: false,
+    firstTask: 1,
+    open: vi.fn(),
+    openStandalone: vi.fn(),
+    locate: () => null,
+  };
+  const end = await simulateScene({ listens: {}, standalone, play: vi.fn() }, setup, () => {});
+  expect(end.outcome).toBe(outcome);
 });
 
 function withoutText(event: SceneEvent): unknown {

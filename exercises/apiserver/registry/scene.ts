@@ -272,7 +272,7 @@ function formatFields({ metadata, spec, status }: WebDeployment): string[] {
 function formatResponse({ value, refused }: RigResult<WebDeployment>): string {
   if (refused) return t('scene::error {reason}', { reason: refused });
   const version = value?.metadata?.resourceVersion;
-  return version ? t('scene::version {version}', { version }) : t('no version');
+  return version ? t('scene::version {version}', { version }) : t('scene::no version');
 }
 
 function formatExpected({ expectedResponse: response }: Request): string {

@@ -1,4 +1,5 @@
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, onTestFinished } from 'vitest';
+import { activateLanguage } from '../../../choose-language.ts';
 import { createFixtureCluster } from '../../fixture/cluster.ts';
 import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
@@ -161,4 +162,12 @@ it("doesn't suggest watching a file that the cluster doesn't run", async () => {
   app = renderApp(passedAt('scheduler/node-affinity', { real: { simulator } }));
   expect(await app.lastFrame()).toContain('Your code works.');
   expect(await app.lastFrame()).not.toContain('watch');
+});
+
+it('translates the frame around a scene', async () => {
+  activateLanguage('zh-CN');
+  onTestFinished(() => void activateLanguage('en'));
+  app = renderApp(passedAt(store));
+  app.press('w');
+  expectGolden(import.meta.dirname, 'chinese-80x24', await frameAfter(3));
 });

@@ -1,4 +1,5 @@
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, onTestFinished } from 'vitest';
+import { activateLanguage } from '../../../choose-language.ts';
 import { type FixtureOptions, partialProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, renderApp, small, type TestApp } from '../../testing/render-app.tsx';
@@ -222,4 +223,12 @@ it('disables autoplay when motion is reduced', async () => {
   await press('p', 'r');
   expect(await app.lastFrame()).toContain('Autoplay is off because REDUCED_MOTION is set');
   expect(await app.lastFrame()).not.toContain('r run');
+});
+
+it('translates the frame around a simulation', async () => {
+  activateLanguage('zh-CN');
+  onTestFinished(() => void activateLanguage('en'));
+  app = renderApp(inLesson, small);
+  await press('p', 'space', 'j', 'j', 'j');
+  expectGolden(folder, 'chinese-80x24', await app.lastFrame());
 });
