@@ -28,6 +28,13 @@ const itemStates = {
   wrong: msg('item::wrong'),
 };
 
+/** These names stay English in a picture's data, because calls refer to them. */
+const partNames: ReadonlyMap<string, string> = new Map([
+  ['you', msg('you')],
+  ['scheduler', msg('component::scheduler')],
+  ['controllers', msg('component::controllers')],
+]);
+
 interface Context {
   readonly call: CallPicture | undefined;
   readonly controls: PictureControls | undefined;
@@ -67,7 +74,7 @@ ${controls ? [unscheduledRow, nodesRow] : [nodesRow, unscheduledRow]}
 function partMarkup(part: PartPicture, label: Markup | null, { call }: Context): Markup {
   const { name, items = [], note, isWrong, mine } = part;
   return markup`<li class="${classes('part', mine && 'mine', getCallRole(name, call))}">
-<b>${name}${mine === true && !name.startsWith(t('prefix::your ')) && markup` <small>${t('your code')}</small>`}</b>
+<b>${translateName(name)}${mine === true && !name.startsWith(t('prefix::your ')) && markup` <small>${t('your code')}</small>`}</b>
 <span>${label}${items.map(itemMarkup)}${note ? noteMarkup(note, isWrong) : null}</span>
 </li>`;
 }
@@ -82,11 +89,11 @@ function labelMarkup(
   shown: readonly { readonly name: string }[],
 ): Markup {
   const showsEnds = [from, to].every((end) => shown.some(({ name }) => name === end));
-  return markup`<span class="${classes('call-label', mine && 'mine')}"><span class="${showsEnds && 'visually-hidden'}">${t('{from} → {to}: ', { from: nameEnd(from), to: nameEnd(to) })}</span>${label}</span>`;
+  return markup`<span class="${classes('call-label', mine && 'mine')}"><span class="${showsEnds && 'visually-hidden'}">${t('{from} → {to}: ', { from: translateName(from), to: translateName(to) })}</span>${label}</span>`;
 }
 
-function nameEnd(name: string): string {
-  return name === 'you' ? t('you') : name;
+function translateName(name: string): string {
+  return partNames.has(name) ? t(partNames.get(name)!) : name;
 }
 
 function getCallRole(name: string, call: CallPicture | undefined): string {

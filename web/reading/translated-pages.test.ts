@@ -57,6 +57,13 @@ it('finds a term by any of its names', () => {
     );
 });
 
+it.each(['Leader 选举', '领导者选举', '选主'])('finds the same lesson for %s', (query) => {
+  const best = searchDocuments(listPassages(course), query).slice(0, 5);
+  expect(best.map(({ doc }) => (doc as Passage).address)).toContain(
+    'lessons/controllers/leader-election/',
+  );
+});
+
 it('centers a search excerpt on the match in a long paragraph without spaces', () => {
   const shown = excerptAround(`${'节点很多，'.repeat(100)}租约${'节点很多，'.repeat(100)}`, '租约');
   expect(shown).toMatch(/^… .{60,80}租约.{150,190} …$/);

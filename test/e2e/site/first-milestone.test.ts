@@ -42,7 +42,7 @@ const chinese: typeof english = {
   hint: '查看提示',
   usesReference: '参考答案',
   milestone: '已达成里程碑 1/5',
-  usesOwnCode: '你的代码',
+  usesOwnCode: '你的代码在模拟集群上运行',
   download: '下载',
   watch: '观看运行',
   back: '返回练习说明',
@@ -51,10 +51,15 @@ const chinese: typeof english = {
   code: '代码',
 };
 
-/** Finds three English words in a row, except in code and in links to other sites. */
+/**
+ * Finds three English words in a row. It skips code, and what may quote English terms and sources:
+ * a lesson's own text and the titles of other chapters.
+ */
 const findEnglishProse = `(() => {
   const page = document.body.cloneNode(true);
-  for (const each of page.querySelectorAll('pre, code, noscript, .cm-editor, a[href^="https:"]')) each.remove();
+  const code = 'pre, code, noscript, .cm-editor, a[href^="https:"]';
+  const quoting = 'article > :not(header, figure), .explanation, .course-parts, .side details:not([open])';
+  for (const each of page.querySelectorAll([code, quoting].join())) each.remove();
   return page.textContent.match(/[A-Za-z]+( [a-z]+){2,}/g) ?? [];
 })()`;
 

@@ -66,8 +66,7 @@ const chineseCases: Case[] = [
   ['污点和容忍度的区别', 'scheduler/taints-and-tolerations'],
   ['什么是 revision？', 'etcd/revisions'],
   ['Leader 选举', 'controllers/leader-election', 'etcd/raft-elections'],
-  ['领导者选举', 'controllers/leader-election', 'etcd/raft-elections'],
-  ['终结器', 'controllers/garbage-collection'],
+  ['终结器', 'controllers/garbage-collection', 'controllers/jobs', 'controllers/operators'],
   ['持久卷申领', 'controllers/volumes'],
   ['基于角色的访问控制', 'apiserver/authorization'],
 ];

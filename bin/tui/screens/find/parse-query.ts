@@ -82,10 +82,14 @@ function joinCompounds(words: readonly string[], vocabulary: Vocabulary): string
     : [first, ...joinCompounds(words.slice(1), vocabulary)];
 }
 
-function toKeyword(text: string, vocabulary: Vocabulary, synonym = text): Keyword {
-  const spellings = new Set([text, vocabulary.split(text) ?? text, synonym]);
+function toKeyword(
+  text: string,
+  vocabulary: Vocabulary,
+  synonyms: readonly string[] = [],
+): Keyword {
+  const spellings = [text, vocabulary.split(text) ?? text, ...synonyms];
   const inflections = vocabulary.listForms(text).map((form) => `\\b${form}\\b`);
-  const source = [...Array.from(spellings, escapeRegExp), ...inflections].join('|');
+  const source = [...spellings.map(escapeRegExp), ...inflections].join('|');
   const boundary = /^\w/.test(text) ? '\\b' : '';
   return {
     text,

@@ -23,8 +23,8 @@ export interface SearchIndex {
   /** The lessons that were split into sections, each put back together. */
   readonly wholeLessons: readonly IndexEntry[];
   readonly vocabulary: Vocabulary;
-  /** Maps other translations of a glossary term to the word that the lessons use. Longest first. */
-  readonly aliases: ReadonlyMap<string, string>;
+  /** Maps each alternative translation of a glossary term to all of its names. Longest first. */
+  readonly aliases: ReadonlyMap<string, readonly string[]>;
 }
 
 export function createSearchIndex(documents: readonly Section[]): SearchIndex {
@@ -44,13 +44,19 @@ export function createSearchIndex(documents: readonly Section[]): SearchIndex {
   return { entries, wholeLessons, vocabulary, aliases: mapAliases(documents) };
 }
 
-function mapAliases(documents: readonly SearchDocument[]): Map<string, string> {
+function mapAliases(documents: readonly SearchDocument[]): Map<string, readonly string[]> {
   const pairs = documents
     .filter(({ kind }) => kind === 'term')
     .flatMap(({ id, names = [] }) =>
       names
         .filter((name) => name !== id && hasWideChar(name))
-        .map((name) => [foldForSearch(name), foldForSearch(id)] as const),
+        .map(
+          (name) =>
+            [
+              foldForSearch(name),
+              [id, ...names].filter((each) => each.length > 1).map(foldForSearch),
+            ] as const,
+        ),
     );
   return new Map(pairs.sort(([a], [b]) => b.length - a.length));
 }
