@@ -1,3 +1,5 @@
+import { msg, t } from '../../text/messages.ts';
+
 /** Why a sandbox is gone, as reported by the thread that owns it. */
 export interface SandboxLoss {
   readonly reason: 'timed-out' | 'ended' | 'memory' | 'starved';
@@ -38,10 +40,15 @@ export function formatAsSentence({ message }: Error): string {
   return /[.!?]$/.test(text) ? text : `${text}.`;
 }
 
+/** Returns the error's message for display. The message itself is stored, so it stays English. */
+export function translateLoss({ message, reason }: SandboxLostError): string {
+  return message.replace(lossMessages[reason], t(lossMessages[reason]));
+}
+
 const lossMessages = {
-  'timed-out': 'your code timed out because of an infinite loop or far too much work',
-  ended: 'your code terminated its own process',
-  memory: 'your code crashed, most likely because it ran out of memory',
-  starved: 'this machine is too busy to grade your code; save again when the load has dropped',
-  broken: "your code returned a value that the grader can't read",
+  'timed-out': msg('your code timed out because of an infinite loop or far too much work'),
+  ended: msg('your code terminated its own process'),
+  memory: msg('your code crashed, most likely because it ran out of memory'),
+  starved: msg('this machine is too busy to grade your code; save again when the load has dropped'),
+  broken: msg("your code returned a value that the grader can't read"),
 };

@@ -1,5 +1,9 @@
 import { t } from '../../text/messages.ts';
-import { SandboxLostError, SandboxUnavailableError } from '../boundary/loss-errors.ts';
+import {
+  SandboxLostError,
+  SandboxUnavailableError,
+  translateLoss,
+} from '../boundary/loss-errors.ts';
 import type { Part } from './part.ts';
 
 /** The explanation of why the learner's code stopped a simulation. */
@@ -24,7 +28,7 @@ export function explainStop(error: Error, parts: readonly Part[]): StopReason | 
   if (error instanceof SandboxLostError)
     return {
       sentences: [
-        t('The simulation stopped: {reason}.', { reason: error.message }),
+        t('The simulation stopped: {reason}.', { reason: translateLoss(error) }),
         ...describeLastCall(learnerParts),
       ],
       stack: null,
