@@ -54,7 +54,7 @@ headless Service: { term: Headless Service, also: [无头 Service, 无头服务]
 heartbeat: { term: 心跳, definition: "定期发送的简短消息，表明发送方还活着。Raft 的 Leader 向 Follower 发心跳，kubelet 向 apiserver 发心跳。" }
 idempotent: { term: 幂等, also: [幂等性], definition: "一个操作做两次和做一次效果相同，就是幂等的。这样，崩溃或响应丢失之后就可以放心重试。" }
 image registry: { term: 镜像仓库, definition: "保存镜像的服务器。你把镜像推送上去，节点从那里拉取。" }
-informer: { term: Informer, definition: "控制器中缓存某一种对象全部数据的部分。它的 Reflector 对这些对象执行 list 和 watch，每有变更，Informer 就调用事件处理函数。" }
+informer: { term: Informer, definition: "控制器的一部分，负责全量缓存某一种对象。它的 Reflector 对这些对象执行 list 和 watch，每有变更，Informer 就调用事件处理函数。" }
 Ingress: { term: Ingress, definition: "包含 HTTP 路由规则的对象，把主机和路径映射到 Service。Ingress 控制器读取这些规则并转发请求。" }
 init container: { term: Init 容器, also: [初始化容器], definition: "在 Pod 的主容器之前运行的容器。它必须成功结束，下一个容器才会启动。" }
 IPVS: { term: IPVS, definition: "IP 虚拟服务器（IP Virtual Server），Linux 内核里的负载均衡器。" }
@@ -82,7 +82,7 @@ nftables: { term: nftables, definition: "Linux 内核中 iptables 的继任者�
 node: { term: 节点, definition: "集群中运行 Pod 的机器；也指代表这台机器的 API 对象。" }
 node affinity: { term: 节点亲和性, definition: "Pod 对节点标签的约束。有些是硬性要求（required），有些只是偏好（preferred）。" }
 node lease: { term: 节点租约, definition: "一个小对象，节点的 kubelet 每 10 秒续约一次，表明节点还活着。" }
-node port: { term: NodePort, also: [节点端口], definition: "每个节点上都会转发到某个 Service 的端口，供集群外的客户端访问。默认范围是 30000 到 32767。" }
+node port: { term: NodePort, also: [节点端口], definition: "在每个节点上都开放的端口，把流量转发给某个 Service，供集群外的客户端访问。默认范围是 30000 到 32767。" }
 node selector: { term: 节点选择器, also: [节点选择算符], definition: "描述节点的一组条件项（term）。至少要有一项匹配，而一项里的所有表达式都成立才算匹配。Pod 的 nodeSelector 字段更简单，只是节点必须带有的一组标签。" }
 optimistic concurrency: { term: 乐观并发控制, also: [乐观并发, 乐观锁], definition: "不加锁的写入方式。每次写入都注明自己基于哪个版本。如果对象此后变过，写入就会被拒绝，客户端必须重新读取。" }
 ordinal: { term: 序号, definition: "Pod 在 StatefulSet 中的编号。Pod 的名字和磁盘都与序号绑定，所以序号相同的新 Pod 会继承两者。" }
@@ -100,7 +100,7 @@ QoS class: { term: QoS 类, also: [服务质量类], definition: "服务质量�
 quorum: { term: 多数派, also: [法定人数], definition: "超过半数所需的最少成员：n/2 + 1 个，向下取整。每次写入都要多数派同意。" }
 Raft: { term: Raft, definition: "一种共识算法，etcd 的成员用它选出 Leader，并就所有写入的顺序达成一致。" }
 RBAC: { term: RBAC, also: [基于角色的访问控制], definition: "基于角色的访问控制。角色定义权限，绑定把角色授予用户、组和 ServiceAccount。权限只会累加，没有拒绝规则。" }
-readiness gate: { term: readiness gate, also: [就绪态门控, 就绪门控], definition: "由 Pod 声明、由另一个程序设置的额外 condition。它为 True 之前，Pod 不会就绪。" }
+readiness gate: { term: readiness gate, also: [就绪态门控, 就绪门控], definition: "由 Pod 声明、由另一个程序设置的额外 condition。在它变为 True 之前，Pod 不会就绪。" }
 real server: { term: 真实服务器, definition: "在 IPVS 中，指处理虚拟服务器连接的后端。在 Kubernetes 中就是 Service 的一个 Pod。" }
 reclaim policy: { term: 回收策略, definition: "PVC 删除后怎样处理卷。Retain 保留卷和数据，Delete 把两者都删掉。" }
 reconcile: { term: 调谐, also: [协调], definition: "比较对象的期望状态和实际状态，并消除差异。做这件事的函数通常叫 sync 或 Reconcile。" }
@@ -128,14 +128,14 @@ status: { term: status, also: [状态], definition: "对象中描述最近一次
 storage version: { term: 存储版本, definition: "apiserver 把某种对象存入 etcd 时所用的 API 版本。客户端可以使用 apiserver 提供的任何版本，由 apiserver 负责转换。" }
 subresource: { term: 子资源, definition: "对象的一部分，有自己的路径和自己的权限，比如 status、scale、log 或 exec。" }
 surge: { term: surge, also: [超出数量, 最大峰值], definition: "发布期间，Pod 最多可以比期望数量多出几个（maxSurge）。" }
-taint: { term: 污点, definition: "节点上用来排斥 Pod 的标记，带有匹配容忍的 Pod 除外。" }
+taint: { term: 污点, definition: "节点上的标记，用来排斥没有相应容忍的 Pod。" }
 term: { term: 任期, definition: "在 Raft 中，指从一次选举到下一次选举的这段时间。任期有编号，每个任期最多有一个 Leader。" }
-throttling: { term: 限流, definition: "容器用完了其限制在本周期内允许的 CPU 时间，内核就让它暂停。" }
-toleration: { term: 容忍, also: [容忍度], definition: "Pod 对自己能接受的污点的声明。它允许 Pod 在这样的节点上运行，但不会把 Pod 引到那里去。" }
+throttling: { term: 限流, definition: "容器在当前周期内用掉的 CPU 时间达到限制后，内核让它暂停运行。" }
+toleration: { term: 容忍, also: [容忍度], definition: "Pod 的一项声明，表示自己能接受某个污点。它允许 Pod 在这样的节点上运行，但不会把 Pod 引到那里去。" }
 tombstone: { term: 墓碑, definition: "表示已删除的标记。在 etcd 中，它是有 revision 却没有值的变更。在 Informer 中，如果错过了某个对象的删除，墓碑就是这个对象最后已知的状态。" }
-topology key: { term: 拓扑键, definition: "一个标签的名字，这个标签把节点划分成域。值相同的所有节点属于同一个域。" }
+topology key: { term: 拓扑键, definition: "用来把节点划分成域的标签名。标签值相同的所有节点属于同一个域。" }
 topology spread constraint: { term: 拓扑分布约束, definition: "一种规则，把应用的 Pod 均匀分布到各个域，比如各个可用区。" }
-transaction: { term: 事务, definition: "etcd 的一种请求，形式是：如果这些条件成立，就做这个，否则做那个。它是原子的，其他客户端无法插到它的各部分之间。" }
+transaction: { term: 事务, definition: "etcd 的一种请求，形式是：如果这些条件成立，就做这个，否则做那个。它是原子的，执行中途不会插入其他客户端的操作。" }
 TTL: { term: TTL, also: [生存时间], definition: "生存时间，即某样东西不续约时能保留多久。etcd 租约的 TTL 以秒计。" }
 verdict map: { term: verdict map, also: [判决映射表], definition: "nftables 的一种 map，根据键（比如数据包的目的地址）决定接下来如何处理数据包，比如转到另一条链。" }
 version skew: { term: 版本偏差, definition: "集群中两个组件的版本差距，比如升级期间就会出现。" }
