@@ -1,7 +1,8 @@
 // The same lesson text is shown in the terminal and on the site, and has to be true in both.
 import { seededRandom } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import type { SimulationInput } from '../../grader/index.ts';
+import { readMessages } from '../../content/index.ts';
+import { courseRoot, type SimulationInput } from '../../grader/index.ts';
 import { readCourse } from '../reading/course.ts';
 import { createReferenceRunner } from './worker/reference-runner.ts';
 
@@ -22,12 +23,16 @@ function listQuotedLabels(body: string): string[] {
 }
 
 /** Plays a simulation at random, and returns those of the labels that it never offered. */
-function findMissingLabels(id: string, labels: readonly string[]): string[] {
+function findMissingLabels(id: string, language: string, labels: readonly string[]): string[] {
   const { code, parts } = english.simulations.get(id)!.asset;
   const missing = new Set(labels);
   const runner = createReferenceRunner();
   const random = seededRandom(1);
-  let result = runner.execute({ begin: { simulation: code, parts, seed: 1 }, inputs: [] });
+  const messages = readMessages(courseRoot, language);
+  let result = runner.execute({
+    begin: { simulation: code, parts, seed: 1, messages },
+    inputs: [],
+  });
   for (let turn = 0; turn < 300 && missing.size > 0 && result.type === 'frames'; turn++) {
     const { choices } = result.frames[0]!;
     for (const { label } of choices) missing.delete(label);
@@ -38,12 +43,12 @@ function findMissingLabels(id: string, labels: readonly string[]): string[] {
   return [...missing];
 }
 
-describe.each(lessons)('$id in $language', ({ body, simulation }) => {
+describe.each(lessons)('$id in $language', ({ body, language, simulation }) => {
   it("doesn't mention the terminal's keys", () => {
     expect(body.match(/([Pp]ress|按) `[a-z]`|\b(Space|Enter)\b|空格键/g)).toBeNull();
   });
 
   it('only quotes choices that the simulation offers', () => {
-    expect(findMissingLabels(simulation, listQuotedLabels(body))).toEqual([]);
+    expect(findMissingLabels(simulation, language, listQuotedLabels(body))).toEqual([]);
   });
 });
