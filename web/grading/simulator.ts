@@ -144,7 +144,9 @@ export class Simulator implements Pick<NodeSimulator, keyof NodeSimulator> {
     if (this.placement.learnerParts.length === 0)
       throw new SimulationInternalError('the simulation never finishes');
     this.lastFrame = createFailureFrame(this.lastFrame, [
-      t('The simulation stopped: {reason}.', { reason: new SandboxLostError('timed-out').message }),
+      t('The simulation stopped: {reason}.', {
+        reason: t(new SandboxLostError('timed-out').message),
+      }),
     ]);
     return [this.lastFrame];
   }

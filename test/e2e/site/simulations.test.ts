@@ -121,8 +121,8 @@ describeInBrowsers((context) => {
 
   it('says why a choice is unavailable, in Chinese too, and passes axe', async () => {
     const visitor = await openSimulation('zh-CN/lessons/apiserver/overview/');
-    await click(visitor, '单步', 'specify no version');
-    expect(await read(visitor, 'note')).toMatch(/^这个选项现在不可用。 \w+/);
+    await click(visitor, '单步', '不指定版本');
+    expect(await read(visitor, 'note')).toMatch(/^这个操作现在不可用。 .+。$/);
     expect(await readNarration(visitor)).toHaveLength(2);
     for (const scheme of ['light', 'dark']) {
       await visitor.tab.emulateMedia?.({ 'prefers-color-scheme': scheme });
