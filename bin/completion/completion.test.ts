@@ -33,7 +33,7 @@ describe('tab completion offers', () => {
 
   it('commands and subcommands', () => {
     expect(completeLine('re')).toEqual(['read', 'reset']);
-    expect(completeLine('author', '')).toEqual(['check', 'mutate', 'new']);
+    expect(completeLine('author', '')).toEqual(['check', 'messages', 'mutate', 'new']);
   });
 
   it('exercises or lessons where a command takes one', () => {
