@@ -172,6 +172,11 @@ it.each(['墓碑', 'tombstone'])(
   },
 );
 
+it("translates the title on a lesson's simulation button", () => {
+  open({ kind: 'lesson', id: 'course/the-whole' });
+  expect(currentPage().lines.map(plainText).join()).toContain('模拟：一个集群的故事');
+});
+
 it('opens a multi-word term at the spelling that the lesson uses', () => {
   const state = { ...initialFindState, query: 'Pod 反亲和性' };
   const enter = findKeys.find(({ keys }) => keys.includes('enter'))!;

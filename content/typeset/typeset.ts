@@ -151,7 +151,7 @@ function typesetSimulation(id: string, title: string, options: TypesetOptions): 
   const { width, screenReader, printed } = options;
   if (printed)
     return typesetText([span(t('Simulation: ')), span(getSimulationCommand(id), 'code')], options);
-  const text = [span(t('Simulation: '), 'accent'), span(title, 'strong'), span('   ')];
+  const text = [span(t('Simulation: '), 'accent'), span(t(title), 'strong'), span('   ')];
   const keyHint = interpolateSpans(t('press {key}'), { key: span('p', 'key') }, 'muted');
   if (screenReader) return typesetText([...text, ...keyHint], options);
   const rule = (left: string, right: string) =>

@@ -1,3 +1,4 @@
+import { t } from '../../text/messages.ts';
 import type { TestResult } from '../verdict/record.ts';
 import { getGroupRules, type Rule } from './brief-rules.ts';
 import { rankRules } from './rank-rules.ts';
@@ -39,7 +40,8 @@ export function splitFailure(test: TestResult, allRules: readonly Rule[]): Failu
   const cause = causePattern.exec(test.message)?.[0] ?? '';
   const rest = test.message.slice(cause.length).trim();
   const end = randomInputPattern.exec(rest)?.index ?? rest.length;
-  const [note, input] = [rest.slice(0, end).trim(), rest.slice(end)];
+  const note = translateThrown(rest.slice(0, end).trim());
+  const input = rest.slice(end);
   if (allRules.length === 0)
     return { name: test.name, cause, rules: [], mostRelevant: [], note, input };
   const mentioned = cause ? [] : findRules(test, note, allRules);
@@ -54,6 +56,13 @@ export function splitFailure(test: TestResult, allRules: readonly Rule[]): Failu
     note: note.replace(leadingMention, '').replace(trailingMention, ''),
     input,
   };
+}
+
+/** Records are always in English, so the grader's most common note is translated for display. */
+function translateThrown(note: string): string {
+  return note.replace(/^Your code threw (.+)/, (_, error: string) =>
+    t('Your code threw {error}', { error }),
+  );
 }
 
 /**

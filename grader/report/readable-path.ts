@@ -1,3 +1,4 @@
+import { t } from '../../text/messages.ts';
 import type { Difference } from '../verdict/record.ts';
 
 /** Rewrites a difference's path in words: `[2].name` becomes `name in item 3 of the array`. */
@@ -7,8 +8,12 @@ export function withReadablePath(difference: Difference): Difference {
 
 function describePath(at: string): string {
   const [, index, rest] = /^\[(\d+)\](?:\.(.+))?$/.exec(at) ?? [];
-  if (index) return `${rest ? `${rest} in ` : ''}item ${Number(index) + 1} of the array`;
-  if (/^\["[^"]*"\]$/.test(at)) return `the entry ${at.slice(1, -1)}`;
+  const number = Number(index) + 1;
+  if (rest) return t('{path} in item {number} of the array', { path: rest, number });
+  if (index) return t('item {number} of the array', { number });
+  if (/^\["[^"]*"\]$/.test(at)) return t('the entry {key}', { key: at.slice(1, -1) });
   if (at.startsWith('[')) return `value${at}`;
-  return /^[\w$]+($|[.[])/.test(at) && !at.startsWith('JSON.parse(') ? `the field ${at}` : at;
+  return /^[\w$]+($|[.[])/.test(at) && !at.startsWith('JSON.parse(')
+    ? t('the field {path}', { path: at })
+    : at;
 }

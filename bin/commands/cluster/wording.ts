@@ -1,4 +1,5 @@
 import type { ClusterView, PodReport, RunningCluster } from '../../../cluster/index.ts';
+import { padToWidth, widthOf } from '../../../text/index.ts';
 import { joinItems, plural, t } from '../../../text/messages.ts';
 import { getInstallCommand, type LessonTool } from './lesson-tools.ts';
 
@@ -55,8 +56,8 @@ export function formatClusterStarted(
 
 /** Formats each add-on's name and its `use`, the command for using it. */
 export function formatAddons(addons: ClusterView['addons']): string[] {
-  const width = Math.max(0, ...addons.map(({ name }) => name.length));
-  return addons.map(({ name, use }) => `${name.padEnd(width)}  ${use}`);
+  const width = Math.max(0, ...addons.map(({ name }) => widthOf(t(name))));
+  return addons.map(({ name, use }) => `${padToWidth(t(name), width)}  ${use}`);
 }
 
 /** Formats the warning that `cluster up --nodes` can't resize an existing cluster. */

@@ -1,3 +1,4 @@
+import { msg } from '../../../text/messages.ts';
 import { systemAddresses } from '../../kubernetes/apiserver/system-addresses.ts';
 import type {
   ClusterDnsQuery,
@@ -11,7 +12,7 @@ const unprivilegedPort = 8053;
 
 /** The cluster's DNS server, for Pods and for processes on this machine. */
 export const clusterDns: Addon = {
-  name: 'Names',
+  name: msg('Names'),
   id: 'cluster-dns',
   async open({ callComponent, machines }) {
     const { nameServer: address } = systemAddresses(machines.addresses.services);

@@ -1,3 +1,4 @@
+import { msg } from '../../../text/messages.ts';
 import type { Addon } from '../addon.ts';
 
 /**
@@ -5,7 +6,7 @@ import type { Addon } from '../addon.ts';
  * only advertises the command.
  */
 export const helm: Addon = {
-  name: 'Packages',
+  name: msg('Packages'),
   id: 'helm',
   open: async () => ({ use: 'npx course cluster install shop', close: () => {} }),
 };

@@ -1,3 +1,4 @@
+import { msg } from '../../../text/messages.ts';
 import type {
   CertificateResult,
   RouteResult,
@@ -14,7 +15,7 @@ const defaultPorts = { http: 8880, https: 8843 };
 
 /** The add-on that serves Ingresses over HTTP and HTTPS. */
 export const ingressRouter: Addon = {
-  name: 'Ingresses',
+  name: msg('Ingresses'),
   id: 'ingress-router',
   async open({ callComponent, machines }) {
     const options: HttpRouterOptions = {

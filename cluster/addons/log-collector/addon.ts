@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { msg } from '../../../text/messages.ts';
 import type { CollectLogsResponse } from '../../kubernetes/components/log-collector/request.ts';
 import type { Addon } from '../addon.ts';
 import { Collector } from './collector.ts';
@@ -12,7 +13,7 @@ const retryDelayMs = 5000;
  * deleted.
  */
 export const logCollector: Addon = {
-  name: 'Logs',
+  name: msg('Logs'),
   id: 'log-collector',
   async open({ callComponent, machines, folder }) {
     const collector = new Collector({

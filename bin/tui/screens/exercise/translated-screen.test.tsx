@@ -9,7 +9,7 @@ import {
   halfRecord,
   passedRecord,
 } from '../../fixture/records.ts';
-import type { ResultRecord } from '../../ports.ts';
+import type { ResultRecord, TestResult } from '../../ports.ts';
 import { renderApp, small, type TestApp } from '../../testing/render-app.tsx';
 
 /** Words that the screen uses in English, and the fixture's texts don't. */
@@ -48,6 +48,19 @@ it.each<[string, ResultRecord[], string[]]>([
   app.press(...keys);
   await app.lastFrame();
   expect(await app.lastFrame()).not.toMatch(englishPattern);
+});
+
+it.each<[string, Partial<TestResult>]>([
+  ['数组第 3 项的 size', { differences: [{ at: '[2].size', expected: '1', received: '2' }] }],
+  ['你的代码抛出了 TypeError: x', { message: 'Your code threw TypeError: x.' }],
+  [
+    'get() -> 抛出了上述错误',
+    { message: 'Your code threw TypeError: x.', did: ['get() -> threw TypeError: x'] },
+  ],
+])("translates the grader's own words in a failure: %s", async (text, failure) => {
+  const tests = failedRecord.tests.map((test) => ({ ...test, ...failure }));
+  saveAndGrade({ ...failedRecord, tests });
+  expect(await app.lastFrame()).toContain(text);
 });
 
 it('aligns the values next to labels of different widths', async () => {

@@ -128,7 +128,11 @@ function resultSymbol({ kind, id }: SearchResult['doc'], context: ScreenContext)
 function startNearWord(text: string, word: string, available: number): string {
   const at = foldForSearch(text).indexOf(word);
   if (at < 0 || widthOf(text.slice(0, at) + word) < available - 4) return text;
-  if (hasWideChar(text)) return `…${text.slice(Math.max(0, at - Math.floor(available / 6)))}`;
+  if (hasWideChar(text)) {
+    const skipped = text.slice(0, Math.max(0, at - Math.floor(available / 6)));
+    // Keep a short Latin word such as "Pod" whole.
+    return `…${text.slice(skipped.replace(/\b\w{1,10}$/, '').length)}`;
+  }
   const searchFrom = Math.min(at - Math.floor(available / 3), text.length - available);
   const start = text.indexOf(' ', Math.max(0, searchFrom));
   return `…${text.slice(start > 0 && start < at ? start : at)}`;

@@ -4,7 +4,7 @@
 // of the preceding calls as fit.
 import { type CallEntry, chooseCalls, countCalls } from '../../../../../grader/index.ts';
 import { type Line, span } from '../../../../../text/index.ts';
-import { t } from '../../../../../text/messages.ts';
+import { msg, t } from '../../../../../text/messages.ts';
 import type { TestResult } from '../../../ports.ts';
 import { messages } from '../wording.ts';
 import { wrapValueText } from './label-lines.ts';
@@ -15,6 +15,9 @@ type CallReport = Pick<TestResult, 'did' | 'received' | 'differences'> & {
 
 /** This many rows are enough to identify a long call. */
 const minFailedCallRows = 3;
+
+/** Translated only when it's rendered, because calls are chosen by their English text. */
+const repeatedError = msg('threw the error noted above');
 
 /** Returns how many rows the failing call takes in total, and how many of them must be visible. */
 export function countFailedRows(
@@ -87,8 +90,8 @@ function elideLongResult(call: CallEntry, width: number): CallEntry {
 }
 
 function elideRepeatedError(call: string, message: string): string {
-  return call.replace(/(?<=-> threw )\w+: .+/, (error) =>
-    message.includes(`threw ${error}`) ? t('the error noted above') : error,
+  return call.replace(/(?<=-> )threw \w+: .+/, (outcome) =>
+    message.includes(outcome) ? repeatedError : outcome,
   );
 }
 
@@ -110,7 +113,7 @@ function skipToDifferingItem(call: CallEntry, at = ''): CallEntry {
 function renderCalls(calls: readonly CallEntry[], width: number): Line[] {
   return calls.flatMap((call) =>
     typeof call === 'string'
-      ? wrapValueText(call, width)
+      ? wrapValueText(call.replace(repeatedError, t(repeatedError)), width)
       : [[span(messages.moreCalls(call), 'muted')]],
   );
 }
