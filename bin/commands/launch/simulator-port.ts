@@ -7,6 +7,7 @@ import {
   openSimulation,
 } from '../../../grader/index.ts';
 import type { SimulatorPort } from '../../tui/ports.ts';
+import { memoizeLast } from '../../tui/text/memoize-last.ts';
 import type { LearnerContext } from './learner-context.ts';
 
 /** Runs simulations for the terminal UI. The simulator is loaded when the first one opens. */
@@ -14,7 +15,8 @@ export function createSimulatorPort(
   context: Pick<LearnerContext, 'course' | 'exercise' | 'path'>,
 ): SimulatorPort {
   return {
-    parts: listSimulationParts,
+    // Each read unzips a whole simulation, and screens ask once per exercise on every draw.
+    parts: memoizeLast(listSimulationParts),
     open: async (id, exercises) => {
       const standalone = [getStoryOwner(courseRoot), ...listLessonSimulations(courseRoot)];
       try {
