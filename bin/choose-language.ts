@@ -67,9 +67,8 @@ export function readLanguageSetting(flag?: string): string | undefined {
   try {
     const workspace = tryFindWorkspace({ from: process.cwd(), flag });
     return workspace ? peekProgress(workspace)?.language : undefined;
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
+  } catch {
+    return undefined;
   }
 }
 
