@@ -30,6 +30,10 @@ it('falls back to English for each missing message', () => {
   });
 });
 
+it('hides the context of a plural', () => {
+  expect(plural('{count} Pod', 'map::{count} Pods', 2)).toBe('2 Pods');
+});
+
 it('inserts values literally', () => {
   expect(t('{a} {b} {c}', { a: '{b} $&', b: 0 })).toBe('{b} $& 0 {c}');
 });

@@ -41,13 +41,13 @@ export function withMessages<T>(catalog: MessageCatalog | undefined, run: () => 
  * as in `key::watch`, which is never shown.
  */
 export function t(id: string, values?: Values): string {
-  const message = findMessage(id) ?? id.replace(/^[a-z]+::/, '');
+  const message = findMessage(id) ?? stripContext(id);
   return interpolate(typeof message === 'string' ? message : message.other, values);
 }
 
 /** Translates a message that depends on `{count}`. Its id is the plural form. */
 export function plural(one: string, other: string, count: number, values?: Values): string {
-  const message = findMessage(other) ?? (count === 1 ? one : other);
+  const message = findMessage(other) ?? stripContext(count === 1 ? one : other);
   const text =
     typeof message === 'string'
       ? message
@@ -86,6 +86,10 @@ export function interpolate(text: string, values?: Values): string {
   return text.replace(/\{(\w+)\}/g, (placeholder, name) =>
     Object.hasOwn(values, name) ? String(values[name]) : placeholder,
   );
+}
+
+function stripContext(id: string): string {
+  return id.replace(/^[a-z]+::/, '');
 }
 
 function findMessage(id: string): Message | undefined {
