@@ -71,8 +71,8 @@ function chooseGroupHints(
   const failing = allHints.find(({ group }) => !isGroupPassed(tests, group));
   if (failing) return failing;
   throw new UsageError(
-    `Every test group in ${exercise.id} passed the last time it was graded.`,
-    'To see hints anyway, add --group TITLE.',
+    t('Every test group in {id} passed the last time it was graded.', { id: exercise.id }),
+    t('To see hints anyway, add --group TITLE.'),
   );
 }
 
