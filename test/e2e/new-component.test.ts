@@ -24,7 +24,7 @@ export const component = defineController({
   parts: [],
   rank: 35,
   role: controllerRole('greeting-controller', allow(readVerbs, '', 'services'), allow(['create'], '', 'configmaps')),
-  summarizers: { configmaps: ({ key }) => ({ subject: key, label: 'create configmaps', one: 'greets %' }) },
+  summarizers: { configmaps: ({ key }) => ({ subject: key, label: 'create configmaps', one: 'greets {subject}' }) },
   start({ client, queue, informer }) {
     const services = informer('services');
     services.addEventHandler({ onAdd: ({ metadata }) => queue.add('default/' + metadata.name) });
