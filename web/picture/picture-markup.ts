@@ -3,6 +3,7 @@ import {
   type ClusterPicture,
   type ItemPicture,
   isOverloaded,
+  joinClauses,
   type NodePicture,
   type PartPicture,
   type PodPicture,
@@ -107,7 +108,7 @@ function nodeMarkup(node: NodePicture, context: Context): Markup {
   const problems = [!isReady && t('not ready'), isOverloaded(node) && t('overloaded')].filter(
     Boolean,
   );
-  const note = [...problems, node.note].filter(Boolean).join(t('clauses::, '));
+  const note = joinClauses([...problems, node.note]);
   const isWrong = node.isWrong || problems.length > 0;
   return markup`<li class="${classes('node', isWrong && 'wrong', !isOn && 'off', getCallRole(name, call))}">
 <p><b>${name}</b>${controls ? markup`<button type="button" role="switch" aria-checked="${String(isOn)}" aria-label="${name}" data-node="${name}"></button>` : null}</p>
