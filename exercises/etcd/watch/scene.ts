@@ -197,7 +197,7 @@ async function watchInCluster(stage: Stage): Promise<string> {
     if (!event) return undefined;
     const text = translatePhrase(formatEvent(event));
     board.set({ name: 'etcdctl', items: [{ text, state: 'new', mine: true }] });
-    const arrow = { from: t(learnerPartName), to: 'etcdctl', label: t('scene::news') };
+    const arrow = { from: t(learnerPartName), to: 'etcdctl', label: t('scene::event') };
     return { asked: t("drain(etcdctl's watcher)"), answered: text, meaning: '', arrow };
   });
   return t('Every controller in your cluster now receives changes through your hub.');
