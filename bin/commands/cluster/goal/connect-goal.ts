@@ -6,6 +6,7 @@ import {
   type RunningCluster,
   type ThrowawayCluster,
 } from '../../../../cluster/index.ts';
+import { MachineFault } from '../../../../grader/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
 import {
@@ -58,7 +59,8 @@ function withOwnCluster(options: ClusterOptions): WithCluster {
   let cluster: Promise<RunningCluster> | undefined;
   return async (send) => {
     cluster ??= requireUpToDateCluster(options);
-    return send(await cluster).catch(() => {
+    return send(await cluster).catch((error: Error) => {
+      if (error instanceof MachineFault) throw new UsageError(error.what, error.fix);
       throw new UsageError(
         t('Your cluster has stopped.'),
         t('To restart it, run: npx course cluster up'),
