@@ -44,3 +44,16 @@ it("attributes a scene's requests to the scene, not to the learner", () => {
   activity.recordWrites(keys.map((key) => ({ ...write, resource: 'pods', key })));
   expect(activity.latest).toMatchObject([{ who: 'a scene' }, { who: 'you' }]);
 });
+
+it("attributes a program's requests to its ServiceAccount, not to the learner", () => {
+  const activity = new ActivityLog(() => false);
+  const write = {
+    at: 0,
+    byUser: true,
+    verb: 'create',
+    revision: 1,
+    resource: 'configmaps',
+  } as const;
+  activity.recordWrites([{ ...write, by: 'system:serviceaccount:shop:importer', key: 'shop/a' }]);
+  expect(activity.latest).toMatchObject([{ who: 'serviceaccount/importer' }]);
+});

@@ -69,7 +69,7 @@ export class ActivityLog {
     return {
       at,
       kind: 'request',
-      who: byUser ? describeUser(key) : by,
+      who: byUser ? describeUser(by, key) : by,
       status: verb === 'create' ? 201 : 200,
       what: `${name} ${resource}${subresource} ${key.split('/').at(-1)}`,
       ...(part && { part }),
@@ -83,8 +83,10 @@ export class ActivityLog {
 }
 
 /**
- * Labels a request from the admin user. Scenes also act as the admin, but in their own namespace.
+ * Labels a request that didn't come from a component. Programs in Pods act as their ServiceAccount.
+ * Scenes act as the admin, as the learner does, but in their own namespace.
  */
-function describeUser(key: string): string {
+function describeUser(name: string, key: string): string {
+  if (name.startsWith('system:serviceaccount:')) return `serviceaccount/${name.split(':').at(-1)}`;
   return /(^|\/)scene-[0-9a-f]{4}(\/|$)/.test(key) ? 'a scene' : 'you';
 }
