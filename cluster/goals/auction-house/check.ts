@@ -4,7 +4,6 @@ import { checkDeployment, checkRunning } from '../engine/check-deployment.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import {
-  awaitSetup,
   checkDesk,
   findLogLine,
   isDeskServing,
@@ -13,6 +12,7 @@ import {
   runsProgram,
 } from '../engine/outage/api-clients.ts';
 import type { OutageRules } from '../engine/outage/outage-rules.ts';
+import { requireStep, requireSymptom } from '../engine/outage/polling.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 
 /** The importer's 60 dumps add up to more than twice this. */
@@ -26,13 +26,13 @@ const findRejectedStatus = quoteMetric(/^etcd_request_errors_total\{.*resource="
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.interfere(shrink);
   await ensureImporter(cluster);
-  await awaitSetup(cluster, async () => !(await checkRunning(cluster, 'bids', 'importer')));
+  await requireStep(cluster, () => checkRunning(cluster, 'bids', 'importer'));
   await submitBatch(cluster, corruptLots);
-  await awaitSetup(cluster, async () => !(await isDeskServing(cluster, 'bids')));
+  await requireSymptom(cluster, async () => !(await isDeskServing(cluster, 'bids')));
   // An importer that was still saving dumps would undo the learner's first cleanup.
   const findRejectedResult = quoteLog('importer', /^Request failed.*space exceeded/);
-  await awaitSetup(cluster, async () => (await findRejectedResult(cluster)) !== undefined);
-  await awaitSetup(cluster, async () => (await findRejectedStatus(cluster)) !== undefined);
+  await requireSymptom(cluster, () => findRejectedResult(cluster));
+  await requireSymptom(cluster, () => findRejectedStatus(cluster));
 };
 
 /** The learner must free space in etcd and disarm its alarm, so that `bids` can renew its Lease. */

@@ -6,7 +6,12 @@ import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkService } from '../engine/outage/check-service.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
 import type { OutageRules } from '../engine/outage/outage-rules.ts';
-import { requireStep, waitUntilPasses, watchFor } from '../engine/outage/polling.ts';
+import {
+  requireStep,
+  requireSymptom,
+  waitUntilPasses,
+  watchFor,
+} from '../engine/outage/polling.ts';
 import { TriggerJob } from '../engine/outage/trigger-job.ts';
 import { curlFrom, readLog } from '../engine/trials/container-exec.ts';
 import { probeDetectsFailure } from '../engine/trials/trial-pod.ts';
@@ -31,9 +36,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   const problem = await backup.start(cluster);
   if (problem) throw new Error(problem);
   const isDown = (pod: Pod) => !isPodReady(pod) && countRestarts(pod) > 0;
-  await requireStep(cluster, async () =>
-    (await listShopPods(cluster)).every(isDown) ? undefined : t("The outage didn't start."),
-  );
+  await requireSymptom(cluster, async () => (await listShopPods(cluster)).every(isDown));
 };
 
 export const check: GoalRules['check'] = (cluster) => checkService(cluster, 'shop', replicas);

@@ -6,7 +6,12 @@ import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { checkService } from '../engine/outage/check-service.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
 import type { OutageRules } from '../engine/outage/outage-rules.ts';
-import { holdsFor, requireStep, waitUntilPasses } from '../engine/outage/polling.ts';
+import {
+  holdsFor,
+  requireStep,
+  requireSymptom,
+  waitUntilPasses,
+} from '../engine/outage/polling.ts';
 import { describeUnschedulable, TriggerJob } from '../engine/outage/trigger-job.ts';
 import { requestsAtLeast } from '../engine/quantities.ts';
 import {
@@ -37,10 +42,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   await requireStep(cluster, () => checkReplicas(cluster, 'ratings', 1));
   const problem = await archive.start(cluster);
   if (problem) throw new Error(problem);
-  await requireStep(cluster, async () => {
+  await requireSymptom(cluster, async () => {
     const isDown = (await listReadyPods(cluster, 'stream')).length === 0;
     const hasMoved = (await listReadyPods(cluster, 'ratings')).length === 1;
-    return isDown && hasMoved ? undefined : t("The outage didn't start.");
+    return isDown && hasMoved;
   });
 };
 

@@ -6,7 +6,6 @@ import { FlowConfig } from '../../kubernetes/apiserver/flow-control/flow-config.
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import {
-  awaitSetup,
   checkDesk,
   findLogLine,
   isDeskServing,
@@ -16,6 +15,7 @@ import {
 } from '../engine/outage/api-clients.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
 import type { OutageRules } from '../engine/outage/outage-rules.ts';
+import { requireStep, requireSymptom, watchFor } from '../engine/outage/polling.ts';
 import { getImplicitGroups, serviceAccountUser } from '../engine/trials/permissions.ts';
 import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
 
@@ -28,15 +28,14 @@ const tracks = Array.from({ length: 20 }, (_, index) => `track-${index + 1}`);
 const layout = 'rail sleeper '.repeat(750);
 /** Well over the 20 seconds for which the Lease of `signals` is valid. */
 const watchSeconds = 35;
-const pollsPerSecond = 4;
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await cluster.interfere(shrink);
   for (const name of tracks)
     await cluster.create('configmaps', { metadata: { name }, data: { layout } });
-  await awaitSetup(cluster, async () => !(await check(cluster)));
+  await requireStep(cluster, () => check(cluster));
   await createSurveyor(cluster);
-  await awaitSetup(cluster, async () => (await listReadyPods(cluster, 'signals')).length === 0);
+  await requireSymptom(cluster, async () => (await listReadyPods(cluster, 'signals')).length === 0);
 };
 
 /** The learner must get the Lease renewals of `signals` out from behind the agent's lists. */
@@ -92,11 +91,12 @@ async function trial(
   const agents = await restartSurveyor(cluster);
   if (typeof agents === 'string') return agents;
   report(t('Watching `signals` for {seconds} seconds …', { seconds: watchSeconds }));
-  for (let second = 0; second < watchSeconds; second++) {
-    if (!(await isDeskServing(cluster, 'signals')))
-      return t("`signals` stopped serving again, because it couldn't renew its Lease in time.");
-    await cluster.waitFor(async () => false, pollsPerSecond);
-  }
+  const relapse = await watchFor(cluster, watchSeconds, async () =>
+    (await isDeskServing(cluster, 'signals'))
+      ? undefined
+      : t("`signals` stopped serving again, because it couldn't renew its Lease in time."),
+  );
+  if (relapse) return relapse;
   for (const pod of agents) {
     const problem = await checkAgent(cluster, pod);
     if (problem) return problem;

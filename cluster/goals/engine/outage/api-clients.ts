@@ -8,20 +8,6 @@ import { checkServiceRouting } from '../network/service-traffic.ts';
 import { readLog } from '../trials/container-exec.ts';
 import { listOwnedPods } from '../workload-pods.ts';
 
-/** A setup that takes longer than this many polls has failed, even on a busy computer. */
-const maxSetupPolls = 480;
-
-/** Waits for a step of an outage's setup. Rejects if it never happens. */
-export async function awaitSetup(
-  cluster: GoalCluster,
-  condition: () => Promise<boolean>,
-): Promise<void> {
-  if (!(await cluster.waitFor(condition, maxSetupPolls)))
-    throw new Error(
-      t("the outage didn't begin in time. Try again when your computer is less busy."),
-    );
-}
-
 /** Checks that a Deployment of `course-desk` serves requests through its Service. */
 export async function checkDesk(cluster: GoalCluster, name: string): Promise<string | undefined> {
   return (

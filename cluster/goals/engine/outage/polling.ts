@@ -1,8 +1,11 @@
 // Trials count polls instead of seconds, so that they give a busy computer more time.
+import { t } from '../../../../text/messages.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 
 /** A live cluster's pause lasts a quarter of a second. */
 const pausesPerSecond = 4;
+/** A step of the setup that takes longer than this has failed, even on a busy computer. */
+const maxSetupPolls = 480;
 
 /** Wraps a condition for `waitFor`, so that it's only true after that many polls in a row. */
 export function holdsFor(polls: number, condition: () => Promise<boolean>): () => Promise<boolean> {
@@ -46,6 +49,18 @@ export async function requireStep(
   cluster: GoalCluster,
   check: () => Promise<string | undefined>,
 ): Promise<void> {
-  const problem = await waitUntilPasses(cluster, check, 360);
+  const problem = await waitUntilPasses(cluster, check, maxSetupPolls);
   if (problem) throw new Error(problem);
+}
+
+/** Polls until a symptom of the outage appears, and rejects if it never does. */
+export function requireSymptom(
+  cluster: GoalCluster,
+  hasAppeared: () => Promise<unknown>,
+): Promise<void> {
+  return requireStep(cluster, async () =>
+    (await hasAppeared())
+      ? undefined
+      : t("the outage didn't begin in time. Try again when your computer is less busy."),
+  );
 }
