@@ -32,7 +32,7 @@ beforeAll(async () => {
   await course.enroll(join(root, 'in'), assignment, null);
   ungraded = await course.gradebook();
   await course.grade(assignment, { concurrency: 1, sandbox: 'auto' });
-}, 60_000);
+});
 afterAll(async () => {
   await course.close();
   rmSync(root, { recursive: true, force: true });

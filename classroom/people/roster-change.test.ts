@@ -70,7 +70,7 @@ async function checkSwap(options: Partial<RunRequest>): Promise<void> {
 
 it('moves adjustments when two ids are swapped, and back', () => checkSwap({}));
 
-it.skipIf(!findPostgres())('moves adjustments in PostgreSQL', { timeout: 120_000 }, async () => {
+it.skipIf(!findPostgres())('moves adjustments in PostgreSQL', async () => {
   const server = await TestPostgres.start();
   await checkSwap({ database: server.address }).finally(() => server.destroy());
 });

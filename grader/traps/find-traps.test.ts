@@ -201,4 +201,4 @@ it('flags no stub, and at most 1% of the correct solutions', () => {
   const flagged = solutions.filter(isFlagged);
   expect(flagged.length / solutions.length, flagged.join('\n')).toBeLessThanOrEqual(0.01);
   expect(catalog.map(({ dir }) => join(dir, 'stub.ts')).filter(isFlagged)).toEqual([]);
-}, 120_000);
+});

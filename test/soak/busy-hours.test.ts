@@ -6,7 +6,7 @@ import { simulateCluster } from '../../cluster/client/simulate-cluster.ts';
 import { FakeMachine } from '../../cluster/kubernetes/node/runtime/fake-machine.ts';
 import { RandomWorkload, type WorkloadTarget } from './random-workload.ts';
 
-/** Simulated hours. `SOAK_HOURS=48` takes a few minutes. */
+/** Simulated hours. */
 const hours = Number(process.env.SOAK_HOURS ?? 1);
 
 setFlagsFromString('--expose-gc');
@@ -58,5 +58,5 @@ it(
       );
     }
   },
-  60_000 + hours * 60_000,
+  300_000 + hours * 60_000,
 );

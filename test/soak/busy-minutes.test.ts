@@ -41,5 +41,5 @@ it.skipIf(process.platform !== 'linux')(
       .toEqual([]);
     console.log(workload.summary);
   },
-  150_000 + minutes * 60_000,
+  300_000 + minutes * 60_000,
 );

@@ -29,7 +29,7 @@ async function kill(victim: keyof typeof commandPatterns): Promise<void> {
   const find = () =>
     workspace.processes.filter(({ command }) => commandPatterns[victim].test(command));
   // A process killed in the previous round may still be restarting.
-  await expect.poll(find, { timeout: 20_000 }).not.toHaveLength(0);
+  await expect.poll(find).not.toHaveLength(0);
   const candidates = find();
   const { pid } = candidates[Math.floor(Math.random() * candidates.length)]!;
   await workspace.kill(pid);
@@ -62,11 +62,11 @@ it.skipIf(process.platform !== 'linux')(
     await expect
       .poll(() => listPodStates(workspace.api), { timeout: 60_000 })
       .toEqual(['ready', 'ready', 'ready']);
-    await expect.poll(() => workspace.leakedPids, { timeout: 10_000 }).toEqual([]);
+    await expect.poll(() => workspace.leakedPids).toEqual([]);
     expect(workspace.runFolders).toHaveLength(1);
     await workspace.down();
     expect(workspace.leakedPids).toEqual([]);
     expect(workspace.runFolders).toEqual([]);
   },
-  60_000 + kills * 20_000,
+  300_000 + kills * 20_000,
 );

@@ -37,7 +37,7 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
     beforeAll(() => {
       cluster = new PolicyCluster();
       return cluster.start(kubectl!);
-    }, 180_000);
+    });
     afterAll(() => cluster.remove());
 
     it.each(Object.entries(recipes))('enforces the recipe %s', (_, recipe) =>
