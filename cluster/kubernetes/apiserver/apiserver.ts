@@ -8,14 +8,7 @@ import type {
   User,
 } from 'course/kit';
 import type { MergePatches } from '#apimachinery';
-import {
-  callAsRemote,
-  type Relay,
-  RelayClient,
-  readRevision,
-  type Write,
-  WriteLog,
-} from '#kubernetes-logic';
+import { callAsRemote, type Relay, readRevision, type Write, WriteLog } from '#kubernetes-logic';
 import type { Component, ComponentDefinition } from '../component.ts';
 import { builtInIngressClasses } from '../components/ingress-router/ingress-classes.ts';
 import { Compactor } from '../etcd/compactor.ts';
@@ -42,6 +35,7 @@ import { bootstrapCluster, createIfMissing, defaultStorageClass } from './bootst
 import { crdResource } from './catalog/built-in.ts';
 import { Catalog } from './catalog/catalog.ts';
 import { resolveResourceName } from './catalog/resource-names.ts';
+import { ComponentClient } from './component-client.ts';
 import { CrdCache } from './crd/crd-cache.ts';
 import { CrdController } from './crd/lifecycle/crd-controller.ts';
 import { systemClasses } from './defaults-and-validation/priority-classes.ts';
@@ -253,7 +247,8 @@ export class ApiServer implements Component, ApiBackend {
           this.admission.admitComponentRequest({ user, dryRun }, request, execute);
         return dryRun ? write() : this.#log.record(by, request, write);
       });
-    return new RelayClient(client, this.#requestMetrics?.instrumentRelay(relay, dryRun) ?? relay);
+    const instrumented = this.#requestMetrics?.instrumentRelay(relay, dryRun) ?? relay;
+    return new ComponentClient(client, instrumented);
   }
 
   /**

@@ -146,6 +146,9 @@ describe('admission webhooks', () => {
     test.deploy('web', 1);
     run(30);
     expect(test.pods).toEqual([]);
+    expect(test.you.list('replicasets').items[0]!.status?.conditions).toMatchObject([
+      { type: 'ReplicaFailure', message: expect.stringContaining('connection refused') },
+    ]);
     delete webhookResponses['/flaky'];
     run(120);
     expect(test.pods).toHaveLength(1);
