@@ -138,6 +138,10 @@ async function checkGuard(cluster: GoalCluster, pod: Stored<Pod>): Promise<strin
   const seconds = getReactionSeconds(container.livenessProbe);
   if (seconds > maxReactionSeconds)
     return t('It could take {seconds} seconds to restart a container that hangs.', { seconds });
+  if (container.livenessProbe?.tcpSocket)
+    return t(
+      "A TCP probe wouldn't notice a hang, because the kernel still accepts connections for a server that has stopped responding.",
+    );
   if (await probeDetectsFailure(cluster, pod, container, 'livenessProbe')) return undefined;
   return t('Nothing would restart a container of `shop` that hangs.');
 }

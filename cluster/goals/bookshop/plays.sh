@@ -34,6 +34,10 @@ change "readinessProbe: $own"
 # says: Nothing would restart a container
 change 'livenessProbe: null, readinessProbe: null'
 
+# misses: the liveness probe only opens a connection
+# says: A TCP probe wouldn't notice a hang
+change "livenessProbe: {httpGet: null, tcpSocket: {port: 80}}, readinessProbe: $own"
+
 # misses: the liveness probe tolerates any number of failures
 # says: It could take 4000 seconds
 change "livenessProbe: {failureThreshold: 1000}, readinessProbe: $own"
