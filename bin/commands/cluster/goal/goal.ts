@@ -117,8 +117,12 @@ async function listGoals(
 }
 
 async function leaveGoal(options: ClusterOptions): Promise<ExitCode> {
+  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
+  const message = throwaway.goal
+    ? t("The goal's throwaway cluster has been deleted. Your own cluster hasn't changed.")
+    : t('No goal is set up on your cluster now. Your own objects are still there.');
   await withGoalErrors(clearGoals(await connectGoal(options)));
-  print(`${t('No goal is set up on your cluster now. Your own objects are still there.')}\n`);
+  print(`${message}\n`);
   return exitCode.success;
 }
 

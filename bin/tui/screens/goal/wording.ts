@@ -32,7 +32,7 @@ export const messages = {
     `**${t('Hint {number} of {total}.', { number, total: hints.length })}**`,
   explanation: ({ explanation, source }: Goal) =>
     `## ${t('What happened')}\n\n${explanation}${source && !explanation.includes(source) ? `\n\n${t('This goal is based on a real outage: {source}', { source })}` : ''}`,
-  solution: ({ hints }: Goal) => `## ${t('Sample solution')}\n\n${hints.at(-1)}`,
+  solution: ({ hints }: Goal) => `## ${t('Model solution')}\n\n${hints.at(-1)}`,
   confirm: {
     restart: msg('Restart this goal and lose your changes to its objects?'),
     leave: msg('Leave this goal and delete its objects?'),
