@@ -59,7 +59,7 @@ export const check: GoalRules['check'] = (cluster) =>
 
 export const outage: OutageRules = {
   challenge: msg(
-    'The test removes the Job `archive`, waits until `ratings` is running, and starts the Job again. The Job must run, and `stream` must not lose a Pod. `ratings` may wait until the Job is done.',
+    'The test removes the Job `archive`, waits until `ratings` is running, and replaces one Pod of `stream`. Then it starts the Job again. The Job must run, and `stream` must not lose a Pod. `ratings` may wait until the Job is done.',
   ),
   async trial(cluster, report) {
     report(t('Waiting for an ordinary day, with `ratings` running and no Job …'));
@@ -68,6 +68,8 @@ export const outage: OutageRules = {
       checkDeploymentPods(cluster, 'ratings', 1, requestsAtLeast('7Gi')),
     );
     if (problem) return t('`ratings` has to run on an ordinary day. {problem}', { problem });
+    const stuck = await replaceStreamPod(cluster);
+    if (stuck) return t("A Pod of `stream` couldn't be replaced. {problem}", { problem: stuck });
     const before = await listReadyPods(cluster, 'stream');
     report(t('Starting the Job `archive` …'));
     const notStarted = await archive.start(cluster);
@@ -107,6 +109,13 @@ export const outage: OutageRules = {
     },
   ],
 };
+
+/** Catches a cordon or taint that keeps `ratings` off the stream's node, but the stream too. */
+async function replaceStreamPod(cluster: GoalCluster): Promise<string | undefined> {
+  const [pod] = await listReadyPods(cluster, 'stream');
+  if (pod) await cluster.delete('pods', pod.metadata.name);
+  return waitUntilPasses(cluster, () => check(cluster));
+}
 
 /** Whether `ratings` has a Pod that's either running or has nowhere to go. */
 async function isRatingsSettled(cluster: GoalCluster): Promise<boolean> {

@@ -23,6 +23,11 @@ change ratings 'nodeSelector: {kubernetes.io/hostname: node-1}'
 first_aid
 kubectl create poddisruptionbudget stream --selector=app=stream --min-available=2
 
+# misses: the stream's node is cordoned
+# says: A Pod of `stream` couldn't be replaced
+first_aid
+kubectl cordon node-2
+
 # misses: ratings is scaled to zero
 # says: `ratings` has to run on an ordinary day
 kubectl scale deployment ratings --replicas=0

@@ -2,6 +2,7 @@ import type { Pod, Stored } from 'course/kit';
 import type { FlowSchema, PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
 import { msg, t } from '../../../text/messages.ts';
 import { getRequestAttributes } from '../../kubernetes/apiserver/auth/request-attributes.ts';
+import { dumpRequestsPath } from '../../kubernetes/apiserver/flow-control/dump-requests.ts';
 import { FlowConfig } from '../../kubernetes/apiserver/flow-control/flow-config.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -15,7 +16,7 @@ import {
 } from '../engine/outage/api-clients.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
 import type { OutageRules } from '../engine/outage/outage-rules.ts';
-import { requireStep, requireSymptom, watchFor } from '../engine/outage/polling.ts';
+import { holdsFor, requireStep, requireSymptom, watchFor } from '../engine/outage/polling.ts';
 import { getImplicitGroups, serviceAccountUser } from '../engine/trials/permissions.ts';
 import { listOwnedPods, listReadyPods } from '../engine/workload-pods.ts';
 
@@ -69,7 +70,7 @@ export const outage: OutageRules = {
     {
       summary: msg('Its Lease renewals timed out in that queue, and it stopped serving.'),
       exercise: 'controllers/leader-election',
-      findEvidence: quoteLog('signals', /failed to renew/),
+      findEvidence: quoteLog('signals', /^Not serving/),
     },
     {
       summary: msg('Its readiness probe failed, which left the Service without a ready endpoint.'),
@@ -88,8 +89,13 @@ async function trial(
   // Restoring a snapshot resets the apiserver's speed.
   await cluster.interfere(shrink);
   report(t('Restarting `surveyor` …'));
+  await waitForBacklog(cluster);
   const agents = await restartSurveyor(cluster);
   if (typeof agents === 'string') return agents;
+  if (await isExempt(cluster, agents[0]!))
+    return t(
+      "The lists from `surveyor` are exempt from flow control, so nothing would stop them from exhausting a real apiserver's memory.",
+    );
   report(t('Watching `signals` for {seconds} seconds …', { seconds: watchSeconds }));
   const relapse = await watchFor(cluster, watchSeconds, async () =>
     (await isDeskServing(cluster, 'signals'))
@@ -98,7 +104,7 @@ async function trial(
   );
   if (relapse) return relapse;
   for (const pod of agents) {
-    const problem = await checkAgent(cluster, pod);
+    const problem = await checkListed(cluster, pod);
     if (problem) return problem;
   }
   return (await checkTracks(cluster)) ?? check(cluster);
@@ -114,6 +120,25 @@ async function checkTracks(cluster: GoalCluster): Promise<string | undefined> {
       { name },
     )
   );
+}
+
+/**
+ * Waits for as long as the queues are draining. Requests from before the learner's fix would
+ * otherwise count against it.
+ */
+async function waitForBacklog(cluster: GoalCluster): Promise<void> {
+  let shortest = Number.POSITIVE_INFINITY;
+  const hasStalled = holdsFor(20, async () => {
+    const response = await cluster.request<{ message: string }>({
+      method: 'GET',
+      url: dumpRequestsPath,
+    });
+    const length = response?.message.split('\n').length ?? 0;
+    const isShorter = length < shortest;
+    shortest = Math.min(shortest, length);
+    return !isShorter;
+  });
+  await cluster.waitFor(hasStalled, 200);
 }
 
 /** Replaces the agent's Pods. Returns the new ones once they've all started, or what's wrong. */
@@ -138,12 +163,7 @@ async function restartSurveyor(cluster: GoalCluster): Promise<Stored<Pod>[] | st
     : t('The code of the program `{name}` has changed.', { name: 'surveyor' });
 }
 
-/** Checks that an agent gets its lists, and that flow control applies to them. */
-async function checkAgent(cluster: GoalCluster, pod: Stored<Pod>): Promise<string | undefined> {
-  if (await isExempt(cluster, pod))
-    return t(
-      "`signals` survived, but only because the lists from `surveyor` are exempt from flow control. Nothing would stop them from exhausting a real apiserver's memory.",
-    );
+async function checkListed(cluster: GoalCluster, pod: Stored<Pod>): Promise<string | undefined> {
   const hasListed = async () => (await findLogLine(cluster, pod, / listed /)) !== undefined;
   if (await cluster.waitFor(hasListed)) return undefined;
   return t("The Pod `{pod}` can't list the tracks. Its log says: {line}", {
