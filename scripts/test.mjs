@@ -34,9 +34,9 @@ const checks = {
   lint: ['biome', 'check', '--error-on-warnings', '.'],
   // Use the full path, because the site's TypeScript 6 also provides a `tsc`.
   types: ['node', 'node_modules/typescript/bin/tsc', '-p', '.'],
-  'unused code': ['knip'],
   'suites under plain vitest': vitest('--config', 'vitest.suites.config.ts'),
 };
+const unusedCode = { 'unused code': ['knip'] };
 const tiers = {
   quick: {
     ...build,
@@ -46,6 +46,7 @@ const tiers = {
   },
   e2e: {
     ...build,
+    ...unusedCode,
     'integration tests': vitest('--project=integration*', notNightly),
     'end-to-end tests': vitest('--project=e2e*', notNightly),
     'author check': authorCheck('--no-mutants'),
@@ -53,7 +54,7 @@ const tiers = {
   },
   all: {
     ...build,
-    ...(shard === 1 && checks),
+    ...(shard === 1 && { ...checks, ...unusedCode }),
     'all tests': vitest(`--shard=${values.shard}`),
     'author check': authorCheck('lessons', ...listExercisesOfShard()),
   },
