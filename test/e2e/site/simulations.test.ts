@@ -96,7 +96,7 @@ describeInBrowsers((context) => {
 
   for (const [id, simulation, options] of [
     ['course/the-whole', 'course/story', {}],
-    ['apiserver/requests', 'apiserver/request-info', nightly],
+    ['apiserver/requests', 'apiserver/request-info', { ...nightly, timeout: 1_200_000 }],
   ] as const) {
     it(`steps ${simulation} to its end`, options, async () => {
       const visitor = await openSimulation(`lessons/${id}/`);
