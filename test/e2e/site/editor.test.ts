@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { nightly } from '../../support/nightly.ts';
 import { describeInBrowsers } from './in-browsers.ts';
-import { type Visitor, warmUpSolution } from './visitor.ts';
+import { pollOptions, type Visitor, warmUpSolution } from './visitor.ts';
 
 async function pressKeys({ tab }: Visitor, ...keys: string[]): Promise<void> {
   for (const key of keys) await tab.press(key);
@@ -29,11 +29,10 @@ describeInBrowsers((context) => {
     await expect.poll(() => visitor.tab.evaluate(underline)).toBe('wavy');
     await visitor.expectText('.cm-lintRange-error').toContain('nodes[0].pod.x;');
     await visitor.waitFor(/Type error\s+Line \d+/);
-    await visitor.tab.moveMouse(...(await locate(visitor, '.cm-typeError', 'pod')));
-    await visitor.expectText('.cm-tooltip').toContain("Did you mean 'pods'?");
+    await expectTooltip(visitor, '.cm-typeError', 'pod').toContain("Did you mean 'pods'?");
     await visitor.tab.moveMouse(1, 1);
     await visitor.expectText('.cm-tooltip').toBe('');
-    await visitor.tab.moveMouse(...(await locate(visitor, '.cm-line span', 'chooseNode')));
+    await expectTooltip(visitor, '.cm-line span', 'chooseNode').toContain('chooseNode');
     await visitor.expectText('.cm-description').toMatch(/^function chooseNode.*Picks the node/);
     expect(await visitor.listA11yViolations()).toEqual([]);
   });
@@ -84,6 +83,20 @@ describeInBrowsers((context) => {
       await visitor.waitFor('100 of 100');
     });
 });
+
+/** Hovers again until a tooltip opens, because the text can move after it has been located. */
+function expectTooltip(visitor: Visitor, selector: string, text: string) {
+  const hover = async () => {
+    const tooltip = await visitor.tab.evaluate(
+      "document.querySelector('.cm-tooltip')?.textContent",
+    );
+    if (tooltip) return tooltip;
+    await visitor.tab.moveMouse(1, 1);
+    await visitor.tab.moveMouse(...(await locate(visitor, selector, text)));
+    return '';
+  };
+  return expect.poll(hover, { ...pollOptions, interval: 3000 });
+}
 
 function locate({ tab }: Visitor, selector: string, text: string): Promise<[number, number]> {
   return tab.evaluate(`(() => {
