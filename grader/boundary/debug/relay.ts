@@ -24,6 +24,7 @@ const socket = new Socket({ fd: debuggerFd, readable: true, writable: true });
 const sessions = new Map<number, Session>();
 /** URL patterns of the course's own scripts in the sandbox. */
 const internalScripts = ['^node:', 'box\\.cjs$', '/fd/\\d+$'];
+const flushIntervalMs = 50;
 
 function send(line: RelayLine): void {
   socket.write(`${JSON.stringify(line)}\n`);
@@ -80,6 +81,11 @@ function closeSession(client: number): void {
   sessions.get(client)?.disconnect();
   sessions.delete(client);
 }
+
+// Node delivers a session's messages in microtasks. A message that arrives just after those have
+// run waits for this thread's next callback. Without a timer there may be none, because the debugger
+// sends nothing more until it has its response.
+setInterval(() => {}, flushIntervalMs);
 
 const splitLines = createLineSplitter();
 socket.setEncoding('utf8');

@@ -5,7 +5,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
@@ -147,6 +147,7 @@ describe
   });
 
   step('a debugger stops at a breakpoint', async (terminal) => {
+    onTestFinished(() => save(solution));
     save(solution.replace('  const [best]', '  debugger;\n  const [best]').replace('a.pods -', ''));
     const exitPattern = startCommand(terminal, 'npx course debug start/warm-up');
     await terminal.waitFor('node inspect 127.0.0.1:9229');
@@ -157,7 +158,6 @@ describe
     await inspector.waitFor('seen number');
     inspector.send('.exit', 'Enter');
     expect(await terminal.waitFor(exitPattern)).toContain('ended with 1');
-    save(solution);
   });
 
   step('the first example in the cluster manual works as written', async (terminal) => {
