@@ -230,11 +230,12 @@ export async function canIsolatePods(): Promise<boolean> {
 
 /**
  * Removes everything that goals created, even after an interrupted setup. If there's a throwaway
- * cluster, removes only that.
+ * cluster, removes only that. Returns which of the two it removed.
  */
-export async function clearGoals(connection: GoalConnection): Promise<void> {
-  if (await connection.throwaway?.remove()) return;
-  return (await import('./goals/engine/clear-goals.ts')).clearGoals(connection);
+export async function clearGoals(connection: GoalConnection): Promise<'throwaway' | 'objects'> {
+  if (await connection.throwaway?.remove()) return 'throwaway';
+  await (await import('./goals/engine/clear-goals.ts')).clearGoals(connection);
+  return 'objects';
 }
 
 /** Returns the named goal's view of the cluster. */

@@ -92,14 +92,12 @@ async function trial(
   await waitForBacklog(cluster);
   const agents = await restartSurveyor(cluster);
   if (typeof agents === 'string') return agents;
-  if (await isExempt(cluster, agents[0]!))
-    return t(
-      "The lists from `surveyor` are exempt from flow control, so nothing would stop them from exhausting a real apiserver's memory.",
-    );
+  const exemption = await checkNotExempt(cluster, agents[0]!);
+  if (exemption) return exemption;
   report(t('Watching `signals` for {seconds} seconds …', { seconds: watchSeconds }));
   const relapse = await watchFor(cluster, watchSeconds, async () =>
     (await isDeskServing(cluster, 'signals'))
-      ? undefined
+      ? checkNotExempt(cluster, agents[0]!)
       : t("`signals` stopped serving again, because it couldn't renew its Lease in time."),
   );
   if (relapse) return relapse;
@@ -172,7 +170,10 @@ async function checkListed(cluster: GoalCluster, pod: Stored<Pod>): Promise<stri
   });
 }
 
-async function isExempt(cluster: GoalCluster, { spec }: Stored<Pod>): Promise<boolean> {
+async function checkNotExempt(
+  cluster: GoalCluster,
+  { spec }: Stored<Pod>,
+): Promise<string | undefined> {
   const { namespace } = cluster;
   const config = new FlowConfig(
     (await cluster.list('flowschemas')) as FlowSchema[],
@@ -181,7 +182,10 @@ async function isExempt(cluster: GoalCluster, { spec }: Stored<Pod>): Promise<bo
   const name = serviceAccountUser(namespace, spec?.serviceAccountName ?? 'default');
   const user = { name, uid: '', groups: getImplicitGroups(name), extra: {} };
   const request = getRequestAttributes(user, { verb: 'list', resource: 'configmaps', namespace });
-  return config.classify(request).isExempt;
+  if (!config.classify(request).isExempt) return undefined;
+  return t(
+    "The lists from `surveyor` are exempt from flow control, so nothing would stop them from exhausting a real apiserver's memory.",
+  );
 }
 
 function createSurveyor(cluster: GoalCluster): Promise<void> {

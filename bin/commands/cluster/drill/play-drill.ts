@@ -19,7 +19,7 @@ import {
 export interface ActiveGoal {
   readonly check: GoalCheck;
   /** Removes the goal's objects from the cluster. */
-  cleanUp(): Promise<void>;
+  cleanUp(): Promise<unknown>;
 }
 
 /** The drill's dependencies, which tests replace with fakes. */

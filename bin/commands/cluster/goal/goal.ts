@@ -117,11 +117,11 @@ async function listGoals(
 }
 
 async function leaveGoal(options: ClusterOptions): Promise<ExitCode> {
-  const throwaway = await getThrowawayCluster(findWorkspaceRoot(options));
-  const message = throwaway.goal
-    ? t("The goal's throwaway cluster has been deleted. Your own cluster hasn't changed.")
-    : t('No goal is set up on your cluster now. Your own objects are still there.');
-  await withGoalErrors(clearGoals(await connectGoal(options)));
+  const removed = await withGoalErrors(clearGoals(await connectGoal(options)));
+  const message =
+    removed === 'throwaway'
+      ? t("The goal's throwaway cluster has been deleted. Your own cluster hasn't changed.")
+      : t('No goal is set up on your cluster now. Your own objects are still there.');
   print(`${message}\n`);
   return exitCode.success;
 }
