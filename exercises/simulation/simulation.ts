@@ -57,6 +57,11 @@ export interface Choice {
   readonly label: string;
   /** Why the choice is unavailable. Absent if it's available. */
   readonly why?: string;
+  /**
+   * The name of the one node, Pod, card or table row that the choice acts on, as the frame spells
+   * it. For a Raft member, it's the id. The site offers the choice there, in the picture.
+   */
+  readonly target?: string;
 }
 
 /** What the user sees at one moment. */
