@@ -112,12 +112,16 @@ async function placeInSharedSandbox(
   return { id: 'the cluster', entry, files, timeLimitMs: sharedSandboxTimeLimitMs };
 }
 
+/** A step can do far more than a test, such as syncing 10,000 Services. */
+const stepLimitFactor = 3;
+
 /** Compiles the learner's file for a sandbox of its own. Throws MissingPartError. */
 export function loadLearnerPart(exercise: Exercise, root: string): Promise<LearnerPartCode> {
   return requireReadable(exercise, async () => {
     const submission = new Submission(root, exercise.file);
     const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
-    return { id: exercise.id, entry, files: submission, timeLimitMs: exercise.timeLimitMs };
+    const timeLimitMs = exercise.timeLimitMs * stepLimitFactor;
+    return { id: exercise.id, entry, files: submission, timeLimitMs };
   });
 }
 
