@@ -142,7 +142,8 @@ const groups = [
 for (const [{ exercises, maxMutants }, tier] of splitCases(groups))
   it(`${exercises.length} exercises get the same verdicts in a shared sandbox as in fresh ones, in any order`, {
     ...tier,
-    timeout: 3_600_000,
+    // Grading every mutant twice takes more than an hour on two cores.
+    timeout: 10_800_000,
   }, async () => {
     const texts = (
       await Promise.all(exercises.map((each) => listSolutions(each, maxMutants)))
