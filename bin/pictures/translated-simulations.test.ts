@@ -1,10 +1,14 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { seededRandom } from 'course/kit';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { getStoryOwner } from '../../cluster/index.ts';
 import { readCompleteChinese } from '../../content/testing/complete-chinese.ts';
-import { storyId } from '../../exercises/index.ts';
+import { listLessonSimulations, readCatalog, storyId } from '../../exercises/index.ts';
 import { courseRoot, type SimulationFrame, type SimulationInput } from '../../grader/index.ts';
+import { loadSimulation } from '../../grader/simulation/load-simulation.ts';
+import { loadSimulationCode } from '../../grader/simulation/simulation-code.ts';
 import {
   getSentences,
   readReference,
@@ -15,23 +19,25 @@ import { type MessageCatalog, setMessages } from '../../text/messages.ts';
 
 const chinese = readCompleteChinese();
 const harness = new SimulationHarness();
-const translatable = [
-  'start/warm-up',
-  'scheduler/node-resources-fit',
-  'kubelet/compute-pod-actions',
-  'proxy/service-proxy',
-  'apiserver/registry',
-  'etcd/mvcc-store',
-  storyId,
+const owners = [
+  ...readCatalog(courseRoot).filter(({ id, simulation }) => simulation === id),
+  ...listLessonSimulations(courseRoot),
+  getStoryOwner(courseRoot),
 ];
+const translatable: string[] = [];
+for (const owner of owners)
+  if (loadSimulation((await loadSimulationCode(owner)).code).isTranslatable)
+    translatable.push(owner.id);
 /** Messages from Kubernetes and etcd, which stay English. */
 const upstreamPattern =
-  /(\b4\d\d\b|RBAC:|RoleBinding|spec\.replicas|mvcc:|\d nodes are available).*/;
+  /(\b4\d\d\b|RBAC:|RoleBinding|spec\.replicas|mvcc:|\d nodes are available|node\(s\)).*/;
+/** So do kubectl commands. */
+const commandPattern = /(kubectl |^(?=get |scale deploy |delete ns ))[a-z][ -~]*/;
 
 afterEach(() => setMessages(undefined));
 
 function open(id: string, learnerFiles?: Record<string, string>) {
-  return harness.open(id === storyId ? getStoryOwner(courseRoot) : id, learnerFiles);
+  return harness.open(owners.find((owner) => owner.id === id)!, learnerFiles);
 }
 
 /** Plays the open simulation with an occasional random choice. */
@@ -72,19 +78,14 @@ function listTexts(frame: SimulationFrame): string[] {
   return [...frame.sentences, frame.chapter ?? '', ...choices, ...listRows(frame), ...panels];
 }
 
-describe.each(translatable)('%s in Chinese', (id) => {
-  it('takes the same course as in English', async () => {
-    await open(id);
-    expect((await play(chinese)).map(withoutText)).toEqual(
-      (await play(undefined)).map(withoutText),
-    );
-  });
-
-  it('has no English phrases or unfilled placeholders, and fits the screen', async () => {
+it.each(translatable)(
+  '%s takes the same course in Chinese, with no English left, and fits the screen',
+  async (id) => {
     await open(id);
     const frames = await play(chinese);
+    expect(frames.map(withoutText)).toEqual((await play(undefined)).map(withoutText));
     const texts = [...new Set(frames.flatMap(listTexts))].map((text) =>
-      text.replace(upstreamPattern, ''),
+      text.replace(upstreamPattern, '').replace(commandPattern, ''),
     );
     expect(
       texts.filter((text) => /([a-z]{2,} ){2}[a-z]{2}|\b(the|is|and|of)\b|\{\w+\}|::/i.test(text)),
@@ -94,8 +95,8 @@ describe.each(translatable)('%s in Chinese', (id) => {
     expect(
       frames.flatMap(({ choices }) => choices).filter(({ label }) => widthOf(label) > 33),
     ).toEqual([]);
-  });
-});
+  },
+);
 
 it.each(['etcd/mvcc-store', storyId])(
   "%s is just as Chinese with the learner's code",
@@ -115,7 +116,17 @@ it("explains a failure of the learner's code in Chinese", async () => {
 });
 
 it("plays a simulation that isn't translatable wholly in English", async () => {
-  const id = 'scheduler/gang-scheduling';
-  await harness.open({ id, dir: join(courseRoot, 'exercises', id) });
-  expect(await play(chinese, 20)).toEqual(await play(undefined, 20));
+  const dir = mkdtempSync(join(tmpdir(), 'course-english-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  writeFileSync(
+    join(dir, 'simulation.ts'),
+    `import { joinWithAnd } from '#simulation';
+    const frame = () => ({ sentences: [joinWithAnd(['a', 'b'])], picture: [] });
+    export const simulation = {
+      uses: ['start/warm-up'],
+      begin: () => ({ choices: () => [], frame }),
+    };`,
+  );
+  await harness.open({ id: 'start/english', dir });
+  expect(getSentences(await play(chinese, 1))).toEqual(['a and b']);
 });

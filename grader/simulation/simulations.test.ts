@@ -157,6 +157,15 @@ describe('the scheduler simulation', () => {
     expect(getSentences(after)).toContainEqual(expect.stringMatching(/requeued/));
   });
 
+  it('has a table row named after each node, where the site can offer its choices', async () => {
+    const [frame] = await (await openScheduler()).begin(1);
+    const rows = ['a', 'b', 'c', 'd'].map((text) => [
+      [{ text }],
+      ...Array(5).fill(expect.anything()),
+    ]);
+    expect(frame!.panels!.at(-1)).toMatchObject({ kind: 'table', rows });
+  });
+
   it("applies the user's weight to the next score", async () => {
     const narration = await play(await openScheduler(), 1, 'more-room', /passes/);
     expect(narration).toContainEqual(expect.stringMatching(/room \d+ times 2, for a total of/));

@@ -5,10 +5,12 @@ import {
   type Choice,
   type Drawing,
   type Frame,
-  formatList,
+  joinSentences,
+  joinWithAnd,
   line,
   type SimulationRun,
   span,
+  t,
 } from '#simulation';
 import { ClusterObjects, type DbPod } from './cluster-objects.ts';
 import type { DnsServer, DnsServerPart } from './dns-server-part.ts';
@@ -28,7 +30,9 @@ export class DnsWorld implements SimulationRun {
   readonly #random: Random;
   readonly #answers: Answer[] = [];
   #lastHostNumber = 6;
-  #narration = ['The Service web has a cluster IP. The Service db is headless and has three Pods.'];
+  #narration = [
+    t('The Service web has a cluster IP. The Service db is headless and has three Pods.'),
+  ];
 
   constructor(Server: DnsServerPart['ClusterDns'], random: Random) {
     this.#server = new Server(this.#objects.listers);
@@ -47,12 +51,22 @@ export class DnsWorld implements SimulationRun {
   choices(): Choice[] {
     const { webClusterIP, dbPods } = this.#objects;
     return [
-      { id: 'web', label: webClusterIP ? 'delete the Service web' : 'create the Service web' },
+      {
+        id: 'web',
+        label: webClusterIP ? t('delete the Service web') : t('create the Service web'),
+        target: 'Service web',
+      },
       ...dbPods.map(({ name, isReady }) => ({
         id: name,
-        label: isReady ? `make ${name} fail its probe` : `let ${name} pass its probe`,
+        label: isReady
+          ? t('make {name} fail its probe', { name })
+          : t('let {name} pass its probe', { name }),
+        target: `Pod ${name}`,
       })),
-      ...names.map((name) => ({ id: `ask-${name.replace('.', '-')}`, label: `look up ${name}` })),
+      ...names.map((name) => ({
+        id: `ask-${name.replace('.', '-')}`,
+        label: t('look up {name}', { name }),
+      })),
     ];
   }
 
@@ -77,28 +91,42 @@ export class DnsWorld implements SimulationRun {
     this.#answers.splice(7);
     const answer =
       addresses.length > 0
-        ? `The answer is ${formatList(addresses)}.`
-        : `${status}: no such name exists.`;
-    this.#narration.push(`A client looks up ${name}. ${answer}`);
+        ? t('The answer is {addresses}.', { addresses: joinWithAnd(addresses) })
+        : t('{status}: no such name exists.', { status });
+    this.#narration.push(joinSentences([t('A client looks up {name}.', { name }), answer]));
   }
 
   /** Replaces a Pod. The new one has the same name but a different address. */
   #replace(pod: DbPod): void {
     pod.address = `10.0.0.${this.#nextHostNumber()}`;
     pod.isReady = true;
-    this.#narration.push(`The Pod ${pod.name} is replaced. The new one has ${pod.address}.`);
+    this.#narration.push(
+      t('The Pod {name} is replaced. The new one has {address}.', {
+        name: pod.name,
+        address: pod.address,
+      }),
+    );
   }
 
   #toggleReady(pod: DbPod): void {
     pod.isReady = !pod.isReady;
-    this.#narration.push(`The Pod ${pod.name} is ${pod.isReady ? 'ready again' : 'not ready'}.`);
+    const { name } = pod;
+    this.#narration.push(
+      pod.isReady
+        ? t('The Pod {name} is ready again.', { name })
+        : t('The Pod {name} is not ready.', { name }),
+    );
   }
 
   #toggleWebService(): void {
     const exists = this.#objects.webClusterIP !== undefined;
-    this.#objects.webClusterIP = exists ? undefined : `10.96.0.${this.#nextHostNumber()}`;
-    const created = `You create the Service web. It gets the cluster IP ${this.#objects.webClusterIP}.`;
-    this.#narration.push(exists ? 'You delete the Service web.' : created);
+    const address = exists ? undefined : `10.96.0.${this.#nextHostNumber()}`;
+    this.#objects.webClusterIP = address;
+    this.#narration.push(
+      address
+        ? t('You create the Service web. It gets the cluster IP {address}.', { address })
+        : t('You delete the Service web.'),
+    );
   }
 
   #nextHostNumber(): number {
@@ -108,18 +136,18 @@ export class DnsWorld implements SimulationRun {
 
   #draw(): Drawing {
     const { webClusterIP, dbPods } = this.#objects;
-    const web = span(webClusterIP ?? 'deleted', webClusterIP ? 'plain' : 'bad');
+    const web = span(webClusterIP ?? t('service::deleted'), webClusterIP ? 'plain' : 'bad');
     const pods = dbPods.map(({ name, address, isReady }) => ({
       name: `Pod ${name}`,
-      facts: line(address, isReady ? span('ready', 'good') : span('not ready', 'bad')),
+      facts: line(address, isReady ? span(t('pod::ready'), 'good') : span(t('not ready'), 'bad')),
     }));
-    const header = [span('Answers, newest first', 'strong')];
+    const header = [span(t('Answers, newest first'), 'strong')];
     const rows = this.#answers.map(({ name, text }, age) =>
       [name, text].map((cell) => span(cell, age === 0 ? 'accent' : 'dim')),
     );
 
     const canvas = new Canvas();
-    canvas.put(0, 0, 'Objects', 'strong');
+    canvas.put(0, 0, t('dns::Objects'), 'strong');
     canvas.put(0, 2, `Service web   ${web.text}`, web.tone);
     canvas.put(0, 4, 'Service db    headless');
     canvas.putRows(

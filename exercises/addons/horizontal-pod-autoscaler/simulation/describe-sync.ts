@@ -1,5 +1,5 @@
 import type { HorizontalPodAutoscalerStatus } from 'course/kit';
-import { pluralize } from '#simulation';
+import { plural, t } from '#simulation';
 
 /** Describes what the autoscaler measured in one sync, what it did and why. */
 export function describeSync(
@@ -8,30 +8,64 @@ export function describeSync(
   status: HorizontalPodAutoscalerStatus | undefined,
   isStarting: boolean,
 ): string[] {
-  const reasons = (status?.conditions ?? []).map(({ reason }) => reason);
-  if (before === 0) return ['web is scaled to 0, so the autoscaler does nothing.'];
+  if (before === 0) return [t('web is scaled to 0, so the autoscaler does nothing.')];
   const utilization = status?.currentMetrics?.[0]?.resource?.current.averageUtilization;
   if (utilization === undefined)
-    return ['There are no metrics, so the autoscaler changes nothing.'];
-  const measured = `The Pods are at ${utilization}%, and the target is 50%.`;
-  const isLimited = reasons.includes('ScaleUpLimit') || reasons.includes('TooManyReplicas');
-  if (after !== before)
-    return [
-      measured,
-      `The autoscaler scales web from ${before} to ${pluralize(after, 'Pod')}${isLimited ? ', the most that is allowed right now' : ''}.`,
-    ];
+    return [t('There are no metrics, so the autoscaler changes nothing.')];
+  const reasons = (status?.conditions ?? []).map(({ reason }) => reason);
+  return [
+    t('The Pods are at {utilization}%, and the target is 50%.', { utilization }),
+    after === before
+      ? explainNoChange(after, utilization, reasons, isStarting)
+      : describeScaling(before, after, reasons),
+  ];
+}
+
+type Reasons = readonly (string | undefined)[];
+
+function describeScaling(before: number, after: number, reasons: Reasons): string {
+  if (reasons.includes('ScaleUpLimit') || reasons.includes('TooManyReplicas'))
+    return plural(
+      'The autoscaler scales web from {before} to {count} Pod, the most that is allowed right now.',
+      'The autoscaler scales web from {before} to {count} Pods, the most that is allowed right now.',
+      after,
+      { before },
+    );
+  return plural(
+    'The autoscaler scales web from {before} to {count} Pod.',
+    'The autoscaler scales web from {before} to {count} Pods.',
+    after,
+    { before },
+  );
+}
+
+function explainNoChange(
+  count: number,
+  utilization: number,
+  reasons: Reasons,
+  isStarting: boolean,
+): string {
   if (reasons.includes('ScaleDownStabilized'))
-    return [
-      measured,
-      `${pluralize(after, 'Pod')} ${after === 1 ? 'was' : 'were'} needed in the last minute, so none is removed yet.`,
-    ];
+    return plural(
+      '{count} Pod was needed in the last minute, so none is removed yet.',
+      '{count} Pods were needed in the last minute, so none is removed yet.',
+      count,
+    );
   if (Math.abs(utilization - 50) <= 5)
-    return [measured, 'That is within the tolerance, so nothing changes.'];
+    return t('That is within the tolerance, so nothing changes.');
   if (isStarting)
-    return [measured, 'A new Pod is still starting. It counts as idle, so nothing changes yet.'];
+    return t('A new Pod is still starting. It counts as idle, so nothing changes yet.');
   if (reasons.includes('TooFewReplicas'))
-    return [measured, `web must keep at least ${pluralize(after, 'Pod')}.`];
+    return plural(
+      'web must keep at least {count} Pod.',
+      'web must keep at least {count} Pods.',
+      count,
+    );
   if (reasons.includes('TooManyReplicas'))
-    return [measured, `web has reached its limit of ${pluralize(after, 'Pod')}.`];
-  return [measured, `${after} × ${utilization} / 50 still rounds up to ${after}.`];
+    return plural(
+      'web has reached its limit of {count} Pod.',
+      'web has reached its limit of {count} Pods.',
+      count,
+    );
+  return t('{count} × {utilization} / 50 still rounds up to {count}.', { count, utilization });
 }

@@ -3,9 +3,11 @@ import {
   Canvas,
   type Drawing,
   type Interval,
+  msg,
   type Panel,
-  pluralize,
+  plural,
   span,
+  t,
   type Tone,
 } from '#simulation';
 
@@ -21,9 +23,9 @@ export interface Sample {
 const [left, maxShownSamples, samplesPerWindow] = [5, 60, 5];
 const minAxisSamples = 20;
 const states = {
-  needed: { symbol: '█', ...span('needed', 'good') },
-  spare: { symbol: '░', ...span('not needed', 'dim') },
-  missing: { symbol: 'o', ...span('missing', 'bad') },
+  needed: { symbol: '█', ...span(msg('load::needed'), 'good') },
+  spare: { symbol: '░', ...span(msg('load::not needed'), 'dim') },
+  missing: { symbol: 'o', ...span(msg('load::missing'), 'bad') },
 };
 const levels = Array.from({ length: maxPods }, (_, i) => i + 1);
 
@@ -33,16 +35,19 @@ const levels = Array.from({ length: maxPods }, (_, i) => i + 1);
  */
 export function drawLoad(samples: readonly Sample[], load: number, needed: number): Drawing {
   const shown = samples.slice(-maxShownSamples);
-  const title = `load ${load}m`;
-  const facts = [`needs ${pluralize(needed, 'Pod')}`, `has ${shown.at(-1)?.replicas ?? 0}`];
+  const title = formatLoad(load);
+  const facts = [
+    plural('needs {count} Pod', 'load::needs {count} Pods', needed),
+    t('load::has {count}', { count: shown.at(-1)?.replicas ?? 0 }),
+  ];
   const windowStart = Math.max(0, shown.length - samplesPerWindow);
 
   const canvas = new Canvas();
   canvas.putRows([1, 16, 32], 0, [[span(title, 'strong'), ...facts]]);
   const legend = Object.values(states).map(({ symbol, text, tone }) =>
-    span(`${symbol} ${text}`, tone),
+    span(`${symbol} ${t(text)}`, tone),
   );
-  canvas.putRows([1, 22, 34, 50], 1, [[span('─ the last minute', 'accent'), ...legend]]);
+  canvas.putRows([1, 22, 34, 50], 1, [[span(`─ ${t('the last minute')}`, 'accent'), ...legend]]);
   canvas.put(left + windowStart, 2, '─'.repeat(shown.length - windowStart), 'accent');
   for (const level of levels) {
     canvas.put(1, 2 + level, String(level).padStart(2), 'dim');
@@ -55,18 +60,26 @@ export function drawLoad(samples: readonly Sample[], load: number, needed: numbe
   };
 }
 
+/** Returns the name of the card that shows the load. */
+export function formatLoad(load: number): string {
+  return t('load {load}m', { load });
+}
+
 function buildChart(samples: readonly Sample[], windowStart: number): Panel {
   return {
     kind: 'timeline',
     range: { from: 0, to: Math.max(minAxisSamples, samples.length + 1) },
-    axis: 'time',
-    ticks: [{ at: samples.length - 0.5, ...span('now', 'dim') }],
+    axis: t('axis::time'),
+    ticks: [{ at: samples.length - 0.5, ...span(t('axis::now'), 'dim') }],
     tracks: levels.toReversed().map((level) => ({
-      label: span(pluralize(level, 'Pod'), 'dim'),
+      label: span(plural('{count} Pod', '{count} Pods', level), 'dim'),
       bars: listBars(samples, level),
     })),
     shadedUntil: windowStart,
-    legend: { bars: Object.values(states), note: 'shaded: over a minute ago' },
+    legend: {
+      bars: Object.values(states).map((state) => ({ ...state, text: t(state.text) })),
+      note: t('shaded: over a minute ago'),
+    },
   };
 }
 

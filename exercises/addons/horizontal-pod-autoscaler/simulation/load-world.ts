@@ -9,10 +9,10 @@ import {
   seededRandom,
 } from 'course/kit';
 import type { HorizontalPodAutoscalerParts } from '#exercise/addons/horizontal-pod-autoscaler';
-import { type Choice, createChoice, type Frame, type SimulationRun } from '#simulation';
+import { type Choice, createChoice, type Frame, type SimulationRun, t } from '#simulation';
 import { SmallCluster } from '#small-cluster';
 import { describeSync } from './describe-sync.ts';
-import { drawLoad, maxPods, type Sample } from './load-picture.ts';
+import { drawLoad, formatLoad, maxPods, type Sample } from './load-picture.ts';
 
 /** The exports of the exercise's module that this simulation uses. */
 export interface AutoscalerPart {
@@ -41,7 +41,7 @@ export class LoadWorld implements SimulationRun {
   #load = 400;
   #hasMetrics = true;
   #samples: Sample[] = [];
-  #narration = ['One Pod has a load of 400m, which is 0.4 cores. It should use 0.5 cores.'];
+  #narration = [t('One Pod has a load of 400m, which is 0.4 cores. It should use 0.5 cores.')];
 
   constructor(part: AutoscalerPart, seed: number) {
     this.#part = part;
@@ -69,14 +69,27 @@ export class LoadWorld implements SimulationRun {
 
   choices(): Choice[] {
     const isScaledToZero = this.#replicas === 0;
+    const target = formatLoad(this.#load);
     return [
-      createChoice('more', 'double the load', this.#load >= 4000 ? 'The load is high enough.' : ''),
-      createChoice('none', 'stop the load', this.#load === 0 ? 'There is no load.' : ''),
+      {
+        ...createChoice(
+          'more',
+          t('double the load'),
+          this.#load >= 4000 && t('The load is high enough.'),
+        ),
+        target,
+      },
+      {
+        ...createChoice('none', t('stop the load'), this.#load === 0 && t('There is no load.')),
+        target,
+      },
       this.#hasMetrics
-        ? createChoice('stop-metrics', 'stop the metrics server')
-        : createChoice('start-metrics', 'start the metrics server'),
-      createChoice('crash', 'crash the autoscaler'),
-      isScaledToZero ? createChoice('on', 'scale web to 1') : createChoice('off', 'scale web to 0'),
+        ? createChoice('stop-metrics', t('stop the metrics server'))
+        : createChoice('start-metrics', t('start the metrics server')),
+      createChoice('crash', t('crash the autoscaler')),
+      isScaledToZero
+        ? createChoice('on', t('scale web to 1'))
+        : createChoice('off', t('scale web to 0')),
     ];
   }
 
@@ -95,22 +108,24 @@ export class LoadWorld implements SimulationRun {
     switch (id) {
       case 'more':
         this.#load = Math.max(500, 2 * this.#load);
-        return `The load is now ${this.#load}m.`;
+        return t('The load is now {load}m.', { load: this.#load });
       case 'none':
         this.#load = 0;
-        return 'The clients leave, and the load drops to zero.';
+        return t('The clients leave, and the load drops to zero.');
       case 'stop-metrics':
         this.#hasMetrics = false;
-        return 'The metrics server stops, so the usage of the Pods is unknown.';
+        return t('The metrics server stops, so the usage of the Pods is unknown.');
       case 'start-metrics':
         this.#hasMetrics = true;
-        return 'The metrics server is back.';
+        return t('The metrics server is back.');
       case 'crash':
         this.#controller = this.#startController();
-        return 'The autoscaler crashes. A new one starts, with no memory of earlier recommendations.';
+        return t(
+          'The autoscaler crashes. A new one starts, with no memory of earlier recommendations.',
+        );
       default:
         this.#scale(id === 'on' ? 1 : 0);
-        return `You scale web to ${this.#replicas}.`;
+        return t('You scale web to {count}.', { count: this.#replicas });
     }
   }
 
@@ -118,9 +133,13 @@ export class LoadWorld implements SimulationRun {
     if (this.#random.intn(8) > 0) return [];
     const load = [300, 900, 1800, 3200][this.#random.intn(4)]!;
     if (load === this.#load) return [];
-    const verb = load > this.#load ? 'rises' : 'falls';
+    const isRising = load > this.#load;
     this.#load = load;
-    return [`The load ${verb} to ${load}m.`];
+    return [
+      isRising
+        ? t('The load rises to {load}m.', { load })
+        : t('The load falls to {load}m.', { load }),
+    ];
   }
 
   /** The number of Pods that would bring utilization to 50%. */

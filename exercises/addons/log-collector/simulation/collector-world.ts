@@ -7,9 +7,12 @@ import {
   createChoice,
   type Drawing,
   type Frame,
-  formatList,
+  joinSentences,
+  joinWithAnd,
+  plural,
   type SimulationRun,
   span,
+  t,
 } from '#simulation';
 import { Checkpoints, Disk, parseLineNumbers, Store } from './fakes.ts';
 
@@ -40,7 +43,7 @@ export class CollectorWorld implements SimulationRun {
   readonly #checkpoints = new Checkpoints();
   #collector: Collector;
   #printed = 0;
-  #narration = ["The container hasn't printed anything yet."];
+  #narration = [t("The container hasn't printed anything yet.")];
 
   constructor(collector: CollectorPart['LogCollector'], random: Random) {
     this.#Collector = collector;
@@ -56,28 +59,35 @@ export class CollectorWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const { length } = this.#disk.files;
+    const { files } = this.#disk;
     const isFull = this.#store.isFull;
     return [
       createChoice(
         'crash',
-        'crash after the next delivery',
-        isFull && 'Nothing is delivered while the store rejects lines.',
+        t('crash after the next delivery'),
+        isFull && t('Nothing is delivered while the store rejects lines.'),
       ),
       {
         id: 'store',
-        label: isFull ? 'let the store accept lines again' : 'make the store reject lines',
+        label: isFull ? t('let the store accept lines again') : t('make the store reject lines'),
+        target: t('logs::store'),
       },
-      createChoice(
-        'rename',
-        'rotate the log file',
-        length >= maxFiles && 'There is no room for more files. Delete one first.',
-      ),
-      createChoice(
-        'delete',
-        'delete the oldest file',
-        length === 1 && 'The container is still writing to it.',
-      ),
+      {
+        ...createChoice(
+          'rename',
+          t('rotate the log file'),
+          files.length >= maxFiles && t('There is no room for more files. Delete one first.'),
+        ),
+        target: formatFileName(files.at(-1)!.id),
+      },
+      {
+        ...createChoice(
+          'delete',
+          t('delete the oldest file'),
+          files.length === 1 && t('The container is still writing to it.'),
+        ),
+        target: formatFileName(files[0]!.id),
+      },
     ];
   }
 
@@ -88,8 +98,11 @@ export class CollectorWorld implements SimulationRun {
     else if (id === 'delete') this.#deleteOldestFile();
     else {
       this.#store.isFull = !this.#store.isFull;
-      const now = this.#store.isFull ? 'now rejects all lines' : 'accepts lines again';
-      this.#narration.push(`The store ${now}.`);
+      this.#narration.push(
+        this.#store.isFull
+          ? t('The store now rejects all lines.')
+          : t('The store accepts lines again.'),
+      );
     }
   }
 
@@ -105,7 +118,7 @@ export class CollectorWorld implements SimulationRun {
   #print(count: number): void {
     const lines = Array.from({ length: count }, () => ++this.#printed);
     for (const line of lines) this.#disk.print(line);
-    this.#narration.push(`The container prints ${formatLineNumbers(lines)}.`);
+    this.#narration.push(t('The container prints {lines}.', { lines: formatLineNumbers(lines) }));
   }
 
   #collect(): void {
@@ -113,10 +126,12 @@ export class CollectorWorld implements SimulationRun {
     const lines = this.#store.takeNew();
     if (lines.length > 0)
       this.#narration.push(
-        `The collector delivers ${formatLineNumbers(lines)}. Then it saves a checkpoint.`,
+        t('The collector delivers {lines}. Then it saves a checkpoint.', {
+          lines: formatLineNumbers(lines),
+        }),
       );
     else if (this.#store.isFull)
-      this.#narration.push('The store rejects the lines, so the checkpoint stays put.');
+      this.#narration.push(t('The store rejects the lines, so the checkpoint stays put.'));
   }
 
   /** Prints a line, then crashes the collector between delivering it and saving the checkpoint. */
@@ -131,25 +146,30 @@ export class CollectorWorld implements SimulationRun {
     this.#disk.isOff = false;
     this.#collector = this.#start();
     const lines = this.#store.takeNew();
-    const delivery = lines.length > 0 ? `delivers ${formatLineNumbers(lines)}` : 'delivers nothing';
     this.#narration.push(
-      `The collector ${delivery} and crashes before it can save a checkpoint.`,
-      'A new collector starts. It knows only the old checkpoint.',
+      lines.length > 0
+        ? t('The collector delivers {lines} and crashes before it can save a checkpoint.', {
+            lines: formatLineNumbers(lines),
+          })
+        : t('The collector delivers nothing and crashes before it can save a checkpoint.'),
+      t('A new collector starts. It knows only the old checkpoint.'),
     );
   }
 
   #rotate(): void {
     if (this.#disk.files.length >= maxFiles) this.#deleteOldestFile();
     this.#disk.rotate();
-    this.#narration.push('The file is renamed, and the container writes to a new one.');
+    this.#narration.push(t('The file is renamed, and the container writes to a new one.'));
   }
 
   #deleteOldestFile(): void {
     const { text } = this.#disk.files.shift()!;
     const lost = parseLineNumbers(text).filter((line) => !this.#store.lines.includes(line));
     const loss =
-      lost.length > 0 ? ` The collector hadn't delivered ${formatLineNumbers(lost)}.` : '';
-    this.#narration.push(`The oldest file is deleted.${loss}`);
+      lost.length > 0
+        ? t("The collector hadn't delivered {lines}.", { lines: formatLineNumbers(lost) })
+        : '';
+    this.#narration.push(joinSentences([t('The oldest file is deleted.'), loss]));
   }
 
   #draw(): Drawing {
@@ -160,23 +180,27 @@ export class CollectorWorld implements SimulationRun {
       const lines = parseLineNumbers(text).map((line) =>
         line === readLines?.at(-1) ? `${line}◀` : String(line),
       );
-      return [span(`file ${id}`, 'dim'), lines.join(' ')];
+      return [span(formatFileName(id), 'dim'), lines.join(' ')];
     });
     const stored = this.#store.lines.slice(-maxShownLines).join(' ');
     const { missing, twice } = this.#countProblems();
-    const problems = span(`lost: ${missing}   twice: ${twice}`, missing > 0 ? 'bad' : 'plain');
-    const legend = '◀ checkpoint: read up to here';
+    const lost = span(t('lost: {count}', { count: missing }), missing > 0 ? 'bad' : 'plain');
+    const duplicated = t('twice: {count}', { count: twice });
+    const problems = span(`${lost.text}   ${duplicated}`, lost.tone);
+    const legend = `◀ ${t('checkpoint: read up to here')}`;
 
     const canvas = new Canvas();
     canvas.putRows([1, 12], 0, files);
-    canvas.putRows([1, 12], maxFiles + 1, [[span('store', 'dim'), span(stored, 'strong')]]);
+    canvas.putRows([1, 12], maxFiles + 1, [
+      [span(t('logs::store'), 'dim'), span(stored, 'strong')],
+    ]);
     canvas.putRows([1, 30], maxFiles + 3, [[problems, span(legend, 'dim')]]);
     return {
       picture: canvas.lines(),
       panels: [
         { kind: 'table', widths: [1, 5], rows: files, legend: [legend] },
-        banner('store', stored),
-        banner('lines', span(`lost: ${missing}`, problems.tone), `twice: ${twice}`),
+        banner(t('logs::store'), stored),
+        banner(t('logs::lines'), lost, duplicated),
       ],
     };
   }
@@ -195,5 +219,11 @@ export class CollectorWorld implements SimulationRun {
 }
 
 function formatLineNumbers(lines: readonly number[]): string {
-  return `${lines.length === 1 ? 'line' : 'lines'} ${formatList(lines.map(String))}`;
+  return plural('line {numbers}', 'logs::lines {numbers}', lines.length, {
+    numbers: joinWithAnd(lines.map(String)),
+  });
+}
+
+function formatFileName(id: string): string {
+  return t('logs::file {id}', { id });
 }

@@ -11,10 +11,12 @@ import {
   type Frame,
   type Line,
   line,
+  padText,
   type Panel,
   type SimulationRun,
   type Span,
   span,
+  t,
 } from '#simulation';
 import { type Command, commands } from './commands.ts';
 import { resourceLists } from './resource-lists.ts';
@@ -30,6 +32,8 @@ export interface RequestPart {
     name: string,
   ): string | undefined;
 }
+
+const stageColumns = 13;
 
 /** A command and the results of the stages it has been through so far. */
 interface CommandProgress {
@@ -47,7 +51,7 @@ export class RequestWorld implements SimulationRun {
   readonly #part: RequestPart;
   readonly #random: Random;
   #progress: CommandProgress | undefined;
-  #narration = "You're in the shop namespace. You haven't run anything yet.";
+  #narration = t("You're in the shop namespace. You haven't run anything yet.");
 
   constructor(part: RequestPart, seed: number) {
     this.#part = part;
@@ -81,7 +85,7 @@ export class RequestWorld implements SimulationRun {
 
   #startCommand(command: Command): void {
     this.#progress = { command };
-    this.#narration = `You run: kubectl ${command.text}.`;
+    this.#narration = t('You run: kubectl {command}.', { command: command.text });
   }
 
   #buildUrl(command: Command): void {
@@ -91,25 +95,34 @@ export class RequestWorld implements SimulationRun {
         ? ''
         : this.#part.findPath(resourceLists, resourceArg, 'shop', name);
     if (path === undefined) {
-      this.#progress = { command, result: 'no request' };
-      this.#narration = `kubectl can't find the word ${resourceArg} in the table, so it sends nothing.`;
+      this.#progress = { command, result: t('result::no request') };
+      this.#narration = t("kubectl can't find the word {word} in the table, so it sends nothing.", {
+        word: resourceArg!,
+      });
       return;
     }
     const url = `${path}${pathSuffix}`;
     this.#progress = { command, url };
-    const intro =
+    this.#narration =
       resourceArg === undefined
-        ? 'You supplied the path'
-        : `The word ${resourceArg} is in the table`;
-    this.#narration = `${intro}, so kubectl sends ${method} ${url}.`;
+        ? t('You supplied the path, so kubectl sends {method} {url}.', { method, url })
+        : t('The word {word} is in the table, so kubectl sends {method} {url}.', {
+            word: resourceArg,
+            method,
+            url,
+          });
   }
 
   #parseRequest(progress: CommandProgress, url: string): void {
     const info = this.#part.parseRequestInfo(progress.command.method, url);
     this.#progress = { ...progress, info };
+    const { verb } = info;
     this.#narration = info.isResourceRequest
-      ? `The apiserver finds the verb ${info.verb} and the resource ${formatResource(info)}.`
-      : `The apiserver finds the verb ${info.verb}. This path doesn't refer to a resource.`;
+      ? t('The apiserver finds the verb {verb} and the resource {resource}.', {
+          verb,
+          resource: formatResource(info),
+        })
+      : t("The apiserver finds the verb {verb}. This path doesn't refer to a resource.", { verb });
   }
 
   #findRow(progress: CommandProgress, info: RequestInfo): void {
@@ -125,13 +138,26 @@ function describeResult(
   row: APIResource | undefined,
 ): [result: string, explanation: string] {
   if (!info.isResourceRequest)
-    return ['no row needed', "This path doesn't need a row, so the apiserver responds right away."];
+    return [
+      t('result::no row needed'),
+      t("This path doesn't need a row, so the apiserver responds right away."),
+    ];
   const name = formatResource(info);
-  if (!row) return ['404', `The table has no row ${name}, so the apiserver responds with 404.`];
-  if (!row.verbs.includes(info.verb))
-    return ['405', `The row ${name} doesn't have the verb ${info.verb}, so the response is 405.`];
-  const nextStep = 'The apiserver goes ahead if a role allows it.';
-  return [`row ${row.name}`, `The row ${row.name} has the verb ${info.verb}. ${nextStep}`];
+  const { verb } = info;
+  if (!row)
+    return ['404', t('The table has no row {name}, so the apiserver responds with 404.', { name })];
+  if (!row.verbs.includes(verb))
+    return [
+      '405',
+      t("The row {name} doesn't have the verb {verb}, so the response is 405.", { name, verb }),
+    ];
+  return [
+    t('result::row {name}', { name: row.name }),
+    t('The row {name} has the verb {verb}. The apiserver goes ahead if a role allows it.', {
+      name: row.name,
+      verb,
+    }),
+  ];
 }
 
 function formatResource({ resource, subresource }: RequestInfo): string {
@@ -139,26 +165,32 @@ function formatResource({ resource, subresource }: RequestInfo): string {
 }
 
 function drawProgress({ command, url, info, result }: CommandProgress): Line[] {
-  const lines = [line('you run      ', span(`kubectl ${command.text}`, 'strong'))];
+  const row = (stage: string, text: Span) => line(padText(stage, stageColumns), text);
+  const lines = [row(t('stage::you run'), span(`kubectl ${command.text}`, 'strong'))];
   if (url !== undefined) {
     const [path = '', query] = url.split('?');
-    lines.push(line('kubectl      ', span(`${command.method} ${path}`, 'accent')));
-    if (query) lines.push(line('             ', span(`?${query}`, 'accent')));
+    lines.push(row('kubectl', span(`${command.method} ${path}`, 'accent')));
+    if (query) lines.push(row('', span(`?${query}`, 'accent')));
   }
   for (const [i, [field, value]] of listFields(info).entries())
-    lines.push(line(alignText([0, 13, 24], [i === 0 ? 'apiserver' : '', field, '']), value));
-  if (result !== undefined) lines.push(line('result       ', span(result, 'strong')));
+    lines.push(
+      line(alignText([0, stageColumns, 24], [i === 0 ? 'apiserver' : '', field, '']), value),
+    );
+  if (result !== undefined) lines.push(row(t('stage::result'), span(result, 'strong')));
   return lines;
 }
 
 function buildPanels({ command, url, info, result }: Partial<CommandProgress>): Panel[] {
-  const fields = listFields(info).map(([field, { text, tone }]) => span(`${field}: ${text}`, tone));
-  const steps = Object.entries({
-    'you run': command ? [span(`kubectl ${command.text}`, 'strong')] : [],
-    kubectl: command && url ? [span(`${command.method} ${url}`, 'accent')] : [],
-    apiserver: fields,
-    result: result ? [span(result, 'strong')] : [],
-  }).map(([name, facts], i) => ({
+  const fields = listFields(info).map(([field, { text, tone }]) =>
+    span(t('{field}: {value}', { field, value: text }), tone),
+  );
+  const stages: [name: string, facts: Span[]][] = [
+    [t('stage::you run'), command ? [span(`kubectl ${command.text}`, 'strong')] : []],
+    ['kubectl', command && url ? [span(`${command.method} ${url}`, 'accent')] : []],
+    ['apiserver', fields],
+    [t('stage::result'), result ? [span(result, 'strong')] : []],
+  ];
+  const steps = stages.map(([name, facts], i) => ({
     name,
     facts,
     ...(facts.length > 0 && { mark: span(String(i + 1), 'accent') }),
@@ -168,14 +200,14 @@ function buildPanels({ command, url, info, result }: Partial<CommandProgress>): 
 
 function listFields(info: RequestInfo | undefined): [field: string, value: Span][] {
   if (!info) return [];
-  const optional = (text: string) => (text === '' ? span('none', 'dim') : span(text));
-  return Object.entries({
-    verb: span(info.verb, 'strong'),
-    ...(info.isResourceRequest && {
-      resource: span(formatResource(info), 'strong'),
-      group: optional(info.apiGroup),
-      namespace: optional(info.namespace),
-      name: optional(info.name),
-    }),
-  });
+  const optional = (text: string) => (text === '' ? span(t('field::none'), 'dim') : span(text));
+  const verb: [string, Span] = [t('field::verb'), span(info.verb, 'strong')];
+  if (!info.isResourceRequest) return [verb];
+  return [
+    verb,
+    [t('field::resource'), span(formatResource(info), 'strong')],
+    [t('field::group'), optional(info.apiGroup)],
+    [t('field::namespace'), optional(info.namespace)],
+    [t('field::name'), optional(info.name)],
+  ];
 }

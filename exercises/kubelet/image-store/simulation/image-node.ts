@@ -6,7 +6,17 @@ import type {
   ResolveImage,
   StoredImage,
 } from 'course/kit';
-import { banner, type Drawing, formatList, line, padSpan, type Span, span } from '#simulation';
+import {
+  banner,
+  type Drawing,
+  joinWithAnd,
+  line,
+  padSpan,
+  padText,
+  type Span,
+  span,
+  t,
+} from '#simulation';
 
 /** The exports of the exercise's module that this simulation uses. */
 export interface ImagePart {
@@ -52,14 +62,22 @@ export class ImageNode {
     const result = this.part.ensureImage(this.#images, request, resolve, now);
     this.#setImages(result.images);
     this.#running.delete(kind);
-    const requestText = `${this.name} needs ${request.image}, and the pull policy is ${request.policy}.`;
-    if (!result.digest) return [requestText, `The container can't start: ${result.outcome}.`];
+    const requestText = t('{node} needs {image}, and the pull policy is {policy}.', {
+      node: this.name,
+      image: request.image,
+      policy: request.policy,
+    });
+    if (!result.digest)
+      return [requestText, t("The container can't start: {reason}.", { reason: result.outcome })];
     this.#running.set(kind, result.digest);
-    const runningText = `The container runs ${result.digest}.`;
+    const runningText = t('The container runs {digest}.', { digest: result.digest });
     if (result.outcome === 'Present')
-      return [requestText, 'The image is already present.', runningText];
-    const downloaded = `${formatList(result.downloads) || 'nothing'} (${this.#used - before} MB)`;
-    return [requestText, `It contacts the registry and downloads ${downloaded}.`, runningText];
+      return [requestText, t('The image is already present.'), runningText];
+    const [layers, size] = [joinWithAnd(result.downloads), this.#used - before];
+    const downloadText = layers
+      ? t('It contacts the registry and downloads {layers} ({size} MB).', { layers, size })
+      : t('It contacts the registry and downloads nothing ({size} MB).', { size });
+    return [requestText, downloadText, runningText];
   }
 
   /**
@@ -69,21 +87,33 @@ export class ImageNode {
   collectGarbage(): string[] {
     const digests = this.part.imagesToRemove(this.#images, [...this.#running.values()], disk);
     if (digests.length === 0) return [];
-    const usageText = `The disk on ${this.name} is ${this.#percent}% full.`;
+    const usageText = t('The disk on {node} is {percent}% full.', {
+      node: this.name,
+      percent: this.#percent,
+    });
     const removals = digests.map((digest) => this.#remove(digest));
-    return [usageText, ...removals, `Now the disk is ${this.#percent}% full.`];
+    return [
+      usageText,
+      ...removals,
+      t('Now the disk is {percent}% full.', { percent: this.#percent }),
+    ];
   }
 
   /** Draws the disk usage, followed by the images, most recently used first. */
   draw(): Drawing {
     const tone = this.#percent >= disk.highPercent ? 'warn' : 'plain';
-    const usage = `${this.#used} of ${disk.capacity} MB, ${this.#percent}%`;
+    const usage = t('{used} of {capacity} MB, {percent}%', {
+      used: this.#used,
+      capacity: disk.capacity,
+      percent: this.#percent,
+    });
+    const label = t('label::disk: ');
     const images = [...this.#images].sort((a, b) => b.lastUsed - a.lastUsed);
     const rows = images.map((image) => this.#buildRow(image));
-    const heading = line(span(this.name, 'strong'), '  disk: ', span(usage, tone));
+    const heading = line(span(this.name, 'strong'), `  ${label}`, span(usage, tone));
     const lines = rows.map(([tag, digest, state, layers]) =>
       line(
-        `  ${tag.padEnd(10)}${digest.padEnd(9)}`,
+        `  ${padText(tag, 10)}${digest.padEnd(9)}`,
         padSpan(state, 8),
         layers.map(({ text }) => text).join(' '),
       ),
@@ -91,16 +121,16 @@ export class ImageNode {
     return {
       picture: [heading, ...lines],
       panels: [
-        banner(this.name, span(`disk: ${usage}`, tone)),
+        banner(this.name, span(label + usage, tone)),
         { kind: 'table', widths: [4, 3, 3, 10], rows },
       ],
     };
   }
 
   #buildRow({ digest, names, layers }: StoredImage): [string, string, Span, Span[]] {
-    const tag = names.find((name) => !name.includes('@'))?.replace(/.*\//, '') ?? '(no tag)';
+    const tag = names.find((name) => !name.includes('@'))?.replace(/.*\//, '') ?? t('(no tag)');
     const inUse = [...this.#running.values()].includes(digest);
-    const state = inUse ? span('in use', 'good') : span('unused', 'dim');
+    const state = inUse ? span(t('image::in use'), 'good') : span(t('image::unused'), 'dim');
     return [tag, digest, state, layers.map((layer) => span(`[${layer.digest} ${layer.size}]`))];
   }
 
@@ -109,7 +139,11 @@ export class ImageNode {
     const { layers } = this.#images.find((image) => image.digest === digest)!;
     const size = layers.reduce((sum, layer) => sum + layer.size, 0);
     this.#setImages(this.#images.filter((image) => image.digest !== digest));
-    return `The image ${digest} (${size} MB) is removed, freeing ${before - this.#used} MB.`;
+    return t('The image {digest} ({size} MB) is removed, freeing {freed} MB.', {
+      digest,
+      size,
+      freed: before - this.#used,
+    });
   }
 
   #setImages(images: readonly StoredImage[]): void {

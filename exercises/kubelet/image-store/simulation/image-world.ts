@@ -3,10 +3,11 @@ import {
   banner,
   type Choice,
   type Frame,
-  formatList,
+  joinWithAnd,
   line,
   type SimulationRun,
   span,
+  t,
 } from '#simulation';
 import { ImageNode, type ImagePart } from './image-node.ts';
 import { findManifest, getLayerFiles, jobs } from './registry.ts';
@@ -53,19 +54,19 @@ export class ImageWorld implements SimulationRun {
 
   frame(): Frame {
     const facts = [
-      `  shop:1 is build-${this.#build}`,
-      span(this.#isReachable ? '' : ' (down)', 'bad'),
-      `    shop's pull policy: ${this.#policy}`,
+      `  ${t('shop:1 is build-{build}', { build: this.#build })}`,
+      span(this.#isReachable ? '' : t('registry:: (down)'), 'bad'),
+      `    ${t("shop's pull policy: {policy}", { policy: this.#policy })}`,
     ];
     const nodes = this.#nodes.map((node) => node.draw());
     return {
       sentences: this.#narration,
       picture: [
-        line(span('registry', 'strong'), ...facts),
+        line(span(t('images::registry'), 'strong'), ...facts),
         line(''),
         ...nodes.flatMap(({ picture }) => picture),
       ],
-      panels: [banner('registry', ...facts), ...nodes.flatMap(({ panels }) => panels)],
+      panels: [banner(t('images::registry'), ...facts), ...nodes.flatMap(({ panels }) => panels)],
     };
   }
 
@@ -75,29 +76,35 @@ export class ImageWorld implements SimulationRun {
     return [
       {
         id: 'push',
-        label: 'push a new build as shop:1',
-        ...(this.#build === maxBuilds && { why: `There are only ${maxBuilds} builds.` }),
+        label: t('push a new build as shop:1'),
+        target: t('images::registry'),
+        ...(this.#build === maxBuilds && {
+          why: t('There are only {count} builds.', { count: maxBuilds }),
+        }),
         run: () => this.#push(),
       },
       ...this.#nodes.map((node) => ({
         id: `start-${node.name}`,
-        label: `start a new shop on ${node.name}`,
+        label: t('start a new shop on {node}', { node: node.name }),
+        target: node.name,
         run: () => this.#startShop(node),
       })),
       {
         id: 'policy',
-        label: `set the policy to ${otherPolicy}`,
+        label: t('set the policy to {policy}', { policy: otherPolicy }),
         run: () => this.#setPolicy(otherPolicy),
       },
       {
         id: 'registry',
-        label: this.#isReachable ? 'stop the registry' : 'start the registry',
+        label: this.#isReachable ? t('stop the registry') : t('start the registry'),
+        target: t('images::registry'),
         run: () => this.#toggleRegistry(),
       },
       {
         id: 'files',
-        label: "list the shop's files",
-        ...(!shop && { why: "The shop isn't running on node-1." }),
+        label: t("list the shop's files"),
+        target: this.#nodes[0].name,
+        ...(!shop && { why: t("The shop isn't running on node-1.") }),
         run: () => this.#listFiles(),
       },
     ];
@@ -128,29 +135,35 @@ export class ImageWorld implements SimulationRun {
   #push(): string[] {
     this.#build += 1;
     return [
-      `In the registry, shop:1 now points to build-${this.#build}. The nodes aren't notified.`,
+      t("In the registry, shop:1 now points to build-{build}. The nodes aren't notified.", {
+        build: this.#build,
+      }),
     ];
   }
 
   #setPolicy(policy: ImagePullPolicy): string[] {
     this.#policy = policy;
-    return [`The next shop will start with the ${policy} policy.`];
+    return [t('The next shop will start with the {policy} policy.', { policy })];
   }
 
   #toggleRegistry(): string[] {
     this.#isReachable = !this.#isReachable;
-    return [this.#isReachable ? 'The registry is back up.' : 'The registry stops responding.'];
+    return [
+      this.#isReachable ? t('The registry is back up.') : t('The registry stops responding.'),
+    ];
   }
 
   #listFiles(): string[] {
     const { layers } = this.#nodes[0].shop!;
     const merged = this.part.mergeLayers(layers.map(getLayerFiles));
     return [
-      ...layers.map(
-        (each) =>
-          `The layer ${each.digest} contains ${formatList(Object.keys(getLayerFiles(each)))}.`,
+      ...layers.map((each) =>
+        t('The layer {layer} contains {files}.', {
+          layer: each.digest,
+          files: joinWithAnd(Object.keys(getLayerFiles(each))),
+        }),
       ),
-      `The container sees ${formatList(Object.keys(merged).sort())}.`,
+      t('The container sees {files}.', { files: joinWithAnd(Object.keys(merged).sort()) }),
     ];
   }
 }

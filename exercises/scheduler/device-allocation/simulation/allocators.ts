@@ -1,6 +1,6 @@
 import type { ResourceSlice } from 'course/kit';
 import type { allocate, Claim } from '#exercise/scheduler/device-allocation';
-import { formatList, pluralize } from '#simulation';
+import { joinWithAnd, plural, t } from '#simulation';
 
 export interface AllocatorPart {
   readonly allocate: typeof allocate;
@@ -46,7 +46,10 @@ export function allocateGreedily(count: number, free: readonly Gpu[]): Outcome {
   const shortage = describeShortage(count, free);
   if (shortage) return { reason: shortage };
   return {
-    reason: `after ${formatList(devices)}, NUMA node ${taken[0]!.numaNode} has no more GPUs`,
+    reason: t('after {gpus}, NUMA node {numaNode} has no more GPUs', {
+      gpus: joinWithAnd(devices),
+      numaNode: taken[0]!.numaNode,
+    }),
     deadEnd: taken,
   };
 }
@@ -69,16 +72,21 @@ export function createAllocator(part: AllocatorPart): Allocator {
       () => true,
     )?.[0];
     if (results?.length) return { devices: results.map(({ device }) => device) };
-    return { reason: describeShortage(count, free) ?? 'allocate missed a valid allocation' };
+    return { reason: describeShortage(count, free) ?? t('allocate missed a valid allocation') };
   };
 }
 
 /** Explains why no allocator could succeed, or returns undefined if one could. */
 function describeShortage(count: number, free: readonly Gpu[]): string | undefined {
-  if (free.length === 0) return 'every GPU is taken';
-  if (free.length < count) return `the node has only ${pluralize(free.length, 'free GPU')}`;
+  if (free.length === 0) return t('every GPU is taken');
+  if (free.length < count)
+    return plural(
+      'the node has only {count} free GPU',
+      'the node has only {count} free GPUs',
+      free.length,
+    );
   if (free.some(({ numaNode }) => onNumaNode(free, numaNode).length >= count)) return undefined;
-  return `the ${free.length} free GPUs are split between the NUMA nodes`;
+  return t('the {count} free GPUs are split between the NUMA nodes', { count: free.length });
 }
 
 function onNumaNode(free: readonly Gpu[], numaNode: number | undefined): Gpu[] {

@@ -1,4 +1,13 @@
-import { type Drawing, type Line, type Panel, type Span, span } from '#simulation';
+import {
+  type Drawing,
+  type Line,
+  padSpan,
+  type Panel,
+  plural,
+  type Span,
+  span,
+  t,
+} from '#simulation';
 import { type Gpu, gpus } from './allocators.ts';
 import type { GpuNode } from './gpu-node.ts';
 
@@ -20,7 +29,7 @@ function drawPicture(nodes: readonly GpuNode[]): Line[] {
   const pendingRows = Array.from(
     { length: Math.max(...pending.map(({ length }) => length)) },
     (_, i) => [
-      span(i === 0 ? 'Pending' : '', 'accent'),
+      span(i === 0 ? t('row::Pending') : '', 'accent'),
       span(''),
       ...pending.map((pods) => pods[i] ?? span('')),
     ],
@@ -42,23 +51,31 @@ function drawPanels(nodes: readonly GpuNode[]): Panel[] {
     },
     {
       kind: 'cards',
-      cards: nodes.map((node) => ({ name: `${node.title}: pending`, facts: drawPending(node) })),
+      cards: nodes.map((node) => ({
+        name: t('{allocator}: pending', { allocator: node.title }),
+        facts: drawPending(node),
+      })),
     },
   ];
 }
 
 function drawOwner(node: GpuNode, gpu: Gpu): Span {
   const owners = node.listOwners(gpu);
-  if (owners.length > 1) return span(`✗ ${owners.length} Pods`, 'bad');
+  if (owners.length > 1)
+    return span(`✗ ${plural('{count} Pod', '{count} Pods', owners.length)}`, 'bad');
   if (owners[0]) return span(`● ${owners[0].name}`, 'good');
-  return node.deadEnd.includes(gpu) ? span('✗ dead end', 'bad') : span('· free', 'dim');
+  return node.deadEnd.includes(gpu)
+    ? span(`✗ ${t('gpu::dead end')}`, 'bad')
+    : span(`· ${t('gpu::free')}`, 'dim');
 }
 
 function drawPending({ pending }: GpuNode): Span[] {
-  if (pending.size === 0) return [span('none', 'dim')];
-  return [...pending].map(({ name, count }) => span(`${name} needs ${count}`, 'warn'));
+  if (pending.size === 0) return [span(t('pending::none'), 'dim')];
+  return [...pending].map(({ name, count }) =>
+    span(t('gpu::{name} needs {count}', { name, count }), 'warn'),
+  );
 }
 
 function padCells(cells: readonly Span[]): Line {
-  return cells.map(({ text, tone }, i) => span(text.padEnd(columnWidths[i]!), tone));
+  return cells.map((cell, i) => padSpan(cell, columnWidths[i]!));
 }

@@ -1,4 +1,4 @@
-import { formatList } from '#simulation';
+import { joinWithAnd, t } from '#simulation';
 import { type Allocator, type Gpu, gpus } from './allocators.ts';
 
 /** A Pod that needs `count` GPUs on one NUMA node. */
@@ -27,20 +27,27 @@ export class GpuNode {
   add(pod: GpuPod): string {
     this.deadEnd = [];
     this.pending.add(pod);
-    return `${this.title}: ${this.#schedule(pod)}.`;
+    return this.#report(this.#schedule(pod));
   }
 
   /** Releases the Pod's GPUs and retries the pending Pods. */
   delete(pod: GpuPod): string {
     this.deadEnd = [];
-    if (this.pending.delete(pod)) return `${this.title}: ${pod.name} never started.`;
-    const released = `${pod.name} releases ${formatList(this.#running.get(pod)!)}`;
+    if (this.pending.delete(pod)) return this.#report(t('{pod} never started', { pod: pod.name }));
+    const released = t('{pod} releases {gpus}', {
+      pod: pod.name,
+      gpus: joinWithAnd(this.#running.get(pod)!),
+    });
     this.#running.delete(pod);
     const started = [...this.pending].flatMap((each) => {
       const outcome = this.#schedule(each);
       return this.pending.has(each) ? [] : outcome;
     });
-    return `${this.title}: ${started.join('; ') || released}.`;
+    return this.#report(started.join(t('clauses::; ')) || released);
+  }
+
+  #report(outcome: string): string {
+    return t('{allocator}: {outcome}.', { allocator: this.title, outcome });
   }
 
   #schedule(pod: GpuPod): string {
@@ -48,10 +55,10 @@ export class GpuNode {
     const outcome = this.allocate(pod.count, free);
     if ('reason' in outcome) {
       this.deadEnd = outcome.deadEnd ?? this.deadEnd;
-      return `${pod.name} waits, because ${outcome.reason}`;
+      return t('{pod} waits, because {reason}', { pod: pod.name, reason: outcome.reason });
     }
     this.pending.delete(pod);
     this.#running.set(pod, outcome.devices);
-    return `${pod.name} gets ${formatList(outcome.devices)}`;
+    return t('{pod} gets {gpus}', { pod: pod.name, gpus: joinWithAnd(outcome.devices) });
   }
 }

@@ -1,5 +1,5 @@
 import type { Random } from 'course/kit';
-import { type Choice, createChoice, type Frame, pluralize, type SimulationRun } from '#simulation';
+import { type Choice, createChoice, type Frame, plural, type SimulationRun, t } from '#simulation';
 import { type AllocatorPart, allocateGreedily, createAllocator } from './allocators.ts';
 import { drawGpus } from './draw-gpus.ts';
 import { GpuNode, type GpuPod } from './gpu-node.ts';
@@ -13,7 +13,7 @@ export class GpuWorld implements SimulationRun {
   /** The first Pods' counts. The third is a dead end for greedy, and the fourth fits on neither copy. */
   #opening = [2, 1, 2, 3];
   #created = 0;
-  #sentences = ['All eight GPUs are free. Each NUMA node has four of them.'];
+  #sentences = [t('All eight GPUs are free. Each NUMA node has four of them.')];
   readonly #pods: GpuPod[] = [];
   readonly #nodes: readonly GpuNode[];
 
@@ -22,8 +22,8 @@ export class GpuWorld implements SimulationRun {
     private readonly random: Random,
   ) {
     this.#nodes = [
-      new GpuNode('Greedy', allocateGreedily),
-      new GpuNode('Backtracking', createAllocator(part)),
+      new GpuNode(t('allocator::Greedy'), allocateGreedily),
+      new GpuNode(t('allocator::Backtracking'), createAllocator(part)),
     ];
   }
 
@@ -35,15 +35,19 @@ export class GpuWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const whyNotAdd = this.#isFull() && 'There are already six Pods.';
+    const whyNotAdd = this.#isFull() && t('There are already six Pods.');
     return [
       ...counts.map((count) =>
-        createChoice(`add-${count}`, `add a Pod with ${pluralize(count, 'GPU')}`, whyNotAdd),
+        createChoice(
+          `add-${count}`,
+          plural('add a Pod with {count} GPU', 'add a Pod with {count} GPUs', count),
+          whyNotAdd,
+        ),
       ),
       createChoice(
         'delete',
-        'delete the oldest Pod',
-        this.#pods.length === 0 && 'There are no Pods.',
+        t('delete the oldest Pod'),
+        this.#pods.length === 0 && t('There are no Pods.'),
       ),
     ];
   }
@@ -67,7 +71,9 @@ export class GpuWorld implements SimulationRun {
     const pod = { name: podNames[this.#created++ % podNames.length]!, count };
     this.#pods.push(pod);
     this.#sentences = [
-      `The Pod ${pod.name} needs ${count === 1 ? '1 GPU' : `${count} GPUs on the same NUMA node`}.`,
+      count === 1
+        ? t('The Pod {name} needs 1 GPU.', { name: pod.name })
+        : t('The Pod {name} needs {count} GPUs on the same NUMA node.', pod),
       ...this.#nodes.map((node) => node.add(pod)),
     ];
   }
@@ -75,7 +81,7 @@ export class GpuWorld implements SimulationRun {
   #deleteOldest(): void {
     const pod = this.#pods.shift()!;
     this.#sentences = [
-      `The Pod ${pod.name} is deleted.`,
+      t('The Pod {name} is deleted.', { name: pod.name }),
       ...this.#nodes.map((node) => node.delete(pod)),
     ];
   }

@@ -3,11 +3,13 @@ import {
   type Choice,
   createChoice,
   type Frame,
-  formatList,
+  joinClausesWithAnd,
+  joinWithAnd,
   type NodePicture,
   type PartPicture,
-  type SimulationRun,
   showCluster,
+  type SimulationRun,
+  t,
 } from '#simulation';
 import {
   type FitPart,
@@ -42,8 +44,11 @@ export class TrainingWorld implements SimulationRun {
     this.#part = part;
     this.#workers = interleaveWorkers(seed);
     this.#narration = [
-      `${formatList(this.#nodes)} have ${gpusPerNode} GPUs each.`,
-      `The jobs ${formatList(jobs)} are submitted together. Each has ${workersPerJob} workers, and a worker requests ${gpusPerWorker} GPUs.`,
+      t('{nodes} have {count} GPUs each.', { nodes: joinWithAnd(this.#nodes), count: gpusPerNode }),
+      t(
+        'The jobs {jobs} are submitted together. Each has {workers} workers, and a worker requests {gpus} GPUs.',
+        { jobs: joinWithAnd(jobs), workers: workersPerJob, gpus: gpusPerWorker },
+      ),
     ];
   }
 
@@ -51,15 +56,15 @@ export class TrainingWorld implements SimulationRun {
     const training = jobs.filter((job) => this.#isTraining(job));
     this.#narration = [...this.#schedule(), ...training.map((job) => this.#train(job))];
     if (this.#narration.length === 0)
-      this.#narration = ['Both jobs have finished. Resubmit them to run them again.'];
+      this.#narration = [t('Both jobs have finished. Resubmit them to run them again.')];
   }
 
   choices(): Choice[] {
     const isFull = this.#nodes.length === maxNodes;
     return [
-      createChoice('gangs', 'resubmit as gangs'),
-      createChoice('pods', 'resubmit as separate Pods'),
-      createChoice('add-node', 'add a node', isFull && "There's already room for both jobs."),
+      createChoice('gangs', t('resubmit as gangs')),
+      createChoice('pods', t('resubmit as separate Pods')),
+      createChoice('add-node', t('add a node'), isFull && t("There's already room for both jobs.")),
     ];
   }
 
@@ -69,7 +74,7 @@ export class TrainingWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    const note = this.#usesGangs ? 'a whole job or nothing' : 'one Pod at a time';
+    const note = this.#usesGangs ? t('a whole job or nothing') : t('one Pod at a time');
     return {
       sentences: this.#narration,
       ...showCluster({
@@ -82,15 +87,23 @@ export class TrainingWorld implements SimulationRun {
 
   #addNode(): string {
     this.#nodes.push(`node-${this.#nodes.length + 1}`);
-    return `${this.#nodes.at(-1)} joins, so the cluster has ${this.#nodes.length * gpusPerNode} GPUs.`;
+    return t('{node} joins, so the cluster has {count} GPUs.', {
+      node: this.#nodes.at(-1)!,
+      count: this.#nodes.length * gpusPerNode,
+    });
   }
 
   #resubmit(usesGangs: boolean): string {
     this.#usesGangs = usesGangs;
     this.#bound = new Map();
     this.#epochsDone.clear();
-    const policy = usesGangs ? "all of a job's workers or none" : 'one Pod at a time';
-    return `Both jobs start over with new Pods, and every GPU is free. The scheduler will bind ${policy}.`;
+    return usesGangs
+      ? t(
+          "Both jobs start over with new Pods, and every GPU is free. The scheduler will bind all of a job's workers or none.",
+        )
+      : t(
+          'Both jobs start over with new Pods, and every GPU is free. The scheduler will bind one Pod at a time.',
+        );
   }
 
   #schedule(): string[] {
@@ -103,12 +116,32 @@ export class TrainingWorld implements SimulationRun {
     const { name, job } = worker;
     this.#bound = place(this.#part, [worker], this.#nodes, this.#bound);
     const node = this.#bound.get(worker);
-    if (node) return [`${name} is bound to ${node}.`, `${job} ${this.#describeProgress(job)}.`];
+    if (node) return [t('{name} is bound to {node}.', { name, node }), this.#narrateProgress(job)];
     // Workers are identical, so no other pending one fits either.
     this.#isDeadlocked = !jobs.some((each) => this.#isTraining(each));
-    const held = jobs.map((each) => `${each} holds ${this.#countBound(each) * gpusPerWorker} GPUs`);
-    const deadlock = `Deadlock: ${formatList(held)}, but each needs ${gpusPerJob}. Neither can finish, so neither releases any.`;
-    return [`No node has enough free GPUs for ${name}.`, ...(this.#isDeadlocked ? [deadlock] : [])];
+    return [
+      t('No node has enough free GPUs for {name}.', { name }),
+      ...(this.#isDeadlocked ? [this.#narrateDeadlock()] : []),
+    ];
+  }
+
+  #narrateProgress(job: string): string {
+    if (this.#isTraining(job)) return t('{job} is training.', { job });
+    return t('{job} has {count} of {total} workers.', {
+      job,
+      count: this.#countBound(job),
+      total: workersPerJob,
+    });
+  }
+
+  #narrateDeadlock(): string {
+    const holdings = jobs.map((job) =>
+      t('{job} holds {count} GPUs', { job, count: this.#countBound(job) * gpusPerWorker }),
+    );
+    return t(
+      'Deadlock: {holdings}, but each needs {count}. Neither can finish, so neither releases any.',
+      { holdings: joinClausesWithAnd(holdings), count: gpusPerJob },
+    );
   }
 
   #scheduleGang(job: string): string {
@@ -116,23 +149,31 @@ export class TrainingWorld implements SimulationRun {
     const trial = place(this.#part, gang, this.#nodes, this.#bound);
     const fitting = trial.size - this.#bound.size;
     if (fitting < gang.length)
-      return `There's room for ${fitting} of ${job}'s ${gang.length} workers, so the job waits without holding any GPUs.`;
+      return t(
+        "There's room for {count} of {job}'s {total} workers, so the job waits without holding any GPUs.",
+        { count: fitting, job, total: gang.length },
+      );
     this.#bound = trial;
-    return `All ${gang.length} of ${job}'s workers fit, so the scheduler binds them together.`;
+    return t("All {count} of {job}'s workers fit, so the scheduler binds them together.", {
+      count: gang.length,
+      job,
+    });
   }
 
   #train(job: string): string {
     this.#epochsDone.set(job, (this.#epochsDone.get(job) ?? 0) + 1);
-    if (!this.#hasFinished(job)) return `${job} is training.`;
+    if (!this.#hasFinished(job)) return t('{job} is training.', { job });
     this.#bound = new Map([...this.#bound].filter(([worker]) => worker.job !== job));
-    return `${job} finishes and releases its ${gpusPerJob} GPUs.`;
+    return t('{job} finishes and releases its {count} GPUs.', { job, count: gpusPerJob });
   }
 
   #describeProgress(job: string): string {
-    if (this.#hasFinished(job)) return 'has finished';
-    if (this.#isTraining(job)) return 'is training';
-    const verb = this.#isDeadlocked ? 'is stuck with' : 'has';
-    return `${verb} ${this.#countBound(job)} of ${workersPerJob} workers`;
+    if (this.#hasFinished(job)) return t('job::has finished');
+    if (this.#isTraining(job)) return t('job::is training');
+    const workers = { count: this.#countBound(job), total: workersPerJob };
+    return this.#isDeadlocked
+      ? t('is stuck with {count} of {total} workers', workers)
+      : t('has {count} of {total} workers', workers);
   }
 
   #describeJob(name: string): PartPicture {
@@ -144,11 +185,11 @@ export class TrainingWorld implements SimulationRun {
     return {
       name,
       isReady: true,
-      load: { used: workers.length * gpusPerWorker, capacity: gpusPerNode, unit: 'GPUs' },
+      load: { used: workers.length * gpusPerWorker, capacity: gpusPerNode, unit: t('unit::GPUs') },
       pods: workers.map((worker) => ({
         name: worker.name,
         state: 'running',
-        note: this.#isTraining(worker.job) ? 'busy' : 'idle',
+        note: this.#isTraining(worker.job) ? t('worker::busy') : t('worker::idle'),
       })),
     };
   }

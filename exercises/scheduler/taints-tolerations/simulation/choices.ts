@@ -1,7 +1,7 @@
-import { type Choice, createChoice } from '#simulation';
+import { type Choice, createChoice, t } from '#simulation';
 import type { ClusterView } from './draw-scheduler.ts';
 import type { Machine } from './machine.ts';
-import { scorerNames } from './plugins.ts';
+import { formatPlugin, scorerNames } from './plugins.ts';
 
 const maxWeight = 9;
 const minMillicores = 125;
@@ -15,36 +15,52 @@ export function getChoices(view: ClusterView): Choice[] {
   return [
     ...view.machines.map(deleteChoice),
     ...resizeChoices(view),
-    ...view.machines.map(({ name, gpu }) => ({
-      id: `gpu-${name}`,
-      label: gpu ? `remove taint gpu from ${name}` : `taint ${name} gpu=a100:NoSchedule`,
+    ...view.machines.map(({ name: node, gpu }) => ({
+      id: `gpu-${node}`,
+      label: gpu
+        ? t('remove taint gpu from {node}', { node })
+        : t('taint {node} gpu=a100:NoSchedule', { node }),
+      target: node,
     })),
-    ...view.machines.map(({ name, old }) => ({
-      id: `old-${name}`,
-      label: old ? `remove taint old from ${name}` : `taint ${name} old:PreferNoSchedule`,
+    ...view.machines.map(({ name: node, old }) => ({
+      id: `old-${node}`,
+      label: old
+        ? t('remove taint old from {node}', { node })
+        : t('taint {node} old:PreferNoSchedule', { node }),
+      target: node,
     })),
-    ...view.machines.map(({ name, ssd }) => ({
-      id: `label-${name}`,
-      label: `label ${name} disk=${ssd ? 'hdd' : 'ssd'}`,
+    ...view.machines.map(({ name: node, ssd }) => ({
+      id: `label-${node}`,
+      label: t('label {node} disk={disk}', { node, disk: ssd ? 'hdd' : 'ssd' }),
+      target: node,
     })),
-    ...view.machines.map(({ name, cordoned }) => ({
-      id: `cordon-${name}`,
-      label: `${cordoned ? 'uncordon' : 'cordon'} ${name}`,
+    ...view.machines.map(({ name: node, cordoned }) => ({
+      id: `cordon-${node}`,
+      label: cordoned ? t('uncordon {node}', { node }) : t('cordon {node}', { node }),
+      target: node,
     })),
     ...weightChoices(view),
   ];
 }
 
 function resizeChoices({ queue: [next] }: ClusterView): Choice[] {
-  const emptyReason = next ? undefined : 'The queue is empty.';
-  const tooSmallReason =
-    next && next.cpu <= minMillicores ? `It requests only ${next.size}.` : undefined;
-  const tooLargeReason =
-    next && next.cpu * 2 > maxMillicores ? `It already requests ${next.size}.` : undefined;
-  const name = next?.name ?? 'a Pod';
+  if (!next)
+    return [
+      createChoice('halve', t("halve a Pod's request"), t('The queue is empty.')),
+      createChoice('double', t("double a Pod's request"), t('The queue is empty.')),
+    ];
+  const { name, size, cpu } = next;
   return [
-    createChoice('halve', `halve ${name}'s request`, emptyReason ?? tooSmallReason),
-    createChoice('double', `double ${name}'s request`, emptyReason ?? tooLargeReason),
+    createChoice(
+      'halve',
+      t("halve {name}'s request", { name }),
+      cpu <= minMillicores && t('It requests only {size}.', { size }),
+    ),
+    createChoice(
+      'double',
+      t("double {name}'s request", { name }),
+      cpu * 2 > maxMillicores && t('It already requests {size}.', { size }),
+    ),
   ];
 }
 
@@ -52,22 +68,22 @@ function weightChoices({ weights }: ClusterView): Choice[] {
   return scorerNames.flatMap((name) => [
     createChoice(
       `more-${name}`,
-      `raise the weight of ${name}`,
-      weights[name] >= maxWeight ? `It's already at the maximum of ${maxWeight}.` : undefined,
+      t('raise the weight of {plugin}', { plugin: formatPlugin(name) }),
+      weights[name] >= maxWeight && t("It's already at the maximum of {max}.", { max: maxWeight }),
     ),
     createChoice(
       `less-${name}`,
-      `lower the weight of ${name}`,
-      weights[name] <= 0 ? "It's already 0." : undefined,
+      t('lower the weight of {plugin}', { plugin: formatPlugin(name) }),
+      weights[name] <= 0 && t("It's already 0."),
     ),
   ]);
 }
 
-function deleteChoice({ name, pods }: Machine): Choice {
+function deleteChoice({ name: node, pods }: Machine): Choice {
   const last = pods.at(-1);
-  return createChoice(
-    `delete-${name}`,
-    last ? `delete ${last.name} on ${name}` : `delete a Pod on ${name}`,
-    last ? undefined : `There are no Pods on ${name}.`,
-  );
+  const label = last
+    ? t('delete {pod} on {node}', { pod: last.name, node })
+    : t('delete a Pod on {node}', { node });
+  const why = !last && t('There are no Pods on {node}.', { node });
+  return { ...createChoice(`delete-${node}`, label, why), target: node };
 }

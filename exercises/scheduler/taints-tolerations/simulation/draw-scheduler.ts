@@ -7,10 +7,18 @@ import {
   line,
   type Span,
   span,
+  t,
+  textWidth,
   toSpans,
 } from '#simulation';
 import type { Machine } from './machine.ts';
-import { pluginNames, type ScorerName, scorerNames, type Verdict } from './plugins.ts';
+import {
+  formatPlugin,
+  pluginNames,
+  type ScorerName,
+  scorerNames,
+  type Verdict,
+} from './plugins.ts';
 import type { Workload } from './workload.ts';
 
 /** The state that the picture and the choices are derived from. */
@@ -29,7 +37,6 @@ export interface ClusterView {
 /** The column positions of the node, the filters, the scorers and the total. */
 const verdictColumns = [1, 7, 15, 23, 33, 40, 50, 61, 69];
 const nodeColumns = [1, 7, 13, 33, 52, 57];
-const nodeHeader = ['zone', 'node', 'cpu requested', 'memory requested', 'disk', 'taints'];
 const barWidth = 8;
 
 /**
@@ -40,29 +47,47 @@ const barWidth = 8;
 export function drawScheduler(view: ClusterView): Drawing {
   const { queue, unschedulable, lastAttempt, weights } = view;
   const queues = [
-    [span('queue', 'dim'), formatNames(queue)],
+    [span(t('row::queue'), 'dim'), formatNames(queue)],
     [
-      span('aside', 'dim'),
+      span(t('row::aside'), 'dim'),
       span(formatNames(unschedulable), unschedulable.length > 0 ? 'warn' : 'dim'),
     ],
   ];
-  const title = lastAttempt ? `Pod ${lastAttempt.workload.name}` : 'No Pod has been tried yet.';
-  const needs = lastAttempt ? `${lastAttempt.size}; ${lastAttempt.workload.constraintText}` : '';
-  const scorers = scorerNames.map((name) => [name, `×${weights[name]}`]);
-  const header = ['node', ...pluginNames, ...scorers, 'total'].map((words) =>
-    [words].flat().map((word) => span(word, 'dim')),
-  );
+  const title = lastAttempt ? `Pod ${lastAttempt.workload.name}` : t('No Pod has been tried yet.');
+  const needs = lastAttempt
+    ? [lastAttempt.size, lastAttempt.workload.constraintText].join(t('clauses::; '))
+    : '';
+  const scorers = scorerNames.map((name) => [formatPlugin(name), `×${weights[name]}`]);
+  const header = [
+    t('column::node'),
+    ...pluginNames.map(formatPlugin),
+    ...scorers,
+    t('column::total'),
+  ].map((words) => [words].flat().map((word) => span(word, 'dim')));
   const verdicts = view.verdicts.map((verdict) => buildVerdictRow(verdict, view));
+  const nodeHeader = [
+    t('column::zone'),
+    t('column::node'),
+    t('column::cpu requested'),
+    t('column::memory requested'),
+    t('column::disk'),
+    t('column::taints'),
+  ];
   const nodes = view.machines.map((machine) => buildNodeRow(machine, view));
 
   const canvas = new Canvas();
   canvas.putRows([1, 7], 0, queues);
   if (lastAttempt)
-    canvas.putRows(verdictColumns, 3, [[span(`${title}: ${needs}`, 'strong')], header], 0);
+    canvas.putRows(
+      verdictColumns,
+      3,
+      [[span(t('{field}: {value}', { field: title, value: needs }), 'strong')], header],
+      0,
+    );
   else canvas.put(1, 3, title, 'dim');
   for (const [y, row] of verdicts.entries()) {
     // Shift left if needed, because the longest reason doesn't fit to the right of its column.
-    const columns = row.map(({ text }, i) => Math.min(verdictColumns[i]!, 76 - text.length));
+    const columns = row.map(({ text }, i) => Math.min(verdictColumns[i]!, 76 - textWidth(text)));
     canvas.putRows(columns, 5 + y, [row]);
   }
   canvas.put(1, 10, alignText(nodeColumns, nodeHeader), 'dim');
@@ -73,7 +98,12 @@ export function drawScheduler(view: ClusterView): Drawing {
       { kind: 'table', widths: [1, 7], rows: queues },
       banner(title, needs),
       { kind: 'table', widths: [4, 5, 5, 5, 4, 5, 6, 5, 4], header, rows: verdicts },
-      { kind: 'table', widths: [3, 3, 8, 6, 3, 8], header: nodeHeader, rows: nodes.map(omitBars) },
+      {
+        kind: 'table',
+        widths: [3, 3, 8, 6, 3, 8],
+        header: putNodeFirst(nodeHeader),
+        rows: nodes.map(omitBars).map(putNodeFirst),
+      },
     ],
   };
 }
@@ -86,7 +116,8 @@ function buildVerdictRow(
   const tone = node === chosen ? 'strong' : 'plain';
   const row = [span(node === chosen ? `${node} ◂` : node, tone)];
   for (const name of pluginNames) {
-    if (name === rejectedBy) return [...row, span(`no: ${reasons.join(', ')}`, 'bad')];
+    if (name === rejectedBy)
+      return [...row, span(t('filter::no: {reasons}', { reasons: reasons.join(', ') }), 'bad')];
     row.push(span('✓', 'good'));
   }
   const scores = scorerNames.map((name) => span(String(points![name])));
@@ -97,7 +128,7 @@ function buildNodeRow(machine: Machine, view: ClusterView): Cell[] {
   const { name, zone, cpu, memory, ssd, gpu, old, cordoned } = machine;
   const used = view.used(machine);
   const gib = used.memory / 2 ** 30;
-  const marks = [gpu && '!gpu', old && '~old', cordoned && 'cordoned'].filter(Boolean);
+  const marks = [gpu && '!gpu', old && '~old', cordoned && t('cordoned')].filter(Boolean);
   return [
     zone,
     name,
@@ -106,6 +137,11 @@ function buildNodeRow(machine: Machine, view: ClusterView): Cell[] {
     ssd ? 'ssd' : 'hdd',
     span(marks.join(' '), 'warn'),
   ];
+}
+
+/** A panel's first column names its rows, so that is where the site finds a choice's target. */
+function putNodeFirst([zone, node, ...rest]: readonly Cell[]): Cell[] {
+  return [node!, zone!, ...rest];
 }
 
 /** On a phone, the usage bars would double the height of each row. */
@@ -120,6 +156,6 @@ function formatUsageBar(share: number): string {
 
 /** Lists as many names as fit next to the row's label. */
 function formatNames(pods: readonly Workload[]): string {
-  const text = pods.map(({ name }) => name).join('  ') || 'none';
+  const text = pods.map(({ name }) => name).join('  ') || t('queue::none');
   return text.length <= 68 ? text : `${text.slice(0, 66)} …`;
 }

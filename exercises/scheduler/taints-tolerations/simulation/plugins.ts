@@ -1,4 +1,5 @@
 import type { Node, NodeInfo, Pod, Status } from 'course/kit';
+import { msg, t } from '#simulation';
 
 /** The exports of scheduler/node-resources-fit that the simulation uses. */
 export interface ResourcesPart {
@@ -27,6 +28,18 @@ export type PluginName = (typeof pluginNames)[number];
 export const scorerNames = ['taints', 'affinity', 'room'] as const;
 export type ScorerName = (typeof scorerNames)[number];
 export type Weights = Readonly<Record<ScorerName, number>>;
+
+const pluginLabels: Readonly<Record<PluginName, string>> = {
+  cordon: msg('plugin::cordon'),
+  taints: msg('plugin::taints'),
+  affinity: msg('plugin::affinity'),
+  room: msg('plugin::room'),
+};
+
+/** Returns a plugin's display name. */
+export function formatPlugin(name: PluginName): string {
+  return t(pluginLabels[name]);
+}
 
 /** The result for one node: either the plugin that rejected it and why, or its scores. */
 export interface Verdict {

@@ -1,10 +1,21 @@
 import { type Random, seededRandom } from 'course/kit';
-import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
+import {
+  type Choice,
+  type Frame,
+  joinClauses,
+  joinItems,
+  joinWithAnd,
+  msg,
+  plural,
+  type SimulationRun,
+  t,
+} from '#simulation';
 import { getChoices } from './choices.ts';
 import { type ClusterView, drawScheduler } from './draw-scheduler.ts';
 import { createMachines, type Machine } from './machine.ts';
 import {
   type AffinityPart,
+  formatPlugin,
   type PluginName,
   Plugins,
   type ResourcesPart,
@@ -45,7 +56,9 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
     this.machines = createMachines(this.random);
     this.narration = [
       ...this.machines.map(describeNode),
-      'For each Pod, the scheduler filters the nodes by cordon, taints, affinity and room, then scores them with these weights: taints 3, affinity 2, room 1.',
+      t(
+        'For each Pod, the scheduler filters the nodes by cordon, taints, affinity and room, then scores them with these weights: taints 3, affinity 2, room 1.',
+      ),
     ];
     this.fillQueue();
   }
@@ -58,7 +71,9 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
     if (workload) this.schedule(workload);
     else
       this.narration.push(
-        `The queue is empty, with ${this.unschedulable.length} set aside until something changes.`,
+        t('The queue is empty, with {count} set aside until something changes.', {
+          count: this.unschedulable.length,
+        }),
       );
     this.fillQueue();
   }
@@ -98,9 +113,7 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
     const infos = this.machines.map(({ info }) => info);
     this.verdicts = this.plugins.evaluate(workload.pod, infos, this.weights);
     this.lastAttempt = { workload, size: workload.size };
-    this.narration.push(
-      `Pod ${workload.name} requests ${workload.size} and ${workload.constraintText}.`,
-    );
+    this.narration.push(workload.introduction);
     this.narration.push(...this.verdicts.map((verdict) => this.describeVerdict(verdict)));
     const best = Math.max(...this.verdicts.map(({ total }) => total ?? -1));
     const winners = this.verdicts.filter(({ total }) => total === best);
@@ -113,44 +126,77 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
     this.chosen = node;
     this.requests.set(workload, this.plugins.request(workload.pod));
     this.machines.find(({ name }) => name === node)!.pods.push(workload);
-    const tie =
+    const values = { name: workload.name, node, total: total! };
+    const tied = winners.map((winner) => winner.node).join(t('tie:: and '));
+    this.narration.push(
       winners.length > 1
-        ? `, picked at random from ${winners.map((w) => w.node).join(' and ')}`
-        : '';
-    this.narration.push(`Pod ${workload.name} goes to ${node} with ${total} points${tie}.`);
+        ? t('Pod {name} goes to {node} with {total} points, picked at random from {tied}.', {
+            ...values,
+            tied,
+          })
+        : t('Pod {name} goes to {node} with {total} points.', values),
+    );
   }
 
   private markUnschedulable(workload: Workload): void {
     delete this.chosen;
     workload.rejectedBy = new Set(this.verdicts.map(({ rejectedBy }) => rejectedBy!));
     this.unschedulable.push(workload);
+    const plugins = [...workload.rejectedBy].map(formatPlugin).join(t('plugins:: or '));
     this.narration.push(
-      `No node is feasible, so Pod ${workload.name} is set aside until something changes for ${[...workload.rejectedBy].join(' or ')}.`,
+      t('No node is feasible, so Pod {name} is set aside until something changes for {plugins}.', {
+        name: workload.name,
+        plugins,
+      }),
     );
   }
 
   private describeVerdict({ node, rejectedBy, reasons, points, total }: Verdict): string {
-    if (rejectedBy) return `Node ${node} is rejected by ${rejectedBy}: ${reasons.join(', ')}.`;
-    const sum = scorerNames.map((name) => `${name} ${points![name]} times ${this.weights[name]}`);
-    return `Node ${node} passes: ${sum.join(', ')}, for a total of ${total}.`;
+    if (rejectedBy)
+      return t('Node {node} is rejected by {plugin}: {reasons}.', {
+        node,
+        plugin: formatPlugin(rejectedBy),
+        reasons: reasons.join(', '),
+      });
+    const scores = scorerNames.map((name) =>
+      t('{plugin} {points} times {weight}', {
+        plugin: formatPlugin(name),
+        points: points![name],
+        weight: this.weights[name],
+      }),
+    );
+    return t('Node {node} passes: {scores}, for a total of {total}.', {
+      node,
+      scores: joinClauses(scores),
+      total: total!,
+    });
   }
 
   private finishRandomPod(): void {
     const busy = this.machines.filter(({ pods }) => pods.length > 0);
     if (busy.length === 0) return;
     const machine = busy[this.random.intn(busy.length)]!;
-    this.remove(machine, this.random.intn(machine.pods.length), 'finishes');
+    this.remove(
+      machine,
+      this.random.intn(machine.pods.length),
+      msg('Pod {name} on {node} finishes, which frees up room.'),
+    );
   }
 
-  private remove(machine: Machine, index: number, verb: string): void {
+  private remove(machine: Machine, index: number, message: string): void {
     const [workload] = machine.pods.splice(index, 1);
     this.requests.delete(workload!);
-    this.narration.push(`Pod ${workload!.name} on ${machine.name} ${verb}, which frees up room.`);
+    this.narration.push(t(message, { name: workload!.name, node: machine.name }));
     this.requeueRejectedBy('room');
   }
 
   private changeNode(verb: string, machine: Machine): void {
-    if (verb === 'delete') this.remove(machine, machine.pods.length - 1, 'is deleted');
+    if (verb === 'delete')
+      this.remove(
+        machine,
+        machine.pods.length - 1,
+        msg('Pod {name} on {node} is deleted, which frees up room.'),
+      );
     else if (verb === 'cordon') this.cordon(machine);
     else if (verb === 'label') this.label(machine);
     else this.taint(verb === 'gpu' ? 'gpu' : 'old', machine);
@@ -158,8 +204,11 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
 
   private cordon(machine: Machine): void {
     machine.cordoned = !machine.cordoned;
+    const node = machine.name;
     this.narration.push(
-      `You ${machine.cordoned ? 'cordon' : 'uncordon'} ${machine.name}. Its Pods stay.`,
+      machine.cordoned
+        ? t('You cordon {node}. Its Pods stay.', { node })
+        : t('You uncordon {node}. Its Pods stay.', { node }),
     );
     this.requeueRejectedBy('cordon');
   }
@@ -167,18 +216,21 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
   private label(machine: Machine): void {
     machine.ssd = !machine.ssd;
     this.narration.push(
-      `You label ${machine.name} with disk=${machine.ssd ? 'ssd' : 'hdd'}. Its Pods stay.`,
+      t('You label {node} with disk={disk}. Its Pods stay.', {
+        node: machine.name,
+        disk: machine.ssd ? 'ssd' : 'hdd',
+      }),
     );
     this.requeueRejectedBy('affinity');
   }
 
   private taint(key: 'gpu' | 'old', machine: Machine): void {
     machine[key] = !machine[key];
-    const effect = key === 'gpu' ? 'gpu=a100:NoSchedule' : 'old=yes:PreferNoSchedule';
+    const taint = key === 'gpu' ? 'gpu=a100:NoSchedule' : 'old=yes:PreferNoSchedule';
     this.narration.push(
       machine[key]
-        ? `You taint ${machine.name} with ${effect}. Its Pods stay.`
-        : `You remove the ${effect} taint from ${machine.name}.`,
+        ? t('You taint {node} with {taint}. Its Pods stay.', { node: machine.name, taint })
+        : t('You remove the {taint} taint from {node}.', { node: machine.name, taint }),
     );
     this.requeueRejectedBy('taints');
   }
@@ -186,12 +238,21 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
   private resize(factor: number): void {
     const next = this.queue[0]!;
     next.scale(factor);
-    this.narration.push(`The next Pod, ${next.name}, now requests ${next.size}.`);
+    this.narration.push(
+      t('The next Pod, {name}, now requests {size}.', { name: next.name, size: next.size }),
+    );
   }
 
   private adjustWeight(delta: number, name: ScorerName): void {
     this.weights[name] += delta;
-    this.narration.push(`Points for ${name} now count ${pluralize(this.weights[name], 'time')}.`);
+    this.narration.push(
+      plural(
+        'Points for {plugin} now count {count} time.',
+        'Points for {plugin} now count {count} times.',
+        this.weights[name],
+        { plugin: formatPlugin(name) },
+      ),
+    );
   }
 
   /** Requeues the Pods that this plugin rejected. */
@@ -204,12 +265,25 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
       ...this.unschedulable.filter((each) => !requeued.includes(each)),
     );
     this.queue.push(...requeued);
-    const names = requeued.map(({ name }) => name).join(', ');
-    this.narration.push(`That might help, so these Pods are requeued: ${names}.`);
+    const names = joinItems(requeued.map(({ name }) => name));
+    this.narration.push(t('That might help, so these Pods are requeued: {names}.', { names }));
   }
 }
 
 function describeNode({ name, zone, cpu, memory, ssd, gpu, old }: Machine): string {
-  const taints = [gpu && 'gpu=a100:NoSchedule', old && 'old=yes:PreferNoSchedule'].filter(Boolean);
-  return `Node ${name} in zone ${zone} has ${cpu}m CPU, ${memory}Gi memory, disk=${ssd ? 'ssd' : 'hdd'}, ${taints.length ? `taint ${taints.join(' and ')}` : 'no taint'}.`;
+  const taints = joinWithAnd(
+    [gpu && 'gpu=a100:NoSchedule', old && 'old=yes:PreferNoSchedule'].filter(
+      (each) => each !== false,
+    ),
+  );
+  const values = { name, zone, cpu, memory, disk: ssd ? 'ssd' : 'hdd', taints };
+  return taints
+    ? t(
+        'Node {name} in zone {zone} has {cpu}m CPU, {memory}Gi memory, disk={disk}, taint {taints}.',
+        values,
+      )
+    : t(
+        'Node {name} in zone {zone} has {cpu}m CPU, {memory}Gi memory, disk={disk}, no taint.',
+        values,
+      );
 }

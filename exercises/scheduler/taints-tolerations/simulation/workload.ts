@@ -1,11 +1,16 @@
 import type { Pod, Random } from 'course/kit';
+import { joinItems, msg, t } from '#simulation';
+import type { PluginName } from './plugins.ts';
 
-/** A template for Pods. `constraintText` describes its scheduling constraint. */
+/** A template for Pods. */
 interface WorkloadTemplate {
   readonly name: string;
   readonly cpu: number;
   readonly memory: number;
+  /** Its scheduling constraint, as a note for the picture. */
   readonly constraintText: string;
+  /** The sentence that introduces one of its Pods. */
+  readonly introduction: string;
   readonly spec: Partial<NonNullable<Pod['spec']>>;
 }
 
@@ -18,7 +23,8 @@ const templates: readonly WorkloadTemplate[] = [
     name: 'web',
     cpu: 500,
     memory: 1024,
-    constraintText: 'prefers zone eu-1',
+    constraintText: msg('prefers zone eu-1'),
+    introduction: msg('Pod {name} requests {size} and prefers zone eu-1.'),
     spec: {
       affinity: {
         nodeAffinity: {
@@ -29,12 +35,20 @@ const templates: readonly WorkloadTemplate[] = [
       },
     },
   },
-  { name: 'api', cpu: 1000, memory: 1024, constraintText: 'can run anywhere', spec: {} },
+  {
+    name: 'api',
+    cpu: 1000,
+    memory: 1024,
+    constraintText: msg('can run anywhere'),
+    introduction: msg('Pod {name} requests {size} and can run anywhere.'),
+    spec: {},
+  },
   {
     name: 'db',
     cpu: 1000,
     memory: 3072,
-    constraintText: 'requires disk=ssd',
+    constraintText: msg('requires disk=ssd'),
+    introduction: msg('Pod {name} requests {size} and requires disk=ssd.'),
     spec: {
       affinity: {
         nodeAffinity: {
@@ -49,7 +63,8 @@ const templates: readonly WorkloadTemplate[] = [
     name: 'train',
     cpu: 1500,
     memory: 2048,
-    constraintText: 'tolerates the gpu taint',
+    constraintText: msg('tolerates the gpu taint'),
+    introduction: msg('Pod {name} requests {size} and tolerates the gpu taint.'),
     spec: { tolerations: [{ key: 'gpu', operator: 'Exists', effect: 'NoSchedule' }] },
   },
 ];
@@ -57,7 +72,7 @@ const templates: readonly WorkloadTemplate[] = [
 /** A simulated Pod. Its request can change until it's bound to a node. */
 export class Workload {
   /** The plugins that rejected it in its last scheduling attempt. */
-  rejectedBy: ReadonlySet<string> = new Set();
+  rejectedBy: ReadonlySet<PluginName> = new Set();
 
   constructor(
     readonly name: string,
@@ -67,7 +82,11 @@ export class Workload {
   ) {}
 
   get constraintText(): string {
-    return this.kind.constraintText;
+    return t(this.kind.constraintText);
+  }
+
+  get introduction(): string {
+    return t(this.kind.introduction, { name: this.name, size: this.size });
   }
 
   get pod(): Pod {
@@ -85,7 +104,7 @@ export class Workload {
 
   /** Its request as a short string, such as `500m, 1024Mi`. */
   get size(): string {
-    return `${this.cpu}m, ${this.memory}Mi`;
+    return joinItems([`${this.cpu}m`, `${this.memory}Mi`]);
   }
 
   scale(factor: number): void {
