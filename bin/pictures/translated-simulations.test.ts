@@ -33,6 +33,8 @@ const upstreamPattern =
   /(\b4\d\d\b|RBAC:|RoleBinding|spec\.replicas|mvcc:|\d nodes are available|node\(s\)).*/;
 /** So do kubectl commands. */
 const commandPattern = /(kubectl |^(?=get |scale deploy |delete ns ))[a-z][ -~]*/;
+/** The autoscaler's chart draws its bars with a letter. */
+const chartPattern = /\bo+\b/g;
 
 afterEach(() => setMessages(undefined));
 
@@ -85,7 +87,7 @@ it.each(translatable)(
     const frames = await play(chinese);
     expect(frames.map(withoutText)).toEqual((await play(undefined)).map(withoutText));
     const texts = [...new Set(frames.flatMap(listTexts))].map((text) =>
-      text.replace(upstreamPattern, '').replace(commandPattern, ''),
+      text.replace(upstreamPattern, '').replace(commandPattern, '').replace(chartPattern, ''),
     );
     expect(
       texts.filter((text) => /([a-z]{2,} ){2}[a-z]{2}|\b(the|is|and|of)\b|\{\w+\}|::/i.test(text)),

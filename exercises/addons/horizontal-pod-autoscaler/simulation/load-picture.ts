@@ -7,8 +7,8 @@ import {
   type Panel,
   plural,
   span,
-  t,
   type Tone,
+  t,
 } from '#simulation';
 
 export const maxPods = 10;

@@ -1,8 +1,8 @@
 import {
   type Drawing,
   type Line,
-  padSpan,
   type Panel,
+  padSpan,
   plural,
   type Span,
   span,

@@ -7,8 +7,8 @@ import {
   joinWithAnd,
   type NodePicture,
   type PartPicture,
-  showCluster,
   type SimulationRun,
+  showCluster,
   t,
 } from '#simulation';
 import {
