@@ -8,21 +8,22 @@ import {
   type Website,
 } from 'course/kit';
 import type { ClientRequest } from '#kubernetes-logic';
+import { joinItems, joinSentences, msg, t } from '../../../text/messages.ts';
 import type { WriteAttempt, WriteFault } from './operator-process.ts';
 import { strategies } from './strategies.ts';
 import { formatObject, getReadyCondition } from './website-cluster.ts';
 
 const faultSentences: Readonly<Record<WriteFault, string>> = {
   refused: '',
-  lost: ' The response is lost (504).',
-  crash: ' Then it crashes.',
+  lost: msg('The response is lost (504).'),
+  crash: msg('Then it crashes.'),
 };
 
 /** Describes one of the operator's writes and its outcome, in full sentences. */
 export function describeAttempt(attempt: WriteAttempt): string {
   const { request, rejection, fault } = attempt;
   const action = rejection ? describeRejection(request, rejection) : describeChange(attempt);
-  return `The operator ${action}.${fault ? faultSentences[fault] : ''}`;
+  return joinSentences([action, fault ? t(faultSentences[fault]) : '']);
 }
 
 function describeRejection(
@@ -33,22 +34,29 @@ function describeRejection(
   const target = `${kind} ${namespace ?? 'default'}/${name ?? ''}`;
   const isSelfExplanatory = [404, 409, 504].includes(error.code);
   const errorText = `${error.code} ${error.reason}${isSelfExplanatory ? '' : `: ${error.message}`}`;
-  return `tries to ${verb === 'updateStatus' ? 'update the status of' : verb} ${target}: ${errorText}`;
+  return verb === 'updateStatus'
+    ? t('The operator tries to update the status of {target}: {error}.', {
+        target,
+        error: errorText,
+      })
+    : t('The operator tries to {verb} {target}: {error}.', { verb, target, error: errorText });
 }
 
 function describeChange({ request, before, after }: WriteAttempt): string {
-  if (!before) return `creates ${formatObject(after!)}${formatKeys(after!)}`;
-  const target = formatObject(before);
-  if (request.verb === 'delete') return `deletes ${target}`;
-  if (!after) return `removes the last finalizer, so ${target} is gone`;
-  if (deepEqual(before, after)) return `writes ${target}, but changes nothing`;
-  if (request.subresource === 'status')
-    return `updates the status of ${target}: ${formatReady(after)}`;
+  const target = formatObject((before ?? after)!);
+  if (!before)
+    return t('The operator creates {target}{details}.', { target, details: formatKeys(after!) });
+  if (request.verb === 'delete') return t('The operator deletes {target}.', { target });
+  if (!after) return t('The operator removes the last finalizer, so {target} is gone.', { target });
+  if (deepEqual(before, after))
+    return t('The operator writes {target}, but changes nothing.', { target });
+  if (request.subresource === 'status') return describeStatus(target, after);
   const addedFinalizers = countFinalizers(after) - countFinalizers(before);
-  if (addedFinalizers !== 0)
-    return `${addedFinalizers > 0 ? 'adds a finalizer to' : 'removes a finalizer from'} ${target}`;
-  const keys = formatKeys(after);
-  return `changes ${target}${keys || ` (${findChanges(before, after).slice(0, 3).join(', ')})`}`;
+  if (addedFinalizers > 0) return t('The operator adds a finalizer to {target}.', { target });
+  if (addedFinalizers < 0) return t('The operator removes a finalizer from {target}.', { target });
+  const fields = joinItems(findChanges(before, after).slice(0, 3));
+  const details = formatKeys(after) || t(' ({details})', { details: fields });
+  return t('The operator changes {target}{details}.', { target, details });
 }
 
 function countFinalizers({ metadata }: Stored): number {
@@ -57,12 +65,17 @@ function countFinalizers({ metadata }: Stored): number {
 
 function formatKeys(object: Stored): string {
   if (object.kind !== 'ConfigMap') return '';
-  return ` (keys: ${Object.keys((object as ConfigMap).data ?? {}).join(', ') || 'none'})`;
+  const keys = joinItems(Object.keys((object as ConfigMap).data ?? {}));
+  return t(' (keys: {keys})', { keys: keys || t('object::none') });
 }
 
-function formatReady(site: Stored): string {
+function describeStatus(target: string, site: Stored): string {
   const ready = getReadyCondition(site as Stored<Website>);
-  return ready ? `Ready ${ready.status}, generation ${ready.observedGeneration}` : 'no Ready';
+  if (!ready) return t('The operator updates the status of {target}: no Ready.', { target });
+  return t(
+    'The operator updates the status of {target}: Ready {status}, generation {generation}.',
+    { target, status: ready.status, generation: String(ready.observedGeneration) },
+  );
 }
 
 /** Returns the names of the innermost fields that differ. */

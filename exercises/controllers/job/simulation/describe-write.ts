@@ -1,5 +1,5 @@
 import type { Job, JobStatus, Pod } from 'course/kit';
-import { formatList } from '#simulation';
+import { joinWithAnd, plural, t } from '#simulation';
 import type { Write } from '#small-cluster';
 
 /** Describes one of the controller's writes. `nameOf` maps a Pod's uid to its name. */
@@ -8,10 +8,11 @@ export function describeWrite(write: Write, nameOf: (uid: string) => string): st
   const pod = ((after ?? before) as Pod).metadata?.name ?? '';
   if (resource === 'jobs')
     return describeStatusChange((before as Job).status, (after as Job).status, nameOf);
-  if (verb === 'create') return [`The controller creates Pod ${pod}.`];
-  if (verb === 'delete') return [`The controller deletes Pod ${pod}.`];
-  const suffix = after ? '' : `, so ${pod} disappears`;
-  return [`The controller removes the finalizer from ${pod}${suffix}.`];
+  if (verb === 'create') return [t('The controller creates Pod {pod}.', { pod })];
+  if (verb === 'delete') return [t('The controller deletes Pod {pod}.', { pod })];
+  return after
+    ? [t('The controller removes the finalizer from {pod}.', { pod })]
+    : [t('The controller removes the finalizer from {pod}, so {pod} disappears.', { pod })];
 }
 
 function describeStatusChange(
@@ -28,16 +29,40 @@ function describeStatusChange(
     const recorded = newUids.filter((uid) => !oldUids.includes(uid)).map(nameOf);
     if (counted.length > 0)
       messages.push(
-        `The controller counts ${formatList(counted)}: ${outcome} is now ${after[outcome]}.`,
+        t('The controller counts {pods}: {field} is now {count}.', {
+          pods: joinWithAnd(counted),
+          field: outcome,
+          count: after[outcome] ?? 0,
+        }),
       );
-    if (recorded.length > 0)
-      messages.push(
-        `The controller records in the Job that ${formatList(recorded)} ${recorded.length === 1 ? 'has' : 'have'} ${outcome}.`,
-      );
+    if (recorded.length > 0) messages.push(describeRecorded(recorded, outcome));
   }
   const oldConditions = before.conditions?.map(({ type, status }) => `${type}${status}`) ?? [];
-  for (const { type, status, reason } of after.conditions ?? [])
+  for (const { type, status, reason = '' } of after.conditions ?? [])
     if (!oldConditions.includes(`${type}${status}`))
-      messages.push(`The Job gets the condition ${type}=${status}, with reason ${reason}.`);
+      messages.push(
+        t('The Job gets the condition {type}={status}, with reason {reason}.', {
+          type,
+          status,
+          reason,
+        }),
+      );
   return messages;
+}
+
+function describeRecorded(names: readonly string[], outcome: 'succeeded' | 'failed'): string {
+  const pods = joinWithAnd(names);
+  return outcome === 'succeeded'
+    ? plural(
+        'The controller records in the Job that {pods} has succeeded.',
+        'The controller records in the Job that {pods} have succeeded.',
+        names.length,
+        { pods },
+      )
+    : plural(
+        'The controller records in the Job that {pods} has failed.',
+        'The controller records in the Job that {pods} have failed.',
+        names.length,
+        { pods },
+      );
 }

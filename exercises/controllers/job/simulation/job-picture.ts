@@ -1,5 +1,14 @@
 import type { Job, Pod } from 'course/kit';
-import { alignText, banner, Canvas, type Cell, type Drawing, span, type Tone } from '#simulation';
+import {
+  alignText,
+  banner,
+  Canvas,
+  type Cell,
+  type Drawing,
+  span,
+  type Tone,
+  t,
+} from '#simulation';
 
 /** The state that the picture shows. */
 export interface JobSnapshot {
@@ -8,9 +17,11 @@ export interface JobSnapshot {
   readonly nameOf: (uid: string) => string;
 }
 
+/** The name of the Job's card. */
+export const jobCard = 'Job sum';
+
 const podRows = 9;
 const columns = [1, 14, 26, 34];
-const header = ['Pod', 'phase', 'finalizer'];
 
 /** Draws the Job's counters, its lists of uncounted Pods, and the Pods themselves. */
 export function drawJob({ job, pods, nameOf }: JobSnapshot): Drawing {
@@ -21,29 +32,31 @@ export function drawJob({ job, pods, nameOf }: JobSnapshot): Drawing {
   const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {};
   const counters = [
     [
-      span('counted', 'dim'),
+      span(t('job::counted'), 'dim'),
       span(`succeeded ${status.succeeded ?? 0}`, 'good'),
       span(`failed ${status.failed ?? 0}`, 'bad'),
     ],
     [
-      span('listed', 'dim'),
+      span(t('job::listed'), 'dim'),
       ...[succeeded, failed].map((uids) => uids.map(nameOf).join(' ') || '-'),
     ],
   ];
   const condition = status.conditions?.findLast((each) => each.status === 'True');
   if (condition) counters.push([span(`${condition.type}: ${condition.reason}`, 'warn')]);
+  const header = ['Pod', t('job::phase'), t('job::finalizer')];
   const rows = pods.slice(-podRows).map(buildPodRow);
-  if (pods.length > podRows) rows.push([span(`and ${pods.length - podRows} older`, 'dim')]);
+  if (pods.length > podRows)
+    rows.push([span(t('job::and {count} older', { count: pods.length - podRows }), 'dim')]);
 
   const canvas = new Canvas();
-  canvas.put(1, 0, ['Job sum', ...settings].join('  '), 'strong');
+  canvas.put(1, 0, [jobCard, ...settings].join('  '), 'strong');
   canvas.putRows([1, 10, 34], 1, counters);
   canvas.put(1, 4, alignText(columns, header), 'dim');
   canvas.putRows(columns, 5, rows);
   return {
     picture: canvas.lines(),
     panels: [
-      banner('Job sum', ...settings),
+      banner(jobCard, ...settings),
       { kind: 'table', widths: [4, 6, 5], rows: counters },
       { kind: 'table', widths: [4, 4, 2, 5], header, rows },
     ],
@@ -61,7 +74,7 @@ function buildPodRow({ metadata, status }: Pod): Cell[] {
   return [
     metadata?.name ?? '',
     span(phase, tones[phase] ?? 'dim'),
-    metadata?.finalizers?.length ? 'yes' : 'no',
-    span(metadata?.deletionTimestamp ? 'being deleted' : '', 'warn'),
+    metadata?.finalizers?.length ? t('finalizer::yes') : t('finalizer::no'),
+    span(metadata?.deletionTimestamp ? t('object::being deleted') : '', 'warn'),
   ];
 }

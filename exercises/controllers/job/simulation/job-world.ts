@@ -11,14 +11,15 @@ import {
   type Choice,
   createChoice,
   type Frame,
-  formatList,
-  pluralize,
+  joinWithAnd,
+  plural,
   type SimulationRun,
+  t,
 } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { describeWrite } from './describe-write.ts';
 import type { JobPart } from './job-part.ts';
-import { drawJob } from './job-picture.ts';
+import { drawJob, jobCard } from './job-picture.ts';
 import { WriteLimiter } from './write-limiter.ts';
 
 const stepMs = 2000;
@@ -41,7 +42,7 @@ export class JobWorld implements SimulationRun {
   readonly #names = new Map<string, string>();
   /** The number of steps until each Pod finishes, by uid. */
   readonly #stepsLeft = new Map<string, number>();
-  #narration = ['The Job sum needs 5 Pods to succeed, and can run 2 at a time.'];
+  #narration = [t('The Job sum needs 5 Pods to succeed, and can run 2 at a time.')];
 
   constructor(part: JobPart, seed: number) {
     this.#part = part;
@@ -56,19 +57,29 @@ export class JobWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const hasRunningPods = this.#pods.some(isRunning);
+    const running = this.#pods.find(isRunning);
     const hasFinishedPods = this.#pods.some(
       (pod) => !isRunning(pod) && !pod.metadata.deletionTimestamp,
     );
     const isFinished = this.#isFinished;
-    return [
-      createChoice('delete', 'delete all finished Pods', hasFinishedPods ? '' : 'There are none.'),
-      createChoice('crash', 'crash the controller'),
-      createChoice('fail', 'make a Pod fail', hasRunningPods ? '' : 'No Pod is running.'),
+    const jobChoices = [
       this.#job.spec?.suspend
-        ? createChoice('resume', 'resume the Job')
-        : createChoice('suspend', 'suspend the Job', isFinished ? 'The Job has finished.' : ''),
-      createChoice('again', 'rerun the Job', isFinished ? '' : "The Job hasn't finished yet."),
+        ? createChoice('resume', t('resume the Job'))
+        : createChoice('suspend', t('suspend the Job'), isFinished && t('The Job has finished.')),
+      createChoice('again', t('rerun the Job'), !isFinished && t("The Job hasn't finished yet.")),
+    ];
+    return [
+      createChoice(
+        'delete',
+        t('delete all finished Pods'),
+        !hasFinishedPods && t('job::There are none.'),
+      ),
+      createChoice('crash', t('crash the controller')),
+      {
+        ...createChoice('fail', t('make a Pod fail'), !running && t('No Pod is running.')),
+        target: running?.metadata.name,
+      },
+      ...jobChoices.map((choice) => ({ ...choice, target: jobCard })),
     ];
   }
 
@@ -130,7 +141,10 @@ export class JobWorld implements SimulationRun {
 
   #finishPod(pod: Stored<Pod>, phase: 'Succeeded' | 'Failed'): string[] {
     this.#setPhase(pod, phase);
-    return [`Pod ${pod.metadata.name} has ${phase.toLowerCase()}.`];
+    const { name } = pod.metadata;
+    return phase === 'Succeeded'
+      ? [t('Pod {name} has succeeded.', { name })]
+      : [t('Pod {name} has failed.', { name })];
   }
 
   #setPhase(pod: Stored<Pod>, phase: string): void {
@@ -155,11 +169,16 @@ export class JobWorld implements SimulationRun {
 
   #describeIdle(): string {
     const running = this.#pods.filter(isRunning).length;
-    if (this.#isFinished) return 'The Job has finished, so the controller has nothing to do.';
-    if (this.#job.spec?.suspend) return 'The Job is suspended, so the controller creates no Pods.';
+    if (this.#isFinished) return t('The Job has finished, so the controller has nothing to do.');
+    if (this.#job.spec?.suspend)
+      return t('The Job is suspended, so the controller creates no Pods.');
     if (running > 0)
-      return `The controller has nothing to write. ${pluralize(running, 'Pod')} ${running === 1 ? 'is running' : 'are running'}.`;
-    return 'The last Pod failed, so the controller waits before creating another.';
+      return plural(
+        'The controller has nothing to write. {count} Pod is running.',
+        'The controller has nothing to write. {count} Pods are running.',
+        running,
+      );
+    return t('The last Pod failed, so the controller waits before creating another.');
   }
 
   #applyChoice(id: string): string[] {
@@ -170,7 +189,9 @@ export class JobWorld implements SimulationRun {
       case 'crash':
         this.#controller = this.#startController();
         return [
-          "The controller crashes. A new one starts, knowing only what's stored in the apiserver.",
+          t(
+            "The controller crashes. A new one starts, knowing only what's stored in the apiserver.",
+          ),
         ];
       case 'fail':
         return this.#finishPod(this.#pods.find(isRunning)!, 'Failed');
@@ -179,13 +200,13 @@ export class JobWorld implements SimulationRun {
           server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
         server.delete('jobs', 'default', 'sum');
         this.#createJob();
-        return ['You delete the Job and its Pods, then recreate it.'];
+        return [t('You delete the Job and its Pods, then recreate it.')];
       default:
         server.patch('jobs', 'default', 'sum', {
           type: 'merge',
           patch: { spec: { suspend: id === 'suspend' } },
         });
-        return [`You ${id} the Job.`];
+        return [id === 'suspend' ? t('You suspend the Job.') : t('You resume the Job.')];
     }
   }
 
@@ -195,12 +216,12 @@ export class JobWorld implements SimulationRun {
       this.#cluster.server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
     const held = this.#pods.filter(({ metadata }) => metadata.deletionTimestamp);
     const formatNames = (pods: readonly Stored<Pod>[]) =>
-      formatList(pods.map(({ metadata }) => metadata.name));
+      joinWithAnd(pods.map(({ metadata }) => metadata.name));
     return [
-      `You delete ${formatNames(finished)}.`,
+      t('object::You delete {name}.', { name: formatNames(finished) }),
       held.length === 0
-        ? "They're gone."
-        : `The apiserver keeps ${formatNames(held)} because of the finalizer.`,
+        ? t("job::They're gone.")
+        : t('The apiserver keeps {pods} because of the finalizer.', { pods: formatNames(held) }),
     ];
   }
 }

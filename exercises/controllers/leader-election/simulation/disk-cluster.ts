@@ -1,5 +1,5 @@
 import type { LeaseSpec } from 'course/kit';
-import { pluralize } from '#simulation';
+import { joinSentences, plural, t } from '#simulation';
 import { SmallCluster } from '#small-cluster';
 import { Cloud } from './cloud.ts';
 
@@ -39,11 +39,17 @@ export class DiskCluster extends SmallCluster {
   narrate({ isSummary = false } = {}): string[] {
     const events = this.#events.splice(0).filter(({ isRoutine }) => !(isSummary && isRoutine));
     const texts = events.map(({ text }) => text);
-    const { disks, duplicates } = this.cloud;
     if (isSummary)
-      texts.push(
-        `The cloud has ${pluralize(disks.size, 'disk')} and ${pluralize(duplicates, 'duplicate')}.`,
-      );
-    return texts.length > 0 ? [`${this.title}: ${texts.join(' ')}`] : [];
+      texts.push(t('The cloud has {disks} and {duplicates}.', formatTotals(this.cloud)));
+    if (texts.length === 0) return [];
+    return [t('election::{title}: {events}', { title: this.title, events: joinSentences(texts) })];
   }
+}
+
+/** Formats the number of disks in the cloud, and the number that were created again. */
+export function formatTotals({ disks, duplicates }: Cloud): { disks: string; duplicates: string } {
+  return {
+    disks: plural('cloud::{count} disk', 'cloud::{count} disks', disks.size),
+    duplicates: plural('cloud::{count} duplicate', 'cloud::{count} duplicates', duplicates),
+  };
 }

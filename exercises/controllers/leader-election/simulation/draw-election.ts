@@ -3,14 +3,15 @@ import {
   type Drawing,
   type Line,
   line,
+  msg,
   type Panel,
   padSpan,
-  pluralize,
   type Span,
   span,
   type Track,
+  t,
 } from '#simulation';
-import { type DiskCluster, secondsPerStep } from './disk-cluster.ts';
+import { type DiskCluster, formatTotals, secondsPerStep } from './disk-cluster.ts';
 import type { Replica, ReplicaState } from './replica.ts';
 
 /** One copy of the cluster, with the replicas that run in it. */
@@ -21,25 +22,26 @@ export interface Copy {
 
 const visibleSteps = 20;
 const labelWidth = 23;
-const symbols: Readonly<Record<ReplicaState, Span>> = {
-  active: span('██', 'good'),
-  standby: span('──', 'dim'),
-  paused: span('░░', 'accent'),
-  down: span('✗ ', 'bad'),
+const states: Readonly<Record<ReplicaState, { symbol: Span; label: string }>> = {
+  active: { symbol: span('██', 'good'), label: msg('replica::active') },
+  standby: { symbol: span('──', 'dim'), label: msg('replica::standby') },
+  paused: { symbol: span('░░', 'accent'), label: msg('replica::paused') },
+  down: { symbol: span('✗ ', 'bad'), label: msg('replica::down') },
 };
 
 /** Draws each copy's totals and its replicas' recent history, then the Lease. */
 export function drawElection(copies: readonly Copy[], elected: DiskCluster): Drawing {
   const lease = describeLease(elected);
-  const legend = Object.entries(symbols).flatMap(([state, symbol]) => [
+  const legend = Object.values(states).flatMap(({ symbol, label }) => [
     symbol,
-    span(` ${state}  `, 'dim'),
+    span(` ${t(label)}  `, 'dim'),
   ]);
+  const time = t('election::{seconds} s', { seconds: elected.steps * secondsPerStep });
   return {
     picture: [
       ...copies.flatMap(drawCopy),
       drawFacts('Lease', lease),
-      line(padSpan(span(`${elected.steps * secondsPerStep} s`, 'dim'), labelWidth), ...legend),
+      line(padSpan(span(time, 'dim'), labelWidth), ...legend),
     ],
     panels: [...copies.flatMap(drawPanels), banner('Lease', ...lease)],
   };
@@ -49,7 +51,7 @@ function drawCopy({ cluster, replicas }: Copy): Line[] {
   const tracks = replicas.map((replica) => [
     span('  '),
     padSpan(describeReplica(replica), labelWidth - 2),
-    ...replica.history.slice(-visibleSteps).map((state) => symbols[state]),
+    ...replica.history.slice(-visibleSteps).map((state) => states[state].symbol),
   ]);
   return [drawFacts(cluster.title, listTotals(cluster)), ...tracks, []];
 }
@@ -60,14 +62,14 @@ function drawFacts(name: string, facts: readonly Span[]): Line {
 
 function drawPanels({ cluster, replicas }: Copy): Panel[] {
   const from = Math.max(0, cluster.steps - visibleSteps);
-  const bars = Object.entries(symbols).map(([state, { tone }]) => span(state, tone));
+  const bars = Object.values(states).map(({ symbol, label }) => span(t(label), symbol.tone));
   return [
     banner(cluster.title, ...listTotals(cluster)),
     {
       kind: 'timeline',
       // The extra step leaves room for the label of the current time.
       range: { from, to: from + visibleSteps + 1 },
-      axis: 'seconds',
+      axis: t('election::seconds'),
       ticks: [{ at: cluster.steps, ...span(String(cluster.steps * secondsPerStep), 'dim') }],
       tracks: replicas.map((replica) => drawTrack(replica, from)),
       legend: { bars, note: '' },
@@ -78,27 +80,37 @@ function drawPanels({ cluster, replicas }: Copy): Panel[] {
 function drawTrack(replica: Replica, from: number): Track {
   const bars = replica.history
     .slice(from)
-    .map((state, i) => ({ from: from + i, to: from + i + 1, tone: symbols[state].tone }));
+    .map((state, i) => ({ from: from + i, to: from + i + 1, tone: states[state].symbol.tone }));
   return { label: describeReplica(replica), bars };
 }
 
-function describeReplica({ name, state, isPartitioned }: Replica): Span {
-  return span(`${name}: ${state}${isPartitioned ? ', cut off' : ''}`, symbols[state].tone);
+/** Returns the label of a replica's track. */
+export function describeReplica({ name, state, isPartitioned }: Replica): Span {
+  const { symbol, label } = states[state];
+  const values = { name, state: t(label) };
+  const text = isPartitioned
+    ? t('replica::{name}: {state}, cut off', values)
+    : t('replica::{name}: {state}', values);
+  return span(text, symbol.tone);
 }
 
 function listTotals({ cloud, missing }: DiskCluster): Span[] {
+  const { disks, duplicates } = formatTotals(cloud);
   return [
-    span(pluralize(cloud.disks.size, 'disk')),
-    span(pluralize(cloud.duplicates, 'duplicate'), cloud.duplicates > 0 ? 'bad' : 'good'),
+    span(disks),
+    span(duplicates, cloud.duplicates > 0 ? 'bad' : 'good'),
     // The newest volume always has to wait for the next step.
-    span(`${missing.length} pending`, missing.length > 1 ? 'warn' : 'dim'),
+    span(
+      t('cloud::{count} pending', { count: missing.length }),
+      missing.length > 1 ? 'warn' : 'dim',
+    ),
   ];
 }
 
 function describeLease({ lease, cloud }: DiskCluster): Line {
   return line(
-    `holder: ${lease?.holderIdentity || 'none'}`,
-    `transitions: ${lease?.leaseTransitions ?? 0}`,
-    `fencing: ${cloud.isFenced ? 'on' : 'off'}`,
+    t('lease::holder: {name}', { name: lease?.holderIdentity || t('object::none') }),
+    t('lease::transitions: {count}', { count: lease?.leaseTransitions ?? 0 }),
+    cloud.isFenced ? t('fencing: on') : t('fencing: off'),
   );
 }

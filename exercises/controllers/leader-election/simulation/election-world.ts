@@ -1,7 +1,7 @@
-import { type Choice, createChoice, type Frame, type SimulationRun } from '#simulation';
+import { type Choice, createChoice, type Frame, type SimulationRun, t } from '#simulation';
 import { type Action, failures, shutDown } from './actions.ts';
 import { DiskCluster, secondsPerStep } from './disk-cluster.ts';
-import { type Copy, drawElection } from './draw-election.ts';
+import { type Copy, describeReplica, drawElection } from './draw-election.ts';
 import { type ElectorPart, Replica } from './replica.ts';
 
 /** Long enough for the Lease to expire and for the new leader to catch up. */
@@ -11,24 +11,24 @@ type Option = Choice & { run(): void };
 
 /** Applies the same steps and failures to both copies of the cluster. */
 export class ElectionWorld implements SimulationRun {
-  #sentences = ['The replicas a and b have just started. There are no volumes yet.'];
+  #sentences = [t('The replicas a and b have just started. There are no volumes yet.')];
   readonly #elected: Copy;
   readonly #copies: readonly Copy[];
 
   constructor(part: ElectorPart) {
-    this.#elected = createCopy('Election', part);
-    this.#copies = [createCopy('No election'), this.#elected];
+    this.#elected = createCopy(t('election::Election'), part);
+    this.#copies = [createCopy(t('election::No election')), this.#elected];
   }
 
   step(): void {
     this.#copies.forEach(advance);
     const { cluster, replicas } = this.#elected;
-    if (!replicas.some(({ state }) => state === 'active')) cluster.report('Nobody is working.');
-    this.#narrate(`A new volume needs disk ${cluster.steps}.`);
+    if (!replicas.some(({ state }) => state === 'active')) cluster.report(t('Nobody is working.'));
+    this.#narrate(t('A new volume needs disk {number}.', { number: cluster.steps }));
   }
 
   choices(): Choice[] {
-    return this.#listOptions().map(({ id, label, why }) => createChoice(id, label, why));
+    return this.#listOptions().map(({ run, ...choice }) => choice);
   }
 
   choose(id: string): void {
@@ -45,17 +45,18 @@ export class ElectionWorld implements SimulationRun {
   #listOptions(): Option[] {
     const { cluster, replicas } = this.#elected;
     const leader = replicas.findIndex(({ state }) => state === 'active');
-    const fencing = `turn fencing ${cluster.cloud.isFenced ? 'off' : 'on'}`;
+    const fencing = cluster.cloud.isFenced ? t('turn fencing off') : t('turn fencing on');
     return [
-      { id: 'wait', label: `wait ${waitSeconds} seconds`, run: () => this.#wait() },
+      {
+        id: 'wait',
+        label: t('election::wait {seconds} seconds', { seconds: waitSeconds }),
+        run: () => this.#wait(),
+      },
       ...this.#listFailures(0),
       { id: 'fencing', label: fencing, run: () => this.#toggleFencing() },
       {
-        ...createChoice(
-          'shut-down',
-          `${shutDown.verb} the leader`,
-          leader < 0 && 'No leader is running.',
-        ),
+        ...createChoice(shutDown.verb, t(shutDown.label), leader < 0 && t('No leader is running.')),
+        target: leader < 0 ? undefined : describeReplica(replicas[leader]!).text,
         run: () => this.#apply(shutDown, leader),
       },
       ...this.#listFailures(1),
@@ -67,9 +68,10 @@ export class ElectionWorld implements SimulationRun {
     const { name, state } = replica;
     return failures.map(({ cause, recover, affects, needsProcess }) => {
       const action = affects(replica) ? recover : cause;
-      const why = needsProcess && state === 'down' && `Replica ${name} is down.`;
+      const why = needsProcess && state === 'down' && t('Replica {name} is down.', { name });
       return {
-        ...createChoice(`${action.verb}-${name}`, `${action.verb} ${name}`, why),
+        ...createChoice(`${action.verb}-${name}`, t(action.label, { name }), why),
+        target: describeReplica(replica).text,
         run: () => this.#apply(action, index),
       };
     });
@@ -77,12 +79,14 @@ export class ElectionWorld implements SimulationRun {
 
   #apply(action: Action, index: number): void {
     for (const { replicas } of this.#copies) action.apply(replicas[index]!);
-    this.#narrate(`Replica ${this.#elected.replicas[index]!.name} ${action.effect}.`);
+    this.#narrate(t(action.effect, { name: this.#elected.replicas[index]!.name }));
   }
 
   #wait(): void {
     for (let i = 0; i < waitSeconds / secondsPerStep; i++) this.#copies.forEach(advance);
-    this.#narrate(`You wait ${waitSeconds} seconds.`, { isSummary: true });
+    this.#narrate(t('election::You wait {seconds} seconds.', { seconds: waitSeconds }), {
+      isSummary: true,
+    });
   }
 
   #toggleFencing(): void {
@@ -90,8 +94,8 @@ export class ElectionWorld implements SimulationRun {
     cloud.isFenced = !cloud.isFenced;
     this.#narrate(
       cloud.isFenced
-        ? 'The cloud now rejects outdated tokens. Without an election, there are none to check.'
-        : 'The cloud now accepts every request.',
+        ? t('The cloud now rejects outdated tokens. Without an election, there are none to check.')
+        : t('The cloud now accepts every request.'),
     );
   }
 

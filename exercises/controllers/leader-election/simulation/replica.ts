@@ -1,5 +1,6 @@
 import { ApiError } from 'course/kit';
 import type { LeaderElectionConfig } from '#exercise/controllers/leader-election';
+import { msg, t } from '#simulation';
 import { RelayClient } from '#small-cluster';
 import { type DiskCluster, secondsPerStep } from './disk-cluster.ts';
 
@@ -52,8 +53,10 @@ export class Replica {
     this.crash();
     if (!this.#elector) return;
     this.#elector.stop();
-    const outcome = this.cluster.lease?.holderIdentity ? "can't release" : 'releases';
-    this.cluster.report(`${this.name} ${outcome} the Lease.`);
+    const outcome = this.cluster.lease?.holderIdentity
+      ? msg("{name} can't release the Lease.")
+      : msg('{name} releases the Lease.');
+    this.cluster.report(t(outcome, { name: this.name }));
   }
 
   pause(): void {
@@ -82,13 +85,23 @@ export class Replica {
     if (this.state !== 'active' || this.#planned.length === 0) return;
     const { cluster, name } = this;
     const volumes = this.#planned.splice(0);
-    const disks = volumes.length === 1 ? `disk ${volumes[0]}` : `${volumes.length} disks`;
+    const disks =
+      volumes.length === 1
+        ? t('cloud::disk {number}', { number: volumes[0]! })
+        : t('cloud::{count} disks', { count: volumes.length });
     if (cluster.cloud.admit(this.#token)) {
-      const again = cluster.cloud.create(volumes) ? ' again' : '';
-      cluster.report(`${name} creates ${disks}${again}.`, { isRoutine: true });
+      const outcome = cluster.cloud.create(volumes)
+        ? msg('{name} creates {disks} again.')
+        : msg('{name} creates {disks}.');
+      cluster.report(t(outcome, { name, disks }), { isRoutine: true });
     } else {
-      const reason = `its token ${this.#token} is lower than ${cluster.cloud.highestToken}`;
-      cluster.report(`The cloud rejects ${name}'s request for ${disks}, because ${reason}.`);
+      const values = { name, disks, token: this.#token, highest: cluster.cloud.highestToken };
+      cluster.report(
+        t(
+          "The cloud rejects {name}'s request for {disks}, because its token {token} is lower than {highest}.",
+          values,
+        ),
+      );
     }
   }
 
@@ -114,15 +127,17 @@ export class Replica {
   #lead(): void {
     this.state = 'active';
     this.#token = this.cluster.lease?.leaseTransitions ?? 0;
-    this.#reportWithTime('acquires the Lease');
+    this.#reportWithTime(msg('At {seconds} s, {name} acquires the Lease.'));
   }
 
   #exit(): void {
-    if (this.state !== 'down') this.#reportWithTime('stops leading and exits');
+    if (this.state !== 'down')
+      this.#reportWithTime(msg('At {seconds} s, {name} stops leading and exits.'));
     this.crash();
   }
 
-  #reportWithTime(action: string): void {
-    this.cluster.report(`At ${this.cluster.steps * secondsPerStep} s, ${this.name} ${action}.`);
+  #reportWithTime(message: string): void {
+    const seconds = this.cluster.steps * secondsPerStep;
+    this.cluster.report(t(message, { seconds, name: this.name }));
   }
 }

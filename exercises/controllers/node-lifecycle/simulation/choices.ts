@@ -1,4 +1,4 @@
-import type { Choice } from '#simulation';
+import { type Choice, t } from '#simulation';
 import type { FakeKubelet } from './fake-kubelet.ts';
 
 /** The node that the user can taint manually. */
@@ -12,14 +12,30 @@ export function listChoices(kubelets: readonly FakeKubelet[], tainted: boolean):
   return [
     ...kubelets.map(({ name, isDisconnected }) =>
       isDisconnected
-        ? { id: `join-${name}`, label: `reconnect ${name}` }
-        : { id: `cut-${name}`, label: `cut off ${name}` },
+        ? {
+            id: `join-${name}`,
+            label: t('lifecycle::reconnect {node}', { node: name }),
+            target: name,
+          }
+        : {
+            id: `cut-${name}`,
+            label: t('lifecycle::cut off {node}', { node: name }),
+            target: name,
+          },
     ),
     kubelets.every(({ isDisconnected }) => isDisconnected)
-      ? { id: 'join-all', label: 'reconnect all nodes' }
-      : { id: 'cut-all', label: 'cut off all nodes' },
+      ? { id: 'join-all', label: t('lifecycle::reconnect all nodes') }
+      : { id: 'cut-all', label: t('cut off all nodes') },
     tainted
-      ? { id: 'untaint', label: `remove repair taint from ${repairNode}` }
-      : { id: 'taint', label: `taint ${repairNode} repair:NoExecute` },
+      ? {
+          id: 'untaint',
+          label: t('remove repair taint from {node}', { node: repairNode }),
+          target: repairNode,
+        }
+      : {
+          id: 'taint',
+          label: t('taint {node} repair:NoExecute', { node: repairNode }),
+          target: repairNode,
+        },
   ];
 }

@@ -1,5 +1,5 @@
 import type { Node, Pod, Stored } from 'course/kit';
-import { formatList } from '#simulation';
+import { joinWithAnd, plural, t } from '#simulation';
 import type { Write } from '#small-cluster';
 import { formatTaint, getReadyStatus, groupByText } from './parts.ts';
 
@@ -11,19 +11,16 @@ export function describeWrites(writes: readonly Write[]): string[] {
   const evicted = writes.filter(({ resource, verb }) => resource === 'pods' && verb === 'delete');
   return [
     ...groupByText(nodes.flatMap(([before, after]) => readyChange(before, after))).map(
-      ([ready, names]) => `The controller sets Ready to ${ready} on ${formatList(names)}.`,
+      ([ready, names]) =>
+        t('The controller sets Ready to {ready} on {nodes}.', { ready, nodes: joinWithAnd(names) }),
     ),
     ...groupByText(nodes.flatMap(([before, after]) => taintChanges(before, after))).map(
-      ([change, names]) => {
-        const [singularVerb, taint] = change.split(' ') as [string, string];
-        const verb = names.length === 1 ? singularVerb : singularVerb.slice(0, -1);
-        return `${formatList(names)} ${verb} the taint ${taint}.`;
-      },
+      ([change, names]) => describeTaintChange(change, names),
     ),
     ...describeNotReadyPods(writes),
     ...evicted.map(({ before }) => {
       const { metadata, spec } = before as Stored<Pod>;
-      return `${metadata.name} is evicted from ${spec?.nodeName}.`;
+      return t('{pod} is evicted from {node}.', { pod: metadata.name, node: spec?.nodeName ?? '' });
     }),
   ];
 }
@@ -47,6 +44,24 @@ function taintChanges(before: Node, after: Stored<Node>): [string, string][] {
   return [...added, ...removed].map((change) => [change, after.metadata.name]);
 }
 
+function describeTaintChange(change: string, names: readonly string[]): string {
+  const [verb, taint] = change.split(' ') as [string, string];
+  const values = { nodes: joinWithAnd(names), taint };
+  return verb === 'gets'
+    ? plural(
+        '{nodes} gets the taint {taint}.',
+        '{nodes} get the taint {taint}.',
+        names.length,
+        values,
+      )
+    : plural(
+        '{nodes} loses the taint {taint}.',
+        '{nodes} lose the taint {taint}.',
+        names.length,
+        values,
+      );
+}
+
 /** Describes the Pods that were marked not ready, one sentence per node. */
 function describeNotReadyPods(writes: readonly Write[]): string[] {
   const marked = writes
@@ -54,8 +69,12 @@ function describeNotReadyPods(writes: readonly Write[]): string[] {
     .map(({ after }) => after as Stored<Pod>);
   return groupByText(
     marked.map(({ metadata, spec }) => [spec?.nodeName ?? '', metadata.name] as const),
-  ).map(
-    ([node, names]) =>
-      `On ${node}, ${formatList(names)} ${names.length === 1 ? 'is' : 'are'} marked not ready, so Services stop sending traffic there.`,
+  ).map(([node, names]) =>
+    plural(
+      'On {node}, {pods} is marked not ready, so Services stop sending traffic there.',
+      'On {node}, {pods} are marked not ready, so Services stop sending traffic there.',
+      names.length,
+      { node, pods: joinWithAnd(names) },
+    ),
   );
 }

@@ -1,5 +1,5 @@
 import { formatMicroTime, formatTime, type Node, type Pod, type Stored } from 'course/kit';
-import { formatList } from '#simulation';
+import { joinWithAnd, plural, t } from '#simulation';
 import type { SmallCluster } from '#small-cluster';
 import { getReadyStatus, isTerminating } from './parts.ts';
 
@@ -55,23 +55,27 @@ export class FakeKubelet {
     for (const pod of starting) this.markReady(pod);
     return [
       ...this.postStatus(),
-      ...this.describePods(
-        terminating,
-        (names) => `The kubelet on ${this.name} has stopped ${names}.`,
+      ...this.describePods(terminating, (values) =>
+        t('The kubelet on {node} has stopped {pods}.', values),
       ),
-      ...this.describePods(
-        starting,
-        (names) => `${names} ${starting.length === 1 ? 'is' : 'are'} ready on ${this.name}.`,
+      ...this.describePods(starting, (values) =>
+        plural(
+          '{pods} is ready on {node}.',
+          '{pods} are ready on {node}.',
+          starting.length,
+          values,
+        ),
       ),
     ];
   }
 
   private describePods(
     pods: readonly Stored<Pod>[],
-    sentence: (names: string) => string,
+    sentence: (values: { pods: string; node: string }) => string,
   ): string[] {
     if (pods.length === 0) return [];
-    return [sentence(formatList(pods.map(({ metadata }) => metadata.name)))];
+    const names = pods.map(({ metadata }) => metadata.name);
+    return [sentence({ pods: joinWithAnd(names), node: this.name })];
   }
 
   private listPods(): Stored<Pod>[] {
@@ -88,7 +92,12 @@ export class FakeKubelet {
       ...node,
       status: { conditions: this.healthyConditions() },
     });
-    return [`The kubelet on ${this.name} posts its status: Ready changes from ${before} to True.`];
+    return [
+      t('The kubelet on {node} posts its status: Ready changes from {before} to True.', {
+        node: this.name,
+        before: String(before),
+      }),
+    ];
   }
 
   private markReady(pod: Stored<Pod>): void {

@@ -1,4 +1,5 @@
 import { type Controller, keyOf, type SyncResult } from 'course/kit';
+import { t } from '#simulation';
 import { type SmallCluster, type SmallQueue, syncKey, WriteLog } from '#small-cluster';
 import { describeWrites } from './describe-writes.ts';
 import { isTerminating, type NodePart, type TaintsPart } from './parts.ts';
@@ -74,7 +75,12 @@ export class NodeControllers {
       };
       const error = syncKey(recording, queue, key);
       if (error)
-        failures.push(`A sync of ${key} is rejected and will be retried: "${error.message}".`);
+        failures.push(
+          t('A sync of {key} is rejected and will be retried: "{error}".', {
+            key,
+            error: error.message,
+          }),
+        );
       this.cluster.deliver();
     }
     return failures;
@@ -101,9 +107,11 @@ export class NodeControllers {
     return [
       ...failures,
       ...changed.map(({ metadata: { name }, spec }) => {
-        const secondsLeft = this.secondsUntilEviction(name);
-        const time = secondsLeft === undefined ? 'after all' : `for another ${secondsLeft} s`;
-        return `${name} can stay on ${spec?.nodeName} ${time}.`;
+        const seconds = this.secondsUntilEviction(name);
+        const values = { pod: name, node: spec?.nodeName ?? '' };
+        return seconds === undefined
+          ? t('{pod} can stay on {node} after all.', values)
+          : t('{pod} can stay on {node} for another {seconds} s.', { ...values, seconds });
       }),
     ];
   }

@@ -7,8 +7,10 @@ import {
   type Cell,
   type Drawing,
   line,
+  msg,
   type Span,
   span,
+  t,
 } from '#simulation';
 import { getReadyStatus, isTerminating, zoneOf } from './parts.ts';
 
@@ -35,11 +37,15 @@ export interface NodeSnapshot {
 
 const podColumn = 52;
 const columns = [1, 6, 11, 21, 30, podColumn];
-const header = ['zone', 'node', 'heard', 'Ready', 'taints', 'Pods'].map((text) =>
-  span(text, 'dim'),
-);
+const headings = [
+  msg('lifecycle::zone'),
+  msg('lifecycle::node'),
+  msg('lifecycle::heard'),
+  'Ready',
+  msg('lifecycle::taints'),
+  msg('lifecycle::Pods'),
+];
 const kindLegend = ['w web', 'd db', 'a agent'];
-const stateLegend = ['w1? not ready', 'w1·20 evicted in 20 s', '2† terminating'];
 const shortEffects: Readonly<Record<string, string>> = {
   NoSchedule: 'NoSched',
   NoExecute: 'NoExec',
@@ -47,6 +53,8 @@ const shortEffects: Readonly<Record<string, string>> = {
 
 /** Draws a row for each node, then the zones, then the readiness of the web and db workloads. */
 export function drawNodes(snapshot: NodeSnapshot): Drawing {
+  const header = headings.map((heading) => span(t(heading), 'dim'));
+  const stateLegend = [t('w1? not ready'), t('w1·20 evicted in 20 s'), t('2† terminating')];
   const rows = snapshot.nodes.map((node) => buildNodeRow(node, snapshot));
   const zones = snapshot.zones.map(toCard);
 
@@ -58,7 +66,7 @@ export function drawNodes(snapshot: NodeSnapshot): Drawing {
   }
   for (const [y, { name, facts, tone }] of zones.entries())
     canvas.put(1, 7 + y, alignText([1, 9, 28], [name, ...facts.map(({ text }) => text)]), tone);
-  canvas.put(1, 10, `ready: ${snapshot.workloads}`, 'strong');
+  canvas.put(1, 10, t('ready: {workloads}', { workloads: snapshot.workloads }), 'strong');
   canvas.put(1, 12, `${kindLegend.join('  ')}   ${stateLegend.join('  ')}`, 'dim');
   return {
     picture: canvas.lines(),
@@ -66,24 +74,36 @@ export function drawNodes(snapshot: NodeSnapshot): Drawing {
       {
         kind: 'table',
         widths: [3, 3, 6, 6, 6, 8],
-        header,
-        rows,
+        header: putNodeFirst(header),
+        rows: rows.map(putNodeFirst),
         legend: [...kindLegend, ...stateLegend],
       },
       { kind: 'cards', cards: zones },
-      banner('ready', snapshot.workloads),
+      banner(t('pod::ready'), snapshot.workloads),
     ],
   };
 }
 
-function toCard({ name, state, rate }: ZoneView): Card {
-  const facts = line(state, `NoExecute: ${formatRate(rate)}`);
-  return { name: `zone ${name}`, facts, tone: state === 'Normal' ? 'plain' : 'warn' };
+/** A table's first column names its rows. */
+function putNodeFirst([zone, node, ...rest]: readonly Cell[]): Cell[] {
+  return [node!, zone!, ...rest];
 }
 
-/** Formats a tainting rate as `one node per 10 s`. */
-export function formatRate(rate: number): string {
-  return rate === 0 ? 'no node' : `one node per ${Math.round(1 / rate)} s`;
+function toCard({ name, state, rate }: ZoneView): Card {
+  const limit =
+    rate === 0
+      ? t('NoExecute: no node')
+      : t('NoExecute: one node per {seconds} s', { seconds: secondsPerNode(rate) });
+  return {
+    name: t('lifecycle::zone {name}', { name }),
+    facts: line(state, limit),
+    tone: state === 'Normal' ? 'plain' : 'warn',
+  };
+}
+
+/** Converts a tainting rate to the seconds between two nodes. */
+export function secondsPerNode(rate: number): number {
+  return Math.round(1 / rate);
 }
 
 function buildNodeRow(node: Stored<Node>, snapshot: NodeSnapshot): Cell[] {
@@ -98,7 +118,7 @@ function buildNodeRow(node: Stored<Node>, snapshot: NodeSnapshot): Cell[] {
     zoneOf(node),
     span(name, 'strong'),
     span(
-      seconds === 0 ? 'now' : `${seconds} s ago`,
+      seconds === 0 ? t('heartbeat::now') : t('heartbeat::{seconds} s ago', { seconds }),
       seconds > 50 ? 'bad' : seconds > 0 ? 'warn' : 'plain',
     ),
     span(ready, ready === 'True' ? 'good' : 'bad'),

@@ -1,10 +1,18 @@
 import { type Random, seededRandom } from 'course/kit';
-import { type Choice, type Frame, formatList, type SimulationRun } from '#simulation';
+import {
+  type Choice,
+  type Frame,
+  joinClauses,
+  joinWithAnd,
+  plural,
+  type SimulationRun,
+  t,
+} from '#simulation';
 import { SmallCluster } from '#small-cluster';
 import { listChoices, repairNode } from './choices.ts';
 import { FakeKubelet } from './fake-kubelet.ts';
 import { NodeControllers } from './node-controllers.ts';
-import { drawNodes, formatRate, type ZoneView } from './node-picture.ts';
+import { drawNodes, secondsPerNode, type ZoneView } from './node-picture.ts';
 import {
   formatTaint,
   getReadyStatus,
@@ -59,8 +67,12 @@ export class NodeWorld implements SimulationRun {
     this.lastZones = this.zones;
     this.tick();
     this.narration = [
-      'Six nodes renew their Leases: n1 to n4 in zone a, n5 and n6 in zone b. The clock on n6 is an hour slow.',
-      `These Pods are ready: ${this.readiness}, and an agent on each node.`,
+      t(
+        'Six nodes renew their Leases: n1 to n4 in zone a, n5 and n6 in zone b. The clock on n6 is an hour slow.',
+      ),
+      t('These Pods are ready: {workloads}, and an agent on each node.', {
+        workloads: this.readiness,
+      }),
     ];
   }
 
@@ -68,18 +80,13 @@ export class NodeWorld implements SimulationRun {
     const outageMessages = this.isManual ? [] : this.runRandomOutage();
     const messages = this.tick();
     const silent = this.kubelets.filter(({ name }) => this.secondsSinceHeartbeat(name) > 0);
-    const silences = groupByText(
-      silent.map(({ name }) => [`for ${this.secondsSinceHeartbeat(name)} s`, name]),
-    );
     const quiet = outageMessages.length + messages.length === 0;
     const heartbeatMessages =
-      silences.length > 0 && (quiet || silent.some(({ name }) => this.isReady(name)))
-        ? [
-            `There has been no heartbeat ${silences.map(([time, names]) => `from ${formatList(names)} ${time}`).join(', ')}.`,
-          ]
+      silent.length > 0 && (quiet || silent.some(({ name }) => this.isReady(name)))
+        ? [this.describeSilence(silent)]
         : [];
     this.narration = [...outageMessages, ...heartbeatMessages, ...messages];
-    if (this.narration.length === 0) this.narration.push('All six nodes renew their Leases.');
+    if (this.narration.length === 0) this.narration.push(t('All six nodes renew their Leases.'));
   }
 
   choices(): Choice[] {
@@ -89,7 +96,7 @@ export class NodeWorld implements SimulationRun {
   choose(id: string): void {
     this.narration = this.applyChoice(id);
     if (!this.isManual)
-      this.narration.push('From now on, only you cut nodes off. None are lost at random.');
+      this.narration.push(t('From now on, only you cut nodes off. None are lost at random.'));
     this.isManual = true;
   }
 
@@ -106,6 +113,15 @@ export class NodeWorld implements SimulationRun {
     return { sentences: this.narration, ...drawing };
   }
 
+  private describeSilence(silent: readonly FakeKubelet[]): string {
+    const silences = groupByText(
+      silent.map(({ name }) => [String(this.secondsSinceHeartbeat(name)), name]),
+    ).map(([seconds, names]) =>
+      t('heartbeat::from {nodes} for {seconds} s', { nodes: joinWithAnd(names), seconds }),
+    );
+    return t('There has been no heartbeat {silences}.', { silences: joinClauses(silences) });
+  }
+
   private secondsSinceHeartbeat(name: string): number {
     const { lastHeartbeatAt } = this.kubelet(name);
     return (this.cluster.clock.now() - lastHeartbeatAt) / 1000;
@@ -120,9 +136,7 @@ export class NodeWorld implements SimulationRun {
   }
 
   private get readiness(): string {
-    return workloadNames
-      .map((kind) => `${kind} ${this.workloads.formatReadiness(kind)}`)
-      .join(', ');
+    return joinClauses(workloadNames.map((kind) => this.workloads.formatReadiness(kind)));
   }
 
   /** The health of each zone, as computed by the exercise's code. */
@@ -176,10 +190,15 @@ export class NodeWorld implements SimulationRun {
       )
       .map(({ metadata }) => metadata.name);
     const names = this.awaitingTaint.filter((name) => !before.includes(name));
-    const verb = names.length === 1 ? 'has' : 'have';
-    return names.length === 0
-      ? []
-      : [`${formatList(names)} ${verb} to wait for the taint unreachable:NoExecute.`];
+    if (names.length === 0) return [];
+    return [
+      plural(
+        '{nodes} has to wait for the taint unreachable:NoExecute.',
+        '{nodes} have to wait for the taint unreachable:NoExecute.',
+        names.length,
+        { nodes: joinWithAnd(names) },
+      ),
+    ];
   }
 
   private describeZoneChanges(): string[] {
@@ -187,9 +206,16 @@ export class NodeWorld implements SimulationRun {
     this.lastZones = this.zones;
     return this.lastZones
       .filter(({ state, rate }, i) => state !== before[i]!.state || rate !== before[i]!.rate)
-      .map(
-        ({ name, state, rate }) =>
-          `Zone ${name} is in state ${state}: ${formatRate(rate)} can get a NoExecute taint.`,
+      .map(({ name, state, rate }) =>
+        rate === 0
+          ? t('Zone {name} is in state {state}: no node can get a NoExecute taint.', {
+              name,
+              state,
+            })
+          : t(
+              'Zone {name} is in state {state}: one node per {seconds} s can get a NoExecute taint.',
+              { name, state, seconds: secondsPerNode(rate) },
+            ),
       );
   }
 
@@ -217,20 +243,25 @@ export class NodeWorld implements SimulationRun {
 
   private disconnect(chosen: readonly FakeKubelet[]): string[] {
     for (const kubelet of chosen) kubelet.isDisconnected = true;
-    const names = formatList(chosen.map(({ name }) => name));
-    return chosen.length === 1
-      ? [
-          `${names} is cut off, so its kubelet cannot reach the apiserver. Its containers keep running.`,
-        ]
-      : [
-          `${names} are cut off, so their kubelets cannot reach the apiserver. Their containers keep running.`,
-        ];
+    const nodes = joinWithAnd(chosen.map(({ name }) => name));
+    return [
+      plural(
+        '{nodes} is cut off, so its kubelet cannot reach the apiserver. Its containers keep running.',
+        '{nodes} are cut off, so their kubelets cannot reach the apiserver. Their containers keep running.',
+        chosen.length,
+        { nodes },
+      ),
+    ];
   }
 
   private reconnect(chosen: readonly FakeKubelet[]): string[] {
     for (const kubelet of chosen) kubelet.isDisconnected = false;
-    const names = formatList(chosen.map(({ name }) => name));
-    return [`${names} ${chosen.length === 1 ? 'is' : 'are'} connected again.`];
+    const nodes = joinWithAnd(chosen.map(({ name }) => name));
+    return [
+      plural('{nodes} is connected again.', '{nodes} are connected again.', chosen.length, {
+        nodes,
+      }),
+    ];
   }
 
   private setRepairTaint(isTainted: boolean): string {
@@ -239,7 +270,7 @@ export class NodeWorld implements SimulationRun {
     const taints = isTainted ? [...others, { key: 'repair', effect: 'NoExecute' }] : others;
     this.cluster.server.update('nodes', { ...node, spec: { ...node.spec, taints } });
     return isTainted
-      ? `You taint ${repairNode} with repair:NoExecute.`
-      : `You remove the repair:NoExecute taint from ${repairNode}.`;
+      ? t('You taint {node} with repair:NoExecute.', { node: repairNode })
+      : t('You remove the repair:NoExecute taint from {node}.', { node: repairNode });
   }
 }

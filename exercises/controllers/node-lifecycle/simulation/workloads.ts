@@ -1,4 +1,5 @@
 import type { Pod, Random, Stored, Toleration } from 'course/kit';
+import { t } from '#simulation';
 import type { SmallCluster } from '#small-cluster';
 import { getReadyStatus, isTerminating, type NodePart } from './parts.ts';
 
@@ -42,10 +43,14 @@ export class Workloads {
     });
   }
 
-  /** Formats a workload's ready and desired Pods as `3 of 4`. */
+  /** Formats a workload's ready and desired Pods as `web 3 of 4`. */
   formatReadiness(kind: WorkloadName): string {
     const ready = this.listPods(kind).filter((pod) => getReadyStatus(pod) === 'True').length;
-    return `${ready} of ${desiredReplicas[kind]}`;
+    return t('{workload} {ready} of {desired}', {
+      workload: kind,
+      ready,
+      desired: desiredReplicas[kind],
+    });
   }
 
   private listPods(kind: WorkloadName): Stored<Pod>[] {
@@ -56,11 +61,12 @@ export class Workloads {
 
   private create(kind: WorkloadName): string {
     const node = this.pickNode(kind);
-    if (!node) return `No node can take another ${kind} Pod, because they all have taints.`;
+    if (!node)
+      return t('No node can take another {kind} Pod, because they all have taints.', { kind });
     this.createdCount += 1;
     const name = `${kind}-${this.createdCount}`;
     this.place(name, node, kind === 'web' ? webTolerations : undefined);
-    return `${name} is created and scheduled on ${node}.`;
+    return t('{pod} is created and scheduled on {node}.', { pod: name, node });
   }
 
   /**

@@ -1,4 +1,4 @@
-import { pluralize } from '#simulation';
+import { msg, plural, t } from '#simulation';
 import { type ChildResource, formatObject, type WebsiteCluster, websites } from '#small-cluster';
 
 /** The simulation's only Website. */
@@ -8,6 +8,8 @@ export const blog = { namespace: 'shop', name: 'blog' } as const;
 interface UserChoice {
   readonly id: string;
   readonly label: string;
+  /** The row of the picture that shows the object. */
+  readonly target: string;
   /** Returns the reason if the choice is currently disabled. */
   disabledReason(cluster: WebsiteCluster): string | undefined;
   /** Makes the change and returns its narration. */
@@ -22,77 +24,94 @@ const mergePatch = (patch: object) => ({ type: 'merge', patch }) as const;
 export function createBlog({ api }: WebsiteCluster): string {
   const spec = { html: '<h1>Hello</h1>', replicas: 2, image: 'nginx:1.27' };
   api.create(websites, { metadata: blog, spec });
-  return 'A user creates the Website blog with 2 replicas.';
+  return t('A user creates the Website blog with 2 replicas.');
 }
 
 function requireSite(cluster: WebsiteCluster): string | undefined {
   const site = findSite(cluster);
-  if (!site) return 'There is no Website.';
-  return site.metadata.deletionTimestamp && 'The Website is being deleted.';
+  if (!site) return t('There is no Website.');
+  return site.metadata.deletionTimestamp && t('The Website is being deleted.');
 }
 
 function requireChild(resource: ChildResource, kind: string): UserChoice['disabledReason'] {
-  return (cluster) => (cluster.children(resource, blog)[0] ? undefined : `There is no ${kind}.`);
+  return (cluster) =>
+    cluster.children(resource, blog)[0] ? undefined : t('operator::There is no {kind}.', { kind });
 }
 
 /** In display order. */
 export const userChoices: readonly UserChoice[] = [
   {
     id: 'scale',
-    label: "change the Website's replicas",
+    label: msg("operator::change the Website's replicas"),
+    target: 'Website',
     disabledReason: requireSite,
     apply(cluster) {
       const replicas = (findSite(cluster)!.spec.replicas % 4) + 1;
       cluster.api.patch(websites, namespace, name, mergePatch({ spec: { replicas } }));
-      return `You ask for ${pluralize(replicas, 'replica')}, so the Website has a new generation.`;
+      return plural(
+        'You ask for {count} replica, so the Website has a new generation.',
+        'You ask for {count} replicas, so the Website has a new generation.',
+        replicas,
+      );
     },
   },
   {
     id: 'edit-deployment',
-    label: 'scale the Deployment to 0',
+    label: msg('operator::scale the Deployment to 0'),
+    target: 'Deployment',
     disabledReason: requireChild('deployments', 'Deployment'),
     apply(cluster) {
       const child = cluster.children('deployments', blog)[0]!;
       const patch = mergePatch({ spec: { replicas: 0 } });
       cluster.api.patch('deployments', namespace, child.metadata.name, patch);
-      return `You scale ${formatObject(child)} to 0, leaving the Website unchanged.`;
+      return t('You scale {object} to 0, leaving the Website unchanged.', {
+        object: formatObject(child),
+      });
     },
   },
   {
     id: 'delete-service',
-    label: 'delete the Service',
+    label: msg('operator::delete the Service'),
+    target: 'Service',
     disabledReason: requireChild('services', 'Service'),
     apply(cluster) {
       const child = cluster.children('services', blog)[0]!;
       cluster.api.delete('services', namespace, child.metadata.name);
-      return `You delete ${formatObject(child)}.`;
+      return t('object::You delete {name}.', { name: formatObject(child) });
     },
   },
   {
     id: 'delete-website',
-    label: 'delete the Website',
+    label: msg('operator::delete the Website'),
+    target: 'Website',
     disabledReason: requireSite,
     apply(cluster) {
       cluster.api.delete(websites, namespace, name);
-      return `You delete the Website. ${findSite(cluster) ? 'A finalizer keeps it around' : 'It disappears immediately'}.`;
+      return findSite(cluster)
+        ? t('You delete the Website. A finalizer keeps it around.')
+        : t('You delete the Website. It disappears immediately.');
     },
   },
   {
     id: 'force',
-    label: 'force-remove its finalizers',
+    label: msg('operator::force-remove its finalizers'),
+    target: 'Website',
     disabledReason: (cluster) =>
       findSite(cluster)?.metadata.deletionTimestamp
         ? undefined
-        : 'No Website is waiting for a finalizer.',
+        : t('No Website is waiting for a finalizer.'),
     apply({ api }) {
       api.patch(websites, namespace, name, mergePatch({ metadata: { finalizers: null } }));
-      return 'You remove the finalizers, so the Website disappears before the operator has cleaned up.';
+      return t(
+        'You remove the finalizers, so the Website disappears before the operator has cleaned up.',
+      );
     },
   },
   {
     id: 'create-website',
-    label: 'recreate the Website',
-    disabledReason: (cluster) => findSite(cluster) && 'The Website still exists.',
+    label: msg('operator::recreate the Website'),
+    target: 'Website',
+    disabledReason: (cluster) => findSite(cluster) && t('The Website still exists.'),
     apply: createBlog,
   },
 ];

@@ -1,12 +1,12 @@
-import type { Stored, Website } from 'course/kit';
-import { type Drawing, type Line, line, type Span, span } from '#simulation';
+import type { Condition, Stored, Website } from 'course/kit';
+import { type Drawing, type Line, line, padText, type Span, span, t } from '#simulation';
 import { entryKey, getReadyCondition, type WebsiteCluster, websites } from '#small-cluster';
 import { blog } from './user-choices.ts';
 
 /** An indented title and its value, a heading, or a blank line. */
 type Row = [title: string, value: Line] | [heading: Span] | [];
 
-const missing = span('none', 'dim');
+const missing = (): Span => span(t('object::none'), 'dim');
 
 /** Draws the Website, its child objects and its entry in the directory of Websites. */
 export function drawWebsite(cluster: WebsiteCluster, isRunning: boolean): Drawing {
@@ -14,25 +14,36 @@ export function drawWebsite(cluster: WebsiteCluster, isRunning: boolean): Drawin
   const [page] = cluster.children('configmaps', blog);
   const [deployment] = cluster.children('deployments', blog);
   const [service] = cluster.children('services', blog);
-  const pods = `${deployment?.status?.availableReplicas ?? 0} of ${deployment?.spec?.replicas} Pods`;
+  const pods = {
+    available: deployment?.status?.availableReplicas ?? 0,
+    desired: deployment?.spec?.replicas ?? 0,
+  };
   const entry = cluster.directory()?.data?.[entryKey(blog)];
   const rows: Row[] = [
-    buildRow('operator', isRunning ? span('running', 'good') : span('down', 'bad')),
+    buildRow(
+      t('operator::operator'),
+      isRunning ? span(t('operator::running'), 'good') : span(t('operator::down'), 'bad'),
+    ),
     [],
-    [span('namespace shop', 'strong')],
+    [span(t('operator::namespace {name}', { name: 'shop' }), 'strong')],
     ...buildSiteRows(site),
-    buildRow('  ConfigMap', page ? truncate(page.metadata.name) : missing),
+    buildRow('  ConfigMap', page ? truncate(page.metadata.name) : missing()),
     buildRow(
       '  Deployment',
-      deployment ? `${truncate(deployment.metadata.name)}, ${pods}` : missing,
+      deployment
+        ? t('{name}, {available} of {desired} Pods', {
+            name: truncate(deployment.metadata.name),
+            ...pods,
+          })
+        : missing(),
     ),
-    buildRow('  Service', service ? truncate(service.metadata.name) : missing),
+    buildRow('  Service', service ? truncate(service.metadata.name) : missing()),
     [],
-    [span('namespace kube-public', 'strong')],
+    [span(t('operator::namespace {name}', { name: 'kube-public' }), 'strong')],
     buildRow(
-      '  entry',
-      entry ? truncate(entry) : missing,
-      span(entry && !site ? '  left over' : '', 'bad'),
+      `  ${t('operator::entry')}`,
+      entry ? truncate(entry) : missing(),
+      span(entry && !site ? `  ${t('operator::left over')}` : '', 'bad'),
     ),
   ];
   return {
@@ -47,23 +58,34 @@ function toCells(row: Row): Row {
 }
 
 function toLine(row: Row): Line {
-  return row.length === 2 ? line(row[0].padEnd(17), ...row[1]) : row;
+  return row.length === 2 ? line(padText(row[0], 17), ...row[1]) : row;
 }
 
 function buildSiteRows(site: Stored<Website> | undefined): Row[] {
-  if (!site) return [buildRow('  Website', missing), [], []];
+  if (!site) return [buildRow('  Website', missing()), [], []];
   const { generation, finalizers = [], deletionTimestamp } = site.metadata;
   const ready = getReadyCondition(site);
-  const readyText = `${ready?.status}, for generation ${ready?.observedGeneration}`;
-  const specText = `blog, replicas ${site.spec.replicas}, generation ${generation}`;
+  const specText = t('blog, replicas {replicas}, generation {generation}', {
+    replicas: site.spec.replicas,
+    generation: String(generation),
+  });
   return [
-    buildRow('  Website', specText, span(deletionTimestamp ? '  being deleted' : '', 'warn')),
-    buildRow('    finalizers', finalizers.length > 0 ? truncate(finalizers.join(', ')) : missing),
     buildRow(
-      '    Ready',
-      ready ? span(readyText, ready.status === 'True' ? 'good' : 'warn') : missing,
+      '  Website',
+      specText,
+      span(deletionTimestamp ? `  ${t('object::being deleted')}` : '', 'warn'),
     ),
+    buildRow('    finalizers', finalizers.length > 0 ? truncate(finalizers.join(', ')) : missing()),
+    buildRow('    Ready', ready ? drawReady(ready) : missing()),
   ];
+}
+
+function drawReady({ status, observedGeneration }: Condition): Span {
+  const text = t('{status}, for generation {generation}', {
+    status,
+    generation: String(observedGeneration),
+  });
+  return span(text, status === 'True' ? 'good' : 'warn');
 }
 
 function buildRow(title: string, ...pieces: (string | Span)[]): Row {

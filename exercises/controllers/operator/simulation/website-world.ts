@@ -1,4 +1,4 @@
-import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, plural, type SimulationRun, t } from '#simulation';
 import {
   describeAttempt,
   formatObject,
@@ -44,21 +44,32 @@ export class WebsiteWorld implements SimulationRun {
     if (this.#narration.length > 0) return;
     this.#narration = [
       this.#process
-        ? 'The operator has nothing to write.'
-        : 'The operator is down, so nothing happens.',
+        ? t('The operator has nothing to write.')
+        : t('The operator is down, so nothing happens.'),
     ];
   }
 
   choices(): Choice[] {
-    const cannotCrash = this.#plannedFault ? 'A crash is already scheduled.' : undefined;
+    const cannotCrash = this.#plannedFault ? t('A crash is already scheduled.') : undefined;
+    const operatorRow = t('operator::operator');
     return [
-      ...userChoices.map(({ id, label, disabledReason }) => ({
+      ...userChoices.map(({ id, label, target, disabledReason }) => ({
         id,
-        label,
+        label: t(label),
         why: disabledReason(this.#cluster),
+        target,
       })),
-      { id: 'power', label: `${this.#process ? 'stop' : 'start'} the operator` },
-      { id: 'crash', label: 'crash it after its next write', why: cannotCrash },
+      {
+        id: 'power',
+        label: this.#process ? t('stop the operator') : t('start the operator'),
+        target: operatorRow,
+      },
+      {
+        id: 'crash',
+        label: t('crash it after its next write'),
+        why: cannotCrash,
+        target: operatorRow,
+      },
     ];
   }
 
@@ -68,7 +79,7 @@ export class WebsiteWorld implements SimulationRun {
     else if (id === 'power') this.#toggleOperator();
     else {
       this.#plannedFault = 'crash';
-      this.#narration = ['The operator will crash after its next write.'];
+      this.#narration = [t('The operator will crash after its next write.')];
     }
   }
 
@@ -78,7 +89,9 @@ export class WebsiteWorld implements SimulationRun {
 
   #toggleOperator(): void {
     this.#narration = [
-      this.#process ? 'You stop the operator.' : 'A new operator starts. It remembers nothing.',
+      this.#process
+        ? t('You stop the operator.')
+        : t('A new operator starts. It remembers nothing.'),
     ];
     if (this.#process) this.#process = undefined;
     else this.#startOperator();
@@ -105,14 +118,23 @@ export class WebsiteWorld implements SimulationRun {
   #collectGarbage(): void {
     for (const object of this.#cluster.collectGarbage())
       this.#narration.push(
-        `The garbage collector deletes ${formatObject(object)}, because its owner is gone.`,
+        t('The garbage collector deletes {object}, because its owner is gone.', {
+          object: formatObject(object),
+        }),
       );
   }
 
   #rollOut(): void {
     for (const deployment of this.#cluster.rollOut()) {
-      const pods = pluralize(deployment.status?.availableReplicas ?? 0, 'available Pod');
-      this.#narration.push(`${formatObject(deployment)} now has ${pods}.`);
+      const count = deployment.status?.availableReplicas ?? 0;
+      this.#narration.push(
+        plural(
+          '{object} now has {count} available Pod.',
+          '{object} now has {count} available Pods.',
+          count,
+          { object: formatObject(deployment) },
+        ),
+      );
     }
   }
 }

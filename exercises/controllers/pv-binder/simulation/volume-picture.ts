@@ -1,13 +1,15 @@
-import { Canvas, type Drawing, line, type Span, span, type Tone } from '#simulation';
+import { Canvas, type Drawing, line, type Span, span, type Tone, t } from '#simulation';
 import { type Claim, refersToClaim, type Volume } from './part.ts';
 
 const columns = [1, 9, 15, 27, 37, 47, 59];
-const header = ['volume', '', '', '', 'claim'].map((text) => span(text, 'dim'));
 
 /** Draws a row for each volume and its claim, followed by the claims that have no volume. */
 export function drawVolumes(volumes: readonly Volume[], claims: readonly Claim[]): Drawing {
   const unbound = claims.filter(
     (claim) => !claim.spec?.volumeName && !volumes.some((volume) => refersToClaim(volume, claim)),
+  );
+  const header = [t('binder::volume'), '', '', '', t('binder::claim')].map((text) =>
+    span(text, 'dim'),
   );
   const rows = [
     ...volumes.map((volume) => [...drawVolume(volume), ...drawBinding(volume, claims)]),
@@ -47,8 +49,11 @@ function drawBinding(volume: Volume, claims: readonly Claim[]): Span[] {
     claims.find((each) => refersToClaim(volume, each)) ??
     claims.find(({ spec }) => spec?.volumeName === volume.metadata.name);
   const { claimRef } = volume.spec ?? {};
-  if (!claim)
-    return claimRef ? [span('─────▶    ', 'dim'), span(`${claimRef.name}, deleted`, 'dim')] : [];
+  if (!claim) {
+    if (!claimRef) return [];
+    const text = t('binder::{name}, deleted', { name: claimRef.name ?? '' });
+    return [span('─────▶    ', 'dim'), span(text, 'dim')];
+  }
   const refersToVolume = claim.spec?.volumeName === volume.metadata.name;
   const isFullyBound = refersToVolume && refersToClaim(volume, claim);
   const arrow = isFullyBound ? '◀─────▶' : refersToVolume ? '◀──────' : '──────▶';
@@ -59,7 +64,7 @@ function drawClaim({ metadata, spec, status }: Claim): Span[] {
   const phase = status?.phase ?? 'Pending';
   return [
     span(metadata.name, 'strong'),
-    span(`wants ${spec?.resources?.requests?.storage}`),
+    span(t('binder::wants {size}', { size: spec?.resources?.requests?.storage ?? '' })),
     span(phase, phase === 'Bound' ? 'good' : 'dim'),
   ];
 }

@@ -1,13 +1,48 @@
 import { type Random, seededRandom } from 'course/kit';
-import { type Choice, createChoice, type Frame, type SimulationRun } from '#simulation';
+import {
+  type Choice,
+  createChoice,
+  type Frame,
+  joinSentences,
+  msg,
+  type SimulationRun,
+  t,
+} from '#simulation';
 import { type ClientRequest, RelayClient, SmallCluster, WriteLog } from '#small-cluster';
 import { describeWrite } from './describe-write.ts';
-import { type Claim, createClaim, createVolume, type Volume, type VolumePart } from './part.ts';
+import {
+  type Claim,
+  createClaim,
+  createVolume,
+  refersToClaim,
+  type Volume,
+  type VolumePart,
+} from './part.ts';
 import { drawVolumes } from './volume-picture.ts';
 
 /** How many volumes and claims fit in the picture. */
 const maxCounts = { volumes: 6, claims: 6 } as const;
 const crashMessage = 'the controller crashes';
+
+/** The narration of each change, by who makes it. */
+const changeMessages = {
+  claim: {
+    you: msg('You create {name}, which wants {size}Gi.'),
+    colleague: msg('A colleague creates {name}, which wants {size}Gi.'),
+  },
+  volume: {
+    you: msg('You add the {size}Gi volume {name}.'),
+    colleague: msg('A colleague adds the {size}Gi volume {name}.'),
+  },
+  clean: {
+    you: msg('You remove the Released volumes.'),
+    colleague: msg('A colleague removes the Released volumes.'),
+  },
+  delete: {
+    you: msg('object::You delete {name}.'),
+    colleague: msg('binder::A colleague deletes {name}.'),
+  },
+} as const;
 
 /**
  * Simulates binding claims to volumes. Each step starts a new controller and crashes it after one
@@ -31,7 +66,7 @@ export class VolumeWorld implements SimulationRun {
     this.random = seededRandom(seed);
     for (const size of [9, 2, 5]) this.addVolume(size);
     this.addClaim(3);
-    this.narration = ['There are three free volumes, and claim-1 wants 3Gi.'];
+    this.narration = [t('There are three free volumes, and claim-1 wants 3Gi.')];
   }
 
   step(): void {
@@ -41,28 +76,36 @@ export class VolumeWorld implements SimulationRun {
         ? messages
         : this.isManual
           ? [this.idleMessage]
-          : [this.idleMessage, this.runColleague()];
+          : [this.idleMessage, this.applyChoice(this.pickColleagueChoice(), 'colleague')];
   }
 
   choices(): Choice[] {
     const [oldest] = this.claims;
-    const disableIfFull = (kind: keyof typeof maxCounts, label: string) =>
-      this[kind].length < maxCounts[kind] ? {} : { why: `There's no room for more ${label}.` };
+    const claimsFull =
+      this.claims.length >= maxCounts.claims && t("There's no room for more claims.");
+    const volumesFull =
+      this.volumes.length >= maxCounts.volumes && t("There's no room for more volumes.");
     const released = this.volumes.some(isReleased);
     return [
-      { id: 'claim-3', label: 'create a claim for 3Gi', ...disableIfFull('claims', 'claims') },
-      { id: 'claim-8', label: 'create a claim for 8Gi', ...disableIfFull('claims', 'claims') },
+      ...[3, 8].map((size) =>
+        createChoice(`claim-${size}`, t('create a claim for {size}Gi', { size }), claimsFull),
+      ),
       oldest
-        ? { id: 'delete', label: `delete ${oldest.metadata.name}` }
-        : { id: 'delete', label: 'delete a claim', why: 'There are no claims.' },
-      { id: 'volume', label: 'add a 3Gi volume', ...disableIfFull('volumes', 'volumes') },
-      createChoice('clean', 'remove released volumes', !released && 'No volume is Released.'),
+        ? {
+            id: 'delete',
+            label: t('object::delete {name}', { name: oldest.metadata.name }),
+            // A claim is drawn in the row of its volume.
+            target: this.volumes.find((volume) => refersToClaim(volume, oldest))?.metadata.name,
+          }
+        : { id: 'delete', label: t('delete a claim'), why: t('There are no claims.') },
+      createChoice('volume', t('add a 3Gi volume'), volumesFull),
+      createChoice('clean', t('remove released volumes'), !released && t('No volume is Released.')),
     ];
   }
 
   choose(id: string): void {
-    this.narration = [`You ${this.applyChoice(id).join(' ')}.`];
-    if (!this.isManual) this.narration.push('From now on, only you create and delete objects.');
+    this.narration = [this.applyChoice(id, 'you')];
+    if (!this.isManual) this.narration.push(t('From now on, only you create and delete objects.'));
     this.isManual = true;
   }
 
@@ -81,8 +124,10 @@ export class VolumeWorld implements SimulationRun {
   private get idleMessage(): string {
     const hasPendingClaims = this.claims.some(({ status }) => status?.phase !== 'Bound');
     return hasPendingClaims
-      ? 'The controller binds nothing, because no free volume is large enough for the pending claims.'
-      : 'The controller has nothing to bind.';
+      ? t(
+          'The controller binds nothing, because no free volume is large enough for the pending claims.',
+        )
+      : t('The controller has nothing to bind.');
   }
 
   /**
@@ -104,18 +149,13 @@ export class VolumeWorld implements SimulationRun {
     } catch (error) {
       if (!hasCrashed) throw error;
     }
-    const phrases = this.log.takeWrites().flatMap((write) => describeWrite(write) ?? []);
-    return phrases.map(
-      (phrase) => `Controller ${this.controllerCount} ${phrase}. Then it crashes.`,
-    );
+    return this.log
+      .takeWrites()
+      .flatMap((write) => describeWrite(write, this.controllerCount) ?? [])
+      .map((sentence) => joinSentences([sentence, t('Then it crashes.')]));
   }
 
-  /** Lets a colleague make a change while the controller is idle. */
-  private runColleague(): string {
-    const [verb, object] = this.applyChoice(this.pickColleagueChoice());
-    return `A colleague ${verb}s ${object}.`;
-  }
-
+  /** Picks a change for a colleague to make while the controller is idle. */
   private pickColleagueChoice(): string {
     const { volumes, claims } = this;
     const hasPendingClaims = claims.some(({ status }) => status?.phase !== 'Bound');
@@ -125,35 +165,40 @@ export class VolumeWorld implements SimulationRun {
     return `claim-${1 + this.random.intn(8)}`;
   }
 
-  /** Applies a choice. Returns its narration as a verb and an object. */
-  private applyChoice(id: string): [verb: string, object: string] {
-    const [action, size] = id.split('-');
-    if (action === 'claim') return ['create', this.addClaim(Number(size))];
-    if (action === 'volume') return ['add', this.addVolume(Number(size ?? 3))];
-    if (action === 'clean') return ['remove', this.removeReleasedVolumes()];
+  /** Applies a choice and returns its narration. */
+  private applyChoice(id: string, actor: 'you' | 'colleague'): string {
+    const [action, size = '3'] = id.split('-') as [keyof typeof changeMessages, string?];
+    const message = changeMessages[action][actor];
+    if (action === 'claim') return t(message, { name: this.addClaim(Number(size)), size });
+    if (action === 'volume') return t(message, { name: this.addVolume(Number(size)), size });
+    if (action === 'delete') return t(message, { name: this.deleteOldestClaim() });
+    this.removeReleasedVolumes();
+    return t(message);
+  }
+
+  private deleteOldestClaim(): string {
     const { name } = this.claims[0]!.metadata;
     this.server.delete('persistentvolumeclaims', 'default', name);
-    return ['delete', name];
+    return name;
   }
 
   private addVolume(gigabytes: number): string {
     this.createdCounts.volumes += 1;
     const name = `disk-${this.createdCounts.volumes}`;
     this.server.place('persistentvolumes', createVolume(name, gigabytes));
-    return `the ${gigabytes}Gi volume ${name}`;
+    return name;
   }
 
   private addClaim(gigabytes: number): string {
     this.createdCounts.claims += 1;
     const name = `claim-${this.createdCounts.claims}`;
     this.server.place('persistentvolumeclaims', createClaim(name, gigabytes));
-    return `${name}, which wants ${gigabytes}Gi`;
+    return name;
   }
 
-  private removeReleasedVolumes(): string {
+  private removeReleasedVolumes(): void {
     for (const { metadata } of this.volumes.filter(isReleased))
       this.server.delete('persistentvolumes', '', metadata.name);
-    return 'the Released volumes';
   }
 }
 

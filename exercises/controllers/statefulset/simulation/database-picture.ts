@@ -5,9 +5,10 @@ import {
   type Drawing,
   type Line,
   line,
-  pluralize,
+  plural,
   type Span,
   span,
+  t,
 } from '#simulation';
 import { disconnectableOrdinal } from './fake-nodes.ts';
 import { podName, versionOf } from './part.ts';
@@ -22,22 +23,26 @@ interface DatabaseSnapshot {
 }
 
 const columns = [0, 10, 32];
-const header = ['ordinal', 'disk', 'Pod'];
 const podWidth = 12;
-const offline = span('node offline', 'bad');
 
 /** Draws a line for each disk and the Pod that uses it. */
 export function drawDatabase({ set, pods, rows, isDisconnected }: DatabaseSnapshot): Drawing {
   const { replicas = 0, template } = set.spec!;
-  const goal = `wants ${pluralize(replicas, 'Pod')} with image ${versionOf(template)}`;
+  const goal = plural(
+    'wants {count} Pod with image {version}',
+    'wants {count} Pods with image {version}',
+    replicas,
+    { version: versionOf(template) },
+  );
+  const header = [t('database::ordinal'), t('database::disk'), 'Pod'];
   const disks = [...rows].map(([ordinal, count]): [string, string, Span[]] => {
     const pod = pods.find(({ metadata }) => metadata.name === podName(ordinal));
     return [
       String(ordinal),
-      `disk-db-${ordinal}: ${pluralize(count, 'row')}`,
+      plural('{disk}: {count} row', '{disk}: {count} rows', count, { disk: `disk-db-${ordinal}` }),
       pod
         ? drawPod(pod, isDisconnected && ordinal === disconnectableOrdinal)
-        : [span('none', 'dim')],
+        : [span(t('object::none'), 'dim')],
     ];
   });
   return {
@@ -53,17 +58,20 @@ export function drawDatabase({ set, pods, rows, isDisconnected }: DatabaseSnapsh
   };
 }
 
+/** Puts a comma before the warning that may follow a Pod's name and state. */
 function separateWarning(pod: Line): Line {
-  return pod.map((fact) => (fact === offline ? span(`, ${fact.text}`, fact.tone) : fact));
+  const warnings = pod.slice(2).map(({ text, tone }) => span(t('clauses::, ') + text, tone));
+  return [...pod.slice(0, 2), ...warnings];
 }
 
 function drawPod(pod: Stored<Pod>, isDisconnected: boolean): Span[] {
   const name = `${pod.metadata.name} ${versionOf(pod)}`.padEnd(podWidth);
-  return [span(name, 'strong'), drawState(pod), ...(isDisconnected ? [offline] : [])];
+  const warnings = isDisconnected ? [span(t('node offline'), 'bad')] : [];
+  return [span(name, 'strong'), drawState(pod), ...warnings];
 }
 
 function drawState(pod: Stored<Pod>): Span {
-  if (pod.metadata.deletionTimestamp) return span('being deleted', 'warn');
-  if (pod.status?.phase === 'Failed') return span('failed', 'bad');
-  return isPodReady(pod) ? span('ready', 'good') : span('not ready', 'warn');
+  if (pod.metadata.deletionTimestamp) return span(t('object::being deleted'), 'warn');
+  if (pod.status?.phase === 'Failed') return span(t('database::failed'), 'bad');
+  return isPodReady(pod) ? span(t('pod::ready'), 'good') : span(t('not ready'), 'warn');
 }

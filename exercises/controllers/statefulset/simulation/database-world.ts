@@ -6,7 +6,7 @@ import {
   type Stored,
   seededRandom,
 } from 'course/kit';
-import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, plural, type SimulationRun, t } from '#simulation';
 import { SmallCluster, StatefulSetController, syncKey, type Write, WriteLog } from '#small-cluster';
 import { listChoices } from './choices.ts';
 import { drawDatabase } from './database-picture.ts';
@@ -49,7 +49,7 @@ export class DatabaseWorld implements SimulationRun {
       pods: this.#cluster.informer('pods'),
     });
     this.#narration = [
-      'You create the StatefulSet db, which wants 3 Pods.',
+      t('You create the StatefulSet db, which wants 3 Pods.'),
       ...this.#runController(),
     ];
   }
@@ -67,7 +67,7 @@ export class DatabaseWorld implements SimulationRun {
   }
 
   choose(id: string): void {
-    const notice = this.#isManual ? [] : ["From now on, Pods won't fail at random."];
+    const notice = this.#isManual ? [] : [t("From now on, Pods won't fail at random.")];
     this.#isManual = true;
     this.#narration = [this.#applyChoice(id), ...this.#runController(), ...notice];
   }
@@ -104,21 +104,25 @@ export class DatabaseWorld implements SimulationRun {
       return [];
     const pod = ready[this.#random.intn(ready.length)]!;
     this.#nodes.fail(pod);
-    return [`${pod.metadata.name} fails.`];
+    return [t('database::{name} fails.', { name: pod.metadata.name })];
   }
 
   #applyChoice(id: string): string {
     const { server } = this.#cluster;
     if (id === 'cut' || id === 'join') {
       this.#nodes.setDisconnected(id === 'cut');
+      const name = podName(disconnectableOrdinal);
       return id === 'cut'
-        ? `The node of ${podName(disconnectableOrdinal)} is disconnected. Its Pod is still running, but its kubelet can't report.`
-        : `The node of ${podName(disconnectableOrdinal)} is reconnected.`;
+        ? t(
+            "The node of {name} is disconnected. Its Pod is still running, but its kubelet can't report.",
+            { name },
+          )
+        : t('The node of {name} is reconnected.', { name });
     }
     if (id.startsWith('delete-')) {
       const name = podName(Number(id.replace('delete-', '')));
       server.delete('pods', 'default', name);
-      return `You delete ${name}. It gets some time to shut down.`;
+      return t('You delete {name}. It gets some time to shut down.', { name });
     }
     return this.#edit(id);
   }
@@ -132,16 +136,22 @@ export class DatabaseWorld implements SimulationRun {
       id === 'image' ? { template: createTemplate(nextVersion) } : { replicas: newReplicas };
     this.#cluster.server.update('statefulsets', { ...set, spec: { ...set.spec!, ...change } });
     return id === 'image'
-      ? `You change the image to ${nextVersion}.`
-      : `You scale to ${pluralize(newReplicas, 'Pod')}.`;
+      ? t('database::You change the image to {version}.', { version: nextVersion })
+      : plural(
+          'database::You scale to {count} Pod.',
+          'database::You scale to {count} Pods.',
+          newReplicas,
+        );
   }
 
   #describeIdle(): string {
     const { pods } = this.#view;
     const terminating = pods.find(({ metadata }) => metadata.deletionTimestamp);
     return terminating
-      ? `${terminating.metadata.name} is still running and writing to its disk, so no other Pod can take its name.`
-      : 'Nothing changes. Each running Pod writes one row.';
+      ? t('{name} is still running and writing to its disk, so no other Pod can take its name.', {
+          name: terminating.metadata.name,
+        })
+      : t('Nothing changes. Each running Pod writes one row.');
   }
 }
 
@@ -160,9 +170,16 @@ function createTemplate(version: string) {
 function describeWrite({ verb, resource, after, before }: Write): string[] {
   const name = (after ?? before)?.metadata?.name ?? '';
   if (resource === 'persistentvolumeclaims')
-    return [`The controller requests a new disk for ${name.replace('disk-', '')}.`];
+    return [
+      t('The controller requests a new disk for {name}.', { name: name.replace('disk-', '') }),
+    ];
   if (resource !== 'pods') return [];
   return verb === 'create'
-    ? [`The controller creates ${name} with image ${versionOf(after as Pod)}.`]
-    : [`The controller deletes ${name}.`];
+    ? [
+        t('The controller creates {name} with image {version}.', {
+          name,
+          version: versionOf(after as Pod),
+        }),
+      ]
+    : [t('database::The controller deletes {name}.', { name })];
 }

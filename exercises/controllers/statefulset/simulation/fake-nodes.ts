@@ -1,5 +1,5 @@
 import { formatTime, isPodReady, type Pod, type Stored } from 'course/kit';
-import { pluralize } from '#simulation';
+import { plural } from '#simulation';
 import type { SmallCluster } from '#small-cluster';
 import { podName } from './part.ts';
 
@@ -55,14 +55,26 @@ export class FakeNodes {
     const { server } = this.#cluster;
     server.bind('default', pod.metadata.name, `node-${ordinal}`);
     this.#setStatus(server.get('pods', 'default', pod.metadata.name), 'Running', true);
-    const rowCount = pluralize(this.countRows(ordinal), 'row');
-    return [`${podName(ordinal)} is ready. It finds ${rowCount} on its disk.`];
+    return [
+      plural(
+        '{name} is ready. It finds {count} row on its disk.',
+        '{name} is ready. It finds {count} rows on its disk.',
+        this.countRows(ordinal),
+        { name: podName(ordinal) },
+      ),
+    ];
   }
 
   #stop({ metadata }: Stored<Pod>, ordinal: number): string[] {
     this.#cluster.server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
-    const rowCount = pluralize(this.countRows(ordinal), 'row');
-    return [`${metadata.name} has stopped and is gone. Its disk remains, with ${rowCount}.`];
+    return [
+      plural(
+        '{name} has stopped and is gone. Its disk remains, with {count} row.',
+        '{name} has stopped and is gone. Its disk remains, with {count} rows.',
+        this.countRows(ordinal),
+        { name: metadata.name },
+      ),
+    ];
   }
 
   #setStatus(pod: Stored<Pod>, phase: string, ready: boolean): void {

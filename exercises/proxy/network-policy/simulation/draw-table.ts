@@ -1,18 +1,27 @@
 import type { Verdict } from '#exercise/proxy/network-policy';
-import { type Drawing, line, padSpan, type Span, span } from '#simulation';
+import {
+  type Drawing,
+  joinSentences,
+  line,
+  padSpan,
+  padText,
+  type Span,
+  span,
+  t,
+} from '#simulation';
 import { type HostPair, hosts } from './hosts.ts';
 import type { SamplePolicy } from './sample-policies.ts';
 
 const nameWidth = 17;
 const cellWidth = 9;
-const corner = 'from \\ to';
-const legend = ['EGRESS: blocked at the client.', 'INGRESS: blocked at the server.'];
 
 /** Draws the verdict for every client and server as a table, followed by the active policies. */
 export function drawTable(
   getVerdict: (pair: HostPair) => Verdict,
   added: readonly SamplePolicy[],
 ): Drawing {
+  const corner = t('from \\ to');
+  const legend = [t('EGRESS: blocked at the client.'), t('INGRESS: blocked at the server.')];
   const servers = hosts.map(({ name }) => name.split('/').at(-1)!);
   const clients = hosts.map((from) => ({
     name: from.name,
@@ -21,21 +30,21 @@ export function drawTable(
     ),
   }));
   const heading = line(
-    span(added.length > 0 ? 'Policies in shop' : 'There are no policies.', 'strong'),
+    span(added.length > 0 ? t('Policies in shop') : t('There are no policies.'), 'strong'),
   );
   const policies = added.map(({ name, summary }) =>
-    line(span(name.padEnd(nameWidth), 'accent'), summary),
+    line(span(name.padEnd(nameWidth), 'accent'), t(summary)),
   );
   return {
     picture: [
       line(
-        span(corner.padEnd(nameWidth), 'dim'),
+        span(padText(corner, nameWidth), 'dim'),
         span(servers.map((name) => name.padEnd(cellWidth)).join(''), 'strong'),
       ),
       ...clients.map(({ name, cells }) =>
         line(name.padEnd(nameWidth), ...cells.map((cell) => padSpan(cell, cellWidth))),
       ),
-      line(span(legend.join(' '), 'dim')),
+      line(span(joinSentences(legend), 'dim')),
       heading,
       ...policies,
     ],
@@ -57,5 +66,7 @@ export function drawTable(
 }
 
 function drawVerdict(verdict: Verdict): Span {
-  return verdict.allowed ? span('yes', 'good') : span(verdict.direction.toUpperCase(), 'bad');
+  return verdict.allowed
+    ? span(t('connection::yes'), 'good')
+    : span(verdict.direction.toUpperCase(), 'bad');
 }

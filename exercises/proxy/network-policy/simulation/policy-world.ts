@@ -1,6 +1,6 @@
 import { type NetworkPolicy, seededRandom } from 'course/kit';
 import type { Connection, Verdict } from '#exercise/proxy/network-policy';
-import { type Choice, type Frame, formatList, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, joinWithAnd, msg, type SimulationRun, t } from '#simulation';
 import { drawTable } from './draw-table.ts';
 import { type HostPair, hosts, samplePairs, toConnection } from './hosts.ts';
 import { type SamplePolicy, samplePolicies } from './sample-policies.ts';
@@ -21,7 +21,7 @@ const allPairs = hosts.flatMap((from) =>
 export class PolicyWorld implements SimulationRun {
   private added: readonly SamplePolicy[] = [];
   private verdicts: ReadonlyMap<string, Verdict>;
-  private sentences = ['There are no policies, so no Pod is isolated.'];
+  private sentences = [t('There are no policies, so no Pod is isolated.')];
   private nextPairIndex: number;
 
   constructor(
@@ -36,16 +36,23 @@ export class PolicyWorld implements SimulationRun {
     const pair = samplePairs[this.nextPairIndex++ % samplePairs.length]!;
     const [from, to] = pair;
     this.sentences = [
-      `${from.name} sends a packet to ${to.name} on ${to.protocol} port ${to.port}.`,
+      t('{from} sends a packet to {to} on {protocol} port {port}.', {
+        from: from.name,
+        to: to.name,
+        protocol: to.protocol,
+        port: to.port,
+      }),
       describeVerdict(pair, this.getVerdict(pair)),
     ];
   }
 
   choices(): Choice[] {
-    return samplePolicies.map((sample) => ({
-      id: sample.name,
-      label: `${this.added.includes(sample) ? 'delete' : 'add'} the policy ${sample.name}`,
-    }));
+    return samplePolicies.map((sample) => {
+      const { name } = sample;
+      return this.added.includes(sample)
+        ? { id: name, label: t('delete the policy {name}', { name }), target: name }
+        : { id: name, label: t('add the policy {name}', { name }) };
+    });
   }
 
   choose(id: string): void {
@@ -59,19 +66,22 @@ export class PolicyWorld implements SimulationRun {
     );
     const changes = [
       ...describeConnections(
-        'Now blocked',
+        msg('Now blocked: from {clients} to {servers}.'),
         changed.filter((pair) => !this.getVerdict(pair).allowed),
       ),
       ...describeConnections(
-        'Now allowed',
+        msg('Now allowed: from {clients} to {servers}.'),
         changed.filter((pair) => this.getVerdict(pair).allowed),
       ),
     ];
     this.sentences = [
       wasAdded
-        ? `You delete the policy ${id}.`
-        : `You add the policy ${id}, which says that ${sample.summary}.`,
-      ...(changes.length > 0 ? changes : ['The same connections are allowed as before.']),
+        ? t('You delete the policy {name}.', { name: id })
+        : t('You add the policy {name}, which says that {summary}.', {
+            name: id,
+            summary: t(sample.summary),
+          }),
+      ...(changes.length > 0 ? changes : [t('The same connections are allowed as before.')]),
     ];
   }
 
@@ -99,22 +109,32 @@ function keyOf([from, to]: HostPair): string {
 }
 
 function describeVerdict([from, to]: HostPair, verdict: Verdict): string {
-  if (verdict.allowed) return 'The connection is allowed.';
-  const { name } = verdict.direction === 'Egress' ? from : to;
-  const isolated = `${name} is isolated for ${verdict.direction.toLowerCase()} by ${formatList(verdict.isolatedBy)}`;
-  return `The packet is dropped because ${isolated}, and no rule matches.`;
+  if (verdict.allowed) return t('The connection is allowed.');
+  const policies = joinWithAnd(verdict.isolatedBy);
+  return verdict.direction === 'Egress'
+    ? t(
+        'The packet is dropped because {pod} is isolated for egress by {policies}, and no rule matches.',
+        { pod: from.name, policies },
+      )
+    : t(
+        'The packet is dropped because {pod} is isolated for ingress by {policies}, and no rule matches.',
+        { pod: to.name, policies },
+      );
 }
 
 /**
  * Describes connections with one sentence per server, or per client if that takes fewer sentences.
  */
-function describeConnections(heading: string, pairs: readonly HostPair[]): string[] {
+function describeConnections(message: string, pairs: readonly HostPair[]): string[] {
   const names = (list: readonly HostPair[], side: number) => [
     ...new Set(list.map((pair) => pair[side]!.name)),
   ];
   const side = names(pairs, 0).length < names(pairs, 1).length ? 0 : 1;
   return names(pairs, side).map((name) => {
     const group = pairs.filter((pair) => pair[side]!.name === name);
-    return `${heading}: from ${formatList(names(group, 0))} to ${formatList(names(group, 1))}.`;
+    return t(message, {
+      clients: joinWithAnd(names(group, 0)),
+      servers: joinWithAnd(names(group, 1)),
+    });
   });
 }

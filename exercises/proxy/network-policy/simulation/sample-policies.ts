@@ -1,4 +1,5 @@
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicySpec } from 'course/kit';
+import { msg } from '#simulation';
 import { nameLabel } from './hosts.ts';
 
 /** A NetworkPolicy that the user can add and delete. */
@@ -21,23 +22,23 @@ function dbIngress(...from: NetworkPolicyPeer[]): NetworkPolicySpec {
 }
 
 export const samplePolicies: readonly SamplePolicy[] = [
-  samplePolicy('db-from-web', 'db accepts connections from web', dbIngress(pods('web'))),
+  samplePolicy('db-from-web', msg('db accepts connections from web'), dbIngress(pods('web'))),
   samplePolicy(
     'backup-and',
-    'db accepts one peer: backup Pods in the ops namespace',
+    msg('db accepts one peer: backup Pods in the ops namespace'),
     dbIngress({ ...namespace('ops'), ...pods('backup') }),
   ),
   samplePolicy(
     'backup-or',
-    'db accepts two peers: the ops namespace, or backup Pods',
+    msg('db accepts two peers: the ops namespace, or backup Pods'),
     dbIngress(namespace('ops'), pods('backup')),
   ),
-  samplePolicy('web-to-db', 'web can connect to the db Pods', {
+  samplePolicy('web-to-db', msg('web can connect to the db Pods'), {
     ...pods('web'),
     policyTypes: ['Egress'],
     egress: [{ to: [pods('db')] }],
   }),
-  samplePolicy('web-to-dns', 'web can connect to port 53 in kube-system', {
+  samplePolicy('web-to-dns', msg('web can connect to port 53 in kube-system'), {
     ...pods('web'),
     policyTypes: ['Egress'],
     egress: [
@@ -47,7 +48,7 @@ export const samplePolicies: readonly SamplePolicy[] = [
       },
     ],
   }),
-  samplePolicy('deny-ingress', 'all Pods in shop are isolated for ingress', {
+  samplePolicy('deny-ingress', msg('all Pods in shop are isolated for ingress'), {
     podSelector: {},
     policyTypes: ['Ingress'],
   }),

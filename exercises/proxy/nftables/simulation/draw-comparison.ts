@@ -1,4 +1,5 @@
-import { banner, type Drawing, type Line, line, padSpan, type Span, span } from '#simulation';
+import { banner, type Drawing, type Line, line, padSpan, type Span, span, t } from '#simulation';
+import { formatLines, formatRules, formatServices } from './format-counts.ts';
 import { modes, type Path } from './proxy.ts';
 import type { SampleCluster } from './sample-cluster.ts';
 
@@ -10,17 +11,20 @@ const maxChains = 6;
 /** Counts above this stand out. */
 const largeCount = 1000;
 
-/** Draws a table of the measurements, and below it, the latest packet's path in each mode. */
+/**
+ * Draws a table of the measurements, and below it, the latest packet's path in each mode. `caption`
+ * is the message that describes that packet.
+ */
 export function drawComparison(
   clusters: readonly SampleCluster[],
   latest: SampleCluster | undefined,
-  target: string,
+  caption: string,
 ): Drawing {
-  const header = ['Cost', ...clusters.map(({ services }) => formatCount(services, 'Service'))];
+  const header = [t('scale::Cost'), ...clusters.map(({ services }) => formatServices(services))];
   const rows = listMeasurements(clusters);
   const packet = latest
-    ? `to ${target}, with ${formatCount(latest.services, 'Service')}`
-    : 'none yet';
+    ? t(caption, { services: formatServices(latest.services) })
+    : t('scale::none yet');
   const cards = modes.map((name) => ({
     name,
     facts: latest?.paths ? describePath(latest.paths[name]) : [],
@@ -30,60 +34,58 @@ export function drawComparison(
     picture: [
       ...padRows([header.map((text) => span(text, 'strong')), ...rows], tableWidths),
       [],
-      line(span('Latest packet: ', 'strong'), packet),
+      line(span(t('Latest packet: '), 'strong'), packet),
       ...padRows(pathRows, pathWidths),
     ],
     panels: [
       { kind: 'table', widths: [1, 1, 1], header, rows },
-      banner('Latest packet', packet),
+      banner(t('Latest packet'), packet),
       { kind: 'cards', cards },
     ],
   };
 }
 
-/** Like `pluralize`, with a thousands separator. */
-export function formatCount(count: number, noun: string): string {
-  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
-}
-
-export function describeVerdict({ verdict, endpoint }: Path): Span {
-  if (verdict === 'dnat') return span(`sent to ${endpoint}`, 'good');
-  if (verdict === 'untouched') return span('left unchanged', 'good');
-  return span(verdict === 'reject' ? 'rejected' : 'dropped', 'bad');
+function drawVerdict({ verdict, endpoint = '' }: Path): Span {
+  if (verdict === 'dnat') return span(t('scale::sent to {endpoint}', { endpoint }), 'good');
+  if (verdict === 'untouched') return span(t('scale::left unchanged'), 'good');
+  return span(verdict === 'reject' ? t('scale::rejected') : t('scale::dropped'), 'bad');
 }
 
 function listMeasurements(clusters: readonly SampleCluster[]): Line[] {
   return [
     ...modes.map((mode) =>
       line(
-        `${mode} packet`,
-        ...clusters.map(({ paths }) => drawCount(paths?.[mode].chains.length, 'rule')),
+        t('{mode} packet', { mode }),
+        ...clusters.map(({ paths }) => drawCount(paths?.[mode].chains.length, formatRules)),
       ),
     ),
     ...modes.map((mode) =>
       line(
-        `${mode} update`,
-        ...clusters.map(({ updateLines }) => drawCount(updateLines?.[mode], 'line')),
+        t('{mode} update', { mode }),
+        ...clusters.map(({ updateLines }) => drawCount(updateLines?.[mode], formatLines)),
       ),
     ),
   ];
 }
 
-function drawCount(count: number | undefined, noun: string): Span {
+function drawCount(count: number | undefined, format: (count: number) => string): Span {
   if (count === undefined) return span('?', 'dim');
-  return span(formatCount(count, noun), count > largeCount ? 'warn' : 'plain');
+  return span(format(count), count > largeCount ? 'warn' : 'plain');
 }
 
 /** Lists each chain on a path with the number of rules checked there, then the verdict. */
 function describePath(path: Path): Span[] {
   const chains = [...new Set(path.chains)].map((chain) => {
-    const { text, tone } = drawCount(path.chains.filter((each) => each === chain).length, 'rule');
+    const { text, tone } = drawCount(
+      path.chains.filter((each) => each === chain).length,
+      formatRules,
+    );
     const name = chain.length > maxChainName ? `${chain.slice(0, maxChainName - 1)}…` : chain;
-    return span(`${name}: ${text}`, tone);
+    return span(t('scale::{chain}: {rules}', { chain: name, rules: text }), tone);
   });
   const visible =
     chains.length > maxChains ? [...chains.slice(0, maxChains - 1), span('…')] : chains;
-  return [...visible, describeVerdict(path)];
+  return [...visible, drawVerdict(path)];
 }
 
 function transpose(columns: readonly Line[]): Line[] {

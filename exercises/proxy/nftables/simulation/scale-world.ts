@@ -1,19 +1,48 @@
 import type { Random } from 'course/kit';
-import { type Choice, createChoice, type Frame, nextAfter, type SimulationRun } from '#simulation';
-import { describeVerdict, drawComparison, formatCount } from './draw-comparison.ts';
+import {
+  type Choice,
+  createChoice,
+  type Frame,
+  msg,
+  nextAfter,
+  plural,
+  type SimulationRun,
+  t,
+} from '#simulation';
+import { drawComparison } from './draw-comparison.ts';
+import { formatLines, formatNumber, formatRules, formatServices } from './format-counts.ts';
 import type { NftablesPart } from './nftables-proxy.ts';
-import { modes } from './proxy.ts';
+import { modes, type Path } from './proxy.ts';
 import { initialPods, SampleCluster } from './sample-cluster.ts';
 import { webIP, webPodIPs } from './services.ts';
 
 const targets = [
-  { name: 'web', ip: webIP },
-  { name: 'the internet', ip: '203.0.113.9' },
+  {
+    ip: webIP,
+    label: msg('send packets to web'),
+    opening: msg('A client connects to web in the cluster with {services}.'),
+    caption: msg('to web, with {services}'),
+  },
+  {
+    ip: '203.0.113.9',
+    label: msg('send packets to the internet'),
+    opening: msg('A client connects to the internet in the cluster with {services}.'),
+    caption: msg('to the internet, with {services}'),
+  },
 ];
+
+const verdictMessages: Readonly<Record<Path['verdict'], string>> = {
+  dnat: msg('{mode} checks {rules}, and the packet is sent to {endpoint}.'),
+  untouched: msg('{mode} checks {rules}, and the packet is left unchanged.'),
+  reject: msg('{mode} checks {rules}, and the packet is rejected.'),
+  drop: msg('{mode} checks {rules}, and the packet is dropped.'),
+};
 
 /** Sends the same packets and updates to a small cluster and a large one. */
 export class ScaleWorld implements SimulationRun {
-  #sentences = [`The Service web has ${initialPods} Pods. No packets have been sent yet.`];
+  #sentences = [
+    t('The Service web has {count} Pods. No packets have been sent yet.', { count: initialPods }),
+  ];
   #pods = initialPods;
   #target = targets[0]!;
   /** The cluster that got the latest packet. */
@@ -34,9 +63,17 @@ export class ScaleWorld implements SimulationRun {
   choices(): Choice[] {
     const isFull = this.#pods === webPodIPs.length;
     return [
-      createChoice('add', 'add a Pod to web', isFull && `It already has ${this.#pods} Pods.`),
-      createChoice('remove', 'remove a Pod from web', this.#pods === 0 && 'It has no Pods.'),
-      createChoice('target', `send packets to ${nextAfter(targets, this.#target).name}`),
+      createChoice(
+        'add',
+        t('scale::add a Pod to web'),
+        isFull && t('scale::It already has {count} Pods.', { count: this.#pods }),
+      ),
+      createChoice(
+        'remove',
+        t('scale::remove a Pod from web'),
+        this.#pods === 0 && t('scale::It has no Pods.'),
+      ),
+      createChoice('target', t(nextAfter(targets, this.#target).label)),
     ];
   }
 
@@ -48,7 +85,7 @@ export class ScaleWorld implements SimulationRun {
   frame(): Frame {
     return {
       sentences: this.#sentences,
-      ...drawComparison(this.#clusters, this.#latest, this.#target.name),
+      ...drawComparison(this.#clusters, this.#latest, this.#target.caption),
     };
   }
 
@@ -56,11 +93,11 @@ export class ScaleWorld implements SimulationRun {
     this.#latest = cluster;
     const paths = cluster.send(this.#target.ip, this.random.next());
     return [
-      `A client connects to ${this.#target.name} in the cluster with ${formatCount(cluster.services, 'Service')}.`,
-      ...modes.map(
-        (mode) =>
-          `${mode} checks ${formatCount(paths[mode].chains.length, 'rule')}, and the packet is ${describeVerdict(paths[mode]).text}.`,
-      ),
+      t(this.#target.opening, { services: formatServices(cluster.services) }),
+      ...modes.map((mode) => {
+        const { verdict, chains, endpoint = '' } = paths[mode];
+        return t(verdictMessages[verdict], { mode, rules: formatRules(chains.length), endpoint });
+      }),
     ];
   }
 
@@ -74,10 +111,18 @@ export class ScaleWorld implements SimulationRun {
     this.#pods = pods;
     const updates = this.#clusters.map((cluster) => {
       const { iptables, nftables } = cluster.scaleWeb(pods);
-      return `With ${formatCount(cluster.services, 'Service')}, iptables needs ${formatCount(iptables, 'line')}, and nftables needs ${nftables.toLocaleString('en-US')}.`;
+      return t('With {services}, iptables needs {lines}, and nftables needs {count}.', {
+        services: formatServices(cluster.services),
+        lines: formatLines(iptables),
+        count: formatNumber(nftables),
+      });
     });
     this.#sentences = [
-      `web now has ${formatCount(pods, 'Pod')}, so kube-proxy sends an update.`,
+      plural(
+        'web now has {count} Pod, so kube-proxy sends an update.',
+        'web now has {count} Pods, so kube-proxy sends an update.',
+        pods,
+      ),
       ...updates,
     ];
   }
