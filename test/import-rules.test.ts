@@ -71,7 +71,7 @@ describe('import rules', () => {
     [
       'exercises/small-cluster/x.ts',
       "import { x } from '../catalog.ts';",
-      'the small cluster imports only the kit, apimachinery, the Kubernetes logic, exercise and scene types and its own files',
+      'the small cluster imports only the kit, apimachinery, the Kubernetes logic, exercise and scene types, text/messages.ts and its own files',
     ],
     [
       'bin/commands/x.ts',

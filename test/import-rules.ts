@@ -184,10 +184,10 @@ const rules: readonly Rule[] = [
   },
   {
     description:
-      'the small cluster imports only the kit, apimachinery, the Kubernetes logic, exercise and scene types and its own files',
+      'the small cluster imports only the kit, apimachinery, the Kubernetes logic, exercise and scene types, text/messages.ts and its own files',
     isViolatedBy: (from, to) =>
       from.startsWith('exercises/small-cluster/') &&
-      !/^(course\/kit$|#apimachinery$|#kubernetes-logic$|#scene$|#exercise\/|exercises\/small-cluster\/)/.test(
+      !/^(course\/kit$|#apimachinery$|#kubernetes-logic$|text\/messages\.ts$|#scene$|#exercise\/|exercises\/small-cluster\/)/.test(
         to,
       ),
   },

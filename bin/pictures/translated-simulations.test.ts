@@ -69,7 +69,15 @@ function listRows({ picture }: SimulationFrame): string[] {
 function listTexts(frame: SimulationFrame): string[] {
   const choices = frame.choices.flatMap(({ label, why = '' }) => [label, why]);
   const panels = JSON.stringify(frame.panels ?? []).split(/(?<!\\)"/);
-  return [...frame.sentences, frame.chapter ?? '', ...choices, ...listRows(frame), ...panels];
+  const texts = [
+    ...frame.sentences,
+    frame.chapter ?? '',
+    ...choices,
+    ...listRows(frame),
+    ...panels,
+  ];
+  // A policy's name and a list of taints only look like English phrases.
+  return texts.map((text) => text.replace(/backup-and|NoSched/g, ''));
 }
 
 describe.each(translatable)('%s in Chinese', (id) => {
