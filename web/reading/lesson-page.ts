@@ -10,7 +10,7 @@ import { formerAnchors } from './former-anchors.ts';
 import { neighborsMarkup, sidebarMarkup } from './navigation.ts';
 import { type Section, type SectionPart, splitLesson, termAnchor } from './sections.ts';
 import { staleNotice } from './stale-notice.ts';
-import { typeset } from './typeset.ts';
+import { typeset, typesetTry } from './typeset.ts';
 import { type RenderContext, termId, termTitle, typesetLine } from './typeset-line.ts';
 import { typesetQuestion } from './typeset-question.ts';
 
@@ -80,6 +80,7 @@ function typesetHeading(
 }
 
 function typesetPart(part: SectionPart, lesson: Lesson, context: RenderContext): Markup {
+  if (part.kind === 'prediction') return typesetTry(part.steps, context, { hidesOutput: true });
   if (part.kind !== 'questions') return typeset(part, context);
   const all = listQuestions(lesson);
   const score =

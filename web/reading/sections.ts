@@ -10,9 +10,11 @@ import {
 import { moreHeading, referenceBlocks } from '../../presenter/index.ts';
 import { line, plainText } from '../../text/index.ts';
 import type { Course } from './course.ts';
+import { markPredictions, type Prediction } from './predictions.ts';
 
 export type SectionPart =
   | Block
+  | Prediction
   | { readonly kind: 'questions'; readonly questions: readonly Question[] };
 
 /** A heading and its content, up to the next heading of any level. */
@@ -44,7 +46,7 @@ function listSections(lesson: Lesson): Section[] {
       : lessonBlocks(block),
   );
   return splitAtHeadings([
-    ...parts,
+    ...markPredictions(parts),
     ...(parts.some(isMore) ? [] : [moreHeading]),
     ...referenceBlocks(lesson),
   ]);

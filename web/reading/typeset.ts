@@ -75,12 +75,23 @@ function withInstallLink(html: string, { link }: RenderContext): Markup {
   return interpolateHtml(html, { install: link(installAddress) });
 }
 
-function typesetTry(steps: readonly TryStep[], context: RenderContext): Markup {
+/**
+ * Renders a transcript. With `hidesOutput`, the stylesheet shows the output only once a checkbox is
+ * checked. A `<details>` can't do that, because the output is interleaved with the commands.
+ */
+export function typesetTry(
+  steps: readonly TryStep[],
+  context: RenderContext,
+  { hidesOutput = false } = {},
+): Markup {
+  const toggle =
+    hidesOutput &&
+    markup`<label class="reveal"><input type="checkbox"> ${t('Show the output')}</label>`;
   const rows = deferBackgroundOutput(steps).map(
     ({ command, shows }) =>
       markup`<code class="command">${command}</code>${shows.length > 0 && markup`<samp>${shows.join('\n')}</samp>`}`,
   );
-  return markup`<figure class="try"><figcaption>${withInstallLink(t('What you’d run and see in <a href="{install}">the installed course</a>'), context)}</figcaption><pre tabindex="0">${rows}</pre></figure>`;
+  return markup`<figure class="try"><figcaption>${withInstallLink(t('What you’d run and see in <a href="{install}">the installed course</a>'), context)}</figcaption>${toggle}<pre tabindex="0">${rows}</pre></figure>`;
 }
 
 function typesetCode({ text, language }: BlockOf<'code'>): Markup {

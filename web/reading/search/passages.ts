@@ -46,10 +46,11 @@ function listLessonPassages(lesson: Lesson, course: Course): Passage[] {
   const { body, more } = splitLesson(lesson, course);
   const { language } = lesson;
   const address = lessonAddress(lesson.id);
+  // The sources say what a lesson is about, but nobody who searches wants to land on that list.
+  const sources = lesson.sources.length > 0 ? more.pop()!.parts.flatMap(extractTexts) : [];
   const passages = [...body, ...more].map(({ heading, title, anchor, parts }): Passage => {
-    const text = [...(heading ? [] : [lesson.summary]), ...parts.flatMap(extractTexts)].join(
-      '\n\n',
-    );
+    const texts = parts.flatMap(extractTexts);
+    const text = (heading ? texts : [lesson.summary, ...texts, ...sources]).join('\n\n');
     return heading
       ? {
           kind: 'lesson',
@@ -83,6 +84,7 @@ function extractTexts(part: SectionPart): string[] {
     case 'quote':
       return part.blocks.flatMap(extractTexts);
     case 'try':
+    case 'prediction':
       return part.steps.map(({ command, shows }) => [command, ...shows].join('\n'));
     case 'simulation':
     case 'questions':
