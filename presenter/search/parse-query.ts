@@ -1,6 +1,7 @@
 import { foldForSearch, hasWideChar } from '../../text/index.ts';
 import { escapeRegExp } from './find-match-ranges.ts';
 import type { SearchIndex } from './search-index.ts';
+import { shortNames } from './short-names.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 /** A word to search for, with its inflections. */
@@ -20,24 +21,28 @@ export interface Query {
 
 /** Words that phrase a question without saying what it's about. */
 const stopWords: ReadonlySet<string> = new Set(
-  `a about an and are aren't at be been being between by can can't could did difference do does
-  doesn't don't explain for from get gets getting happen happens has have how i if in into is isn't
-  it its k8s keep keeps kubernetes me mean means my of on or should so still stuck that the their
-  there this to use versus vs was we what what's when where which who why will with won't would
-  you your
-  为什么 为何 什么 怎么 怎么办 怎样 如何 哪些 哪个 区别 工作 一直 处于 一个 我的`.split(/\s+/),
+  `a about am an and are aren't at be been being between but by can can't cannot could did didn't
+  difference do does doesn't don't each explain for from get gets getting had happen happens has
+  have how i if in into is isn't it its k8s keep keeps kubernetes me mean means my not of on or other
+  please should so still stuck that the their there this to use versus vs was we what what's when
+  where which who why will with won't would you your
+  为什么 为何 什么 怎么 怎么办 怎样 如何 哪些 哪个 区别 工作 一直 处于 一个 我的
+  的 了 和 与 是 在 吗 呢 被 把 我 会`.split(/\s+/),
 );
+
+/** A shorter word is unlikely to be several words that are written as one. */
+const minCompoundLength = 6;
 
 /** Extracts the keywords from what somebody typed, which may be a question and may have typos. */
 export function parseQuery(query: string, { vocabulary, aliases }: SearchIndex): Query {
   const folded = foldForSearch(query).replaceAll('’', "'").trim();
   const text = folded.replace(/[a-z\d']+/g, (word) =>
-    stopWords.has(word) ? word : (vocabulary.correct(word) ?? word),
+    stopWords.has(word) || shortNames.has(word) ? word : (vocabulary.correct(word) ?? word),
   );
   // "Work" is filler in "how do Services work", but not in "work queue".
-  const words = splitAtAliases(text.replace(/ works?\??$/, ''), [...aliases.keys()]).flatMap(
-    (chunk) => (aliases.has(chunk) ? chunk : splitChunk(chunk, vocabulary)),
-  );
+  const words = splitAtAliases(text.replace(/ work(?:s|ing)?\??$/, ''), [
+    ...aliases.keys(),
+  ]).flatMap((chunk) => (aliases.has(chunk) ? chunk : splitChunk(chunk, vocabulary)));
   const joined = joinCompounds(words, vocabulary);
   const topical = joined.filter((word) => !isStopWord(word));
   const keywords = [...new Set(topical.length > 0 ? topical : joined)].map((word) =>
@@ -46,9 +51,14 @@ export function parseQuery(query: string, { vocabulary, aliases }: SearchIndex):
   return { text, isCorrected: text !== folded, keywords };
 }
 
-/** A lone Chinese character is nearly always a particle or a pronoun. */
+/** A count, such as "0/3" in a pasted error, says nothing about the topic. */
 function isStopWord(word: string): boolean {
-  return stopWords.has(word) || (word.length === 1 && hasWideChar(word));
+  return stopWords.has(word) || isLoneCharacter(word) || /^\d\d?(?:\/\d+)?$/.test(word);
+}
+
+/** A Chinese character that's no part of a word is nearly always a particle or a pronoun. */
+function isLoneCharacter(word: string): boolean {
+  return word.length === 1 && hasWideChar(word);
 }
 
 /**
@@ -77,23 +87,42 @@ function splitChunk(chunk: string, vocabulary: Vocabulary): string[] {
 function joinCompounds(words: readonly string[], vocabulary: Vocabulary): string[] {
   const [first, second] = words;
   if (!first) return [];
-  return second && !stopWords.has(first) && vocabulary.isCompound(first, second)
+  return second && !stopWords.has(first) && isOneWord(first, second, vocabulary)
     ? [first + second, ...joinCompounds(words.slice(2), vocabulary)]
     : [first, ...joinCompounds(words.slice(1), vocabulary)];
 }
 
+/** Word segmentation breaks technical words that it doesn't know, like 镜像, into characters. */
+function isOneWord(first: string, second: string, vocabulary: Vocabulary): boolean {
+  return [first, second].every(isLoneCharacter)
+    ? !stopWords.has(second) && vocabulary.has(first + second)
+    : vocabulary.isCompound(first, second);
+}
+
 function toKeyword(
-  text: string,
+  word: string,
   vocabulary: Vocabulary,
   synonyms: readonly string[] = [],
 ): Keyword {
-  const spellings = [text, vocabulary.split(text) ?? text, ...synonyms];
-  const inflections = vocabulary.listForms(text).map((form) => `\\b${form}\\b`);
-  const source = [...spellings.map(escapeRegExp), ...inflections].join('|');
+  const text = shortNames.get(word) ?? word;
+  const wholeWords = [
+    ...vocabulary.listForms(text),
+    ...(text === word ? [] : [`${word}s?`]),
+    ...(isPossibleCompound(text) ? [`${[...text].join('[ -]?')}s?`] : []),
+  ];
+  const source = [
+    ...[text, ...synonyms].map(escapeRegExp),
+    ...wholeWords.map((pattern) => `\\b${pattern}\\b`),
+  ].join('|');
   const boundary = /^\w/.test(text) ? '\\b' : '';
   return {
     text,
     anywhere: new RegExp(source),
     atWordStart: new RegExp(`${boundary}(?:${source})`),
   };
+}
+
+/** Prose may spell a name like "nodeport" with spaces or hyphens. */
+function isPossibleCompound(word: string): boolean {
+  return word.length >= minCompoundLength && /^[a-z]+$/.test(word);
 }

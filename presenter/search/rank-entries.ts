@@ -9,7 +9,7 @@ const weights = {
   together: 1,
   phraseWord: 0.5,
   insideWord: 0.3,
-  repeat: 0.9,
+  repeat: 0.8,
 };
 /** Most queries are questions, which a lesson answers better than an exercise's brief. */
 const kindWeights = { term: 1, lesson: 1, exercise: 0.75 };
@@ -23,14 +23,14 @@ export interface Match {
   readonly score: number;
 }
 
-/** Returns the documents that have at least half of the keywords, most relevant first. */
+/** Returns the documents that have any of the keywords, most relevant first. */
 export function rankEntries({ entries, wholeLessons }: SearchIndex, query: Query): Match[] {
   const shares = weighByRarity(query.keywords, entries);
   const lessons = wholeLessons.map((entry) => matchEntry(entry, query, shares));
   const matches = entries
     .map((entry) => matchEntry(entry, query, shares))
-    .filter(({ keywordCount }) => keywordCount > 0 && keywordCount >= query.keywords.length / 2)
-    .map((match) => ({ ...match, score: scoreInContext(match, lessons) }))
+    .filter(({ keywordCount }) => keywordCount > 0)
+    .map((match) => ({ ...match, score: scoreInContext(match, lessons, query) }))
     .sort(byScore);
   return matches.map(demoteRepeat).sort(byScore);
 }
@@ -49,18 +49,26 @@ function demoteRepeat(match: Match, rank: number, matches: readonly Match[]): Ma
   return { ...match, score: match.score * weights.repeat ** repeats.length };
 }
 
-/** An introduction stands for its whole lesson, and a section counts for more in a relevant one. */
-function scoreInContext({ entry: { doc }, score }: Match, lessons: readonly Match[]): number {
+/**
+ * A section counts for more in a relevant lesson. An introduction stands for its whole lesson if it
+ * has at least half of the keywords.
+ */
+function scoreInContext(match: Match, lessons: readonly Match[], { keywords }: Query): number {
+  const { doc } = match.entry;
   const lesson = lessons.find(({ entry }) => entry.doc === doc || entry.doc.title === doc.within);
-  if (!lesson) return score;
-  return doc.within ? (score + lesson.score) / 2 : lesson.score;
+  if (!lesson) return match.score;
+  const standsForLesson = !doc.within && match.keywordCount >= keywords.length / 2;
+  return standsForLesson ? lesson.score : (match.score + lesson.score) / 2;
 }
 
-/** Returns each keyword's share of the query, by inverse document frequency. */
+/**
+ * Returns each keyword's share of the query, by inverse document frequency. A word that the course
+ * never uses, such as a Pod's name in a pasted error, gets none.
+ */
 function weighByRarity(keywords: readonly Keyword[], entries: readonly IndexEntry[]): number[] {
   const rarities = keywords.map((keyword) => {
     const count = entries.filter((entry) => contains(entry, keyword)).length;
-    return Math.log(1 + entries.length / (1 + count));
+    return count === 0 ? 0 : Math.log(1 + entries.length / (1 + count));
   });
   return rarities.map((rarity) => rarity / sum(rarities));
 }

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { SearchDocument } from '../ports/ports.ts';
 import { searchDocuments } from './search-documents.ts';
 
@@ -43,6 +43,33 @@ it('ignores order, case, inflections and the words that phrase a question', () =
 
 it('falls back to documents that have only some of the words', () => {
   expect(searchDocuments(documents, 'watcher banana')).toMatchObject([{ isPartial: true }]);
+});
+
+describe('as visitors type it', () => {
+  const course = [
+    text('lesson', 'Workers', 'A worker reads the orders of others. It is not a node.'),
+    text('lesson', 'Identity', 'A StatefulSet names its Pods.'),
+    text('lesson', 'Copies', 'A ReplicaSet counts Pods.'),
+    text('lesson', 'Scaling', 'The Horizontal Pod Autoscaler adds Pods.'),
+    text('lesson', 'Admission', 'A validating webhook has a configuration.'),
+    text('lesson', 'Proxy', 'Clients reach a Service through the proxy.'),
+    text('lesson', 'Registry', 'The kubelet pulls an image.'),
+    text('lesson', '仓库', '节点会拉取镜像。'),
+    text('lesson', '探针', '探测失败后，容器会重启。'),
+  ];
+
+  it.each([
+    ['sts', 'Identity'],
+    ['rs', 'Copies'],
+    ['hpa', 'Scaling'],
+    ['HorizontalPodAutoscaler', 'Scaling'],
+    ['ValidatingWebhookConfiguration', 'Admission'],
+    ['svc not reachable', 'Proxy'],
+    ['0/3 failed to pull image "acme/billing:v7"', 'Registry'],
+    ['镜像拉取失败', '仓库'],
+  ])('%s finds %s', (query, title) => {
+    expect(searchDocuments(course, query)[0]?.doc.title).toBe(title);
+  });
 });
 
 it.each(['(', '[a-', '\\', '.*', '???', '🙂'])('takes %s literally', (query) => {

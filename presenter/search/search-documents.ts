@@ -36,16 +36,19 @@ export const searchDocuments = memoizeLast(
   (documents: readonly SearchDocument[], text: string): readonly SearchResult[] => {
     const index = getIndex(documents);
     const query = parseQuery(text, index);
-    const results = rankEntries(index, query).map((match) => toResult(match, query, documents));
-    return results.filter(({ isPartial }, at) => !isPartial || at < partialMatchRanks);
+    return rankEntries(index, query)
+      .filter((match, at) => !isPartial(match, query) || at < partialMatchRanks)
+      .map((match) => toResult(match, query, documents));
   },
 );
 
-function toResult(
-  { entry, keywordCount, bestParagraphs }: Match,
-  { text, isCorrected, keywords }: Query,
-  documents: readonly SearchDocument[],
-): SearchResult {
+function isPartial({ keywordCount }: Match, { keywords }: Query): boolean {
+  return keywordCount < keywords.length;
+}
+
+function toResult(match: Match, query: Query, documents: readonly SearchDocument[]): SearchResult {
+  const { entry, bestParagraphs } = match;
+  const { text, isCorrected, keywords } = query;
   const { doc, names, paragraphs, excerpts } = entry;
   // Among equally good paragraphs, prefer the words as typed to their inflections.
   const best =
@@ -59,7 +62,7 @@ function toResult(
     excerpt: excerpts[best] ?? '',
     matchCount: bestParagraphs.length,
     correctedQuery: isCorrected ? text : undefined,
-    isPartial: keywordCount < keywords.length,
+    isPartial: isPartial(match, query),
     ...findItemToOpen(doc, documents),
   };
 }

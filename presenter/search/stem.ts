@@ -4,7 +4,7 @@ const minStemLength = 3;
 const suffixRules: readonly (readonly [suffix: RegExp, replacement: string])[] = [
   [/ie[sd]$/, 'y'],
   [/([^su])s$/, '$1'],
-  [/(?:ing|ed|(t)ion)$/, '$1'],
+  [/(?:ing|ed|able|(t)ion)$/, '$1'],
   [/e$/, ''],
   [/([a-z])\1$/, '$1'],
 ];

@@ -3,6 +3,8 @@ import { stem } from './stem.ts';
 
 /** Shorter words have too many neighbors to guess what was meant. */
 const [minLengthForOneTypo, minLengthForTwoTypos] = [4, 8];
+/** Almost anything can be put together from shorter words than this. */
+const minPartLength = 3;
 
 /** The words of a lowercase text. */
 export class Vocabulary {
@@ -39,8 +41,10 @@ export class Vocabulary {
       return undefined;
     return (
       this.#findClosest(word, 1) ??
-      this.split(word) ??
-      (word.length < minLengthForTwoTypos ? undefined : this.#findClosest(word, 2))
+      this.#splitIntoPhrase(word) ??
+      (word.length < minLengthForTwoTypos
+        ? undefined
+        : (this.#findClosest(word, 2) ?? this.#splitIntoWords(word)))
     );
   }
 
@@ -57,11 +61,22 @@ export class Vocabulary {
   }
 
   /** Returns the word as two, like "work queue" for "workqueue", if the text has it that way. */
-  split(word: string): string | undefined {
+  #splitIntoPhrase(word: string): string | undefined {
     return [...word]
       .map((_, at) => [word.slice(0, at), word.slice(at)])
       .filter((halves) => halves.every((half) => half.length > 1 && this.#counts.has(half)))
       .flatMap((halves) => [halves.join('-'), halves.join(' ')])
       .find((phrase) => this.text.includes(phrase));
+  }
+
+  /** Splits a name that the text lacks, like "podsecuritycontext", into words that it has. */
+  #splitIntoWords(name: string): string | undefined {
+    if (this.listForms(name).length > 0) return name;
+    for (let end = name.length - minPartLength; end >= minPartLength; end--) {
+      const first = name.slice(0, end);
+      const rest = this.#counts.has(first) && this.#splitIntoWords(name.slice(end));
+      if (rest) return `${first} ${rest}`;
+    }
+    return undefined;
   }
 }

@@ -122,7 +122,15 @@ describe('the search', () => {
       'lessons/etcd/revisions/#deletions-and-tombstones',
     );
     expect(find('old changes are kept')[0]).toBe('workbench.html#etcd/mvcc-store');
-    expect(find('ConfigMap compaction 8000')).toEqual([]);
+    const fromQuiz = searchDocuments(passages, 'ConfigMap compaction 8000');
+    expect(fromQuiz.filter(({ isPartial }) => !isPartial)).toEqual([]);
+  });
+
+  it("finds a lesson by a source's title, and opens the lesson instead of its sources", () => {
+    const lesson = course.lessons.find(({ sources }) => sources.some(({ url }) => url))!;
+    const found = find(lesson.sources.find(({ url }) => url)!.title);
+    expect(found).toContain(lessonAddress(lesson.id));
+    expect(found.filter((address) => address.endsWith('#sources'))).toEqual([]);
   });
 
   it('links only to anchors that exist', () => {
