@@ -7,7 +7,7 @@ import { readItem } from './mark-completed-items.ts';
  * knowing the reader's progress, so the link is copied from the sidebar.
  */
 export function showNext(lesson: string, progress: Progress): void {
-  // Until the lesson is read, Next shouldn't compete with a simulation's Step button.
+  // Until the lesson is read, Next shouldn't look like the thing to do.
   document
     .querySelector('.next-bar .button')!
     .classList.toggle('primary', isRead(progress, lesson));

@@ -39,19 +39,29 @@ export function trackLessonProgress(lesson: string): void {
 }
 
 /**
- * Calls `onReached` when the reader scrolls to the end of the main text or follows a link onward.
- * As in the terminal, opening the page at its end doesn't count.
+ * Calls `onReached` when the reader scrolls down to the end of the main text, or follows a link
+ * onward while that end is on screen. Opening the page at or below it, as a search result may,
+ * doesn't count.
  */
 function watchEnd(onReached: () => void): void {
-  const ends = document.querySelectorAll('.more > summary, .neighbors');
-  let isFirst = true;
-  const observer = new IntersectionObserver((entries) => {
-    if (!isFirst && entries.some(({ isIntersecting }) => isIntersecting)) onReached();
-    isFirst = false;
-  });
-  for (const end of ends) observer.observe(end);
+  const end = document.querySelector('.more > summary')!;
+  let wasAhead = false;
+  const observer = new IntersectionObserver(
+    (entries) => {
+      for (const { isIntersecting } of entries) {
+        if (wasAhead && isIntersecting) onReached();
+        wasAhead = !isIntersecting;
+      }
+    },
+    // Include everything above the viewport, since a fast scroll can skip over the end.
+    { rootMargin: '1000000px 0px 0px' },
+  );
+  observer.observe(end);
   for (const nextLink of document.querySelectorAll('.next-bar a, .neighbors .later'))
-    nextLink.addEventListener('click', onReached);
+    nextLink.addEventListener('click', () => {
+      const { top, bottom } = end.getBoundingClientRect();
+      if (bottom > 0 && top < innerHeight) onReached();
+    });
 }
 
 function showNotSavedWarning(): void {

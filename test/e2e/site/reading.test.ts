@@ -23,6 +23,13 @@ const waitForDoneMark = (visitor: Visitor, id: string) =>
   waitUntil(visitor, `document.querySelector('[data-id="${id}"] .done-mark')`);
 const waitForProgressSync = (visitor: Visitor) =>
   waitUntil(visitor, "!Object.keys(localStorage).some((key) => key.includes(' note '))");
+const countQueuedEvents = ({ tab }: Visitor) =>
+  tab.evaluate("Object.keys(localStorage).filter((key) => key.includes('/next/ note ')).length");
+/** Waits until the page's intersection observers have seen the current scroll position. */
+const waitForFrames = ({ tab }: Visitor) =>
+  tab.evaluate(
+    'new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve))))',
+  );
 
 describeInBrowsers((context) => {
   async function openLesson(path: string, score = '0 of 4 correct'): Promise<Visitor> {
@@ -161,7 +168,7 @@ describeInBrowsers((context) => {
     );
   });
 
-  it('Next is in view from the top, leads where it says, and then follows the progress', async () => {
+  it('Next is in view from the top, skips a lesson without marking it, and follows the progress', async () => {
     const visitor = await context.visit('next', 'lessons/etcd/overview/');
     await visitor.tab.resize(390, 800);
     const next = "document.querySelector('.next')";
@@ -172,12 +179,62 @@ describeInBrowsers((context) => {
     );
     await visitor.tab.clickAt(100, Number(await visitor.tab.evaluate('innerHeight - 20')));
     await waitUntil(visitor, "document.title.startsWith('Transactions')");
+    expect(await countQueuedEvents(visitor)).toBe(0);
     await visitor.reload();
+    await visitor.waitFor('on the first try');
+    await waitForFrames(visitor);
+    await visitor.tab.evaluate('scrollTo(0, document.body.scrollHeight)');
     await waitForDoneMark(visitor, 'etcd/overview');
     await waitUntil(visitor, `${next}.hash === '#start/warm-up'`);
     await visitor.click('.later');
     await waitUntil(visitor, "document.title.startsWith('MVCC')");
   });
+
+  it("a lesson that's opened under More isn't read, even at the bottom of the page", async () => {
+    const visitor = await context.visit('below', `${lesson}#sources`);
+    await visitor.waitFor('on the first try');
+    await visitor.tab.resize(390, 400);
+    await waitForFrames(visitor);
+    await visitor.tab.evaluate('scrollTo(0, document.body.scrollHeight)');
+    await waitForFrames(visitor);
+    expect(await visitor.tab.evaluate("document.querySelectorAll('.done-mark').length")).toBe(0);
+  });
+
+  it("Next covers neither a simulation's controls nor the keyboard's focus", async () => {
+    const visitor = await context.visit('uncovered', lesson);
+    await visitor.waitFor('on the first try');
+    await visitor.tab.resize(390, 664);
+    const expectUncoveredAtBottom = async (selector: string) => {
+      const element = `document.querySelector('${selector}')`;
+      await visitor.tab.evaluate(
+        `scrollBy(0, ${element}.getBoundingClientRect().bottom - innerHeight)`,
+      );
+      await waitUntil(
+        visitor,
+        `${element}.contains(document.elementFromPoint(innerWidth / 2, innerHeight - 10))`,
+      );
+    };
+    await expectUncoveredAtBottom('.simulation-buttons');
+    await visitor.tab.press('Tab');
+    await visitor.tab.evaluate("[...document.querySelectorAll('.choice summary')].at(-1).focus()");
+    await expectUncoveredAtBottom('.choice summary:focus');
+  });
+
+  it.runIf(context.name === 'Chromium')(
+    "a prediction's output appears on request, from the keyboard and without JavaScript",
+    async () => {
+      const visitor = await context.visit('predict', 'lessons/apiserver/label-selectors/');
+      await visitor.tab.disableJavaScript!();
+      await visitor.reload();
+      await waitUntil(visitor, "document.readyState === 'complete'");
+      const isShown = (selector: string) =>
+        `document.querySelector('.reveal + pre ${selector}').checkVisibility()`;
+      await waitUntil(visitor, `${isShown('.command')} && !${isShown('samp')}`);
+      await visitor.tab.evaluate("document.querySelector('.reveal input').focus()");
+      await visitor.tab.press(' ');
+      await waitUntil(visitor, isShown('samp'));
+    },
+  );
 
   it("Continue on the front page opens the next lesson's page", async () => {
     const visitor = await context.visit('continue', 'lessons/course/the-whole/');
