@@ -6,15 +6,16 @@ import {
   lessonBlocks,
   moreTitle,
   type Question,
+  type TryStep,
 } from '../../content/index.ts';
 import { moreHeading, referenceBlocks } from '../../presenter/index.ts';
 import { line, plainText } from '../../text/index.ts';
 import type { Course } from './course.ts';
-import { markPredictions, type Prediction } from './predictions.ts';
 
 export type SectionPart =
   | Block
-  | Prediction
+  // A transcript whose output answers a question, so the reader should guess before seeing it.
+  | { readonly kind: 'prediction'; readonly steps: readonly TryStep[] }
   | { readonly kind: 'questions'; readonly questions: readonly Question[] };
 
 /** A heading and its content, up to the next heading of any level. */
@@ -50,6 +51,27 @@ function listSections(lesson: Lesson): Section[] {
     ...(parts.some(isMore) ? [] : [moreHeading]),
     ...referenceBlocks(lesson),
   ]);
+}
+
+/** Turns each transcript that answers a question into a prediction. */
+export function markPredictions(parts: readonly SectionPart[]): SectionPart[] {
+  return parts.map((part, index) =>
+    part.kind === 'try' && hasOutput(part.steps) && followsQuestion(parts, index)
+      ? { kind: 'prediction', steps: part.steps }
+      : part,
+  );
+}
+
+/** A transcript without output only sets things up, and leaves its question to the next one. */
+function followsQuestion(parts: readonly SectionPart[], index: number): boolean {
+  const [earlier, intro] = [parts[index - 2], parts[index - 1]];
+  if (intro?.kind !== 'paragraph') return false;
+  if (intro.text.some(({ text, as }) => !as?.includes('code') && /[?？]/.test(text))) return true;
+  return earlier?.kind === 'try' && !hasOutput(earlier.steps) && followsQuestion(parts, index - 2);
+}
+
+function hasOutput(steps: readonly TryStep[]): boolean {
+  return steps.some(({ shows }) => shows.length > 0);
 }
 
 /**

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseMarkdown } from '../../content/typeset/parse.ts';
-import { markPredictions } from './predictions.ts';
-import type { SectionPart } from './sections.ts';
+import { markPredictions, type SectionPart } from './sections.ts';
 
 const transcript: SectionPart = {
   kind: 'try',
