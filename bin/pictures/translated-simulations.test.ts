@@ -22,6 +22,8 @@ const translatable = [
   'proxy/service-proxy',
   'apiserver/registry',
   'etcd/mvcc-store',
+  'controllers/replicaset',
+  'controllers/informer-workqueue',
   storyId,
 ];
 /** Messages from Kubernetes and etcd, which stay English. */

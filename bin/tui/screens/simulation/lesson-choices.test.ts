@@ -24,6 +24,13 @@ const choicesInLessons: readonly [simulation: string, ...labels: string[]][] = [
     'turn fencing on',
     'shut down the leader',
   ],
+  ['controllers/replicaset', 'turn expectations off', 'delete web-a'],
+  [
+    'controllers/informer-workqueue',
+    'update Pod a',
+    'reconnect after a long outage',
+    'make syncs fail',
+  ],
   ['controllers/statefulset', 'disconnect the node of db-1', 'scale down by one Pod'],
 ];
 
