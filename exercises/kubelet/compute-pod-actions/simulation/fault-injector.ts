@@ -27,7 +27,7 @@ export class FaultInjector {
     const isFinished = ['Succeeded', 'Failed'].includes(pod?.status?.phase ?? '');
     const disableIf = (isImpossible: boolean, why: string) => (isImpossible ? { why } : {});
     const requiresRunningPod = disableIf(isDeleted || isFinished, t('there is no running Pod'));
-    return [
+    const appChoices = [
       {
         id: 'crash',
         label: t('make app exit with 1'),
@@ -46,6 +46,9 @@ export class FaultInjector {
         ? { id: 'take-database', label: t("stop app's database") }
         : { id: 'give-database', label: t("start app's database") },
       { id: 'change-image', label: t("change app's image"), ...requiresRunningPod },
+    ];
+    return [
+      ...appChoices.map((choice) => ({ ...choice, ...(pod && { target: 'app' }) })),
       {
         id: 'kill-sandbox',
         label: t('kill the sandbox'),
@@ -55,7 +58,7 @@ export class FaultInjector {
       {
         id: 'delete',
         label: t('delete the Pod'),
-        ...disableIf(isDeleted, t('it has already been deleted')),
+        ...(isDeleted ? { why: t('it has already been deleted') } : { target: t('Pod web on n1') }),
       },
       this.policy === 'Always'
         ? { id: 'policy-never', label: t('use Never for the next Pod') }

@@ -92,18 +92,20 @@ export class ResourcesWorld implements SimulationRun {
         const label = last
           ? t('delete Pod {name} on {node}', { name: last.name, node })
           : t('delete a Pod on {node}', { node });
-        return createChoice(
-          `delete-${node}`,
-          label,
-          !last && t('There are no Pods on {node}.', { node }),
-        );
+        const why = !last && t('There are no Pods on {node}.', { node });
+        return {
+          ...createChoice(`delete-${node}`, label, why),
+          ...(last && { target: last.name }),
+        };
       }),
-      createChoice('halve', t("halve Pod {name}'s request", { name }), cpus < 2 && requests),
-      createChoice(
-        'double',
-        t("double Pod {name}'s request", { name }),
-        2 * cpus > maxCpus && requests,
-      ),
+      ...[
+        createChoice('halve', t("halve Pod {name}'s request", { name }), cpus < 2 && requests),
+        createChoice(
+          'double',
+          t("double Pod {name}'s request", { name }),
+          2 * cpus > maxCpus && requests,
+        ),
+      ].map((choice) => ({ ...choice, target: name })),
     ];
   }
 
