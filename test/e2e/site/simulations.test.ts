@@ -161,11 +161,11 @@ describeInBrowsers((context) => {
       [...context.host.loaded.keys()]
         .flatMap((path) => /[^/]+\.js(?:on)?$/.exec(path) ?? [])
         .sort();
-    const visitor = await openLesson('lessons/etcd/watch/');
+    const visitor = await openLesson('lessons/apiserver/requests/');
     expect(listAssets()).toEqual(['reading.js']);
     await scrollToButtons(visitor);
     await waitForStatus(visitor);
-    expect(listAssets()).toEqual(['mvcc-store.reference.json', 'reading.js', 'simulation.js']);
+    expect(listAssets()).toEqual(['reading.js', 'request-info.reference.json', 'simulation.js']);
     expect(context.host.gzipBytes).toBeLessThan(150_000);
   });
 
