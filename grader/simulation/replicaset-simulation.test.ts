@@ -72,6 +72,6 @@ describe('the ReplicaSet simulation', () => {
     expect(await run(inputs, reference)).toEqual(await run(inputs));
     const naive = await run(inputs, reference.replace('expectations.satisfied(key)', 'true'));
     expect(Math.max(...countPods(naive))).toBeGreaterThan(6);
-    expect(getSentences(naive).join()).not.toContain('It waits');
+    expect(naive[3]!.sentences.at(-1)).toMatch(/and wants 6\. It creates web-i\.$/);
   });
 });
