@@ -4,7 +4,7 @@ import { type Cell, type Line, line, type Span, type Tone } from './picture.ts';
  * One section of a picture, as plain data for a player that can draw more than text. Each `Span` in
  * a panel is a phrase of its own, so it needs no padding or separators.
  */
-export type Panel = CardsPanel | StepsPanel | TablePanel | TimelinePanel | RaftPanel;
+export type Panel = CardsPanel | StepsPanel | TablePanel | TreePanel | TimelinePanel | RaftPanel;
 
 /** One picture in both forms: as text for the terminal, and as panels for the site. */
 export interface Drawing {
@@ -36,6 +36,8 @@ export interface StepsPanel {
   readonly steps: readonly Step[];
   /** The number of steps to leave room for, if the list grows. */
   readonly capacity?: number;
+  /** Continues the line to a card of the next panel, which has `count` cards. */
+  readonly leadsTo?: { readonly index: number; readonly count: number };
 }
 
 export interface Step {
@@ -54,6 +56,21 @@ export interface TablePanel {
   /** The last cell of a short row spans the remaining columns. */
   readonly rows: readonly (readonly Cell[])[];
   readonly legend?: readonly string[];
+}
+
+/** Cards in rows, with lines from parents down to their children. */
+export interface TreePanel {
+  readonly kind: 'tree';
+  readonly cards: readonly TreeCard[];
+  readonly legend: readonly string[];
+}
+
+export interface TreeCard extends Card {
+  /** Counted from 0. A card is two columns wide, so that it can sit between two others. */
+  readonly column: number;
+  readonly row: number;
+  /** The names of other cards. A broken line is dashed. */
+  readonly parents: readonly { readonly name: string; readonly isBroken: boolean }[];
 }
 
 /** Tracks along a shared axis, such as time or revisions. Anything out of range is clipped. */

@@ -5,6 +5,8 @@ export type Line = readonly Span[];
 export interface Span {
   readonly text: string;
   readonly tone: Tone;
+  /** In a panel, draws a box around the text, because it stands for a thing such as a Pod. */
+  readonly isChip?: true;
 }
 
 /** The contents of a table cell: one phrase or several. */
@@ -21,6 +23,11 @@ export const pictureSize = { columns: 76, rows: 15 } as const;
 /** Creates a run of text in one tone. */
 export function span(text: string, tone: Tone = 'plain'): Span {
   return { text, tone };
+}
+
+/** Creates a span that stands for a thing, such as a Pod or a request. */
+export function chip(text: string, tone?: Tone): Span {
+  return { ...span(text, tone), isChip: true };
 }
 
 /** Lists the phrases in a cell. */

@@ -17,15 +17,17 @@ describe('the packet simulation', () => {
     const narration = await play(
       await harness.open(packets),
       1,
-      /with IPVS/i,
+      /^The packet is sent to/,
+      'ipvs',
+      /^With IPVS/,
       'services',
       'services',
     );
     expectInOrder(
       narration,
       /^KUBE-SERVICES, rule 3 of 6, matches: to 10\.96\.0\.7, port 80/,
-      /^KUBE-SVC-\w+, rule 2 of 4, at random: 33% go to KUBE-SEP-\w+ \(a\)/,
-      /^KUBE-SEP-\w+, rule 2 of 2: the destination becomes 10\.244\.\d\.\d:8080/,
+      /^KUBE-SVC, rule 2 of 4, at random: 33% go to KUBE-SEP \(a\)/,
+      /^KUBE-SEP \(b\), rule 2 of 2: the destination becomes 10\.244\.\d\.\d:8080/,
       /^The packet is sent to .* 33% of such packets go there/,
       /^With IPVS, the same packet goes to c/,
     );
@@ -44,7 +46,7 @@ describe('the packet simulation', () => {
       ...['sender', 'pod-b', 'pod-c', /^The packet is sent to/],
     );
     expect(own).toContainEqual(
-      expect.stringMatching(/^KUBE-SEP-\w+, .* from 10\.244\.1\.4\. .*marked/),
+      expect.stringMatching(/^KUBE-SEP \(a\), .* from 10\.244\.1\.4\. .*marked/),
     );
     expect(own.at(-1)).toBe(
       'The packet is sent to 10.244.1.4:8080: a on n1, which responds. All such packets go there.',
@@ -63,7 +65,7 @@ describe('the packet simulation', () => {
   });
 
   it('rejects connections when no Pod is ready, with both iptables and IPVS', async () => {
-    const unready = ['pod-a', 'pod-a', 'pod-b', 'pod-c', /^With IPVS/] as const;
+    const unready = ['ipvs', 'pod-a', 'pod-a', 'pod-b', 'pod-c', /^With IPVS/] as const;
     const narration = await play(await harness.open(packets), 1, ...unready, 'crowd');
     expect(narration.slice(-5)).toEqual([
       'In the filter table, a rule in KUBE-SERVICES matches: to 10.96.0.7, port 80. The target is REJECT.',
@@ -109,7 +111,7 @@ describe('the packet simulation', () => {
   });
 
   it('distributes 30 connections unevenly at random and evenly with round robin', async () => {
-    const narration = await play(await harness.open(packets), 1, 'crowd');
+    const narration = await play(await harness.open(packets), 1, 'ipvs', 'crowd');
     expect(narration.at(-1)).toBe(
       'Using round robin, IPVS distributes 30 connections: a 10, b 10, c 10.',
     );
@@ -122,7 +124,12 @@ describe('the packet simulation', () => {
   });
 
   it("plays the same with the learner's rules as with the reference", async () => {
-    const inputs: SimulationInput[] = [...steps(12), { do: 'choose', id: 'crowd' }, ...steps(12)];
+    const inputs: SimulationInput[] = [
+      { do: 'choose', id: 'ipvs' },
+      ...steps(12),
+      { do: 'choose', id: 'crowd' },
+      ...steps(12),
+    ];
     const expected = await (await harness.open(packets)).begin(3, inputs);
     const own = Object.fromEntries(
       [packets, 'proxy/ipvs-balancer'].map((id) => [id, readReference(id)]),
@@ -143,8 +150,8 @@ describe('the packet simulation', () => {
       );
     };
     expect(
-      await playMutated('(1 / left).toFixed(10)', '(0.9).toFixed(10)', /^KUBE-SVC-/),
-    ).toContainEqual(expect.stringMatching(/at random: 90% go to KUBE-SEP-\w+ \(a\)/));
+      await playMutated('(1 / left).toFixed(10)', '(0.9).toFixed(10)', /^KUBE-SVC,/),
+    ).toContainEqual(expect.stringMatching(/at random: 90% go to KUBE-SEP \(a\)/));
     expect(
       await playMutated('port.port}`;\n  if', 'port.port + 1}`;\n  if', /is sent to/),
     ).toContain('The packet is sent to 10.96.0.7:80. No web Pod has that address.');

@@ -11,6 +11,11 @@ const panels: Panel[] = [
   { kind: 'steps', steps: [{ name: text, facts: [span(text)] }] },
   { kind: 'table', widths: [1], header: [text], rows: [[span(text)]], legend: [text] },
   {
+    kind: 'tree',
+    cards: [{ name: text, facts: [span(text)], column: 0, row: 0, parents: [] }],
+    legend: [text],
+  },
+  {
     kind: 'timeline',
     range,
     axis: '',
@@ -58,6 +63,14 @@ it.each(panels)("sanitizes and escapes the learner's text in a $kind panel", (pa
 it("keeps the drawing when the learner's code fails", () => {
   const frame = capture({ panels });
   expect(frameMarkup(createFailureFrame(frame, ['It threw.']))).toEqual(frameMarkup(frame));
+});
+
+it('continues the line of a steps panel only to the card that it leads to', () => {
+  const render = (panel: Panel) => frameMarkup({ picture: [], panels: [panel] }).text;
+  expect(render({ kind: 'steps', steps: [] })).not.toContain('leads-on');
+  expect(render({ kind: 'steps', steps: [], leadsTo: { index: 1, count: 3 } })).toMatch(
+    /leads-on.*--end: 0\.5"/,
+  );
 });
 
 it('sizes character art by its widest line, and gives each symbol a cell', () => {

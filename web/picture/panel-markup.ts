@@ -6,6 +6,8 @@ import {
   type Step,
   type StepsPanel,
   type TablePanel,
+  type TreeCard,
+  type TreePanel,
   toSpans,
 } from '#simulation';
 import { type Markup, markup } from '../../text/index.ts';
@@ -21,6 +23,8 @@ export function panelMarkup(panel: Panel): Markup {
       return stepsMarkup(panel);
     case 'table':
       return tableMarkup(panel);
+    case 'tree':
+      return treeMarkup(panel);
     case 'timeline':
       return timelineMarkup(panel);
     case 'raft':
@@ -32,10 +36,11 @@ function cardMarkup({ name, facts, tone = 'plain' }: Card): Markup {
   return markup`<li data-tone="${tone}"><b>${name}</b> ${facts.map(factMarkup)}</li>`;
 }
 
-function stepsMarkup({ steps, capacity = 0 }: StepsPanel): Markup {
+function stepsMarkup({ steps, capacity = 0, leadsTo }: StepsPanel): Markup {
   const current = steps.findLast(({ mark }) => mark);
   const items = steps.map((step) => stepMarkup(step, step === current));
-  return markup`<ol class="stages" style="--capacity: ${Number(capacity)}">${items}</ol>`;
+  const end = leadsTo ? (leadsTo.index + 0.5) / leadsTo.count : 0;
+  return markup`<ol class="stages${end > 0 && ' leads-on'}" style="--capacity: ${Number(capacity)}; --end: ${end}">${items}</ol>`;
 }
 
 function stepMarkup({ name, mark, facts }: Step, isCurrent: boolean): Markup {
@@ -50,7 +55,7 @@ function tableMarkup({ widths, header, rows, legend }: TablePanel): Markup {
 <colgroup>${widths.map((width) => markup`<col style="width: ${(100 * width) / total}%">`)}</colgroup>
 ${header ? markup`<thead>${rowMarkup(header, widths.length, 'col')}</thead>` : null}
 <tbody>${rows.map((row) => rowMarkup(row, widths.length, 'row'))}</tbody>
-</table>${legend ? markup`<p class="legend">${legend.map((text) => markup`<span>${text}</span> `)}</p>` : null}</div>`;
+</table>${legend ? legendMarkup(legend) : null}</div>`;
 }
 
 function rowMarkup(row: readonly Cell[], columns: number, scope: 'col' | 'row'): Markup {
@@ -64,6 +69,33 @@ function rowMarkup(row: readonly Cell[], columns: number, scope: 'col' | 'row'):
   return markup`<tr>${cells}</tr>`;
 }
 
-function factMarkup({ text, tone }: Span): Markup | null {
-  return text === '' ? null : markup`<span data-tone="${tone}">${text}</span> `;
+/** Each line runs from center to center, behind the cards. */
+function treeMarkup({ cards, legend }: TreePanel): Markup {
+  const columns = Math.max(...cards.map(({ column }) => column + 2));
+  const rows = Math.max(...cards.map(({ row }) => row + 1));
+  const center = ({ column, row }: TreeCard) => `${column + 1},${row + 0.5}`;
+  const lines = cards.flatMap((child) =>
+    child.parents.flatMap(({ name, isBroken }) =>
+      cards
+        .filter((card) => card.name === name)
+        .map(
+          (parent) =>
+            markup`<path d="M${center(parent)} ${center(child)}"${isBroken && markup` class="broken"`}/>`,
+        ),
+    ),
+  );
+  const items = cards.map(
+    ({ name, facts, tone = 'plain', column, row }) =>
+      markup`<li data-name="${name}" data-tone="${tone}" style="grid-area: ${row + 1} / ${column + 1} / auto / span 2"><b>${name}</b> ${facts.map(factMarkup)}</li>`,
+  );
+  return markup`<div><div class="tree"><svg viewBox="0 0 ${columns} ${rows}" preserveAspectRatio="none" aria-hidden="true">${lines}</svg><ul class="cards">${items}</ul></div>${legendMarkup(legend)}</div>`;
+}
+
+function legendMarkup(legend: readonly string[]): Markup {
+  return markup`<p class="legend">${legend.map((text) => markup`<span>${text}</span> `)}</p>`;
+}
+
+function factMarkup({ text, tone, isChip = false }: Span): Markup | null {
+  if (text === '') return null;
+  return markup`<span${isChip && markup` class="chip"`} data-tone="${tone}">${text}</span> `;
 }

@@ -1,22 +1,21 @@
-import { formatTime, type Ingress, type IngressServiceBackend, seededRandom } from 'course/kit';
-import { type Choice, formatList, type Line, line, msg, type Simulation, span } from '#simulation';
-
-interface Rule {
-  readonly ingress: Ingress;
-  readonly host: string;
-  readonly pathType: string;
-  readonly path: string;
-  readonly service: IngressServiceBackend;
-}
-
-interface WebRequest {
-  readonly host: string;
-  readonly path: string;
-}
-
-interface RouterPart {
-  findRule(rules: readonly Rule[], request: WebRequest): Rule | undefined;
-}
+import { formatTime, seededRandom } from 'course/kit';
+import {
+  type Choice,
+  createChoice,
+  type Frame,
+  joinSentences,
+  msg,
+  type Simulation,
+  t,
+} from '#simulation';
+import type { Rule, WebRequest } from '#exercise/addons/ingress-router';
+import { drawRules } from './simulation/draw-rules.ts';
+import {
+  describeVerdicts,
+  judgeRules,
+  type RouterPart,
+  type Verdict,
+} from './simulation/judge-rules.ts';
 
 const initialRules = [
   ['rest', 'Prefix', '', '/'],
@@ -38,7 +37,7 @@ class RouterWorld {
   #deleted: Rule[] = [];
   #createdCount = 0;
   #request: WebRequest = { host: 'shop.example', path: '/cart/pay' };
-  #winner = '';
+  #verdicts: Verdict[] = [];
   #sentences: string[] = [];
 
   constructor(router: RouterPart, seed: number) {
@@ -46,70 +45,67 @@ class RouterWorld {
     this.#random = seededRandom(seed);
     for (const [name, pathType, host, path] of initialRules)
       this.#add(name, { pathType, host, path });
-    this.#route('A browser asks');
+    this.#route();
   }
 
   step(): void {
     this.#request = { host: this.#pick(hosts), path: this.#pick(paths) };
-    this.#route('A browser asks');
+    this.#route();
   }
 
   choices(): Choice[] {
-    const noWinner = this.#winner ? {} : { why: 'no rule has won' };
-    const atLimit = this.#rules.length + this.#deleted.length === maxRules && {
-      why: `there are already ${maxRules} rules`,
-    };
+    const target = this.#winner?.service.name;
+    const offerOnWinner = (id: string, label: string, why?: string | false) => ({
+      ...createChoice(id, label, why || (!target && t('no rule has won'))),
+      ...(target && { target }),
+    });
+    const isFull = this.#rules.length + this.#deleted.length === maxRules;
     return [
-      { id: 'mix', label: 'shuffle the rules' },
-      { id: 'copy', label: 'copy the winning rule', ...noWinner, ...atLimit },
-      { id: 'delete', label: 'delete the winning rule', ...noWinner },
-      {
-        id: 'restore',
-        label: 'restore the deleted rules',
-        ...(this.#deleted.length === 0 && { why: 'no rule has been deleted' }),
-      },
+      { id: 'mix', label: t('shuffle the rules') },
+      offerOnWinner(
+        'copy',
+        t('copy the winning rule'),
+        isFull && t('there are already {count} rules', { count: maxRules }),
+      ),
+      offerOnWinner('delete', t('delete the winning rule')),
+      createChoice(
+        'restore',
+        t('restore the deleted rules'),
+        this.#deleted.length === 0 && t('no rule has been deleted'),
+      ),
     ];
   }
 
   choose(id: string): void {
-    const previousWinner = this.#winner;
-    const winningRule = this.#rules.find(({ service }) => service.name === previousWinner);
+    const winner = this.#winner;
     if (id === 'mix') {
       const sortKeys = new Map(this.#rules.map((rule) => [rule, this.#random.intn(1000)]));
       this.#rules.sort((a, b) => sortKeys.get(a)! - sortKeys.get(b)!);
-      this.#route('The rules are shuffled. The browser asks again');
-    } else if (id === 'copy' && winningRule) {
+      this.#route(t('The rules are shuffled.'));
+    } else if (id === 'copy' && winner) {
       const name = `copy-${this.#createdCount}`;
-      this.#add(name, winningRule);
+      this.#add(name, winner);
       this.#rules.unshift(this.#rules.pop()!);
+      const values = { name, original: winner.service.name };
       this.#route(
-        `Another team creates the Ingress ${name} with the same rule as ${previousWinner}. The browser asks again`,
+        t('Another team creates the Ingress {name} with the same rule as {original}.', values),
       );
     } else if (id === 'restore') {
       this.#rules.push(...this.#deleted.splice(0));
-      this.#route('The deleted Ingresses are back. The browser asks again');
-    } else if (winningRule) {
-      this.#deleted.push(winningRule);
-      this.#rules = this.#rules.filter((rule) => rule !== winningRule);
-      this.#route(`The Ingress ${previousWinner} is deleted. The browser asks again`);
+      this.#route(t('The deleted Ingresses are back.'));
+    } else if (winner) {
+      this.#deleted.push(winner);
+      this.#rules = this.#rules.filter((rule) => rule !== winner);
+      this.#route(t('The Ingress {name} is deleted.', { name: winner.service.name }));
     }
   }
 
-  frame() {
-    const { host, path } = this.#request;
-    const picture = [line('request  ', span(`${host}${path}`, 'strong')), line('')];
-    return {
-      sentences: this.#sentences,
-      picture: [...picture, ...this.#rules.map((rule) => this.#draw(rule))],
-    };
+  frame(): Frame {
+    return { sentences: this.#sentences, ...drawRules(this.#request, this.#verdicts) };
   }
 
-  #draw(rule: Rule): Line {
-    const { pathType, host, path, service } = rule;
-    const columns = `${pathType.padEnd(7)} ${(host || '(every host)').padEnd(13)} ${path.padEnd(10)}`;
-    if (service.name === this.#winner) return line(span(`  ✓ ${columns} ${service.name}`, 'good'));
-    if (this.#matches(rule)) return line(`  · ${columns} ${service.name}`);
-    return line(span(`    ${columns} ${service.name}`, 'dim'));
+  get #winner(): Rule | undefined {
+    return this.#verdicts.find(({ outcome }) => outcome === 'wins')?.rule;
   }
 
   #add(name: string, match: Pick<Rule, 'pathType' | 'host' | 'path'>): void {
@@ -119,26 +115,14 @@ class RouterWorld {
     this.#rules.push({ ingress, pathType, host, path, service: { name } });
   }
 
-  #route(intro: string): void {
-    const { host, path } = this.#request;
-    this.#winner = this.#router.findRule(this.#rules, this.#request)?.service.name ?? '';
-    const others = this.#rules
-      .filter((rule) => rule.service.name !== this.#winner && this.#matches(rule))
-      .map(({ service }) => service.name);
-    const also = others.length > 0 ? `, although ${formatList(others)} would also match` : '';
-    this.#sentences = [
-      `${intro} for ${host}${path}.`,
-      this.#winner
-        ? `The Service ${this.#winner} gets the request${also}.`
-        : 'No rule matches, so the router responds with a 404.',
-    ];
-  }
-
-  /**
-   * Checks whether a rule matches the request, by letting the router choose from that rule alone.
-   */
-  #matches(rule: Rule): boolean {
-    return this.#router.findRule([rule], this.#request) !== undefined;
+  /** Routes the current request. After a `change` to the rules, it's the same request again. */
+  #route(change?: string): void {
+    const url = `${this.#request.host}${this.#request.path}`;
+    this.#verdicts = judgeRules(this.#router, this.#rules, this.#request);
+    const intro = change
+      ? joinSentences([change, t('The browser asks again for {url}.', { url })])
+      : t('A browser asks for {url}.', { url });
+    this.#sentences = [intro, ...describeVerdicts(this.#verdicts)];
   }
 
   #pick<T>(list: readonly T[]): T {
@@ -149,7 +133,8 @@ class RouterWorld {
 export const simulation: Simulation<RouterPart> = {
   title: msg('Which rule wins?'),
   about: msg(
-    'In each step, a browser requests a page. The list shows the rules of all Ingresses: ✓ marks the winner, and · marks other rules that match. Does the order of the rules matter? What happens if another team copies a rule?',
+    'In each step, a browser requests a page. The table shows the rules of all Ingresses, and why each one wins or loses. Does the order of the rules matter? What happens if another team copies a rule?',
   ),
+  isTranslatable: true,
   begin: (router, seed) => new RouterWorld(router, seed),
 };

@@ -9,7 +9,8 @@ import type { GarbagePart } from './simulation/part.ts';
 export const simulation: Simulation<GarbagePart> = {
   title: msg('Cascading deletion'),
   about: msg(
-    'In each step, the garbage collector checks objects until it changes something. The "next" row shows its queue. Delete the Deployment shop in one of three ways and see what follows. If you do nothing, a colleague deletes it.',
+    'In each step, the garbage collector checks objects until it changes something. Its queue is shown below the objects. Delete the Deployment shop in one of three ways and see what follows. If you do nothing, a colleague deletes it.',
   ),
+  isTranslatable: true,
   begin: (part, seed) => new GarbageWorld(part, seed),
 };

@@ -25,6 +25,7 @@ const simulations = [
   ['controllers/leader-election', 40],
   ['addons/cluster-dns', 40],
   ['addons/horizontal-pod-autoscaler', 40],
+  ['addons/ingress-router', 40],
   ['addons/log-collector', 40],
   ['apiserver/flow-control', 40],
   ['apiserver/request-info', 40],

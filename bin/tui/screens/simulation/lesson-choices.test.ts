@@ -13,7 +13,13 @@ const choicesInLessons: readonly [simulation: string, ...labels: string[]][] = [
   ['scheduler/node-resources-fit', 'delete Pod a on node-1', "halve Pod d's request"],
   ['scheduler/taints-tolerations', 'delete db-3 on b', "double web-6's request"],
   ['scheduler/device-allocation', 'delete the oldest Pod'],
-  ['proxy/service-proxy', 'open 30 connections like this', 'stop kube-proxy', 'remove Pod a'],
+  [
+    'proxy/service-proxy',
+    'compare with IPVS',
+    'open 30 connections like this',
+    'stop kube-proxy',
+    'remove Pod a',
+  ],
   ['kubelet/compute-pod-actions', 'make app hang', 'kill the sandbox'],
   [
     'controllers/leader-election',

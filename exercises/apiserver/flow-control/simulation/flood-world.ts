@@ -1,5 +1,5 @@
 import type { FlowDecision, FlowLimits, Random } from 'course/kit';
-import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, plural, type SimulationRun, t } from '#simulation';
 import { FirstComeQueue } from './first-come-queue.ts';
 import { type Client, drawQueues } from './queue-picture.ts';
 
@@ -40,7 +40,7 @@ export class FloodWorld implements SimulationRun {
   #isFlooding = false;
   #step = 0;
   #lastId = 0;
-  #narration = ['The apiserver has 3 free seats. Each request holds its seat for one step.'];
+  #narration = [t('The apiserver has 3 free seats. Each request holds its seat for one step.')];
 
   constructor(part: FlowControlPart, random: Random) {
     this.#part = part;
@@ -67,8 +67,15 @@ export class FloodWorld implements SimulationRun {
 
   choices(): Choice[] {
     return [
-      { id: 'flood', label: `${this.#isFlooding ? 'stop' : 'start'} the flood` },
-      { id: 'swap', label: `swap in ${this.#isFirstCome ? 'flow control' : 'a first-come queue'}` },
+      {
+        id: 'flood',
+        label: this.#isFlooding ? t('stop the flood') : t('start the flood'),
+        target: this.#crawler.flow,
+      },
+      {
+        id: 'swap',
+        label: this.#isFirstCome ? t('swap in flow control') : t('swap in a first-come queue'),
+      },
     ];
   }
 
@@ -90,8 +97,11 @@ export class FloodWorld implements SimulationRun {
   #toggleFlood(): string {
     this.#isFlooding = !this.#isFlooding;
     return this.#isFlooding
-      ? `The crawler now sends ${floodPerStep} requests per step, but only ${limits.seats} can run.`
-      : 'The crawler stops flooding.';
+      ? t('The crawler now sends {count} requests per step, but only {seats} can run.', {
+          count: floodPerStep,
+          seats: limits.seats,
+        })
+      : t('The crawler stops flooding.');
   }
 
   #swapQueueing(): string {
@@ -103,8 +113,10 @@ export class FloodWorld implements SimulationRun {
     this.#running.clear();
     for (const client of this.#clients) Object.assign(client, { lastWait: undefined, rejected: 0 });
     return this.#isFirstCome
-      ? `The apiserver restarts with a single first-come queue that holds ${totalQueueLength} requests.`
-      : 'The apiserver restarts with flow control.';
+      ? t('The apiserver restarts with a single first-come queue that holds {count} requests.', {
+          count: totalQueueLength,
+        })
+      : t('The apiserver restarts with flow control.');
   }
 
   /** Returns the sender of each request in this step, in order of arrival. */
@@ -127,31 +139,55 @@ export class FloodWorld implements SimulationRun {
         client.lastWait = wait;
       } else client.rejected++;
       if (client === this.#crawler) continue;
-      const seated = `gets a seat ${wait === 0 ? 'immediately' : `after ${pluralize(wait, 'step')}`}`;
-      this.#narrate(client, decision.do === 'start' ? seated : 'is rejected with 429');
+      this.#narration.push(describeDecision(decision, this.#nameRequest(client), wait));
     }
   }
 
   #narrateWaiting(rejected: number): void {
     for (const client of [this.#node, this.#shop])
-      for (const { since } of this.#getWaiting(client))
-        this.#narrate(client, since === this.#step ? 'has to wait' : 'is still waiting');
+      for (const { since } of this.#getWaiting(client)) {
+        const request = this.#nameRequest(client);
+        this.#narration.push(
+          since === this.#step
+            ? t('flow::{request} has to wait.', { request })
+            : t('flow::{request} is still waiting.', { request }),
+        );
+      }
     const seats = [...this.#running.values()].filter((client) => client === this.#crawler).length;
     const waiting = this.#getWaiting(this.#crawler).length;
-    const rejections = rejected > 0 ? `, and gets ${pluralize(rejected, 'rejection')}` : '';
     if (seats + waiting + rejected > 0)
-      this.#narration.push(`The crawler has ${seats} running and ${waiting} waiting${rejections}.`);
+      this.#narration.push(describeCrawler(seats, waiting, rejected));
     if (this.#narration.length === 0)
-      this.#narration.push('No client sends a request in this step.');
+      this.#narration.push(t('No client sends a request in this step.'));
   }
 
-  #narrate(client: Client, outcome: string): void {
-    this.#narration.push(
-      `${client === this.#node ? "The node's lease" : "The shop's request"} ${outcome}.`,
-    );
+  #nameRequest(client: Client): string {
+    return client === this.#node ? t("flow::The node's lease") : t("flow::The shop's request");
   }
 
   #getWaiting(client: Client): { since: number }[] {
     return [...this.#waiting.values()].filter((request) => request.client === client);
   }
+}
+
+function describeDecision(decision: FlowDecision, request: string, wait: number): string {
+  if (decision.do !== 'start') return t('flow::{request} is rejected with 429.', { request });
+  if (wait === 0) return t('{request} gets a seat immediately.', { request });
+  return plural(
+    '{request} gets a seat after {count} step.',
+    '{request} gets a seat after {count} steps.',
+    wait,
+    { request },
+  );
+}
+
+function describeCrawler(seats: number, waiting: number, rejected: number): string {
+  if (rejected === 0)
+    return t('The crawler has {seats} running and {waiting} waiting.', { seats, waiting });
+  return plural(
+    'The crawler has {seats} running and {waiting} waiting, and gets {count} rejection.',
+    'The crawler has {seats} running and {waiting} waiting, and gets {count} rejections.',
+    rejected,
+    { seats, waiting },
+  );
 }

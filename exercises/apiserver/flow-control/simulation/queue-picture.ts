@@ -1,12 +1,14 @@
 import {
-  alignText,
   banner,
+  Canvas,
+  type Cell,
+  chip,
   type Drawing,
-  line,
-  padSpan,
-  pluralize,
+  padText,
+  plural,
   type Span,
   span,
+  t,
 } from '#simulation';
 
 /** A client and its statistics. */
@@ -27,62 +29,67 @@ export interface Queues {
   readonly isFirstCome: boolean;
 }
 
-const columns = [0, 14, 23, 43, 53];
-const header = ['level', 'flow', 'waiting', 'last wait', 'rejected'];
+const columns = [1, 10, 24, 43, 55];
 
-type ClientRow = [level: string, flow: string, waiting: Span, wait: Span, rejected: Span];
-
-/**
- * Draws the seats and each flow's queue. A waiting request appears as the first letter of its flow.
- */
-export function drawQueues({ clients, seats, waiting, isFirstCome }: Queues): Drawing {
-  const order = isFirstCome ? 'one first-come queue' : 'flow control';
+/** Draws the seats, and the requests that wait for them: in one queue, or in a queue per flow. */
+export function drawQueues(queues: Queues): Drawing {
+  const { clients, seats, waiting, isFirstCome } = queues;
+  const order = isFirstCome ? t('one first-come queue') : t('flow control: one queue per flow');
   const occupants = seats.map((client) =>
-    client ? span(client.flow, 'accent') : span('free', 'dim'),
+    client ? span(`■ ${client.flow}`, 'accent') : span(t('flow::free'), 'dim'),
   );
-  const queue = isFirstCome ? [span('front ', 'dim'), drawInitials(waiting)] : [];
-  const rows = clients.map((client) => buildClientRow(client, waiting));
+  const queue = isFirstCome ? [span(t('flow::front ◂'), 'dim'), ...drawSharedQueue(waiting)] : [];
+  const header = [
+    t('flow::flow'),
+    t('flow::level'),
+    t('flow::waiting'),
+    t('flow::last wait'),
+    t('flow::rejected'),
+  ].map((text) => span(text, 'dim'));
+  const rows = clients.map((client) => buildClientRow(client, queues));
+  const legend = t('flow::■ one request');
   const cards = occupants.map((flow, i) => ({
-    name: `seat ${i + 1}`,
+    name: t('seat {number}', { number: i + 1 }),
     facts: [flow],
     tone: flow.tone,
   }));
+
+  const canvas = new Canvas();
+  const boxes = occupants.map(({ text, tone }) => span(`[${padText(text, 9)}]`, tone));
+  canvas.putRows(columns, 0, [[span(t('flow::seats'), 'dim'), boxes]]);
+  canvas.put(1, 2, order, 'strong');
+  const runs = queue.map((each) => (each.isChip ? span(`[${each.text}]`, each.tone) : each));
+  canvas.putRows(columns, 3, [[runs]]);
+  canvas.putRows(columns, 5, [header, ...rows, [span(legend, 'dim')]]);
   return {
-    picture: [
-      line('order  ', span(order, 'strong')),
-      line('seats  ', ...occupants.map(({ text, tone }) => span(`[${text.padEnd(7)}] `, tone))),
-      isFirstCome ? line('queue  ', ...queue) : line(),
-      line(),
-      line(span(alignText(columns, header), 'dim')),
-      ...rows.map(([level, flow, requests, wait, rejected]) =>
-        line(
-          alignText(columns, [level, flow, '']),
-          padSpan(requests, 20),
-          padSpan(wait, 11),
-          rejected,
-        ),
-      ),
-    ],
+    picture: canvas.lines(),
     panels: [
       { kind: 'cards', cards },
       banner(order, ...queue),
-      { kind: 'table', widths: [8, 5, 10, 5, 5], header, rows },
+      { kind: 'table', widths: [5, 7, 12, 5, 5], header, rows, legend: [legend] },
     ],
   };
 }
 
-function buildClientRow(client: Client, waiting: readonly Client[]): ClientRow {
+function buildClientRow(client: Client, { waiting, isFirstCome }: Queues): Cell[] {
   const { level, flow, lastWait, rejected } = client;
-  const wait = lastWait === undefined ? '-' : pluralize(lastWait, 'step');
+  const { length } = waiting.filter((other) => other === client);
+  const wait =
+    lastWait === undefined ? '-' : plural('flow::{count} step', 'flow::{count} steps', lastWait);
   return [
-    level,
     flow,
-    drawInitials(waiting.filter((other) => other === client)),
+    isFirstCome ? '-' : level,
+    [span(String(length)), ...(isFirstCome ? [] : [chip('■'.repeat(length), 'accent')])],
     span(wait, (lastWait ?? 0) > 2 ? 'bad' : 'plain'),
-    span(String(rejected), rejected > 0 ? 'bad' : 'plain'),
+    rejected > 0 ? span(`✗ ${rejected}`, 'bad') : '0',
   ];
 }
 
-function drawInitials(requests: readonly Client[]): Span {
-  return span(requests.map(({ flow }) => flow[0]).join(''), 'accent');
+/** Groups consecutive requests from the same client: `■■■ crawler`, `■ shop`, `■■ crawler`. */
+function drawSharedQueue(waiting: readonly Client[]): Span[] {
+  const starts = [...waiting.keys()].filter((i) => waiting[i] !== waiting[i - 1]);
+  return starts.map((start, i) => {
+    const length = (starts[i + 1] ?? waiting.length) - start;
+    return chip(`${'■'.repeat(length)} ${waiting[start]!.flow}`, 'accent');
+  });
 }

@@ -1,6 +1,6 @@
 import { type Deployment, type ReplicaSet, revisionOf, type Stored } from 'course/kit';
-import { type Choice, createChoice, nextAfter } from '#simulation';
-import { sizeOf, versionOf } from './part.ts';
+import { type Choice, createChoice, nextAfter, t } from '#simulation';
+import { formatDeployment, sizeOf, versionOf } from './part.ts';
 
 /** The values that the user can cycle through. */
 const maxSurgeValues = [1, 3, '25%', 0] as const;
@@ -19,26 +19,27 @@ export interface RolloutView {
 
 /** Returns the user's choices. */
 export function listChoices(view: RolloutView): Choice[] {
-  const { deployment, nextVersion, hasAvailablePods } = view;
+  const { deployment, nextVersion: version, hasAvailablePods } = view;
+  const target = formatDeployment(deployment);
   const limitReason =
     view.sets.length >= maxReplicaSets
-      ? `There are ${maxReplicaSets} ReplicaSets, the most that fit.`
+      ? t('There are {count} ReplicaSets, the most that fit.', { count: maxReplicaSets })
       : '';
   const { maxSurge, maxUnavailable } = nextRollingUpdateValues(deployment);
   return [
-    createChoice('release', `release ${nextVersion}`, limitReason),
-    createChoice('break', `release ${nextVersion}, which crashes`, limitReason),
+    createChoice('release', t('rollout::release {version}', { version }), limitReason),
+    createChoice('break', t('release {version}, which crashes', { version }), limitReason),
     offerUndo(view),
     deployment.spec?.paused
-      ? { id: 'resume', label: 'resume the Deployment' }
-      : { id: 'pause', label: 'pause the Deployment' },
-    { id: 'scale', label: `scale to ${nextSize(deployment)}` },
-    { id: 'surge', label: `set maxSurge to ${maxSurge}` },
-    { id: 'unavailable', label: `set maxUnavailable to ${maxUnavailable}` },
+      ? { id: 'resume', label: t('resume the Deployment'), target }
+      : { id: 'pause', label: t('pause the Deployment'), target },
+    { id: 'scale', label: t('rollout::scale to {count}', { count: nextSize(deployment) }), target },
+    { id: 'surge', label: t('set maxSurge to {maxSurge}', { maxSurge }) },
+    { id: 'unavailable', label: t('set maxUnavailable to {maxUnavailable}', { maxUnavailable }) },
     createChoice(
       'fail',
-      'make a Pod fail for a while',
-      hasAvailablePods ? '' : 'No Pod is available.',
+      t('make a Pod fail for a while'),
+      hasAvailablePods ? '' : t('rollout::No Pod is available.'),
     ),
   ];
 }
@@ -51,12 +52,12 @@ export function findUndoTarget({
   deployment,
   sets,
 }: Pick<RolloutView, 'deployment' | 'sets'>): Stored<ReplicaSet> | string {
-  if (deployment.spec?.paused) return "kubectl can't undo while paused.";
+  if (deployment.spec?.paused) return t("kubectl can't undo while paused.");
   const current = sets.find((set) => versionOf(set) === versionOf(deployment));
-  if (!current) return `${versionOf(deployment)} has no ReplicaSet yet.`;
+  if (!current) return t('{version} has no ReplicaSet yet.', { version: versionOf(deployment) });
   const earlier = sets.filter((set) => revisionOf(set) < revisionOf(current));
   const [last] = earlier.toSorted((a, b) => revisionOf(b) - revisionOf(a));
-  return last ?? 'There is no earlier revision.';
+  return last ?? t('rollout::There is no earlier revision.');
 }
 
 /** Returns the replica count that the `scale` choice sets. */
@@ -80,7 +81,7 @@ export function nextRollingUpdateValues({ spec }: Deployment) {
 
 function offerUndo(view: RolloutView): Choice {
   const target = findUndoTarget(view);
-  return typeof target === 'string'
-    ? { id: 'undo', label: 'undo', why: target }
-    : { id: 'undo', label: `undo: roll back to ${versionOf(target)}` };
+  if (typeof target === 'string') return { id: 'undo', label: t('rollout::undo'), why: target };
+  const version = versionOf(target);
+  return { id: 'undo', label: t('undo: roll back to {version}', { version }), target: version };
 }

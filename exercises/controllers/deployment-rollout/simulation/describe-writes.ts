@@ -1,4 +1,5 @@
 import { type DeploymentCondition, type ReplicaSet, revisionOf } from 'course/kit';
+import { t } from '#simulation';
 import type { Write } from '#small-cluster';
 import { sizeOf, versionOf } from './part.ts';
 
@@ -11,25 +12,48 @@ export function describeWrites(writes: readonly Write[]): string[] {
       return verb === 'delete'
         ? describeDelete(before as ReplicaSet)
         : describeUpdate(before as ReplicaSet, after as ReplicaSet);
-    })
-    .map((action) => `The Deployment controller ${action}.`);
+    });
+}
+
+function summarize(set: ReplicaSet) {
+  return { version: versionOf(set), revision: revisionOf(set), size: sizeOf(set) };
 }
 
 function describeCreate(set: ReplicaSet): string {
-  return `creates ReplicaSet ${versionOf(set)} as revision ${revisionOf(set)}, with size ${sizeOf(set)}`;
+  return t(
+    'The Deployment controller creates ReplicaSet {version} as revision {revision}, with size {size}.',
+    summarize(set),
+  );
 }
 
 function describeDelete(set: ReplicaSet): string {
-  return `deletes the empty ReplicaSet ${versionOf(set)}, so you can no longer roll back to revision ${revisionOf(set)}`;
+  return t(
+    'The Deployment controller deletes the empty ReplicaSet {version}, so you can no longer roll back to revision {revision}.',
+    summarize(set),
+  );
 }
 
 function describeUpdate(before: ReplicaSet, after: ReplicaSet): string {
-  const [version, from, to] = [versionOf(after), sizeOf(before), sizeOf(after)];
-  if (from !== to)
-    return `scales ReplicaSet ${version} ${from < to ? 'up' : 'down'} from ${from} to ${to}`;
-  if (revisionOf(before) !== revisionOf(after))
-    return `renumbers ReplicaSet ${version} as revision ${revisionOf(after)}, because it has the current template`;
-  return `records on ReplicaSet ${version} which replica count its size is based on`;
+  const values = { ...summarize(after), from: sizeOf(before) };
+  if (values.from < values.size)
+    return t(
+      'The Deployment controller scales ReplicaSet {version} up from {from} to {size}.',
+      values,
+    );
+  if (values.from > values.size)
+    return t(
+      'The Deployment controller scales ReplicaSet {version} down from {from} to {size}.',
+      values,
+    );
+  if (revisionOf(before) !== values.revision)
+    return t(
+      'The Deployment controller renumbers ReplicaSet {version} as revision {revision}, because it has the current template.',
+      values,
+    );
+  return t(
+    'The Deployment controller records on ReplicaSet {version} which replica count its size is based on.',
+    values,
+  );
 }
 
 /** Describes the conditions whose status or reason has changed. */
@@ -45,8 +69,11 @@ export function describeConditionChanges(
             previous.type === type && previous.status === status && previous.reason === reason,
         ),
     )
-    .map(
-      ({ type, status, reason }) =>
-        `The ${type} condition is now ${status}, with reason ${reason}.`,
+    .map(({ type, status, reason }) =>
+      t('rollout::The {type} condition is now {status}, with reason {reason}.', {
+        type,
+        status,
+        reason: String(reason),
+      }),
     );
 }

@@ -1,5 +1,5 @@
 import type { Random, ReplicaSet, Stored } from 'course/kit';
-import { pluralize } from '#simulation';
+import { plural, t } from '#simulation';
 import { sizeOf, versionOf } from './part.ts';
 
 /** A simulated Pod. `stepsLeft` counts down to its next state change. */
@@ -10,6 +10,8 @@ interface FakePod {
   state: 'starting' | 'available' | 'failing' | 'terminating';
   stepsLeft: number;
 }
+
+type Transition = 'gone' | 'available' | 'crashed';
 
 /**
  * Stands in for the ReplicaSet controller and the kubelets: creates, starts and deletes Pods to
@@ -43,24 +45,27 @@ export class PodSimulator {
 
   /** Advances every Pod by one step. */
   tick(): string[] {
-    const counts = new Map<string, number>();
-    for (const pod of [...this.pods]) {
+    const events = [...this.pods].flatMap((pod) => {
       pod.stepsLeft -= 1;
-      if (pod.stepsLeft > 0) continue;
-      const transition = this.transition(pod);
-      if (transition) counts.set(transition, (counts.get(transition) ?? 0) + 1);
-    }
-    return [...counts].map(([transition, count]) => {
-      const [version, singular, plural] = transition.split('|');
-      return `${pluralize(count, 'Pod')} of ${version} ${count === 1 ? singular : plural}.`;
+      const transition = pod.stepsLeft <= 0 && this.transition(pod);
+      return transition ? [{ transition, version: pod.version }] : [];
     });
+    const sentences = events.map(({ transition, version }) => {
+      const alike = events.filter(
+        (each) => each.transition === transition && each.version === version,
+      );
+      return describeTransition(transition, version, alike.length);
+    });
+    return [...new Set(sentences)];
   }
 
   /** Makes an available Pod fail its readiness probe for a while. */
   fail(pod: FakePod): string {
     pod.state = 'failing';
     pod.stepsLeft = 4;
-    return `A Pod of ${pod.version} fails its readiness probe and is no longer available.`;
+    return t('A Pod of {version} fails its readiness probe and is no longer available.', {
+      version: pod.version,
+    });
   }
 
   /** Computes a ReplicaSet's status from its Pods. */
@@ -83,7 +88,14 @@ export class PodSimulator {
         state: 'starting',
         stepsLeft: 2 + this.random.intn(2),
       });
-    return [`ReplicaSet ${version} creates ${pluralize(count, 'Pod')}.`];
+    return [
+      plural(
+        'ReplicaSet {version} creates {count} Pod.',
+        'ReplicaSet {version} creates {count} Pods.',
+        count,
+        { version },
+      ),
+    ];
   }
 
   /** Deletes unavailable Pods first, then the youngest. */
@@ -94,33 +106,64 @@ export class PodSimulator {
     const deleted = deletionOrder.slice(0, count);
     const availableCount = deleted.filter(({ state }) => state === 'available').length;
     for (const pod of deleted) Object.assign(pod, { state: 'terminating', stepsLeft: 2 });
-    return [
-      `ReplicaSet ${versionOf(set)} deletes ${pluralize(count, 'Pod')}, ${formatShare(availableCount, count)} available.`,
-    ];
+    return [describeDeletion(versionOf(set), count, availableCount)];
   }
 
-  /**
-   * Moves a Pod to its next state. Returns the narration as `version|singular verb|plural verb`.
-   */
-  private transition(pod: FakePod): string | undefined {
+  /** Moves a Pod to its next state, and returns what happened to it. */
+  private transition(pod: FakePod): Transition | undefined {
     if (pod.state === 'terminating') {
       this.pods.splice(this.pods.indexOf(pod), 1);
-      return `${pod.version}|is gone|are gone`;
+      return 'gone';
     }
     if (pod.state === 'available') return undefined;
     if (!this.brokenVersions.has(pod.version)) {
       pod.state = 'available';
-      return `${pod.version}|becomes available|become available`;
+      return 'available';
     }
     if (pod.state === 'failing') return undefined;
     pod.state = 'failing';
-    return `${pod.version}|starts and crashes|start and crash`;
+    return 'crashed';
   }
 }
 
-/** Returns a phrase such as "2 of them", to be followed by "available". */
-function formatShare(count: number, total: number): string {
-  if (total === 1) return count === 1 ? 'which was' : 'which was not';
-  if (count === 0) return 'none of them';
-  return count === total ? 'all of them' : `${count} of them`;
+function describeTransition(transition: Transition, version: string, count: number): string {
+  if (transition === 'gone')
+    return plural(
+      '{count} Pod of {version} is gone.',
+      '{count} Pods of {version} are gone.',
+      count,
+      { version },
+    );
+  return transition === 'available'
+    ? plural(
+        '{count} Pod of {version} becomes available.',
+        '{count} Pods of {version} become available.',
+        count,
+        { version },
+      )
+    : plural(
+        '{count} Pod of {version} starts and crashes.',
+        '{count} Pods of {version} start and crash.',
+        count,
+        { version },
+      );
+}
+
+function describeDeletion(version: string, count: number, available: number): string {
+  const values = { version, count, available };
+  if (available === 0)
+    return plural(
+      'ReplicaSet {version} deletes {count} Pod, which was not available.',
+      'ReplicaSet {version} deletes {count} Pods, none of them available.',
+      count,
+      values,
+    );
+  if (available === count)
+    return plural(
+      'ReplicaSet {version} deletes {count} Pod, which was available.',
+      'ReplicaSet {version} deletes {count} Pods, all of them available.',
+      count,
+      values,
+    );
+  return t('ReplicaSet {version} deletes {count} Pods, {available} of them available.', values);
 }

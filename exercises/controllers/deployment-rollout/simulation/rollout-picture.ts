@@ -1,6 +1,17 @@
 import { type Deployment, parseTime, type ReplicaSet, revisionOf, type Stored } from 'course/kit';
-import { alignText, banner, Canvas, type Cell, type Drawing, type Span, span } from '#simulation';
-import { sizeOf, versionOf } from './part.ts';
+import {
+  alignText,
+  banner,
+  Canvas,
+  type Cell,
+  chip,
+  type Drawing,
+  msg,
+  type Span,
+  span,
+  t,
+} from '#simulation';
+import { formatDeployment, sizeOf, versionOf } from './part.ts';
 import type { PodSimulator } from './pod-simulator.ts';
 
 /** The state shown in the picture. */
@@ -14,16 +25,13 @@ export interface RolloutSnapshot {
   readonly now: number;
 }
 
-const symbols = { available: '●', starting: '○', failing: '✗', terminating: '◌' } as const;
-const tones = {
-  available: 'good',
-  starting: 'accent',
-  failing: 'bad',
-  terminating: 'dim',
+const podStyles = {
+  available: { symbol: '●', tone: 'accent', label: msg('rollout::available') },
+  starting: { symbol: '○', tone: 'warn', label: msg('rollout::starting') },
+  failing: { symbol: '✗', tone: 'bad', label: msg('rollout::unavailable') },
+  terminating: { symbol: '◌', tone: 'dim', label: msg('rollout::terminating') },
 } as const;
-const setColumns = [1, 14, 24, 30];
-const header = ['ReplicaSet', 'revision', 'size', 'Pods'];
-const legend = ['● available', '○ starting', '✗ unavailable', '◌ terminating'];
+const setColumns = [1, 13, 23, 29];
 
 /**
  * Draws the Deployment, its ReplicaSets and their Pods, the surge and availability limits, and the
@@ -32,40 +40,52 @@ const legend = ['● available', '○ starting', '✗ unavailable', '◌ termina
 export function drawRollout(snapshot: RolloutSnapshot): Drawing {
   const { deployment, sets, podSimulator, maxPods, minAvailable } = snapshot;
   const { maxSurge, maxUnavailable } = deployment.spec?.strategy?.rollingUpdate ?? {};
-  const title = `Deployment ${versionOf(deployment)}`;
+  const title = formatDeployment(deployment);
   const settings = [
     `replicas ${sizeOf(deployment)}`,
     `maxSurge ${maxSurge}`,
     `maxUnavailable ${maxUnavailable}`,
   ];
-  const paused = span(deployment.spec?.paused ? 'PAUSED' : '', 'warn');
-  const requested = sets.reduce((sum, set) => sum + sizeOf(set), 0);
-  const available = podSimulator.listAvailable().length;
+  const paused = span(deployment.spec?.paused ? t('rollout::PAUSED') : '', 'warn');
+  const oldestFirst = sets.toReversed();
+  const drawVersion = (set: ReplicaSet) =>
+    chip(versionOf(set), versionOf(set) === versionOf(deployment) ? 'accent' : 'plain');
+  const requested = oldestFirst.flatMap((set) => Array<Span>(sizeOf(set)).fill(drawVersion(set)));
+  const available = oldestFirst.flatMap((set) =>
+    podSimulator.podsOf(set, 'available').map(() => drawVersion(set)),
+  );
   const limits = [
-    [span('requested', 'dim'), drawBar(requested, maxPods), `${requested}, at most ${maxPods}`],
     [
-      span('available', 'dim'),
+      span(t('rollout::requested'), 'dim'),
+      drawBar(requested, maxPods),
+      t('rollout::{count}, at most {maxPods}', { count: requested.length, maxPods }),
+    ],
+    [
+      span(t('rollout::available'), 'dim'),
       drawBar(available, minAvailable),
-      `${available}, at least ${minAvailable}`,
+      t('rollout::{count}, at least {minAvailable}', { count: available.length, minAvailable }),
     ],
   ];
   const rows = sets.map((set) => buildSetRow(set, snapshot));
   const conditions = ['Available', 'Progressing'].map((type) => buildConditionRow(type, snapshot));
 
+  const header = ['ReplicaSet', 'revision', t('rollout::size'), t('rollout::Pods')];
+  const legend = Object.values(podStyles).map(({ symbol, label }) => `${symbol} ${t(label)}`);
+
   const canvas = new Canvas();
   const heading = [span([title, ...settings].join('  '), 'strong'), paused];
   canvas.putRows([1], 0, [[heading]], 2);
-  canvas.putRows([1, 12, 46], 1, limits);
+  canvas.putRows([1, 12, 54], 1, limits);
   canvas.put(1, 4, alignText(setColumns, header), 'dim');
-  canvas.putRows(setColumns, 5, rows, 0);
+  canvas.putRows(setColumns, 5, rows);
   canvas.putRows([1, 13, 48], 11, conditions);
   canvas.put(1, 14, legend.join('  '), 'dim');
   return {
     picture: canvas.lines(),
     panels: [
       banner(title, ...settings, paused),
-      { kind: 'table', widths: [4, 9, 5], rows: limits },
-      { kind: 'table', widths: [4, 3, 2, 9], header, rows, legend },
+      { kind: 'table', widths: [4, 14, 6], rows: limits },
+      { kind: 'table', widths: [4, 3, 2, 12], header, rows, legend },
       { kind: 'table', widths: [4, 9, 5], rows: conditions },
     ],
   };
@@ -77,24 +97,26 @@ function buildSetRow(
 ): Cell[] {
   const version = versionOf(set);
   const owned = podSimulator.pods.filter(({ set: name }) => name === set.metadata.name);
+  const isNew = version === versionOf(deployment);
   return [
-    version === versionOf(deployment) ? span(`${version} ◂ new`, 'strong') : version,
+    isNew ? span(t('rollout::{version} ◂ new', { version }), 'strong') : version,
     String(revisionOf(set)),
     String(sizeOf(set)),
-    (['available', 'starting', 'failing', 'terminating'] as const).flatMap((state) =>
-      owned.filter((pod) => pod.state === state).map(() => span(symbols[state], tones[state])),
+    Object.entries(podStyles).flatMap(([state, { symbol, tone }]) =>
+      owned
+        .filter((pod) => pod.state === state)
+        .map(() => chip(`${symbol}${version}`, state === 'available' && !isNew ? 'plain' : tone)),
     ),
   ];
 }
 
-/**
- * Draws a block for each Pod and a vertical line at the limit. Dots fill the gap up to the limit.
- */
-function drawBar(count: number, limit: number): Span[] {
-  const blocks = Array.from({ length: Math.max(count, limit) }, (_, i) =>
-    i < count ? span('■') : span('·', 'dim'),
+/** Draws the Pods and a vertical line at the limit. Empty slots fill the gap up to the limit. */
+function drawBar(pods: readonly Span[], limit: number): Span[] {
+  const slots = Array.from(
+    { length: Math.max(pods.length, limit) },
+    (_, i) => pods[i] ?? chip('··', 'dim'),
   );
-  return blocks.toSpliced(limit, 0, span('│', 'strong'));
+  return slots.toSpliced(limit, 0, span('│', 'strong'));
 }
 
 function buildConditionRow(type: string, { deployment, now }: RolloutSnapshot): Cell[] {
@@ -108,5 +130,14 @@ function buildConditionRow(type: string, { deployment, now }: RolloutSnapshot): 
   ];
   if (type !== 'Progressing' || reason === 'NewReplicaSetAvailable' || paused) return row;
   const elapsedSeconds = Math.round((now - parseTime(lastUpdateTime ?? '')) / 1000);
-  return [...row, span(`${elapsedSeconds} s of ${progressDeadlineSeconds} s elapsed`, 'dim')];
+  return [
+    ...row,
+    span(
+      t('rollout::{elapsed} s of {deadline} s elapsed', {
+        elapsed: elapsedSeconds,
+        deadline: String(progressDeadlineSeconds),
+      }),
+      'dim',
+    ),
+  ];
 }

@@ -8,7 +8,7 @@ import {
   type Stored,
   seededRandom,
 } from 'course/kit';
-import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, joinSentences, msg, type SimulationRun, t } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { findUndoTarget, listChoices } from './choices.ts';
 import { describeConditionChanges, describeWrites } from './describe-writes.ts';
@@ -66,7 +66,10 @@ export class RolloutWorld implements SimulationRun {
     });
     for (let step = 0; step < 12 && this.idleSteps <= idleStepsBeforeRelease; step++) this.tick();
     this.narration = [
-      `The Deployment web wants ${pluralize(sizeOf(this.deployment), 'Pod')} of v1 and has ${this.podSimulator.listAvailable().length} available.`,
+      t('The Deployment web wants {count} Pods of v1 and has {available} available.', {
+        count: sizeOf(this.deployment),
+        available: this.podSimulator.listAvailable().length,
+      }),
       this.describeLimits(),
     ];
   }
@@ -83,7 +86,7 @@ export class RolloutWorld implements SimulationRun {
     this.narration = this.applyChoice(id);
     if (!this.isManual)
       this.narration.push(
-        'From now on, only you change the Deployment, and no Pods fail at random.',
+        t('From now on, only you change the Deployment, and no Pods fail at random.'),
       );
     this.isManual = true;
   }
@@ -167,7 +170,10 @@ export class RolloutWorld implements SimulationRun {
     const { maxPods } = this.limits;
     if (this.requested > Math.max(requestedBefore, maxPods))
       messages.push(
-        `Too many Pods: ${this.requested} are requested, but at most ${maxPods} are allowed.`,
+        t('Too many Pods: {requested} are requested, but at most {maxPods} are allowed.', {
+          requested: this.requested,
+          maxPods,
+        }),
       );
     if (error) messages.push(describeSyncError(error));
     if (messages.length === 0) messages.push(this.describeIdle());
@@ -175,12 +181,18 @@ export class RolloutWorld implements SimulationRun {
   }
 
   private describeIdle(): string {
-    const { maxPods, minAvailable } = this.limits;
-    if (this.deployment.spec?.paused)
-      return "The Deployment is paused, so the controller doesn't scale anything.";
+    const { deployment, requested, limits } = this;
+    if (deployment.spec?.paused)
+      return t("The Deployment is paused, so the controller doesn't scale anything.");
     if (this.isComplete)
-      return `The Deployment has converged: ${pluralize(sizeOf(this.deployment), 'Pod')} of ${versionOf(this.deployment)}, all available.`;
-    return `The Deployment controller waits: ${this.requested} requested, at most ${maxPods}; ${this.podSimulator.listAvailable().length} available, at least ${minAvailable}.`;
+      return t('The Deployment has converged: {count} Pods of {version}, all available.', {
+        count: sizeOf(deployment),
+        version: versionOf(deployment),
+      });
+    return t(
+      'The Deployment controller waits: {requested} requested, at most {maxPods}; {available} available, at least {minAvailable}.',
+      { ...limits, requested, available: this.podSimulator.listAvailable().length },
+    );
   }
 
   /** Lets the colleague release or roll back, or fails a Pod at random. */
@@ -189,10 +201,14 @@ export class RolloutWorld implements SimulationRun {
     const available = this.podSimulator.listAvailable();
     const { deployment } = this;
     if (deployment.status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))
-      return this.undo('A colleague rolls back');
+      return this.undo(
+        msg(
+          'A colleague rolls back: the Deployment returns to the {version} template, from revision {revision}.',
+        ),
+      );
     if (this.idleSteps > idleStepsBeforeRelease)
       return this.release(
-        'A colleague releases',
+        msg('A colleague releases {version}, which updates the Deployment template.'),
         this.latestVersion > 1 && this.random.intn(2) === 0,
       );
     const unlucky = this.random.intn(failureOdds) === 0 && available.length > 0;
@@ -207,46 +223,56 @@ export class RolloutWorld implements SimulationRun {
     switch (id) {
       case 'release':
       case 'break':
-        return this.release('You release', id === 'break');
+        return this.release(
+          msg('You release {version}, which updates the Deployment template.'),
+          id === 'break',
+        );
       case 'undo':
-        return this.undo('You roll back');
+        return this.undo(
+          msg(
+            'You roll back: the Deployment returns to the {version} template, from revision {revision}.',
+          ),
+        );
       case 'pause':
       case 'resume':
-        return this.edit(`You ${id} the Deployment.`, (spec) => {
-          spec.paused = id === 'pause';
-        });
+        return this.edit(
+          id === 'pause' ? t('You pause the Deployment.') : t('You resume the Deployment.'),
+          (spec) => {
+            spec.paused = id === 'pause';
+          },
+        );
       default:
         return [this.podSimulator.fail(available[this.random.intn(available.length)]!)];
     }
   }
 
-  private release(intro: string, isBroken: boolean): string[] {
+  private release(message: string, isBroken: boolean): string[] {
     this.latestVersion += 1;
     const version = `v${this.latestVersion}`;
     if (isBroken) this.podSimulator.brokenVersions.add(version);
     return this.edit(
-      `${intro} ${version}, which updates the Deployment template.${isBroken ? ' Its Pods will crash.' : ''}`,
+      joinSentences([t(message, { version }), isBroken ? t('Its Pods will crash.') : '']),
       (spec) => {
         spec.template = createTemplate(version);
       },
     );
   }
 
-  private undo(intro: string): string[] {
+  private undo(message: string): string[] {
     const target = findUndoTarget(this.view);
     if (typeof target === 'string') return [];
     const version = versionOf(target);
-    return this.edit(
-      `${intro}: the Deployment returns to the ${version} template, from revision ${revisionOf(target)}.`,
-      (spec) => {
-        spec.template = createTemplate(version);
-      },
-    );
+    return this.edit(t(message, { version, revision: revisionOf(target) }), (spec) => {
+      spec.template = createTemplate(version);
+    });
   }
 
   private describeLimits(): string {
     const { maxPods, minAvailable } = this.limits;
-    return `At most ${pluralize(maxPods, 'Pod')} can be requested, and at least ${minAvailable} should be available.`;
+    return t(
+      'At most {maxPods} Pods can be requested, and at least {minAvailable} should be available.',
+      { maxPods, minAvailable },
+    );
   }
 
   /** Updates the Deployment's spec, like `kubectl edit`. */
@@ -260,5 +286,9 @@ export class RolloutWorld implements SimulationRun {
 }
 
 function describeSyncError({ code, reason, message }: ApiError): string {
-  return `The sync fails with ${code} ${reason} and will be retried: "${message}".`;
+  return t('rollout::The sync fails with {code} {reason} and will be retried: "{message}".', {
+    code,
+    reason,
+    message,
+  });
 }

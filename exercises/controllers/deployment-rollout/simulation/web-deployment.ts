@@ -1,4 +1,5 @@
 import type { Deployment, PodTemplateSpec } from 'course/kit';
+import { t } from '#simulation';
 import { nextRollingUpdateValues, nextSize } from './choices.ts';
 
 type Spec = NonNullable<Deployment['spec']>;
@@ -15,19 +16,19 @@ export function findNumericChange(id: string, deployment: Deployment): SpecChang
   const { maxSurge, maxUnavailable } = nextRollingUpdateValues(deployment);
   const changes: Record<string, SpecChange> = {
     scale: {
-      description: `You scale the Deployment to ${replicas}.`,
+      description: t('rollout::You scale the Deployment to {replicas}.', { replicas }),
       change: (spec) => {
         spec.replicas = replicas;
       },
     },
     surge: {
-      description: `You set maxSurge to ${maxSurge}.`,
+      description: t('You set maxSurge to {maxSurge}.', { maxSurge }),
       change: ({ strategy }) => {
         strategy!.rollingUpdate!.maxSurge = maxSurge;
       },
     },
     unavailable: {
-      description: `You set maxUnavailable to ${maxUnavailable}.`,
+      description: t('You set maxUnavailable to {maxUnavailable}.', { maxUnavailable }),
       change: ({ strategy }) => {
         strategy!.rollingUpdate!.maxUnavailable = maxUnavailable;
       },

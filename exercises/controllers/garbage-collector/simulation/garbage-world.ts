@@ -5,7 +5,15 @@ import {
   type Random,
   seededRandom,
 } from 'course/kit';
-import { type Choice, createChoice, type Frame, formatList, type SimulationRun } from '#simulation';
+import {
+  type Choice,
+  createChoice,
+  type Frame,
+  joinWithAnd,
+  msg,
+  type SimulationRun,
+  t,
+} from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { describeWrite } from './describe-write.ts';
 import { drawOwnerGraph } from './garbage-picture.ts';
@@ -14,16 +22,25 @@ import type { GarbagePart } from './part.ts';
 
 /** The ways to delete the Deployment shop, by choice id. */
 const deleteModes = {
-  background: { policy: 'Background', label: 'delete shop', text: 'You delete shop.' },
+  background: {
+    policy: 'Background',
+    label: msg('garbage::delete shop'),
+    byUser: msg('garbage::You delete shop.'),
+    byColleague: msg('A colleague deletes shop.'),
+  },
   foreground: {
     policy: 'Foreground',
-    label: 'delete shop in the foreground',
-    text: 'You delete shop in the foreground, so it has to wait for its dependents.',
+    label: msg('delete shop in the foreground'),
+    byUser: msg('You delete shop in the foreground, so it has to wait for its dependents.'),
+    byColleague: msg(
+      'A colleague deletes shop in the foreground, so it has to wait for its dependents.',
+    ),
   },
   orphan: {
     policy: 'Orphan',
-    label: 'delete shop and leave orphans',
-    text: 'You delete shop but keep what it owns.',
+    label: msg('delete shop and leave orphans'),
+    byUser: msg('You delete shop but keep what it owns.'),
+    byColleague: msg('A colleague deletes shop but keeps what it owns.'),
   },
 } as const;
 type DeleteMode = keyof typeof deleteModes;
@@ -49,7 +66,9 @@ export class GarbageWorld implements SimulationRun {
   #idleSteps = 0;
   #isManual = false;
   #narration: string[] = [
-    'The Deployment shop owns a ReplicaSet, which owns two Pods. The ConfigMap prices has two owners, shop and blog.',
+    t(
+      'The Deployment shop owns a ReplicaSet, which owns two Pods. The ConfigMap prices has two owners, shop and blog.',
+    ),
   ];
 
   constructor({ GarbageCollector }: GarbagePart, seed: number) {
@@ -76,16 +95,15 @@ export class GarbageWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const [shop, blog] = ['shop', 'blog'].map((name) => this.#find(name));
-    const gone = (name: string) => ({ why: `${name} is gone.` });
+    const offerDelete = (id: string, label: string, name: string) => ({
+      ...createChoice(id, label, !this.#find(name) && t('garbage::{name} is gone.', { name })),
+      target: name,
+    });
+    const exists = this.#find('shop') && t('garbage::shop still exists.');
     return [
-      ...Object.entries(deleteModes).map(([id, { label }]) => ({
-        id,
-        label,
-        ...(!shop && gone('shop')),
-      })),
-      createChoice('again', 'recreate shop', shop && 'shop still exists.'),
-      { id: 'blog', label: 'delete blog', ...(!blog && gone('blog')) },
+      ...Object.entries(deleteModes).map(([id, { label }]) => offerDelete(id, t(label), 'shop')),
+      { ...createChoice('again', t('garbage::recreate shop'), exists), target: 'shop' },
+      offerDelete('blog', t('garbage::delete blog'), 'blog'),
     ];
   }
 
@@ -93,14 +111,18 @@ export class GarbageWorld implements SimulationRun {
     this.#isManual = true;
     if (id === 'again') this.#narration = [this.#recreateShop()];
     else if (id === 'blog')
-      this.#narration = [this.#delete('blog', 'Background', 'You delete blog.')];
-    else this.#narration = [this.#deleteShop(id as DeleteMode)];
+      this.#narration = [this.#delete('blog', 'Background', t('garbage::You delete blog.'))];
+    else this.#narration = [this.#deleteShop(id as DeleteMode, 'byUser')];
     this.#cluster.deliver();
   }
 
   frame(): Frame {
-    const rows = ownerGraph.map((each) => ({ ...each, object: findStored(this.#cluster, each) }));
-    return { sentences: this.#narration, ...drawOwnerGraph(rows, this.#peekQueue()) };
+    const objects = ownerGraph.map((each) => ({
+      ...each,
+      object: findStored(this.#cluster, each),
+      isRecreated: [...this.#names.values()].filter((name) => name === each.name).length > 1,
+    }));
+    return { sentences: this.#narration, ...drawOwnerGraph(objects, this.#peekQueue()) };
   }
 
   /** Processes queued objects until something happens that is worth narrating. */
@@ -108,7 +130,7 @@ export class GarbageWorld implements SimulationRun {
     this.#idleSteps = 0;
     const unchanged = new Set<string>();
     for (let uid: string | undefined = first; uid !== undefined; uid = this.#queue.get()) {
-      const name = this.#names.get(uid) ?? 'an object';
+      const name = this.#names.get(uid) ?? t('garbage::an object');
       const messages = this.#sync(uid, name);
       if (messages.length > 0) return [...describeUnchanged([...unchanged]), ...messages];
       if (this.#exists(uid)) unchanged.add(name);
@@ -121,14 +143,22 @@ export class GarbageWorld implements SimulationRun {
     const error = syncKey(this.#controller, this.#queue, uid);
     if (isNewlyGone) {
       this.#knownGone.add(uid);
-      return [`The garbage collector sees that ${name} is gone, so it will check its neighbors.`];
+      return [
+        t('The garbage collector sees that {name} is gone, so it will check its neighbors.', {
+          name,
+        }),
+      ];
     }
-    const messages = this.#log.takeWrites().map((write) => `It ${describeWrite(write)}.`);
+    const messages = this.#log.takeWrites().map(describeWrite);
     if (error)
       messages.push(
-        `The apiserver responds with ${error.code}, so the garbage collector will retry.`,
+        t('The apiserver responds with {code}, so the garbage collector will retry.', {
+          code: error.code,
+        }),
       );
-    return messages.length > 0 ? [`The garbage collector checks ${name}.`, ...messages] : [];
+    return messages.length > 0
+      ? [t('The garbage collector checks {name}.', { name }), ...messages]
+      : [];
   }
 
   #exists(uid: string): boolean {
@@ -142,17 +172,17 @@ export class GarbageWorld implements SimulationRun {
     if (stopping) {
       const { name } = stopping.metadata;
       server.delete('pods', 'default', name, { gracePeriodSeconds: 0 });
-      return `The kubelet has stopped ${name}, so the Pod is gone.`;
+      return t('garbage::The kubelet has stopped {name}, so the Pod is gone.', { name });
     }
     this.#idleSteps += 1;
     if (this.#isManual || this.#idleSteps <= idleStepsBeforeDelete || !this.#find('shop'))
-      return 'The queue is empty, so the garbage collector has nothing more to do.';
+      return t('The queue is empty, so the garbage collector has nothing more to do.');
     const mode = Object.keys(deleteModes)[this.#random.intn(3)] as DeleteMode;
-    return this.#deleteShop(mode).replace('You delete', 'A colleague deletes');
+    return this.#deleteShop(mode, 'byColleague');
   }
 
-  #deleteShop(mode: DeleteMode): string {
-    return this.#delete('shop', deleteModes[mode].policy, deleteModes[mode].text);
+  #deleteShop(mode: DeleteMode, actor: 'byUser' | 'byColleague'): string {
+    return this.#delete('shop', deleteModes[mode].policy, t(deleteModes[mode][actor]));
   }
 
   #delete(name: string, propagationPolicy: DeleteOptions['propagationPolicy'], text: string) {
@@ -164,7 +194,9 @@ export class GarbageWorld implements SimulationRun {
   #recreateShop(): string {
     this.#cluster.server.place('deployments', { metadata: { name: 'shop' } });
     this.#recordNames();
-    return "You create a new Deployment called shop. It has a different uid, so it doesn't own the old objects.";
+    return t(
+      "You create a new Deployment called shop. It has a different uid, so it doesn't own the old objects.",
+    );
   }
 
   #find(name: string) {
@@ -192,5 +224,7 @@ export class GarbageWorld implements SimulationRun {
 
 function describeUnchanged(names: readonly string[]): string[] {
   if (names.length === 0) return [];
-  return [`The garbage collector checks ${formatList(names)} and changes nothing.`];
+  return [
+    t('The garbage collector checks {names} and changes nothing.', { names: joinWithAnd(names) }),
+  ];
 }

@@ -7,18 +7,24 @@ export interface GraphObject {
   readonly resource: ResourceName;
   readonly kind: string;
   readonly owners: readonly string[];
-  /** The number of ownership levels above it. */
-  readonly depth: number;
+  /** Its place in the picture, as for a `TreeCard`. */
+  readonly at: readonly [column: number, row: number];
 }
 
 /** All objects, owners first. */
 export const ownerGraph: readonly GraphObject[] = [
-  { name: 'shop', resource: 'deployments', kind: 'Deployment', owners: [], depth: 0 },
-  { name: 'shop-set', resource: 'replicasets', kind: 'ReplicaSet', owners: ['shop'], depth: 1 },
-  { name: 'pod-a', resource: 'pods', kind: 'Pod', owners: ['shop-set'], depth: 2 },
-  { name: 'pod-b', resource: 'pods', kind: 'Pod', owners: ['shop-set'], depth: 2 },
-  { name: 'blog', resource: 'deployments', kind: 'Deployment', owners: [], depth: 0 },
-  { name: 'prices', resource: 'configmaps', kind: 'ConfigMap', owners: ['shop', 'blog'], depth: 1 },
+  { name: 'shop', resource: 'deployments', kind: 'Deployment', owners: [], at: [2, 0] },
+  { name: 'shop-set', resource: 'replicasets', kind: 'ReplicaSet', owners: ['shop'], at: [1, 1] },
+  { name: 'pod-a', resource: 'pods', kind: 'Pod', owners: ['shop-set'], at: [0, 2] },
+  { name: 'pod-b', resource: 'pods', kind: 'Pod', owners: ['shop-set'], at: [2, 2] },
+  { name: 'blog', resource: 'deployments', kind: 'Deployment', owners: [], at: [4, 0] },
+  {
+    name: 'prices',
+    resource: 'configmaps',
+    kind: 'ConfigMap',
+    owners: ['shop', 'blog'],
+    at: [3, 1],
+  },
 ];
 
 /** The distinct resources of those objects. */

@@ -10,12 +10,13 @@ export interface ChoiceState {
   readonly route: Route;
   readonly cluster: Cluster;
   readonly isProxyRunning: boolean;
+  readonly showsIpvs: boolean;
 }
 
 /**
  * Returns the user's choices: first for the connection, then for kube-proxy, then for the cluster.
  */
-export function getChoices({ route, cluster, isProxyRunning }: ChoiceState): Choice[] {
+export function getChoices({ route, cluster, isProxyRunning, showsIpvs }: ChoiceState): Choice[] {
   const isNodePort = withOtherDestination(route).destination === 'node-port';
   return [
     { id: 'sender', label: t(senderLabels[withNextSender(route, cluster).sender]) },
@@ -25,8 +26,9 @@ export function getChoices({ route, cluster, isProxyRunning }: ChoiceState): Cho
       route.sender === 'outside' && t('There is no route to a cluster IP from outside.'),
     ),
     { id: 'crowd', label: t('open {count} connections like this', { count: burstSize }) },
+    { id: 'ipvs', label: showsIpvs ? t('show only iptables') : t('compare with IPVS') },
     { id: 'proxy', label: isProxyRunning ? t('stop kube-proxy') : t('restart kube-proxy') },
-    ...clusterChanges(cluster).map(({ id, label }) => ({ id, label })),
+    ...clusterChanges(cluster).map(({ cluster: _, sentence, ...choice }) => choice),
   ];
 }
 

@@ -1,5 +1,6 @@
 import {
   alignText,
+  banner,
   Canvas,
   type Card,
   clipText,
@@ -7,6 +8,7 @@ import {
   type Line,
   msg,
   type Panel,
+  plural,
   type Span,
   type Step,
   span,
@@ -28,6 +30,8 @@ export interface PacketView {
   readonly cluster: Cluster;
   readonly tally: Tally;
   readonly isProxyRunning: boolean;
+  readonly showsIpvs: boolean;
+  readonly ipvsResult: TraceEntry | undefined;
   /** The lookup costs, keyed by the number of Services. */
   readonly costs: ReadonlyMap<number, SearchCost>;
 }
@@ -49,16 +53,18 @@ export function drawPacket(view: PacketView): Line[] {
   const canvas = new Canvas();
   canvas.put(1, connectionRow, t('connection {number}', { number: view.connection.number }), 'dim');
   canvas.put(21, connectionRow, formatRoute(view.connection), 'strong');
-  for (const [index, entry] of view.trace.slice(-traceRows).entries())
+  const entries = view.trace.concat(view.ipvsResult ?? []).slice(-traceRows);
+  for (const [index, entry] of entries.entries())
     drawTraceEntry(canvas, connectionRow + 1 + index, entry);
   drawPodTable(canvas, view);
-  if (view.costs.size > 0) drawCostTable(canvas, view);
+  if (view.showsIpvs && view.costs.size > 0) drawCostTable(canvas, view);
   return canvas.lines();
 }
 
 /** Describes what `drawPacket` draws, in the order that the packet travels. */
 export function buildPacketPanels(view: PacketView): Panel[] {
-  const { connection, trace, cluster, tally, costs } = view;
+  const { connection, trace, cluster, ipvsResult, costs } = view;
+  const index = cluster.pods.findIndex((pod) => isReceiver(pod, view));
   const facts = [span(formatRoute(connection)), span(formatWarnings(view), 'warn')];
   const panels: Panel[] = [
     {
@@ -67,9 +73,16 @@ export function buildPacketPanels(view: PacketView): Panel[] {
         { name: t('connection {number}', { number: connection.number }), facts, tone: 'accent' },
       ],
     },
-    { kind: 'steps', steps: trace.slice(-traceRows).map(toStep), capacity: traceRows },
-    { kind: 'cards', cards: cluster.pods.map((pod) => toCard(pod, tally)) },
+    {
+      kind: 'steps',
+      steps: trace.slice(-traceRows).map(toStep),
+      capacity: traceRows - 1,
+      ...(index >= 0 && { leadsTo: { index, count: cluster.pods.length } }),
+    },
+    { kind: 'cards', cards: cluster.pods.map((pod) => toCard(pod, view)) },
   ];
+  if (!view.showsIpvs) return panels;
+  panels.push(banner(t('with IPVS'), ...(ipvsResult ? toStep(ipvsResult).facts : [])));
   if (costs.size === 0) return panels;
   const [header = [], ...rows] = transpose(buildCostRows(view));
   return [...panels, { kind: 'table', widths: header.map(() => 1), header, rows }];
@@ -79,25 +92,43 @@ function transpose(rows: readonly Span[][]): Span[][] {
   return rows[0]!.map((_, column) => rows.map((row) => row[column]!));
 }
 
-function toStep({ outcome, location, rule = '', condition, effect }: TraceEntry): Step {
+function toStep(entry: TraceEntry): Step {
+  const { outcome, location, rule = '', condition } = entry;
   const isSkipped = outcome === 'passed by';
   return {
-    name: shortenChainName(location),
+    name: location,
     mark: span(...marks[outcome]),
     facts: [
       span(rule, 'dim'),
       span(condition, isSkipped ? 'dim' : 'plain'),
-      span(`→ ${shortenChainName(effect)}`, isSkipped ? 'dim' : 'accent'),
+      span(formatEffect(entry), isSkipped ? 'dim' : 'accent'),
     ],
   };
 }
 
-function toCard(pod: WebPod, tally: Tally): Card {
-  const { iptables, ipvs } = tally.of(endpointOf(pod));
+/** A rule that the packet skipped gets no arrow, because the packet didn't go there. */
+function formatEffect({ outcome, rule, effect }: TraceEntry): string {
+  return outcome === 'passed by' && rule ? t('packet::skips {effect}', { effect }) : `→ ${effect}`;
+}
+
+function isReceiver({ name }: WebPod, { trace }: PacketView): boolean {
+  return trace.at(-1)?.pod === name;
+}
+
+function toCard(pod: WebPod, view: PacketView): Card {
+  const { iptables, ipvs } = view.tally.of(endpointOf(pod));
+  const counts = view.showsIpvs
+    ? [`iptables: ${iptables}`, `IPVS: ${ipvs}`]
+    : [plural('packet::{count} connection', 'packet::{count} connections', iptables)];
+  const isReady = pod.state === 'ready';
   return {
-    name: joinClauses([`Pod ${pod.name}`, formatPodState(pod.state)]),
-    facts: [span(endpointOf(pod), 'dim'), span(`iptables: ${iptables}`), span(`IPVS: ${ipvs}`)],
-    tone: pod.state === 'ready' ? 'good' : 'warn',
+    name: `Pod ${pod.name}`,
+    facts: [
+      span(`${isReady ? '' : '✗ '}${formatPodState(pod.state)}`, isReady ? 'good' : 'bad'),
+      span(endpointOf(pod), 'dim'),
+      ...counts.map((count) => span(count, 'strong')),
+    ],
+    ...(isReceiver(pod, view) && { tone: isReady ? 'accent' : 'bad' }),
   };
 }
 
@@ -115,10 +146,10 @@ function drawTraceEntry(canvas: Canvas, y: number, entry: TraceEntry): void {
   const [symbol, tone] = marks[entry.outcome];
   const textTone: Tone = entry.outcome === 'passed by' ? 'dim' : 'plain';
   canvas.put(1, y, symbol, tone);
-  canvas.put(3, y, truncate(shortenChainName(entry.location), 26), textTone);
+  canvas.put(3, y, truncate(entry.location, 26), textTone);
   canvas.put(19, y, entry.rule ?? '', 'dim');
   canvas.put(30, y, truncate(entry.condition, 24), textTone);
-  canvas.put(55, y, `→ ${shortenChainName(entry.effect)}`, textTone === 'dim' ? 'dim' : 'strong');
+  canvas.put(55, y, formatEffect(entry), textTone === 'dim' ? 'dim' : 'strong');
 }
 
 /** Truncates text with an ellipsis. */
@@ -126,14 +157,10 @@ function truncate(text: string, columns: number): string {
   return textWidth(text) <= columns ? text : `${clipText(text, columns - 1).replace(/,$/, '')}…`;
 }
 
-/** Shortens the hash in a chain name, as in `KUBE-SEP-XPGD… (a)`. */
-function shortenChainName(text: string): string {
-  return text.replace(/(KUBE-[A-Z]{3}-[A-Z0-9]{4})[A-Z0-9]{12}/, '$1…');
-}
-
 function drawPodTable(canvas: Canvas, view: PacketView): void {
   const { cluster, tally } = view;
-  const headers = [t('web Pods'), t('header::state'), 'iptables', 'IPVS'];
+  const counts = view.showsIpvs ? ['iptables', 'IPVS'] : [t('packet::connections')];
+  const headers = [t('web Pods'), t('header::state'), ...counts];
   canvas.put(1, 0, alignText([1, 21, 30, 40], headers), 'dim');
   for (const [index, pod] of cluster.pods.entries()) {
     const y = 1 + index;
@@ -142,7 +169,8 @@ function drawPodTable(canvas: Canvas, view: PacketView): void {
     canvas.put(3, y, endpointOf(pod));
     canvas.put(21, y, formatPodState(pod.state), pod.state === 'ready' ? 'good' : 'warn');
     canvas.put(30, y, String(iptables).padStart(8));
-    canvas.put(38, y, String(ipvs).padStart(6));
+    if (view.showsIpvs) canvas.put(38, y, String(ipvs).padStart(6));
+    else if (isReceiver(pod, view)) canvas.put(40, y, t('◂ this packet'), 'accent');
   }
   canvas.put(1, 4, formatWarnings(view), 'warn');
 }

@@ -28,19 +28,22 @@ import type { TraceEntry } from './trace/trace-entry.ts';
 
 /**
  * A simulated node whose iptables rules route connections to the web Service. Opening a connection
- * traces its first packet and queues up the steps that reveal the trace: the rules, the delivery,
- * and a comparison with IPVS, kube-proxy's hash table mode.
+ * traces its first packet and queues up the steps that reveal the trace: the rules, the delivery
+ * and, if the user asks for it, a comparison with IPVS, kube-proxy's hash table mode.
  */
 export class PacketWorld implements SimulationRun {
   private connection: Connection = { number: 0, sender: 'shop', destination: 'cluster-ip' };
   private cluster: Cluster = initialCluster;
   private readonly random: Random;
   private readonly proxy: KubeProxy;
-  private readonly tally = new Tally();
+  private tally = new Tally();
   private readonly costs: SearchCosts;
   /** The outcome of the current connection, which is decided when it opens. */
   private outcome!: PacketOutcome;
   private trace: readonly TraceEntry[] = [];
+  private showsIpvs = false;
+  /** Where IPVS sends the current connection, once that has been revealed. */
+  private ipvsResult: TraceEntry | undefined;
   /** The remaining steps for the current connection. */
   private pendingSteps: (() => void)[] = [];
   /** Set once the user picks a client or an address. From then on, connections aren't random. */
@@ -80,15 +83,15 @@ export class PacketWorld implements SimulationRun {
   choose(id: string): void {
     this.narration = [];
     if (id === 'crowd') this.openBurst();
+    else if (id === 'ipvs') this.toggleIpvs();
     else if (id === 'sender' || id === 'destination') this.changeRoute(id);
     else this.changeCluster(id);
   }
 
   frame(): Frame {
-    const { connection, cluster, trace, tally } = this;
+    const { connection, trace, ipvsResult, tally } = this;
     const costs = this.costs.of(connection.destination);
-    const { isRunning: isProxyRunning } = this.proxy;
-    const view = { connection, cluster, isProxyRunning, trace, tally, costs };
+    const view = { ...this.view, connection, trace, ipvsResult, tally, costs };
     return {
       sentences: this.narration,
       picture: drawPacket(view),
@@ -97,20 +100,21 @@ export class PacketWorld implements SimulationRun {
   }
 
   private get view(): ChoiceState {
-    const { connection: route, cluster, proxy } = this;
-    return { route, cluster, isProxyRunning: proxy.isRunning };
+    const { connection: route, cluster, proxy, showsIpvs } = this;
+    return { route, cluster, isProxyRunning: proxy.isRunning, showsIpvs };
   }
 
   /** Opens a connection, abandoning the current one. */
   private open(route: Route): void {
     this.connection = { ...route, number: this.connection.number + 1 };
     this.trace = [];
+    this.ipvsResult = undefined;
     this.narration.push(describeConnection(this.connection));
     this.outcome = this.proxy.traceFirstPacket(this.connection);
     this.pendingSteps = [
       ...buildTrace(this.proxy.rules, this.outcome).map((entry) => () => this.appendToTrace(entry)),
       () => this.deliver(),
-      () => this.compareWithIpvs(),
+      ...(this.showsIpvs ? [() => this.compareWithIpvs()] : []),
     ];
     this.pendingSteps.shift()!();
     this.refreshCosts();
@@ -130,13 +134,26 @@ export class PacketWorld implements SimulationRun {
   private compareWithIpvs(): void {
     const endpoint = this.proxy.balance(this.connection);
     this.tally.add('ipvs', endpoint);
-    this.appendToTrace(describeIpvsDelivery(endpoint, this.connection, this.proxy.syncedCluster));
+    this.ipvsResult = describeIpvsDelivery(endpoint, this.connection, this.proxy.syncedCluster);
+    this.narration.push(this.ipvsResult.sentence);
     this.measureCosts();
+  }
+
+  /** Restarts the counts, so that both modes count the same connections. */
+  private toggleIpvs(): void {
+    this.showsIpvs = !this.showsIpvs;
+    this.tally = new Tally();
+    this.narration.push(
+      this.showsIpvs
+        ? t('Each connection now also goes through IPVS. The counts start over.')
+        : t('Connections now go only through iptables. The counts start over.'),
+    );
+    this.open(this.connection);
   }
 
   /** Keeps the cost table up to date once it has appeared. */
   private refreshCosts(): void {
-    if (!this.costs.isEmpty) this.measureCosts();
+    if (this.showsIpvs && !this.costs.isEmpty) this.measureCosts();
   }
 
   private measureCosts(): void {
@@ -150,6 +167,7 @@ export class PacketWorld implements SimulationRun {
   private openBurst(): void {
     const endpoints = this.proxy.distribute(this.connection, burstSize);
     for (const mode of ['iptables', 'ipvs'] as const) {
+      if (mode === 'ipvs' && !this.showsIpvs) continue;
       for (const endpoint of endpoints[mode]) this.tally.add(mode, endpoint);
       this.narration.push(describeBurst(mode, endpoints[mode], this.cluster.pods));
     }

@@ -74,5 +74,11 @@ function podChange(cluster: Cluster, pod: WebPod): ClusterChange {
     },
   }[state];
   const pods = cluster.pods.map((each) => (each === pod ? { ...pod, state } : each));
-  return { id: `pod-${name}`, label, sentence, cluster: { ...cluster, pods } };
+  return {
+    id: `pod-${name}`,
+    label,
+    target: `Pod ${name}`,
+    sentence,
+    cluster: { ...cluster, pods },
+  };
 }

@@ -37,6 +37,7 @@ export function describeDelivery(outcome: PacketOutcome, pods: readonly WebPod[]
   return {
     outcome: state === 'ready' ? 'fits' : 'ends',
     location: t('Pod {name} on {node}', { name, node: nodeName }),
+    pod: name,
     condition,
     effect: state === 'ready' ? t('pod::responds') : formatPodState(state),
     sentence: joinSentences([t(deliveries[state], { endpoint, name, node: nodeName }), share]),

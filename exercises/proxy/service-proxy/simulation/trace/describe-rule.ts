@@ -14,15 +14,17 @@ import type { TraceEntry } from './trace-entry.ts';
  * rule is irrelevant to the packet.
  */
 export function describeRule(rules: IptablesRules, step: PacketStep): TraceEntry | undefined {
-  const { chain: location, rule, unmet } = step;
-  if (location === markMasqChain) return undefined;
-  const chainRules = rules.nat.get(location)?.rules ?? [];
+  const { chain, rule, unmet } = step;
+  if (chain === markMasqChain) return undefined;
+  const location = formatChain(rules, chain);
+  const chainRules = rules.nat.get(chain)?.rules ?? [];
   const number = chainRules.indexOf(rule) + 1;
   const entry = {
     location,
     rule: t('rule::{number} of {total}', { number, total: chainRules.length }),
     condition: formatConditions(rule),
-    effect: describeEffect(rules, step),
+    effect:
+      rule.target?.kind === 'jump' ? formatChain(rules, rule.target.chain) : formatTarget(rule),
   };
   const isRandomMiss = getMatchProbability(rule) !== undefined && unmet?.includes('--probability');
   if (unmet === undefined || isRandomMiss) {
@@ -47,25 +49,22 @@ export function describeRule(rules: IptablesRules, step: PacketStep): TraceEntry
 /** The chain that marks packets for source NAT. */
 const markMasqChain = 'KUBE-MARK-MASQ';
 
-/**
- * Describes a rule's effect. An endpoint's chain is followed by its Pod's name:
- * `KUBE-SEP-XPGD46QRK7WJZT7O (a)`.
- */
-function describeEffect(rules: IptablesRules, { rule }: PacketStep): string {
-  const effect = formatTarget(rule);
-  if (rule.target?.kind !== 'jump') return effect;
-  const targets = rules.nat.get(rule.target.chain)?.rules.map(formatTarget) ?? [];
-  const pod = targets.map(findPodByEndpoint).find((each) => each !== undefined);
-  return pod ? `${effect} (${pod.name})` : effect;
+/** Formats a chain's name without its hash. An endpoint's chain gets its Pod's name: `KUBE-SEP (a)`. */
+function formatChain(rules: IptablesRules, chain: string): string {
+  const name = chain.replace(/-[A-Z0-9]{16}$/, '');
+  const targets = rules.nat.get(chain)?.rules.map(formatTarget) ?? [];
+  const pods = new Set(targets.flatMap((target) => findPodByEndpoint(target)?.name ?? []));
+  return pods.size === 1 ? `${name} (${[...pods]})` : name;
 }
 
 function narrateRule(
-  { chain, rule, unmet }: PacketStep,
+  { rule, unmet }: PacketStep,
   {
+    location: chain,
     rule: position,
     condition,
     effect,
-  }: Required<Pick<TraceEntry, 'rule' | 'condition' | 'effect'>>,
+  }: Required<Pick<TraceEntry, 'location' | 'rule' | 'condition' | 'effect'>>,
   followsRandomRule: boolean,
 ): string {
   const probability = getMatchProbability(rule);

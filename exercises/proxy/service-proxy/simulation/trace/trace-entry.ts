@@ -11,5 +11,7 @@ export interface TraceEntry {
   readonly rule?: string;
   readonly condition: string;
   readonly effect: string;
+  /** The name of the Pod that the packet is delivered to. */
+  readonly pod?: string;
   readonly sentence: string;
 }

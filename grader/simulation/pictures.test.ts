@@ -1,0 +1,142 @@
+// Checks that pictures show what happened without the narration's help.
+import { describe, expect, it } from 'vitest';
+import { type Cell, type Panel, toSpans } from '../../exercises/simulation/index.ts';
+import type { SimulationFrame } from './simulation-frame.ts';
+import { readReference, SimulationHarness, steps } from './testing/simulation-harness.ts';
+
+const harness = new SimulationHarness();
+
+/** Returns the frames of a script, in which a string is a choice and a number is that many steps. */
+function run(...script: (string | number)[]): Promise<SimulationFrame[]> {
+  const inputs = script.flatMap((each) =>
+    typeof each === 'number' ? steps(each) : [{ do: 'choose', id: each } as const],
+  );
+  return harness.simulator.begin(1, inputs);
+}
+
+async function runToEnd(...script: (string | number)[]): Promise<SimulationFrame> {
+  return (await run(...script)).at(-1)!;
+}
+
+function listPanels<Kind extends Panel['kind']>({ panels }: SimulationFrame, kind: Kind) {
+  return panels!.filter((panel): panel is Panel & { kind: Kind } => panel.kind === kind);
+}
+
+function formatCell(cell: Cell): string {
+  return toSpans(cell)
+    .map(({ text }) => text)
+    .join(' ')
+    .trim();
+}
+
+function listRows(frame: SimulationFrame): string[][] {
+  return listPanels(frame, 'table').flatMap(({ rows }) => rows.map((row) => row.map(formatCell)));
+}
+
+function formatPicture({ picture }: SimulationFrame): string {
+  return picture.map((row) => row.map(({ text }) => text).join('')).join('\n');
+}
+
+describe('the picture of a packet', () => {
+  it('leads to the Pod that received it, and to no Pod before that', async () => {
+    await harness.open('proxy/service-proxy');
+    const receivers = (await run(60)).map((frame) => {
+      const pod = /^The packet is sent to \S+ (\w)/.exec(frame.sentences[0]!)?.[1];
+      const index = listPanels(frame, 'steps')[0]!.leadsTo?.index ?? -1;
+      expect(listPanels(frame, 'cards')[1]!.cards[index]?.name).toBe(pod && `Pod ${pod}`);
+      expect(/^ (\w) .*◂ this packet/m.exec(formatPicture(frame))?.[1]).toBe(pod);
+      return pod;
+    });
+    expect(new Set(receivers)).toEqual(new Set([undefined, 'a', 'b', 'c']));
+  });
+
+  it('has no chain hashes, and mentions IPVS only on request', async () => {
+    await harness.open('proxy/service-proxy');
+    const frames = (await run(20, 'crowd', 'services', 20)).map(({ choices, ...shown }) => shown);
+    expect(JSON.stringify(frames)).not.toMatch(/IPVS|KUBE-[A-Z]{3}-/);
+    const [, pods] = listPanels(await runToEnd(7, 'ipvs', 'crowd'), 'cards');
+    expect(pods!.cards.map(({ facts }) => facts.at(-1)!.text)).toEqual(Array(3).fill('IPVS: 10'));
+  });
+});
+
+it("a rollout's picture labels every Pod with its version", async () => {
+  await harness.open('controllers/deployment-rollout');
+  const stalled = await runToEnd('break', 8);
+  expect(listRows(stalled).slice(0, 4)).toEqual([
+    ['requested', 'v1 v1 v1 v1 v1 v2 v2 │', '7, at most 7'],
+    ['available', 'v1 v1 v1 v1 v1 │', '5, at least 5'],
+    ['v2 ◂ new', '2', '2', '✗v2 ✗v2'],
+    ['v1', '1', '5', '●v1 ●v1 ●v1 ●v1 ●v1'],
+  ]);
+  expect(formatPicture(stalled)).toContain('v1 v1 v1 v1 v1 v2 v2 │');
+});
+
+it("a flood's picture shows whose requests wait, and behind whom", async () => {
+  await harness.open('apiserver/flow-control');
+  const [, , crawler] = listRows(await runToEnd('flood', 6));
+  const [count, blocks] = crawler![2]!.split(' ');
+  expect(blocks).toBe('■'.repeat(Number(count)));
+  expect(Number(count)).toBeGreaterThan(9);
+  const pictures = (await run('swap', 'flood', 6)).map(formatPicture);
+  expect(pictures).toContainEqual(
+    expect.stringMatching(/front ◂ \[■+ crawler\] \[■ shop\] \[■+ crawler\]/),
+  );
+});
+
+it("the ownership graph has a line for each reference, which breaks when the owner's uid is gone", async () => {
+  await harness.open('controllers/garbage-collector');
+  const listLines = (frame: SimulationFrame) =>
+    listPanels(frame, 'tree')[0]!.cards.flatMap(({ name, parents }) =>
+      parents.map((owner) => `${owner.name} ${owner.isBroken ? '┆' : '│'} ${name}`),
+    );
+  expect(listLines(await runToEnd('background', 'again'))).toEqual([
+    'shop ┆ shop-set',
+    'shop-set │ pod-a',
+    'shop-set │ pod-b',
+    'shop ┆ prices',
+    'blog │ prices',
+  ]);
+  const settled = await runToEnd('background', 20);
+  expect(listLines(settled)).toEqual(['blog │ prices']);
+  expect(formatPicture(settled).match(/▼ owns/g)).toHaveLength(1);
+});
+
+describe('the table of Ingress rules', () => {
+  const router = 'addons/ingress-router';
+  const readResults = async (...script: string[]) =>
+    Object.fromEntries(listRows(await runToEnd(...script)).map((row) => [row[0], row.at(-1)]));
+
+  it('says why each rule wins or loses', async () => {
+    await harness.open(router);
+    expect(await readResults('mix')).toEqual({
+      pay: '✓ wins: Exact beats Prefix',
+      cart: '· loses: Prefix, not Exact',
+      front: '· loses: Prefix, not Exact',
+      pages: '· loses: less specific host',
+      rest: '· loses: less specific host',
+      help: "✗ path doesn't match",
+    });
+    expect(await readResults('delete', 'copy')).toMatchObject({
+      cart: '✓ wins: older Ingress',
+      'copy-6': '· loses: newer Ingress',
+      front: '· loses: shorter path',
+    });
+    const rows = (await run(10)).flatMap(listRows);
+    expect(rows).toContainEqual([
+      'pay',
+      'shop.example',
+      'Exact',
+      '/cart/pay',
+      "✗ host doesn't match",
+    ]);
+  });
+
+  it("doesn't invent a reason when the learner's router picks the wrong rule", async () => {
+    const reversed = readReference(router).replace(
+      'hostRank(b) - hostRank(a)',
+      'hostRank(a) - hostRank(b)',
+    );
+    await harness.open(router, { [router]: reversed });
+    expect(await readResults()).toMatchObject({ rest: '✓ wins', pay: '· loses, but should win' });
+  });
+});
