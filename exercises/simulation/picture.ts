@@ -6,7 +6,7 @@ export interface Span {
   readonly text: string;
   readonly tone: Tone;
   /** In a panel, draws a box around the text, because it stands for a thing such as a Pod. */
-  readonly isChip?: true;
+  readonly isChip?: boolean;
 }
 
 /** The contents of a table cell: one phrase or several. */

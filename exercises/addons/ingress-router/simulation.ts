@@ -1,4 +1,5 @@
 import { formatTime, seededRandom } from 'course/kit';
+import type { Rule, WebRequest } from '#exercise/addons/ingress-router';
 import {
   type Choice,
   createChoice,
@@ -8,7 +9,6 @@ import {
   type Simulation,
   t,
 } from '#simulation';
-import type { Rule, WebRequest } from '#exercise/addons/ingress-router';
 import { drawRules } from './simulation/draw-rules.ts';
 import {
   describeVerdicts,

@@ -1,5 +1,5 @@
-import { banner, Canvas, chip, type Drawing, type Span, span, t } from '#simulation';
 import type { WebRequest } from '#exercise/addons/ingress-router';
+import { banner, Canvas, chip, type Drawing, type Span, span, t } from '#simulation';
 import type { Verdict } from './judge-rules.ts';
 
 const styles = {

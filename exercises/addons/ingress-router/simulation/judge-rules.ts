@@ -1,6 +1,6 @@
 import { byAge } from 'course/kit';
-import { joinWithAnd, msg, t } from '#simulation';
 import type { Rule, WebRequest } from '#exercise/addons/ingress-router';
+import { joinWithAnd, msg, t } from '#simulation';
 
 /** The exports of the exercise's module that this simulation uses. */
 export interface RouterPart {

@@ -128,7 +128,8 @@ function buildConditionRow(type: string, { deployment, now }: RolloutSnapshot): 
     span(type, 'dim'),
     span(`${status}  ${reason}`, status === 'False' ? 'bad' : 'plain'),
   ];
-  if (type !== 'Progressing' || reason === 'NewReplicaSetAvailable' || paused) return row;
+  if (type !== 'Progressing' || status === 'False') return row;
+  if (reason === 'NewReplicaSetAvailable' || paused) return row;
   const elapsedSeconds = Math.round((now - parseTime(lastUpdateTime ?? '')) / 1000);
   return [
     ...row,
