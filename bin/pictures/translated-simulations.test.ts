@@ -22,6 +22,7 @@ const translatable = [
   'proxy/service-proxy',
   'apiserver/registry',
   'etcd/mvcc-store',
+  'etcd/raft-log-replication',
   storyId,
 ];
 /** Messages from Kubernetes and etcd, which stay English. */

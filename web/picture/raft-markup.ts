@@ -1,6 +1,7 @@
 import type { RaftMember, RaftMessage, RaftPanel } from '#simulation';
 import { type Markup, markup } from '../../text/index.ts';
-import { messageSymbols, raftRingMarkup, roleTones } from './raft-ring-markup.ts';
+import { t } from '../../text/messages.ts';
+import { messageSymbols, raftRingMarkup, roleNames, roleTones } from './raft-ring-markup.ts';
 
 const minLogColumns = 6;
 const maxMessageRows = 6;
@@ -14,10 +15,10 @@ export function raftMarkup(panel: RaftPanel): Markup {
   return markup`<div class="raft">
 ${raftRingMarkup(panel)}
 <table class="logs">
-<tr>${['node', 'term', 'vote', ...indexes].map((header) => markup`<th scope="col">${header}</th>`)}</tr>
+<tr>${[t('raft::node'), t('raft::term'), t('raft::vote'), ...indexes].map((header) => markup`<th scope="col">${header}</th>`)}</tr>
 ${panel.members.map((member) => memberRowMarkup(member, indexes))}
 </table>
-<p class="legend"><span><i class="log-entry committed"></i>committed entry</span> <span><i class="log-entry"></i>uncommitted</span> <span><i class="timer-key"></i>election timer</span></p>
+<p class="legend"><span><i class="log-entry committed"></i>${t('raft::committed entry')}</span> <span><i class="log-entry"></i>${t('raft::uncommitted')}</span> <span><i class="timer-key"></i>${t('raft::election timer')}</span></p>
 <ul class="in-flight">${messageListMarkup(panel.messages)}</ul>
 </div>`;
 }
@@ -29,9 +30,9 @@ function memberRowMarkup(
   const cells = indexes.map((index) => {
     const entry = log.find((each) => each.index === index);
     if (!entry) return markup`<td><span class="log-entry vacant"></span></td>`;
-    return markup`<td><span class="log-entry${index <= commit && ' committed'}${index === commit && ' last'}">${entry.text}</span>${index <= commit && markup`<span class="visually-hidden"> committed</span>`}</td>`;
+    return markup`<td><span class="log-entry${index <= commit && ' committed'}${index === commit && ' last'}">${entry.text}</span>${index <= commit && markup`<span class="visually-hidden"> ${t('raft::committed')}</span>`}</td>`;
   });
-  return markup`<tr><th scope="row" data-tone="${roleTones[role]}">${id}${role === 'leader' && ' ★'}${role === 'stopped' && ' ✗'}<span class="visually-hidden"> ${role}</span></th><td>${term}</td><td>${vote || '–'}</td>${cells}</tr>`;
+  return markup`<tr><th scope="row" data-tone="${roleTones[role]}">${id}${role === 'leader' && ' ★'}${role === 'stopped' && ' ✗'}<span class="visually-hidden"> ${t(roleNames[role])}</span></th><td>${term}</td><td>${vote || '–'}</td>${cells}</tr>`;
 }
 
 /** Lists the messages, with a single row for each broadcast. */
@@ -44,7 +45,7 @@ function messageListMarkup(messages: readonly RaftMessage[]): Markup[] {
   const hidden = groups.splice(maxMessageRows - 1).flat();
   return [
     ...groups.map(broadcastMarkup),
-    markup`<li data-tone="dim">and ${hidden.length} more</li>`,
+    markup`<li data-tone="dim">${t('raft::and {count} more', { count: hidden.length })}</li>`,
   ];
 }
 

@@ -8,7 +8,15 @@ import type {
   Tone,
 } from '#simulation';
 import { type Markup, markup } from '../../text/index.ts';
+import { msg, t } from '../../text/messages.ts';
 import { distance, type Point } from './route-arrow.ts';
+
+export const roleNames: Readonly<Record<RaftMember['role'], string>> = {
+  leader: msg('raft::leader'),
+  candidate: msg('raft::candidate'),
+  follower: msg('raft::follower'),
+  stopped: msg('raft::stopped'),
+};
 
 export const roleTones: Readonly<Record<RaftMember['role'], Tone>> = {
   leader: 'accent',
@@ -77,10 +85,10 @@ function memberMarkup(
 ): Markup {
   const ticks = elapsed ?? 0;
   return markup`<g class="member ${role}" data-tone="${roleTones[role]}" transform="translate(${x} ${y})">
-<circle class="dial" r="${radii.member - 2}"/>
+<circle class="dial" data-name="${id}" data-label="${t('raft::node {id}', { id })}" r="${radii.member - 2}"/>
 <circle class="timer" data-tone="${ticks < timeout.from ? 'dim' : 'warn'}" r="${radii.member - 2}" pathLength="1" style="stroke-dashoffset: ${Math.max(0, 1 - ticks / timeout.to)}"/>
 <circle class="face" r="${radii.member - 6}"/>
-<text y="-10">${role === 'leader' && '★ '}${id}</text><text y="5">${role}</text><text y="19">term ${term}</text>
+<text y="-10">${role === 'leader' && '★ '}${id}</text><text y="5">${t(roleNames[role])}</text><text y="19">${t('raft::term {term}', { term })}</text>
 </g>`;
 }
 

@@ -54,15 +54,12 @@ describeInBrowsers((context) => {
     await visitor.expectText('.results a[href$="etcd/mvcc-store"]:lang(zh)').toMatch(/\p{sc=Han}/u);
   });
 
-  inChromium.each([
-    ['etcd/mvcc-store', 'zh-CN'],
-    ['etcd/raft-log-replication', 'en'],
-  ])('the simulation %s has a Chinese title and is narrated in %s', async (id, language) => {
-    const visitor = await context.visit('narrated', `zh-CN/workbench.html#simulation/${id}`);
+  inChromium('a simulation has a Chinese title, picture and narration', async () => {
+    const address = 'zh-CN/workbench.html#simulation/etcd/raft-log-replication';
+    const visitor = await context.visit('narrated', address);
     await visitor.expectText('.simulation-intro strong').toMatch(/\p{sc=Han}/u);
-    await visitor
-      .expectText(`.simulation-now p:lang(${language})`)
-      .toMatch(language === 'en' ? /^\P{sc=Han}+$/u : /。$/);
+    await visitor.expectText('.simulation-picture .legend').toContain('选举计时器');
+    await visitor.expectText('.simulation-now p:lang(zh-CN)').toMatch(/。$/);
   });
 
   inChromium(

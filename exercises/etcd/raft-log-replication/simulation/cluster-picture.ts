@@ -1,10 +1,13 @@
 import {
   Canvas,
+  clipText,
   type Line,
+  msg,
   type RaftMember,
   type RaftMessage,
   type RaftPanel,
   type Tone,
+  t,
 } from '#simulation';
 
 /** The column positions in the table of nodes. */
@@ -14,11 +17,11 @@ const cellWidth = 4;
 const messageRows = 6;
 const linkWidth = 8;
 
-const roles: Readonly<Record<RaftMember['role'], readonly [symbol: string, tone: Tone]>> = {
-  leader: ['★', 'accent'],
-  candidate: ['?', 'warn'],
-  follower: ['·', 'plain'],
-  stopped: ['✗', 'bad'],
+const roles: Readonly<Record<RaftMember['role'], [symbol: string, name: string, tone: Tone]>> = {
+  leader: ['★', msg('raft::leader'), 'accent'],
+  candidate: ['?', msg('raft::candidate'), 'warn'],
+  follower: ['·', msg('raft::follower'), 'plain'],
+  stopped: ['✗', msg('raft::stopped'), 'bad'],
 };
 
 /** Draws the nodes with their logs aligned by index, and the messages in flight. */
@@ -34,11 +37,11 @@ export function drawRaftCluster({ members, messages, indexes }: RaftPanel): Line
 }
 
 function drawHeader(canvas: Canvas, indexes: readonly number[]): void {
-  canvas.put(column.id, 0, 'node', 'dim');
-  canvas.put(column.term, 0, 'term', 'dim');
-  canvas.put(column.vote, 0, 'vote', 'dim');
-  canvas.put(column.quiet, 0, 'quiet', 'dim');
-  if (indexes.length === 0) canvas.put(column.log, 0, 'log', 'dim');
+  canvas.put(column.id, 0, t('raft::node'), 'dim');
+  canvas.put(column.term, 0, t('raft::term'), 'dim');
+  canvas.put(column.vote, 0, t('raft::vote'), 'dim');
+  canvas.put(column.quiet, 0, t('raft::quiet'), 'dim');
+  if (indexes.length === 0) canvas.put(column.log, 0, t('raft::log'), 'dim');
   for (const [offset, index] of indexes.entries())
     canvas.put(column.log + offset * cellWidth, 0, String(index), 'dim');
 }
@@ -49,10 +52,10 @@ function drawNode(
   row: number,
 ): void {
   const isRunning = role !== 'stopped';
-  const [symbol, tone] = roles[role];
+  const [symbol, name, tone] = roles[role];
   canvas.put(column.id, row, String(id), isRunning ? 'strong' : 'dim');
   canvas.put(column.symbol, row, symbol, tone);
-  canvas.put(column.role, row, role, tone);
+  canvas.put(column.role, row, t(name), tone);
   canvas.put(column.term, row, String(term), isRunning ? 'plain' : 'dim');
   canvas.put(column.vote, row, vote > 0 ? String(vote) : '-', 'dim');
   canvas.put(column.quiet, row, String(elapsed ?? '-'), 'dim');
@@ -80,8 +83,9 @@ function drawMessages(canvas: Canvas, messages: readonly RaftMessage[], top: num
     const left = index % 2 === 0 ? 1 : 40;
     drawMessage(canvas, message, left, top + Math.floor(index / 2));
   }
-  if (shown.length < messages.length)
-    canvas.put(40, top + messageRows - 1, `and ${messages.length - shown.length} more`, 'dim');
+  const count = messages.length - shown.length;
+  if (count > 0)
+    canvas.put(40, top + messageRows - 1, t('raft::and {count} more', { count }), 'dim');
 }
 
 /**
@@ -99,5 +103,5 @@ function drawMessage(
   if (isCut) canvas.put(left + 2 + linkWidth - 2, row, '╳', 'bad');
   canvas.put(left + 2 + arrowOffset, row, '▶', 'accent');
   canvas.put(left + 3 + linkWidth, row, String(to), 'strong');
-  canvas.put(left + 5 + linkWidth, row, `${label}`.slice(0, 23), isCut ? 'dim' : 'plain');
+  canvas.put(left + 5 + linkWidth, row, clipText(label, 23), isCut ? 'dim' : 'plain');
 }

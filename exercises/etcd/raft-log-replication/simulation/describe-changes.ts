@@ -1,4 +1,5 @@
 import type { Entry } from 'course/kit';
+import { joinItems, plural, t } from '#simulation';
 import type { PeerView } from './peer.ts';
 
 /** Sentences that describe how the nodes changed between two snapshots. */
@@ -31,53 +32,76 @@ export function describeChanges(
 }
 
 function describeRoleChange(previous: PeerView, current: PeerView): string[] {
-  const { id, role, term } = current;
+  const { id, role, term, leader } = current;
+  const values = { id, term, leader, previous: previous.term };
   if (role === 'candidate' && (previous.role !== 'candidate' || previous.term !== term))
     return [
       previous.role === 'candidate'
-        ? `Node ${id} didn't win a majority in time, so it tries again in term ${term}.`
-        : `Node ${id} hasn't heard from a leader in time, so it becomes a candidate in term ${term} and votes for itself.`,
+        ? t("Node {id} didn't win a majority in time, so it tries again in term {term}.", values)
+        : t(
+            "Node {id} hasn't heard from a leader in time, so it becomes a candidate in term {term} and votes for itself.",
+            values,
+          ),
     ];
   if (role === 'leader' && (previous.role !== 'leader' || previous.term !== term))
-    return [`Node ${id} wins a majority of the votes and becomes the leader of term ${term}.`];
+    return [
+      t('Node {id} wins a majority of the votes and becomes the leader of term {term}.', values),
+    ];
   if (previous.role === 'leader' && role === 'follower')
-    return [`Node ${id}, the leader of term ${previous.term}, sees term ${term} and steps down.`];
+    return [
+      t('Node {id}, the leader of term {previous}, sees term {term} and steps down.', values),
+    ];
   if (previous.role === 'candidate' && role === 'follower')
     return [
-      current.leader > 0
-        ? `Node ${id} gives up, because node ${current.leader} is the leader of term ${term}.`
-        : `Node ${id} gives up, because another node is already in term ${term}.`,
+      leader > 0
+        ? t('Node {id} gives up, because node {leader} is the leader of term {term}.', values)
+        : t('Node {id} gives up, because another node is already in term {term}.', values),
     ];
-  if (current.leader !== previous.leader && current.leader > 0)
-    return [`Node ${id} follows node ${current.leader} in term ${term}.`];
+  if (leader !== previous.leader && leader > 0)
+    return [t('Node {id} follows node {leader} in term {term}.', values)];
   return [];
 }
 
 function describeLogChange(previous: PeerView, current: PeerView): string[] {
   const discarded = previous.log.filter((entry, index) => !isSameEntry(entry, current.log[index]));
   if (discarded.length === 0) return [];
-  const labels = discarded.map(
-    ({ index, term, data }) => `entry ${index} (term ${term}${data === '' ? '' : `, "${data}"`})`,
+  const labels = discarded.map(({ index, term, data }) =>
+    data === ''
+      ? t('entry {index} (term {term})', { index, term })
+      : t('entry {index} (term {term}, "{data}")', { index, term, data }),
   );
   return [
-    `Node ${current.id} discards ${labels.join(', ')}, because the leader's log differs there. ${discarded.length === 1 ? 'It was' : 'They were'} never committed.`,
+    plural(
+      "Node {id} discards {entries}, because the leader's log differs there. It was never committed.",
+      "Node {id} discards {entries}, because the leader's log differs there. They were never committed.",
+      discarded.length,
+      { id: current.id, entries: joinItems(labels) },
+    ),
   ];
 }
 
 function describeCommit(previous: PeerView, current: PeerView): string[] {
   if (current.commit <= previous.commit) return [];
   const entries = current.log.slice(previous.commit, current.commit);
-  const labels = entries.map(({ index, data }) => `${index}${quoteData(data)}`).join(', ');
-  const noun = entries.length === 1 ? 'entry' : 'entries';
+  const labels = entries.map(({ index, data }) =>
+    data === '' ? `${index}` : `${index} "${data}"`,
+  );
+  const values = { id: current.id, entries: joinItems(labels) };
   return [
     current.role === 'leader'
-      ? `A majority has ${noun} ${labels}, so node ${current.id} commits.`
-      : `Node ${current.id} learns that ${noun} ${labels} ${entries.length === 1 ? 'is' : 'are'} committed.`,
+      ? plural(
+          'A majority has entry {entries}, so node {id} commits.',
+          'A majority has entries {entries}, so node {id} commits.',
+          entries.length,
+          values,
+        )
+      : plural(
+          'Node {id} learns that entry {entries} is committed.',
+          'Node {id} learns that entries {entries} are committed.',
+          entries.length,
+          values,
+        ),
   ];
-}
-
-function quoteData(data: string): string {
-  return data === '' ? '' : ` "${data}"`;
 }
 
 function isSameEntry(a: Entry, b: Entry | undefined): boolean {

@@ -1,5 +1,6 @@
-import { type Message, nameOf, type Trace, type TracedEvent } from 'course/kit';
-import { formatList } from '#simulation';
+import type { Message, Trace, TracedEvent } from 'course/kit';
+import { t } from '#simulation';
+import { describeLost, describeSent, formatNodes } from './describe-messages.ts';
 
 /**
  * New trace events and their narration. `before` covers external events and lost messages, and
@@ -17,24 +18,36 @@ export interface TraceNarration {
  */
 export function narrateTrace(startIndex: number, trace: Trace): TraceNarration {
   const events = trace.events.slice(startIndex);
-  const sent = trace.sentences(startIndex, isNotableSend).map(stripTickPrefix);
   return {
     events,
-    before: [
-      ...trace.sentences(startIndex, isExternalEvent).map(stripTickPrefix),
-      ...describeLostMessages(events),
-    ],
-    after: [...new Set(sent)],
+    before: [...events.flatMap(describeExternalEvent), ...describeLostMessages(events)],
+    after: [...new Set(describeSentMessages(events))],
   };
 }
 
-function isExternalEvent({ what }: TracedEvent): boolean {
-  return what !== 'arrived' && what !== 'sent' && what !== 'lost';
-}
-
-/** Heartbeat responses are left out, because they only say that the node is alive. */
-function isNotableSend(event: TracedEvent): boolean {
-  return event.what === 'sent' && event.message.type !== 'MsgHeartbeatResp';
+function describeExternalEvent(event: TracedEvent): string[] {
+  switch (event.what) {
+    case 'started':
+      return [t('raft::Node {id} starts.', { id: event.node })];
+    case 'stopped':
+      return [t('raft::Node {id} stops.', { id: event.node })];
+    case 'proposed':
+      return [t('"{data}" is proposed to node {id}.', { data: event.data, id: event.node })];
+    case 'cut':
+      return [t('The link between {nodes} is cut.', { nodes: formatNodes(event.link) })];
+    case 'mended':
+      return [t('The link between {nodes} works again.', { nodes: formatNodes(event.link) })];
+    case 'parted':
+      return [
+        t('The network is partitioned: {groups}.', {
+          groups: event.groups.map(formatNodes).join(' | '),
+        }),
+      ];
+    case 'whole':
+      return [t('raft::The network is healed.')];
+    default:
+      return [];
+  }
 }
 
 /** Describes the lost messages, with one sentence per cause. */
@@ -43,20 +56,22 @@ function describeLostMessages(events: readonly TracedEvent[]): string[] {
   for (const event of events)
     if (event.what === 'lost')
       messages.set(event.why, [...(messages.get(event.why) ?? []), event.message]);
-  return [...messages].map(([why, lost]) => {
-    const nodes = [...new Set(lost.map(({ to }) => to))].sort().map(String);
-    const to = `${nodes.length === 1 ? 'node' : 'nodes'} ${formatList(nodes)}`;
-    return lost.length === 1
-      ? `${capitalize(nameOf(lost[0]!))} to ${to} doesn't arrive: ${why}.`
-      : `${lost.length} messages to ${to} don't arrive: ${nodes.length > 1 ? why.replace('the node is', 'the nodes are') : why}.`;
-  });
+  return [...messages].map(([why, lost]) => describeLost(lost, why));
 }
 
-/** Removes the "Tick N:" prefix, which is redundant because each step is one tick. */
-function stripTickPrefix(sentence: string): string {
-  return capitalize(sentence.replace(/^Tick \d+: /, ''));
-}
-
-function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
+/** Describes the sent messages, with one sentence per broadcast. */
+function describeSentMessages(events: readonly TracedEvent[]): string[] {
+  const broadcasts: { message: Message; key: string; receivers: number[] }[] = [];
+  for (const event of events) {
+    if (event.what !== 'sent') continue;
+    const { message } = event;
+    const sentence = describeSent(message, []);
+    if (sentence === null) continue;
+    const key = `${event.tick} ${sentence}`;
+    const last = broadcasts.at(-1);
+    if (last?.key === key && !last.receivers.includes(message.to))
+      last.receivers.push(message.to);
+    else broadcasts.push({ message, key, receivers: [message.to] });
+  }
+  return broadcasts.map(({ message, receivers }) => describeSent(message, receivers)!);
 }

@@ -1,5 +1,5 @@
 import type { Cluster, Entry, Message } from 'course/kit';
-import type { RaftMember, RaftMessage, RaftPanel } from '#simulation';
+import { plural, type RaftMember, type RaftMessage, type RaftPanel, t } from '#simulation';
 import type { ElectionTimers } from './election-timers.ts';
 import { type Peer, type PeerView, timing } from './peer.ts';
 
@@ -22,7 +22,10 @@ export function buildRaftPanel(
       id,
       ...link(message.from, message.to),
       type: classifyMessage(message),
-      label: abbreviateMessage(message),
+      label: t('raft::{message} t{term}', {
+        message: abbreviateMessage(message),
+        term: message.term,
+      }),
       progress: (trace.tick - sentAt) / Math.max(1, arrivesAt - sentAt),
     })),
     indexes: Array.from({ length: lastIndex - firstIndex + 1 }, (_, i) => firstIndex + i),
@@ -57,26 +60,28 @@ function classifyMessage(message: Message): RaftMessage['type'] {
 }
 
 function abbreviateMessage(message: Message): string {
-  const term = `t${message.term}`;
   switch (message.type) {
     case 'MsgVote':
-      return `vote for me? ${term}`;
+      return t('vote for me?');
     case 'MsgVoteResp':
-      return `${message.reject ? 'no' : 'yes, my vote'} ${term}`;
+      return message.reject ? t('vote::no') : t('yes, my vote');
     case 'MsgHeartbeat':
-      return `heartbeat ${term}`;
+      return t('raft::heartbeat');
     case 'MsgHeartbeatResp':
-      return `I'm here ${term}`;
+      return t("raft::I'm here");
     case 'MsgApp':
-      return `${formatEntries(message.entries)} ${term}`;
+      return formatEntries(message.entries);
     case 'MsgAppResp':
-      return message.reject ? `no: doesn't match ${term}` : `I have up to ${message.index} ${term}`;
+      return message.reject
+        ? t("raft::no: doesn't match")
+        : t('I have up to {index}', { index: message.index });
   }
 }
 
 function formatEntries(list: readonly Entry[]): string {
   const [first] = list;
   const last = list.at(-1);
-  if (!first || !last) return 'nothing new';
-  return first === last ? `entry ${first.index}` : `entries ${first.index}-${last.index}`;
+  if (!first || !last) return t('raft::nothing new');
+  const entries = first === last ? first.index : `${first.index}-${last.index}`;
+  return plural('raft::entry {entries}', 'raft::entries {entries}', list.length, { entries });
 }

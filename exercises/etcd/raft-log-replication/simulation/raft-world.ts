@@ -1,5 +1,5 @@
 import { type Random, seededRandom } from 'course/kit';
-import { type Choice, type Frame, pluralize, type SimulationRun } from '#simulation';
+import { type Choice, type Frame, plural, type SimulationRun, t } from '#simulation';
 import { listChoices } from './choices.ts';
 import { drawRaftCluster } from './cluster-picture.ts';
 import { describeChanges } from './describe-changes.ts';
@@ -59,7 +59,9 @@ export class RaftWorld implements SimulationRun {
     this.isManual = true;
     this.applyChoice(id);
     if (isFirstChoice && this.isManual)
-      this.narration.push('From now on, nodes no longer crash at random. You decide what happens.');
+      this.narration.push(
+        t('From now on, nodes no longer crash at random. You decide what happens.'),
+      );
   }
 
   frame(): Frame {
@@ -82,10 +84,23 @@ export class RaftWorld implements SimulationRun {
     for (let tick = 0; tick < timing.electionTick - 2; tick++) nodes.tick();
     this.electionTimers.advanceTo(nodes.trace.tick);
     this.views = this.cluster.views();
-    this.narration = [
-      `${size === 3 ? 'Three' : 'Five'} nodes start with empty logs in term 0. They have been waiting for a leader for ${nodes.trace.tick} ticks.`,
-      `${size === 3 ? 'Two' : 'Three'} of them make a majority.`,
-    ];
+    const ticks = nodes.trace.tick;
+    this.narration =
+      size === 3
+        ? [
+            t(
+              'Three nodes start with empty logs in term 0. They have been waiting for a leader for {ticks} ticks.',
+              { ticks },
+            ),
+            t('Two of them make a majority.'),
+          ]
+        : [
+            t(
+              'Five nodes start with empty logs in term 0. They have been waiting for a leader for {ticks} ticks.',
+              { ticks },
+            ),
+            t('Three of them make a majority.'),
+          ];
   }
 
   private applyChoice(id: string): void {
@@ -96,18 +111,23 @@ export class RaftWorld implements SimulationRun {
       case 'five':
         this.reset(verb === 'three' ? 3 : 5);
         break;
-      case 'hold': {
-        const delayed = pluralize(this.cluster.delayMessages(node), 'message');
-        this.narration = [`${delayed} from node ${node} will arrive ${delayTicks} ticks late.`];
+      case 'hold':
+        this.narration = [
+          plural(
+            '{count} message from node {id} will arrive {ticks} ticks late.',
+            '{count} messages from node {id} will arrive {ticks} ticks late.',
+            this.cluster.delayMessages(node),
+            { id: node, ticks: delayTicks },
+          ),
+        ];
         break;
-      }
       case 'storm':
       case 'calm':
         this.cluster.setLossy(verb === 'storm');
         this.narration = [
           verb === 'storm'
-            ? 'From now on, one in three messages is dropped.'
-            : 'Messages are no longer dropped at random.',
+            ? t('From now on, one in three messages is dropped.')
+            : t('Messages are no longer dropped at random.'),
         ];
         break;
       default:
@@ -149,11 +169,20 @@ export class RaftWorld implements SimulationRun {
   private describeIdle(): string {
     const { length } = this.cluster.nodes.network.flights;
     if (length > 0)
-      return `No node sends anything new. ${pluralize(length, 'message')} ${length === 1 ? 'is' : 'are'} still in flight.`;
-    if (findLeaders(this.views).length > 0) return 'No node sends anything.';
+      return plural(
+        'No node sends anything new. {count} message is still in flight.',
+        'No node sends anything new. {count} messages are still in flight.',
+        length,
+      );
+    if (findLeaders(this.views).length > 0) return t('No node sends anything.');
     const maxWait = Math.max(...this.views.map(({ id }) => this.electionTimers.elapsed(id)));
     const { electionTick } = timing;
-    return `There's no leader, and no node sends anything. The longest wait so far is ${pluralize(maxWait, 'tick')}. After ${electionTick} to ${2 * electionTick - 1} ticks, a node asks for votes.`;
+    return plural(
+      "There's no leader, and no node sends anything. The longest wait so far is {count} tick. After {min} to {max} ticks, a node asks for votes.",
+      "There's no leader, and no node sends anything. The longest wait so far is {count} ticks. After {min} to {max} ticks, a node asks for votes.",
+      maxWait,
+      { min: electionTick, max: 2 * electionTick - 1 },
+    );
   }
 
   private crashOrRestartRandomly(): void {
