@@ -103,11 +103,12 @@ function describeUnavailableChoice(id: string, choice: Choice | undefined): stri
     : t("There's no choice named {id} right now.", { id });
 }
 
-function sanitizeChoice({ id, label, why }: Choice): Choice {
+function sanitizeChoice({ id, label, why, target }: Choice): Choice {
   return {
     id,
     label: sanitizeSentence(label),
     ...(why !== undefined && { why: sanitizeSentence(why) }),
+    ...(target !== undefined && { target: sanitizeSentence(target) }),
   };
 }
 

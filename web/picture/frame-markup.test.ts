@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { type Frame, type Panel, span } from '#simulation';
+import { type Choice, type Frame, type Panel, span } from '#simulation';
 import { captureFrame, createFailureFrame } from '../../grader/simulation/simulation-frame.ts';
+import { markup } from '../../text/index.ts';
 import { frameMarkup } from './frame-markup.ts';
 
 const text = '<img>\u001b';
@@ -39,11 +40,11 @@ const panels: Panel[] = [
   },
 ];
 
-function capture(frame: Partial<Frame>) {
+function capture(frame: Partial<Frame>, choices: Choice[] = []) {
   return captureFrame({
     step() {},
     choose() {},
-    choices: () => [],
+    choices: () => choices,
     frame: () => ({ sentences: [], picture: [], ...frame }),
   });
 }
@@ -58,6 +59,16 @@ it.each(panels)("sanitizes and escapes the learner's text in a $kind panel", (pa
 it("keeps the drawing when the learner's code fails", () => {
   const frame = capture({ panels });
   expect(frameMarkup(createFailureFrame(frame, ['It threw.']))).toEqual(frameMarkup(frame));
+});
+
+it("sanitizes a choice's target like the name that it refers to", () => {
+  const frame = capture({ panels }, [{ id: 'stop', label: 'stop it', target: text }]);
+  const { target } = frame.choices[0]!;
+  expect(target).not.toBe(text);
+  for (const panel of frame.panels!.filter(({ kind }) => /cards|table|timeline/.test(kind)))
+    expect(frameMarkup({ ...frame, panels: [panel] }).text).toContain(
+      markup`data-name="${target!}"`.text,
+    );
 });
 
 it('sizes character art by its widest line, and gives each symbol a cell', () => {

@@ -13,7 +13,11 @@ export class FrameView {
   #width = 0;
   #heights: number[] = [];
 
-  constructor(host: HTMLElement) {
+  /** `onLayout` is called after every change or resize, while nothing is being animated. */
+  constructor(
+    host: HTMLElement,
+    private readonly onLayout?: () => void,
+  ) {
     this.#stage = new Stage(host, (picture) => this.#holdHeights(picture));
   }
 
@@ -28,6 +32,7 @@ export class FrameView {
     const sections = [...picture.children].filter((child) => child instanceof HTMLElement);
     for (const [i, { style }] of sections.entries())
       style.minHeight = this.#heights[i] ? `${this.#heights[i]}px` : '';
+    this.onLayout?.();
     this.#heights = sections.map((section) => section.getBoundingClientRect().height);
   }
 }

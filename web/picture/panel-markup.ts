@@ -29,7 +29,7 @@ export function panelMarkup(panel: Panel): Markup {
 }
 
 function cardMarkup({ name, facts, tone = 'plain' }: Card): Markup {
-  return markup`<li data-tone="${tone}"><b>${name}</b> ${facts.map(factMarkup)}</li>`;
+  return markup`<li data-tone="${tone}" data-name="${name}"><b>${name}</b> ${facts.map(factMarkup)}</li>`;
 }
 
 function stepsMarkup({ steps, capacity = 0 }: StepsPanel): Markup {
@@ -61,7 +61,8 @@ function rowMarkup(row: readonly Cell[], columns: number, scope: 'col' | 'row'):
       ? markup`<th scope="${scope}" colspan="${colspan}">${facts}</th>`
       : markup`<td colspan="${colspan}">${facts}</td>`;
   });
-  return markup`<tr>${cells}</tr>`;
+  const name = scope === 'row' && toSpans(row[0] ?? [])[0]?.text;
+  return markup`<tr${name ? markup` data-name="${name}"` : null}>${cells}</tr>`;
 }
 
 function factMarkup({ text, tone }: Span): Markup | null {

@@ -74,7 +74,7 @@ ${controls ? [unscheduledRow, nodesRow] : [nodesRow, unscheduledRow]}
 
 function partMarkup(part: PartPicture, label: Markup | null, { call }: Context): Markup {
   const { name, items = [], note, isWrong, mine } = part;
-  return markup`<li class="${classes('part', mine && 'mine', getCallRole(name, call))}">
+  return markup`<li class="${classes('part', mine && 'mine', getCallRole(name, call))}" data-name="${name}">
 <b>${translateName(name)}${mine === true && !part.nameSaysMine && markup` <small>${t('your code')}</small>`}</b>
 <span>${label}${items.map(itemMarkup)}${note ? noteMarkup(note, isWrong) : null}</span>
 </li>`;
@@ -110,7 +110,7 @@ function nodeMarkup(node: NodePicture, context: Context): Markup {
   );
   const note = joinClauses([...problems, node.note]);
   const isWrong = node.isWrong || problems.length > 0;
-  return markup`<li class="${classes('node', isWrong && 'wrong', !isOn && 'off', getCallRole(name, call))}">
+  return markup`<li class="${classes('node', isWrong && 'wrong', !isOn && 'off', getCallRole(name, call))}" data-name="${name}">
 <p><b>${name}</b>${controls ? markup`<button type="button" role="switch" aria-checked="${String(isOn)}" aria-label="${name}" data-node="${name}"></button>` : null}</p>
 ${load ? markup`<p class="load">${barMarkup(load.used / load.capacity)}${load.used}/${load.capacity} ${load.unit}</p>` : null}
 ${podsMarkup(node.pods, context)}
@@ -127,7 +127,7 @@ function podMarkup(pod: PodPicture, { call, controls, maxRequests }: Context): M
   const { symbol, label } = podSymbols[state];
   const [, prefix = '', suffix = ''] = /^(.*-)?(.*)$/.exec(shortName(name)) ?? [];
   const content = markup`<i aria-hidden="true">${symbol}</i><span class="name"><span>${prefix}</span>${suffix}</span><span class="visually-hidden"> ${t(label)}</span>`;
-  return markup`<li class="${classes('pod', state, mine && 'mine', getCallRole(name, call))}" data-key="pod-${name}">
+  return markup`<li class="${classes('pod', state, mine && 'mine', getCallRole(name, call))}" data-key="pod-${name}" data-name="${name}">
 ${controls ? markup`<button type="button" data-pod="${name}" title="${t('Delete {pod}', { pod: shortName(name) })}"><span class="visually-hidden">${t('Delete: ')}</span>${content}</button>` : markup`<span>${content}</span>`}
 ${note ? markup`<small>${note}</small>` : null}
 ${requests !== undefined && markup`<small class="load">${barMarkup(requests / maxRequests)}${requests}<span class="visually-hidden"> ${t('legend::requests')}</span></small>`}

@@ -27,7 +27,7 @@ function trackMarkup({ label, bars = [], events = [], cursor }: Track, range: In
       ({ from, to, tone }) =>
         markup`<i class="interval" data-tone="${tone}" style="--at: ${toShare(from, range)}; --to: ${toShare(to, range)}"></i>`,
     );
-  return markup`<b data-tone="${label.tone}">${label.text}</b>
+  return markup`<b data-tone="${label.tone}" data-name="${label.text}">${label.text}</b>
 <div class="track">${intervals}${markersMarkup(events, range)}${cursor ? cursorMarkup(cursor, range) : null}</div>`;
 }
 

@@ -32,7 +32,8 @@ export async function prepareSimulations(
   return simulations;
 }
 
-async function prepareSimulation(
+/** Compiles one simulation's reference solutions, and computes its first frame. */
+export async function prepareSimulation(
   id: string,
   catalog: readonly Exercise[],
 ): Promise<PreparedSimulation> {

@@ -49,7 +49,7 @@ export function mountSimulation(
   { id, open, learnerParts = [], signal }: MountOptions,
 ): void {
   if (signal?.aborted) return;
-  const view = new SimulationView(host);
+  const view = new SimulationView(host, signal);
   const openAndSetLanguage = async (): Promise<SimulationPlayer> => {
     const player = await open();
     // The player has just fetched the messages, so they come from the cache.
@@ -65,12 +65,15 @@ export function mountSimulation(
 
 function connectControls(view: SimulationView, playback: Playback, signal?: AbortSignal): void {
   const onClick = ({ target }: Event): void => {
-    const button = (target as Element).closest<HTMLButtonElement>('.simulation-controls button');
+    const button = (target as Element).closest<HTMLButtonElement>('button[name], [popovertarget]');
     if (!button) return;
     const { name, value, title } = button;
-    if (button.matches(':not([aria-disabled=true])'))
+    // A menu's choices must not change while the reader is picking one.
+    if (button.matches('[popovertarget]')) playback.run(pauseRun);
+    else if (button.matches(':not([aria-disabled=true])')) {
+      view.targets.closeMenu();
       playback.run((state) => commands[name]!(state, value));
-    else if (name === 'choose' && title) {
+    } else if (name === 'choose' && title) {
       playback.run(pauseRun);
       view.explainUnavailable(title);
     }

@@ -1,5 +1,4 @@
 // The player's HTML. It needs no DOM, so the build can render a lesson's first frame with it.
-import type { Choice } from '#simulation';
 import {
   canStep,
   getChosenLabel,
@@ -11,6 +10,7 @@ import {
 import { type Markup, markup, originalLanguage } from '../../text/index.ts';
 import { joinSentences, msg, t } from '../../text/messages.ts';
 import { frameMarkup } from '../picture/frame-markup.ts';
+import { choiceListMarkup, hintMarkup } from './choices-markup.ts';
 
 const buttonLabels = {
   reset: msg('Reset'),
@@ -43,6 +43,8 @@ export function simulationMarkup(state: SimulationState, language: string): Mark
 <div class="simulation-intro">${introMarkup(state)}</div>
 <div class="simulation-stage">
 <div class="simulation-picture" lang="${language}">${frame && frameMarkup(frame)}</div>
+<div class="simulation-hint">${hintMarkup(state)}</div>
+<div class="simulation-targets"></div>
 <div class="simulation-log" role="group" tabindex="0" aria-label="${t('What happened')}"><div class="simulation-history"></div><div class="simulation-now" aria-live="polite" aria-atomic="true">${entryMarkup(state, 0, language)}</div></div>
 </div>
 <div class="simulation-controls">${controlsMarkup(state, language)}</div>
@@ -100,7 +102,7 @@ export function controlsMarkup(state: SimulationState, language: string): Markup
     hasChoices &&
       markup`<button type="button" name="newRun" title="${t('Start over with different random events')}" aria-disabled="${String(state.isStarting)}">${t('New run')}</button>`,
   ]}</div>
-<div class="simulation-choices" lang="${language}" tabindex="-1">${choices.map((choice) => choiceMarkup(choice, canAdvance))}</div>`;
+${choiceListMarkup(state, canAdvance, language)}`;
 }
 
 function speedMarkup({ pace }: SimulationState): Markup {
@@ -108,8 +110,4 @@ function speedMarkup({ pace }: SimulationState): Markup {
     (speed, index) => markup`<option${index === pace && ' selected'}>${t(speed)}</option>`,
   );
   return markup`<label>${t('Speed')} <select autocomplete="off">${options}</select></label>`;
-}
-
-function choiceMarkup({ id, label, why }: Choice, canAdvance: boolean): Markup {
-  return markup`<button type="button" name="choose" value="${id}" aria-disabled="${String(!canAdvance || why !== undefined)}"${why !== undefined && markup` title="${why}"`}>${label}</button>`;
 }

@@ -2,6 +2,7 @@
 import morphdom from 'morphdom';
 import type { SimulationFrame } from '../../grader/index.ts';
 import {
+  canStep,
   countPending,
   createSimulationState,
   getCurrentMoment,
@@ -11,6 +12,7 @@ import {
 import { type Markup, markup, originalLanguage } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { FrameView } from '../picture/frame-view.ts';
+import { hintMarkup } from './choices-markup.ts';
 import { keepInPlace } from './keep-in-place.ts';
 import {
   controlsMarkup,
@@ -19,8 +21,18 @@ import {
   introMarkup,
   simulationMarkup,
 } from './simulation-markup.ts';
+import { TargetLayer } from './target-layer.ts';
 
-type Part = 'intro' | 'stage' | 'picture' | 'log' | 'history' | 'now' | 'controls';
+type Part =
+  | 'intro'
+  | 'stage'
+  | 'picture'
+  | 'hint'
+  | 'targets'
+  | 'log'
+  | 'history'
+  | 'now'
+  | 'controls';
 
 /** How much of the window a long narration may fill, together with the picture. */
 const maxStageShare = 0.72;
@@ -28,16 +40,18 @@ const maxStageShare = 0.72;
 /** Keeps a player's HTML up to date with its state. */
 export class SimulationView {
   readonly root: HTMLElement;
+  readonly targets: TargetLayer;
   readonly #picture: FrameView;
   #frame: SimulationFrame | undefined;
   #stageWidth = 0;
   #language: string = originalLanguage;
 
-  constructor(host: HTMLElement) {
+  constructor(host: HTMLElement, signal?: AbortSignal) {
     if (!host.firstElementChild)
       host.innerHTML = simulationMarkup(createSimulationState(''), this.#language).text;
     this.root = host.querySelector('.simulation')!;
-    this.#picture = new FrameView(this.#get('picture'));
+    this.targets = new TargetLayer(this.#get('targets'), this.#get('picture'), signal);
+    this.#picture = new FrameView(this.#get('picture'), () => this.targets.update(this.#language));
   }
 
   /** Sets the language that the simulation's own text is marked with. */
@@ -53,11 +67,15 @@ export class SimulationView {
     if (state.isStarting) return;
     // A screen reader can't keep up with autoplay.
     this.#get('now').setAttribute('aria-live', state.running ? 'off' : 'polite');
-    this.#showControls(state);
+    const focused = this.root.querySelector<HTMLElement>(':focus');
+    this.#update('controls', controlsMarkup(state, this.#language));
     const frame = getCurrentMoment(state);
-    if (hasFailed || !frame || frame === this.#frame) return;
-    if (this.#frame) keepInPlace(this.#get('controls'), () => this.#showFrame(frame, state));
-    else this.#showFrame(frame, state);
+    if (!hasFailed && frame && frame !== this.#frame) {
+      const inUse = this.#get(this.#get('targets').contains(focused) ? 'picture' : 'controls');
+      if (this.#frame) keepInPlace(inUse, () => this.#showFrame(frame, state));
+      else this.#showFrame(frame, state);
+    }
+    if (focused && focused !== document.activeElement) this.#restoreFocus(focused);
   }
 
   /** Adds a note to the narration that says why a choice is unavailable. */
@@ -68,20 +86,18 @@ export class SimulationView {
     this.#get('now').lastElementChild!.scrollIntoView({ block: 'nearest' });
   }
 
-  #showControls(state: SimulationState): void {
-    const controls = this.#get('controls');
-    const focused = controls.querySelector(':focus');
-    this.#update('controls', controlsMarkup(state, this.#language));
-    if (focused && focused !== document.activeElement)
-      controls
-        .querySelector<HTMLElement>('[name=step], [name=retry]')!
-        .focus({ preventScroll: true });
+  /** An element loses the focus when it's moved or removed. */
+  #restoreFocus(focused: HTMLElement): void {
+    const fallback = this.root.querySelector<HTMLElement>('[name=step], [name=retry]')!;
+    (focused.isConnected ? focused : fallback).focus({ preventScroll: true });
   }
 
   #showFrame(frame: SimulationFrame, state: SimulationState): void {
     this.#frame = frame;
     const cluster = markedCluster(frame, state.learnerParts);
     this.#update('intro', introMarkup(state));
+    this.#update('hint', hintMarkup(state));
+    this.targets.choices = canStep(state) ? frame.choices : [];
     this.#picture.show({ ...frame, ...(cluster && { cluster }) });
     this.#showHistory(state);
     this.#update(
@@ -111,7 +127,13 @@ export class SimulationView {
   }
 
   #update(part: Part, content: Markup): void {
-    morphdom(this.#get(part), `<div>${content.text}</div>`, { childrenOnly: true });
+    morphdom(this.#get(part), `<div>${content.text}</div>`, {
+      childrenOnly: true,
+      onBeforeElUpdated: (shown, next) => {
+        if (shown instanceof HTMLDetailsElement) next.toggleAttribute('open', shown.open);
+        return true;
+      },
+    });
   }
 
   #get(part: Part): HTMLElement {

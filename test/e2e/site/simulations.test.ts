@@ -31,7 +31,7 @@ const scrollToButtons = ({ tab }: Visitor) =>
 
 async function click(visitor: Visitor, ...labels: string[]): Promise<void> {
   for (const label of labels) {
-    await visitor.click('.simulation button', label);
+    await visitor.click('.simulation-controls button', label);
     await waitForStatus(visitor);
   }
 }
@@ -154,6 +154,32 @@ describeInBrowsers((context) => {
     await press('Tab', 'ArrowUp');
     expect(await press('Tab', 'Tab', 'Enter')).toBe('reconnect watcher 1');
     expect(await visitor.tab.evaluate(`${query('.simulation select')}.value`)).toBe('Slow');
+  });
+
+  it("offers an item's choices in the picture, by mouse and by keyboard", async () => {
+    const visitor = await openSimulation('lessons/etcd/raft-elections/');
+    const menu = '.simulation-menu:popover-open';
+    const press = async (...keys: string[]): Promise<unknown> => {
+      for (const key of keys) await visitor.tab.press(key);
+      await waitForStatus(visitor);
+      return visitor.tab.evaluate('document.activeElement.ariaLabel');
+    };
+    expect(await visitor.readText()).not.toContain('stop node 2');
+    await visitor.click('button[aria-label="Choices for node 2"]');
+    await visitor.expectText(`${menu} [aria-disabled=true]`).toContain('node 2 is a follower.');
+    expect(await visitor.listA11yViolations()).toEqual([]);
+    await visitor.click(`${menu} button`, 'stop node 2');
+    await visitor.expectText('.simulation-now').toContain('Node 2 stops.');
+    await visitor.expectText(menu).toBe('');
+
+    await visitor.tab.evaluate(`${query('.simulation-target:last-child > button')}.focus()`);
+    expect(await press('Enter', 'Tab', 'Escape')).toBe('Choices for node 3');
+    expect(await press('Enter', 'Tab', 'Tab', 'Enter')).toBe('Choices for node 3');
+    expect(await read(visitor, 'now')).toContain('You: disconnect node 3');
+
+    await visitor.click('.simulation summary', 'Choices in the picture (12)');
+    await click(visitor, 'restart node 2');
+    expect(await visitor.readText()).toContain('stop node 2');
   });
 
   it('loads two files, and only when the reader gets near', async () => {

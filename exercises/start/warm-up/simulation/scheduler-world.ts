@@ -61,6 +61,7 @@ export class SchedulerWorld implements SimulationRun {
     const nodes = this.#cluster.nodes.map(({ name, ready }) => ({
       id: name,
       label: ready ? t('stop {node}', { node: name }) : t('make {node} ready', { node: name }),
+      target: name,
     }));
     const full = this.#cluster.podCount >= maxPods;
     const why = t('The picture only has room for {maxPods} Pods.', { maxPods });
