@@ -1,6 +1,6 @@
 // @module-tag slow
 import { seededRandom } from 'course/kit';
-import { assert, describe, expect, it } from 'vitest';
+import { assert, beforeAll, describe, expect, it } from 'vitest';
 import { maxWidth } from '#simulation';
 import { readMessages } from '../../content/index.ts';
 import { listLessonSimulations, readCatalog, storyId } from '../../exercises/index.ts';
@@ -58,13 +58,18 @@ function findMissingTargets(frames: readonly SimulationFrame[]): string[] {
 }
 
 describe.each([...simulations])('%s', (_, { asset }) => {
+  let frames: SimulationFrame[];
+  beforeAll(() => {
+    frames = play(asset);
+  });
+
   it('is drawn, or its character art fits a phone', () => {
-    for (const { picture, cluster, panels } of play(asset))
+    for (const { picture, cluster, panels } of frames)
       if (!cluster && !panels) expect(maxWidth(picture)).toBeLessThanOrEqual(phoneColumns);
   });
 
   it("draws the item that a choice's target names, in English and in Chinese", () => {
-    expect(findMissingTargets(play(asset))).toEqual([]);
+    expect(findMissingTargets(frames)).toEqual([]);
     expect(findMissingTargets(play(asset, chinese))).toEqual([]);
   });
 });

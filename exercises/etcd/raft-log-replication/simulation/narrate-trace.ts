@@ -69,8 +69,7 @@ function describeSentMessages(events: readonly TracedEvent[]): string[] {
     if (sentence === null) continue;
     const key = `${event.tick} ${sentence}`;
     const last = broadcasts.at(-1);
-    if (last?.key === key && !last.receivers.includes(message.to))
-      last.receivers.push(message.to);
+    if (last?.key === key && !last.receivers.includes(message.to)) last.receivers.push(message.to);
     else broadcasts.push({ message, key, receivers: [message.to] });
   }
   return broadcasts.map(({ message, receivers }) => describeSent(message, receivers)!);
