@@ -29,7 +29,7 @@ export class TargetLayer {
     layer.addEventListener('beforetoggle', placeMenuSoon, options);
     document.addEventListener('scroll', () => this.#placeMenu(), options);
     layer.addEventListener('focusout', ({ relatedTarget }) => {
-      if (relatedTarget && !this.#getMenu()?.parentElement!.contains(relatedTarget as Node))
+      if (relatedTarget && !this.#getMenu()?.parentElement?.contains(relatedTarget as Node))
         this.closeMenu();
     });
   }
