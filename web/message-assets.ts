@@ -8,11 +8,7 @@ import { readBuiltSimulation } from '../grader/browser.ts';
 import { courseRoot } from '../grader/index.ts';
 import type { MessageCatalog } from '../text/messages.ts';
 import { messageScriptAsset } from './frame/layout.ts';
-import { getNarrationLanguage } from './simulation/build.ts';
-import {
-  type SimulationMessages,
-  simulationMessagesAsset,
-} from './simulation/simulation-messages.ts';
+import { simulationMessagesAsset } from './simulation/simulation-messages.ts';
 
 type Asset = [name: string, content: string];
 
@@ -54,10 +50,7 @@ function listSimulationAssets(
 ): Asset[] {
   const built = readBuiltSimulation(id);
   if (!built) return [];
-  const content: SimulationMessages = {
-    messages: selectMessages(catalog, [...Object.keys(built.inputs), ...runnerSources]).messages,
-    narrationLanguage: getNarrationLanguage(built.code, catalog),
-  };
+  const content = selectMessages(catalog, [...Object.keys(built.inputs), ...runnerSources]);
   return [[simulationMessagesAsset(id, catalog.language), JSON.stringify(content)]];
 }
 

@@ -1,14 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { seededRandom } from 'course/kit';
-import { afterEach, expect, it, onTestFinished } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { getStoryOwner } from '../../cluster/index.ts';
 import { readCompleteChinese } from '../../content/testing/complete-chinese.ts';
 import { listLessonSimulations, readCatalog, storyId } from '../../exercises/index.ts';
 import { courseRoot, type SimulationFrame, type SimulationInput } from '../../grader/index.ts';
-import { loadSimulation } from '../../grader/simulation/load-simulation.ts';
-import { loadSimulationCode } from '../../grader/simulation/simulation-code.ts';
 import {
   getSentences,
   readReference,
@@ -24,10 +19,6 @@ const owners = [
   ...listLessonSimulations(courseRoot),
   getStoryOwner(courseRoot),
 ];
-const translatable: string[] = [];
-for (const owner of owners)
-  if (loadSimulation((await loadSimulationCode(owner)).code).isTranslatable)
-    translatable.push(owner.id);
 /** Messages from Kubernetes and etcd, which stay English. */
 const upstreamPattern =
   /(\b4\d\d\b|RBAC:|RoleBinding|spec\.replicas|mvcc:|\d nodes are available|node\(s\)).*/;
@@ -88,7 +79,7 @@ function listTexts(frame: SimulationFrame): string[] {
   return texts.map((text) => text.replace(/backup-and|NoSched/g, ''));
 }
 
-it.each(translatable)(
+it.each(owners.map(({ id }) => id))(
   '%s takes the same course in Chinese, with no English left, and fits the screen',
   async (id) => {
     await open(id);
@@ -123,20 +114,4 @@ it("explains a failure of the learner's code in Chinese", async () => {
     'etcd/mvcc-store': "export class MvccStore { constructor() { throw new Error('oops'); } }",
   });
   expect(getSentences(await play(chinese))[0]).toBe('模拟已停止：你的代码抛出了 Error: oops。');
-});
-
-it("plays a simulation that isn't translatable wholly in English", async () => {
-  const dir = mkdtempSync(join(tmpdir(), 'course-english-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
-  writeFileSync(
-    join(dir, 'simulation.ts'),
-    `import { joinWithAnd } from '#simulation';
-    const frame = () => ({ sentences: [joinWithAnd(['a', 'b'])], picture: [] });
-    export const simulation = {
-      uses: ['start/warm-up'],
-      begin: () => ({ choices: () => [], frame }),
-    };`,
-  );
-  await harness.open({ id: 'start/english', dir });
-  expect(getSentences(await play(chinese, 1))).toEqual(['a and b']);
 });

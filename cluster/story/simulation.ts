@@ -11,7 +11,6 @@ export const simulation: Simulation<object, ClusterParts> = {
   about: msg(
     'Every component you build in this course, working together in one cluster. The arrow shows who talks to whom.',
   ),
-  isTranslatable: true,
   uses: partNames,
   needsSingleSandbox: true,
   begin: (_, seed, parts) => new StoryRun(parts, seed),

@@ -15,11 +15,6 @@ export interface Simulation<Part, Others = Record<string, never>> {
   readonly title: string;
   /** One or two sentences on what the user will see and what to try. */
   readonly about: string;
-  /**
-   * Set if all of its text goes through `t`. Otherwise it plays in English, so that shared code
-   * can't put translated words into English sentences.
-   */
-  readonly isTranslatable?: true;
   /** The ids of other exercises whose modules it needs, such as `etcd/raft-leader-election`. */
   readonly uses?: readonly string[];
   /**

@@ -44,8 +44,7 @@ export function packSharedSandbox({
   const code = `
     const { simulation } = require('simulation');
     exports.translate = (catalogJson) => {
-      if (simulation.isTranslatable) globalThis.courseMessages = JSON.parse(catalogJson);
-      return simulation.isTranslatable === true;
+      globalThis.courseMessages = JSON.parse(catalogJson);
     };
     exports.begin = (seed) => {
       const parts = { ${parts} };

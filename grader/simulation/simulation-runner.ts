@@ -13,8 +13,8 @@ import { explainStop } from './stop-reason.ts';
 
 /** The entry module of a shared sandbox, which runs a whole simulation. */
 interface SandboxedSimulation {
-  /** Sets the sandbox's language. Returns false if the simulation isn't translatable. */
-  translate(catalogJson: string): boolean;
+  /** Sets the sandbox's language. */
+  translate(catalogJson: string): void;
   begin(seed: number): SimulationRun;
 }
 
@@ -27,24 +27,26 @@ export class SimulationRunner<Spec> {
   private currentFrame: SimulationFrame | undefined;
   /** The user's language. */
   private messages: MessageCatalog | undefined;
-  private isTranslatable = false;
 
   constructor(private readonly loadPart: (spec: Spec) => Part) {}
 
   execute(command: PlayCommand<Spec>): Exclude<PlayEvent, { type: 'sandbox-ready' }> {
+    if ('begin' in command) this.messages = command.begin.messages;
+    return withMessages(this.messages, () => this.play(command));
+  }
+
+  private play(command: PlayCommand<Spec>): Exclude<PlayEvent, { type: 'sandbox-ready' }> {
     const frames: SimulationFrame[] = [];
     try {
       if ('begin' in command) frames.push(this.guardFrame(() => this.begin(command.begin)));
       for (const input of command.inputs) {
         if (this.currentFrame?.over !== null) break;
         const previous = this.currentFrame;
-        frames.push(
-          this.guardFrame(() => this.inRunLanguage(() => applyInput(this.run!, input, previous))),
-        );
+        frames.push(this.guardFrame(() => applyInput(this.run!, input, previous)));
       }
       return { type: 'frames', frames, stack: null };
     } catch (error) {
-      const stopReason = withMessages(this.messages, () => explainStop(error as Error, this.parts));
+      const stopReason = explainStop(error as Error, this.parts);
       if (!stopReason) return { type: 'error', message: (error as Error).stack ?? String(error) };
       this.currentFrame = createFailureFrame(this.currentFrame, stopReason.sentences);
       return { type: 'frames', frames: [...frames, this.currentFrame], stack: stopReason.stack };
@@ -58,7 +60,6 @@ export class SimulationRunner<Spec> {
     messages,
   }: Extract<PlayCommand<Spec>, { begin: object }>['begin']) {
     this.currentFrame = undefined;
-    this.messages = messages;
     this.parts = specs.map((spec) => this.loadPart(spec));
     // Start the sandboxes up front. Starting one resets its references, which would lose a callback
     // passed in the first call.
@@ -67,17 +68,9 @@ export class SimulationRunner<Spec> {
     const modules = Object.fromEntries(this.parts.map(({ id, module }) => [id, module]));
     const sandboxed = first as SandboxedSimulation;
     const local = simulation === null ? null : loadSimulation(simulation);
-    this.isTranslatable = local
-      ? local.isTranslatable === true
-      : messages !== undefined && sandboxed.translate(JSON.stringify(messages));
-    return this.inRunLanguage(() => {
-      this.run = local ? local.begin(first, seed, modules) : sandboxed.begin(seed);
-      return captureFrame(this.run);
-    });
-  }
-
-  private inRunLanguage(work: () => SimulationFrame): SimulationFrame {
-    return withMessages(this.isTranslatable ? this.messages : undefined, work);
+    if (!local && messages) sandboxed.translate(JSON.stringify(messages));
+    this.run = local ? local.begin(first, seed, modules) : sandboxed.begin(seed);
+    return captureFrame(this.run);
   }
 
   /**

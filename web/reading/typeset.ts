@@ -58,8 +58,7 @@ function typesetDiagram({ text, alt }: BlockOf<'diagram'>): Markup {
 /** Renders a simulation's first frame. The page's script takes it from there. */
 function typesetSimulation({ id }: BlockOf<'simulation'>, context: RenderContext): Markup {
   const { words, simulations } = context.course;
-  const { initialState, language } = simulations.get(id)!;
-  const player = simulationMarkup(initialState, language);
+  const player = simulationMarkup(simulations.get(id)!.initialState);
   return markup`<figure data-simulation="${id}"${context.words.langAttribute(words.language)}>${player}
 <figcaption><noscript>${t('This is the simulation’s first frame. Turn on JavaScript to play it.')}</noscript> <a href="${context.link(simulationAddress(id))}">${t('Run it with your code')}</a></figcaption></figure>`;
 }

@@ -4,10 +4,9 @@ import { dirname, join } from 'node:path';
 import { transform } from 'esbuild';
 import type { Lesson } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
-import { loadReferenceCode, loadSimulation, readBuiltSimulation } from '../../grader/browser.ts';
+import { loadReferenceCode, readBuiltSimulation } from '../../grader/browser.ts';
 import { listSimulationParts } from '../../grader/index.ts';
 import { createSimulationState, type SimulationState } from '../../presenter/index.ts';
-import { originalLanguage } from '../../text/index.ts';
 import type { MessageCatalog } from '../../text/messages.ts';
 import { type ReferenceSimulation, referenceSimulationAsset } from './reference-simulation.ts';
 import { createReferenceRunner } from './worker/reference-runner.ts';
@@ -16,8 +15,6 @@ import { createReferenceRunner } from './worker/reference-runner.ts';
 export interface PreparedSimulation {
   readonly asset: ReferenceSimulation;
   readonly initialState: SimulationState;
-  /** The language of its frames. */
-  readonly language: string;
 }
 
 /** Compiles the reference solutions of every lesson's simulation, and computes its first frame. */
@@ -60,11 +57,6 @@ export function translateSimulations(
   );
 }
 
-/** Returns the language that a compiled simulation plays in when it's given this catalog. */
-export function getNarrationLanguage(code: string, messages?: MessageCatalog): string {
-  return messages && loadSimulation(code).isTranslatable ? messages.language : originalLanguage;
-}
-
 function playFirstFrame(
   id: string,
   asset: ReferenceSimulation,
@@ -77,7 +69,6 @@ function playFirstFrame(
   if (result.type === 'error') throw new Error(`The simulation ${id} failed: ${result.message}`);
   return {
     asset,
-    language: getNarrationLanguage(code, messages),
     initialState: { ...state, info: { title, intro: about }, moments: result.frames },
   };
 }

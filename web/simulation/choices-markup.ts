@@ -10,16 +10,12 @@ const maxRepeatedChoices = 10;
 const badge = markup`<i class="simulation-badge" aria-hidden="true"></i>`;
 
 /** Lists every choice, because lessons name them by label and a target may be out of the picture. */
-export function choiceListMarkup(
-  state: SimulationState,
-  canAdvance: boolean,
-  language: string,
-): Markup {
+export function choiceListMarkup(state: SimulationState, canAdvance: boolean): Markup {
   const choices = getCurrentMoment(state)?.choices ?? [];
   const isCrowded = (state.moments[0]?.choices ?? []).filter(hasTarget).length > maxRepeatedChoices;
   const folded = isCrowded ? choices.filter(hasTarget) : [];
   const list = (listed: readonly Choice[]): Markup =>
-    markup`<div class="simulation-choices" lang="${language}" tabindex="-1">${listed.map((choice) => listedChoiceMarkup(choice, canAdvance))}</div>`;
+    markup`<div class="simulation-choices" tabindex="-1">${listed.map((choice) => listedChoiceMarkup(choice, canAdvance))}</div>`;
   return markup`${list(choices.filter((choice) => !folded.includes(choice)))}${
     folded.length > 0 &&
     markup`<details class="simulation-folded"><summary>${t('Choices in the picture ({count})', { count: folded.length })}</summary>${list(folded)}</details>`
@@ -47,11 +43,11 @@ export interface Target {
 }
 
 /** Renders the button that covers an item, and the menu that it opens. */
-export function targetMarkup({ id, label, shape, choices }: Target, language: string): Markup {
+export function targetMarkup({ id, label, shape, choices }: Target): Markup {
   const name = t('Choices for {name}', { name: label });
   return markup`<div class="simulation-target" id="${id}" data-shape="${shape}">
 <button type="button" popovertarget="${id}-menu" aria-label="${name}">${badge}</button>
-<div class="simulation-menu" id="${id}-menu" popover role="group" aria-label="${name}" lang="${language}">${choices.map(menuChoiceMarkup)}</div>
+<div class="simulation-menu" id="${id}-menu" popover role="group" aria-label="${name}">${choices.map(menuChoiceMarkup)}</div>
 </div>`;
 }
 

@@ -15,7 +15,6 @@ import {
   toggleRunning,
 } from '../../presenter/index.ts';
 import { Playback } from './playback.ts';
-import { loadSimulationMessages } from './simulation-messages.ts';
 import { SimulationView } from './simulation-view.ts';
 
 interface MountOptions {
@@ -50,13 +49,7 @@ export function mountSimulation(
 ): void {
   if (signal?.aborted) return;
   const view = new SimulationView(host, signal);
-  const openAndSetLanguage = async (): Promise<SimulationPlayer> => {
-    const player = await open();
-    // The player has just fetched the messages, so they come from the cache.
-    view.setLanguage(await loadSimulationMessages(id));
-    return player;
-  };
-  const playback = new Playback(openAndSetLanguage, (state) => view.render(state));
+  const playback = new Playback(open, (state) => view.render(state));
   connectControls(view, playback, signal);
   pauseOffScreen(view.root, playback, signal);
   signal?.addEventListener('abort', () => playback.close());

@@ -7,7 +7,7 @@ import {
   isAtEnd,
   type SimulationState,
 } from '../../presenter/index.ts';
-import { type Markup, markup, originalLanguage } from '../../text/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { joinSentences, msg, t } from '../../text/messages.ts';
 import { frameMarkup } from '../picture/frame-markup.ts';
 import { choiceListMarkup, hintMarkup } from './choices-markup.ts';
@@ -33,21 +33,18 @@ const icons = {
 /** The name of each `pace`. */
 const speeds = [msg('Slow'), msg('Normal'), msg('Fast'), msg('Fastest')];
 
-/**
- * Renders the whole player. `SimulationView` then updates its parts. `language` is that of the
- * simulation's own text, which can be English on a translated page.
- */
-export function simulationMarkup(state: SimulationState, language: string): Markup {
+/** Renders the whole player. `SimulationView` then updates its parts. */
+export function simulationMarkup(state: SimulationState): Markup {
   const frame = getCurrentMoment(state);
   return markup`<div class="simulation" role="group" aria-label="${t('Simulation')}">
 <div class="simulation-intro">${introMarkup(state)}</div>
 <div class="simulation-stage">
-<div class="simulation-picture" lang="${language}">${frame && frameMarkup(frame)}</div>
+<div class="simulation-picture">${frame && frameMarkup(frame)}</div>
 <div class="simulation-hint">${hintMarkup(state)}</div>
 <div class="simulation-targets"></div>
-<div class="simulation-log" role="group" tabindex="0" aria-label="${t('What happened')}"><div class="simulation-history"></div><div class="simulation-now" aria-live="polite" aria-atomic="true">${entryMarkup(state, 0, language)}</div></div>
+<div class="simulation-log" role="group" tabindex="0" aria-label="${t('What happened')}"><div class="simulation-history"></div><div class="simulation-now" aria-live="polite" aria-atomic="true">${entryMarkup(state, 0)}</div></div>
 </div>
-<div class="simulation-controls">${controlsMarkup(state, language)}</div>
+<div class="simulation-controls">${controlsMarkup(state)}</div>
 </div>`;
 }
 
@@ -56,29 +53,29 @@ export function introMarkup({ info }: SimulationState): Markup {
 }
 
 /** Renders the narration of the frame at `index`, with the choice that led to it. */
-export function entryMarkup(state: SimulationState, index: number, language: string): Markup {
+export function entryMarkup(state: SimulationState, index: number): Markup {
   const { sentences = [], chapter, part = '' } = state.moments[index] ?? {};
   const chosen = getChosenLabel(state, index);
   const startsChapter = chapter !== undefined && chapter !== state.moments[index - 1]?.chapter;
   return markup`<div class="simulation-entry"><span>${index > 0 && index}</span> <div>${[
-    startsChapter && markup`<b lang="${language}">${chapter}</b>`,
-    chosen !== null && markup`<b>${t('You:')} <span lang="${language}">${chosen}</span></b>`,
+    startsChapter && markup`<b>${chapter}</b>`,
+    chosen !== null && markup`<b>${t('You:')} ${chosen}</b>`,
     state.learnerParts.includes(part) &&
       markup`<b class="simulation-yours">${t('Your code: {part}', { part })}</b>`,
-    markup`<p lang="${language}">${language === originalLanguage ? sentences.join(' ') : joinSentences(sentences)}</p>`,
+    markup`<p>${joinSentences(sentences)}</p>`,
   ]}</div></div>`;
 }
 
 /** Says that the run is over, once its last frame is showing. */
-export function endMarkup(state: SimulationState, language: string): Markup | false {
+export function endMarkup(state: SimulationState): Markup | false {
   const reason = isAtEnd(state) ? getEndReason(state) : null;
   if (reason === null) return false;
   const isNarrated = getCurrentMoment(state)!.sentences.includes(reason);
-  return markup`<p class="simulation-note">${!isNarrated && markup`<span lang="${language}">${reason}</span> `}${t('You can go back, or reset to start over.')}</p>`;
+  return markup`<p class="simulation-note">${!isNarrated && `${reason} `}${t('You can go back, or reset to start over.')}</p>`;
 }
 
 /** Buttons use `aria-disabled`, since a `disabled` one would lose the focus and ignore taps. */
-export function controlsMarkup(state: SimulationState, language: string): Markup {
+export function controlsMarkup(state: SimulationState): Markup {
   if (state.error !== null)
     return markup`<section class="simulation-error"><p role="alert">${state.error}</p><button type="button" name="retry">${t('Try again')}</button></section>`;
   const canAdvance = !state.isStarting && canStep(state);
@@ -102,7 +99,7 @@ export function controlsMarkup(state: SimulationState, language: string): Markup
     hasChoices &&
       markup`<button type="button" name="newRun" title="${t('Start over with different random events')}" aria-disabled="${String(state.isStarting)}">${t('New run')}</button>`,
   ]}</div>
-${choiceListMarkup(state, canAdvance, language)}`;
+${choiceListMarkup(state, canAdvance)}`;
 }
 
 function speedMarkup({ pace }: SimulationState): Markup {

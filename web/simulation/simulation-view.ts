@@ -9,7 +9,7 @@ import {
   markedCluster,
   type SimulationState,
 } from '../../presenter/index.ts';
-import { type Markup, markup, originalLanguage } from '../../text/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { FrameView } from '../picture/frame-view.ts';
 import { hintMarkup } from './choices-markup.ts';
@@ -44,20 +44,12 @@ export class SimulationView {
   readonly #picture: FrameView;
   #frame: SimulationFrame | undefined;
   #stageWidth = 0;
-  #language: string = originalLanguage;
 
   constructor(host: HTMLElement, signal?: AbortSignal) {
-    if (!host.firstElementChild)
-      host.innerHTML = simulationMarkup(createSimulationState(''), this.#language).text;
+    if (!host.firstElementChild) host.innerHTML = simulationMarkup(createSimulationState('')).text;
     this.root = host.querySelector('.simulation')!;
     this.targets = new TargetLayer(this.#get('targets'), this.#get('picture'), signal);
-    this.#picture = new FrameView(this.#get('picture'), () => this.targets.update(this.#language));
-  }
-
-  /** Sets the language that the simulation's own text is marked with. */
-  setLanguage(language: string): void {
-    this.#language = language;
-    this.#get('picture').lang = language;
+    this.#picture = new FrameView(this.#get('picture'), () => this.targets.update());
   }
 
   /** While a run is starting, the previous one stays on screen. */
@@ -68,7 +60,7 @@ export class SimulationView {
     // A screen reader can't keep up with autoplay.
     this.#get('now').setAttribute('aria-live', state.running ? 'off' : 'polite');
     const focused = this.root.querySelector<HTMLElement>(':focus');
-    this.#update('controls', controlsMarkup(state, this.#language));
+    this.#update('controls', controlsMarkup(state));
     const frame = getCurrentMoment(state);
     if (!hasFailed && frame && frame !== this.#frame) {
       const inUse = this.#get(this.#get('targets').contains(focused) ? 'picture' : 'controls');
@@ -80,7 +72,7 @@ export class SimulationView {
 
   /** Adds a note to the narration that says why a choice is unavailable. */
   explainUnavailable(why: string): void {
-    const note = markup`<p class="simulation-note">${t('That choice isn’t available right now.')} <span lang="${this.#language}">${why}</span></p>`;
+    const note = markup`<p class="simulation-note">${t('That choice isn’t available right now.')} ${why}</p>`;
     this.root.querySelector('.simulation-note')?.remove();
     this.#get('now').insertAdjacentHTML('beforeend', note.text);
     this.#get('now').lastElementChild!.scrollIntoView({ block: 'nearest' });
@@ -100,10 +92,7 @@ export class SimulationView {
     this.targets.choices = canStep(state) ? frame.choices : [];
     this.#picture.show({ ...frame, ...(cluster && { cluster }) });
     this.#showHistory(state);
-    this.#update(
-      'now',
-      markup`${entryMarkup(state, state.position, this.#language)}${endMarkup(state, this.#language)}`,
-    );
+    this.#update('now', markup`${entryMarkup(state, state.position)}${endMarkup(state)}`);
     this.#growStage();
     this.#get('log').scrollTop = this.#get('history').offsetHeight;
   }
@@ -113,7 +102,7 @@ export class SimulationView {
     const history = this.#get('history');
     while (history.childElementCount > state.position) history.lastElementChild!.remove();
     for (let index = history.childElementCount; index < state.position; index++)
-      history.insertAdjacentHTML('beforeend', entryMarkup(state, index, this.#language).text);
+      history.insertAdjacentHTML('beforeend', entryMarkup(state, index).text);
   }
 
   /** Makes room for the frame. The stage never shrinks back, unless its width has changed. */

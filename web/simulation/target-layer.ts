@@ -35,7 +35,7 @@ export class TargetLayer {
   }
 
   /** Call this whenever the picture has been laid out. */
-  update(language: string): void {
+  update(): void {
     const items = this.#findItems();
     // A style sheet may enlarge a marked item, so all are marked before any is measured.
     for (const [, item] of items) item.dataset.tappable = '';
@@ -45,7 +45,7 @@ export class TargetLayer {
       shape: localName,
       choices: this.choices.filter(({ target }) => target === name),
     }));
-    const content = markup`<div>${targets.map((target) => targetMarkup(target, language))}</div>`;
+    const content = markup`<div>${targets.map(targetMarkup)}</div>`;
     morphdom(this.layer, content.text, { childrenOnly: true });
     for (const [i, [, item]] of items.entries()) cover(item, this.layer.children[i] as HTMLElement);
     this.#placeMenu();

@@ -9,6 +9,5 @@ export const simulation: Simulation<DnsServerPart> = {
   about: msg(
     'Clients look up names while Pods come and go. Delete the Service web or make Pods fail, then look the names up again.',
   ),
-  isTranslatable: true,
   begin: ({ ClusterDns }, seed) => new DnsWorld(ClusterDns, seededRandom(seed)),
 };

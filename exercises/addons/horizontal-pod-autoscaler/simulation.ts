@@ -7,6 +7,5 @@ export const simulation: Simulation<AutoscalerPart> = {
   about: msg(
     'Each step is 15 seconds and one autoscaler round. Each Pod has one core and should use half of it. Pods are removed only after a minute of not being needed. Double the load, stop it, or stop the metrics server. When are Pods added and removed?',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new LoadWorld(part, seed),
 };

@@ -135,6 +135,5 @@ export const simulation: Simulation<RouterPart> = {
   about: msg(
     'In each step, a browser requests a page. The table shows the rules of all Ingresses, and why each one wins or loses. Does the order of the rules matter? What happens if another team copies a rule?',
   ),
-  isTranslatable: true,
   begin: (router, seed) => new RouterWorld(router, seed),
 };

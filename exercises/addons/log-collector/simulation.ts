@@ -8,6 +8,5 @@ export const simulation: Simulation<CollectorPart> = {
   about: msg(
     'A container prints numbered lines to a file, and the collector ships them to a store. Crash the collector, make the store reject lines, and delete files. Which lines end up missing, and which are duplicated?',
   ),
-  isTranslatable: true,
   begin: ({ LogCollector }, seed) => new CollectorWorld(LogCollector, seededRandom(seed)),
 };

@@ -8,6 +8,5 @@ export const simulation: Simulation<FlowControlPart> = {
   about: msg(
     'A node, a shop and a crawler share three seats. Start the flood and see how long the node and the shop wait. Then swap in a first-come queue.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new FloodWorld(part, seededRandom(seed)),
 };

@@ -12,7 +12,6 @@ export const simulation: Simulation<RegistryPart, OtherParts> = {
   about: msg(
     "Each step moves a request to the next stage, until it's rejected or stored. Change its token, its verb, what it sends, or the sender's role. Which stage stops it? In the picture, ✓ means passed, ✗ rejected, and ↪ retried.",
   ),
-  isTranslatable: true,
   uses: [
     'apiserver/authentication',
     'apiserver/rbac-authorizer',

@@ -7,6 +7,5 @@ export const simulation: Simulation<RequestPart> = {
   about: msg(
     'You run commands in the shop namespace, and each step moves a command along. First, kubectl builds the path. Then the apiserver works out what it means. If a command sends several requests, you see the last one. Which verb and resource will the apiserver find?',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new RequestWorld(part, seed),
 };

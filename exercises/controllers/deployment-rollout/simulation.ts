@@ -11,6 +11,5 @@ export const simulation: Simulation<RolloutPart> = {
   about: msg(
     'Each step takes 10 seconds and runs one sync. A colleague releases new versions, some of which crash. You can release, scale, pause, undo, or change maxSurge and maxUnavailable. Are there ever too many Pods, or too few available? In the picture, │ marks these two limits.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new RolloutWorld(part, seed),
 };

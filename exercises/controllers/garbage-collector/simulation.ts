@@ -11,6 +11,5 @@ export const simulation: Simulation<GarbagePart> = {
   about: msg(
     'In each step, the garbage collector checks objects until it changes something. Its queue is shown below the objects. Delete the Deployment shop in one of three ways and see what follows. If you do nothing, a colleague deletes it.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new GarbageWorld(part, seed),
 };

@@ -8,6 +8,5 @@ export const simulation: Simulation<InformerPart> = {
   about: msg(
     'In each step, either the informer catches up with the apiserver or the worker syncs one key. Update a Pod several times, disconnect the watch, or make syncs fail. Does the worker always end up with the latest version?',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new InformerWorld(part, seed),
 };

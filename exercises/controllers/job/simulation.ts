@@ -11,6 +11,5 @@ export const simulation: Simulation<JobPart> = {
   about: msg(
     'In each step, 2 seconds pass and the controller makes at most one write. Some Pods succeed and some fail. Delete the finished Pods or crash the controller at the worst moment you can find. Is each Pod still counted once?',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new JobWorld(part, seed),
 };

@@ -8,6 +8,5 @@ export const simulation: Simulation<ElectorPart> = {
   about: msg(
     'Each step takes 2 seconds and adds a volume that needs one cloud disk. The replicas a and b look for missing disks in one step, and create them in the next. Your choices affect both copies of the cluster.',
   ),
-  isTranslatable: true,
   begin: (part) => new ElectionWorld(part),
 };

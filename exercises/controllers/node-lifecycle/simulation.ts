@@ -16,7 +16,6 @@ export const simulation: Simulation<NodePart, OtherParts> = {
   about: msg(
     'Each step takes 10 seconds, and now and then a node loses its connection. Cut off one node, a zone or all nodes. Which nodes count as lost, when do they get each taint, and which Pods move? On a lost node, web Pods stay for 30 s, db Pods for 300 s, and agents forever.',
   ),
-  isTranslatable: true,
   uses: ['scheduler/taints-tolerations'],
   begin: (part, seed, others) => new NodeWorld(part, others['scheduler/taints-tolerations'], seed),
 };

@@ -7,6 +7,5 @@ export const simulation: Simulation<OperatorPart> = {
   about: msg(
     'A user has created the Website blog. Watch the operator bring it up. Then delete its Service, or stop the operator and delete the Website. Who removes its entry from the directory?',
   ),
-  isTranslatable: true,
   begin: (part) => new WebsiteWorld(part),
 };

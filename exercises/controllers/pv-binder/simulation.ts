@@ -8,6 +8,5 @@ export const simulation: Simulation<VolumePart> = {
   about: msg(
     'In each step, the controller makes one write and crashes. A new one then starts, remembering nothing. Create and delete claims at the worst moments you can find. Does a claim ever lose its volume, or do two claims get the same one? In the picture, a one-way arrow is a half-written binding.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new VolumeWorld(part, seed),
 };

@@ -7,6 +7,5 @@ export const simulation: Simulation<ReplicaSetPart> = {
   about: msg(
     "In each step, one change reaches the controller's cache, and the controller counts the Pods there. Delete a Pod or change its label. Then scale up, with and without expectations.",
   ),
-  isTranslatable: true,
   begin: (part, seed) => new ReplicaSetWorld(part, seed),
 };

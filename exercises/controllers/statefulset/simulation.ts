@@ -10,6 +10,5 @@ export const simulation: Simulation<StatefulSetPart> = {
   about: msg(
     'The StatefulSet db wants 3 Pods. In each step, every ready Pod writes one row to its disk. Delete a Pod, scale down or change the image. Which disk does the next Pod get? Then disconnect the node of db-1 and delete db-1.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new DatabaseWorld(part, seed),
 };

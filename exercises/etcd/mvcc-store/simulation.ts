@@ -15,6 +15,5 @@ export const simulation: Simulation<StorePart> = {
   about: msg(
     'Three clients write to one store while watchers follow the changes. Every so often, the store is compacted. Try writing something, reading an old revision, or disconnecting a watcher and compacting the store before it reconnects.',
   ),
-  isTranslatable: true,
   begin: ({ MvccStore }, seed) => new StoreWorld(new MvccStore(), seededRandom(seed)),
 };

@@ -24,7 +24,6 @@ export const simulation: Simulation<LogPart, ElectionParts> = {
   about: msg(
     'Nodes elect a leader, clients propose values, and sometimes a node crashes. Stop nodes, disconnect them, or delay their messages. Which node leads, and which entries survive? In the picture, 2c is an entry from term 2 with the value c, and 2· is the empty entry that the leader of term 2 starts with. A bar follows the last committed entry.',
   ),
-  isTranslatable: true,
   uses: ['etcd/raft-leader-election'],
   begin: ({ Replication }, seed, others) =>
     new RaftWorld({ Replication, Election: others['etcd/raft-leader-election'].Election }, seed),

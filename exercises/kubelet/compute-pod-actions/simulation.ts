@@ -17,7 +17,6 @@ export const simulation: Simulation<PodActionsPart, OtherParts> = {
   about: msg(
     'The Pod web has just arrived on this node. Its migrate container has to succeed first, then proxy starts, and then app. Each step runs until something happens, for up to 10 s. Make app crash, hang or lose its database, kill the sandbox, or delete the Pod. Which containers restart, and when? When does the Pod get traffic?',
   ),
-  isTranslatable: true,
   uses: ['kubelet/pod-phase-and-conditions', 'kubelet/probe-worker'],
   begin: (actions, seed, others) =>
     new NodeWorld(

@@ -11,6 +11,5 @@ export const simulation: Simulation<ImagePart> = {
   about: msg(
     'The shop is running on node-1, where short jobs are filling the disk with their images. Push a new build under the same tag, start the shop on both nodes, and see which builds run.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new ImageWorld(part, seededRandom(seed)),
 };

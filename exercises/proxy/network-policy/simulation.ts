@@ -6,6 +6,5 @@ export const simulation: Simulation<PolicyPart> = {
   about: msg(
     'Pods connect to each other. Add policies and see which connections they block or allow.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new PolicyWorld(part, seed),
 };

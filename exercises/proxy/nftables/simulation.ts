@@ -9,6 +9,5 @@ export const simulation: Simulation<NftablesPart> = {
   about: msg(
     'Each step sends a packet through iptables and nftables, alternating between a small cluster and a large one. The Service web is last in both. Add or remove one of its Pods to see how many lines kube-proxy has to send to the kernel.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new ScaleWorld(part, seededRandom(seed)),
 };

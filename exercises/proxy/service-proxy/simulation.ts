@@ -11,7 +11,6 @@ export const simulation: Simulation<ProxyPart, OtherParts> = {
   about: msg(
     'A client opens a connection to web. Each step moves its first packet to the next iptables rule that affects it. You can change the client and the address, remove Pods, add Services, stop kube-proxy or compare with IPVS. In the picture, ✓ is a rule that matches, · is a random rule that skipped the packet, and ✗ is a dead end.',
   ),
-  isTranslatable: true,
   uses: ['proxy/ipvs-balancer'],
   begin: (part, seed, others) => new PacketWorld(part, others['proxy/ipvs-balancer'], seed),
 };

@@ -9,6 +9,5 @@ export const simulation: Simulation<AllocatorPart> = {
   about: msg(
     'The same Pods arrive at two copies of a node. One allocates GPUs greedily, and the other backtracks. Watch for a Pod that only one of them can start.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new GpuWorld(part, seededRandom(seed)),
 };

@@ -8,7 +8,6 @@ export const simulation: Simulation<object, { [fitId]: FitPart }> = {
   about: msg(
     "A job can't train until all of its workers are running. Step until both jobs are stuck, then resubmit them as gangs.",
   ),
-  isTranslatable: true,
   uses: [fitId],
   begin: (_, seed, others) => new TrainingWorld(others[fitId], seed),
 };

@@ -7,6 +7,5 @@ export const simulation: Simulation<ResourcesPart> = {
   about: msg(
     'At each step, the scheduler finds a node for the next Pod. It rejects nodes with no room and scores the rest. Keep going until a Pod has to wait, then help it out.',
   ),
-  isTranslatable: true,
   begin: (part, seed) => new ResourcesWorld(part, seed),
 };

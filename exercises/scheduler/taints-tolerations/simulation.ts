@@ -16,7 +16,6 @@ export const simulation: Simulation<TaintsPart, OtherParts> = {
   about: msg(
     'At each step, the scheduler finds a node for the next Pod. Which nodes are rejected, and why? Which one scores highest? Try tainting, cordoning and labeling nodes, or changing requests and weights. In the picture, ! marks a taint that keeps Pods off (NoSchedule), and ~ marks one that only costs points (PreferNoSchedule).',
   ),
-  isTranslatable: true,
   uses: ['scheduler/node-affinity', 'scheduler/node-resources-fit'],
   begin: (taints, seed, others) =>
     new SchedulerWorld(

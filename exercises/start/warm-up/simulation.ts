@@ -13,6 +13,5 @@ interface WarmUpPart {
 export const simulation: Simulation<WarmUpPart> = {
   title: msg('Schedule your first Pod'),
   about: msg('chooseNode has already placed six Pods. Step through to see how it handles changes.'),
-  isTranslatable: true,
   begin: ({ chooseNode }, seed) => new SchedulerWorld(chooseNode, seed),
 };
