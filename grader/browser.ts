@@ -37,6 +37,7 @@ export type { GradeCommand, SuiteCode } from './engine/thread/protocol.ts';
 export type { RawRun } from './engine/thread/raw-run.ts';
 export { runGrading } from './engine/thread/run-grading.ts';
 export { totalLimitFactor } from './engine/time/time-budget.ts';
+export { createWorkMeter } from './engine/time/work-meter.ts';
 export type { SimulationCode } from './simulation/built-simulation.ts';
 export { readBuiltSimulation } from './simulation/built-simulation.ts';
 export { loadSimulation, loadTrusted } from './simulation/load-simulation.ts';

@@ -16,6 +16,7 @@ export { transformLearnerFile } from './engine/submission/learner-code.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
 export { loadSuiteCode } from './engine/suite/suite-code.ts';
+export { createWorkMeter } from './engine/time/work-meter.ts';
 export { requirePackage } from './require-package.ts';
 export type { SandboxStrength } from './sandbox/command.ts';
 export {

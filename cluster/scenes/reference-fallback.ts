@@ -6,6 +6,7 @@
 // A "task" is a function with a TODO or NotImplemented in the stub. An "exchange" is one round trip
 // to the sandbox.
 import { parser } from '@lezer/javascript';
+import { createWorkMeter } from '../../grader/hosting.ts';
 import { findLoopBodies, type Node } from './loop-bodies.ts';
 
 /**
@@ -51,10 +52,10 @@ export interface InstrumentedFile {
 export type Task = number | string;
 
 /**
- * Loops count as infinite after `turns` iterations in one exchange, or `ms` milliseconds after the
- * first `slowTurns`.
+ * Loops count as infinite after `turns` iterations in one exchange, or after `workMs` of work
+ * beyond the first `slowTurns`. Time spent waiting for the CPU isn't work.
  */
-const loopLimits = { turns: 5_000_000, slowTurns: 500, ms: 4000 };
+const loopLimits = { turns: 5_000_000, slowTurns: 512, turnsPerCheck: 16, workMs: 3000 };
 
 /** Match an empty function body, and one that only throws NotImplemented. */
 const emptyBody = /^\{\s*(return( void 0| undefined)?\s*;?)?\s*\}$/;
@@ -169,12 +170,14 @@ function generateRuntime(reference: string, names: readonly string[]): string {
       if (error?.name !== 'NotImplemented') throw error;
       exports.stoodIn.add(name);
     };
-    let turns = 0, since = 0;
-    exports.rest = () => { turns = 0; };
+    const measureWork = (${createWorkMeter})(Date.now);
+    let turns = 0, workMs = 0, checkedAt = 0;
+    exports.rest = () => { turns = workMs = 0; };
     exports.turn = () => {
-      if (++turns % ${loopLimits.slowTurns} === 0) {
-        if (turns === ${loopLimits.slowTurns}) since = Date.now();
-        else if (Date.now() - since > ${loopLimits.ms}) turns = ${loopLimits.turns};
+      if (++turns >= ${loopLimits.slowTurns} && turns % ${loopLimits.turnsPerCheck} === 0) {
+        if (turns > ${loopLimits.slowTurns}) workMs += measureWork(Date.now() - checkedAt);
+        if (workMs > ${loopLimits.workMs}) turns = ${loopLimits.turns};
+        checkedAt = Date.now();
       }
       if (turns >= ${loopLimits.turns}) throw Object.assign(new Error('a loop does not end'), { name: 'EndlessLoop' });
     };`;

@@ -3,12 +3,6 @@ import type { WorkerCommand, WorkerProgress, WorkerResult } from '../worker/prot
 import { formatLoadError } from './fetch-json-asset.ts';
 
 const workerScript = 'worker.js';
-const tickMs = 100;
-/**
- * A worker may stay silent for this multiple of a test's time limit, which allows for the suite's
- * own work and a busy machine.
- */
-const timeoutFactor = 2;
 
 export interface SendOptions {
   readonly timeLimitMs: number;
@@ -56,22 +50,45 @@ export class FreshWorker {
     command: WorkerCommand,
     { timeLimitMs, onProgress }: SendOptions,
   ): Promise<WorkerResult | 'silent'> {
-    let timer: ReturnType<typeof setInterval> | undefined;
+    let cancelTimeout = () => {};
     return new Promise<WorkerResult | 'silent'>((resolve) => {
       if (this.failure) return resolve(this.failure);
-      // Count timer ticks instead of wall-clock time, which keeps running while the machine sleeps.
-      let silentMs = 0;
-      timer = setInterval(() => {
-        if (this.hasStarted) silentMs += tickMs;
-        if (silentMs >= timeLimitMs * timeoutFactor) resolve('silent');
-      }, tickMs);
+      const restartTimeout = () => {
+        cancelTimeout();
+        cancelTimeout = FreshWorker.startTimeout(timeLimitMs, () => resolve('silent'));
+      };
+      if (this.hasStarted) restartTimeout();
       this.handleMessage = (message) => {
-        silentMs = 0;
-        if (isResult(message)) resolve(message);
-        else onProgress?.(message);
+        if (isResult(message)) return resolve(message);
+        restartTimeout();
+        onProgress?.(message);
       };
       this.worker.postMessage(command);
-    }).finally(() => clearInterval(timer));
+    }).finally(() => {
+      this.handleMessage = () => {};
+      cancelTimeout();
+    });
+  }
+
+  /**
+   * Calls `onTimeout` once a worker has had the time to do `ms` of work, and returns a function that
+   * cancels this. A timer alone can't tell a hang from a busy device or a frozen tab. So when it
+   * fires, a second worker does that much work under the same conditions.
+   */
+  private static startTimeout(ms: number, onTimeout: () => void): () => void {
+    let pacer: FreshWorker | undefined;
+    const timer = setTimeout(() => {
+      pacer = new FreshWorker();
+      // A pacer that fails to load also ends the wait, or a hang would go on forever.
+      pacer.handleMessage = (message) => isResult(message) && onTimeout();
+      pacer.worker.postMessage({ spinMs: ms } satisfies WorkerCommand);
+    }, ms);
+    return () => {
+      clearTimeout(timer);
+      if (!pacer) return;
+      pacer.handleMessage = () => {};
+      pacer.stop();
+    };
   }
 
   /** Terminates the worker immediately, failing any pending command. */
@@ -83,5 +100,5 @@ export class FreshWorker {
 }
 
 function isResult(message: WorkerProgress | WorkerResult): message is WorkerResult {
-  return ['done', 'frames', 'answer', 'error'].includes(message.type);
+  return ['done', 'frames', 'answer', 'spun', 'error'].includes(message.type);
 }

@@ -5,6 +5,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { loadReferenceCode as compileReference } from '../../grader/browser.ts';
 
 export {
+  createWorkMeter,
   declaredTypes,
   Submission,
   SubmissionProblem,

@@ -1,12 +1,13 @@
-import type { SandboxLoss } from '../../grader/browser.ts';
+import { createWorkMeter, type SandboxLoss } from '../../grader/browser.ts';
 import { restoreFileNames } from './compile-script.ts';
 import { postToPage } from './post-to-page.ts';
+import type { WorkerResult } from './protocol.ts';
 
 const now = performance.now.bind(performance);
-/** A longer gap between two clock reads means that the machine was asleep. */
-const maxGapMs = 1000;
+const measureWork = createWorkMeter(now);
 const heartbeatIntervalMs = 200;
-const iterationsPerCheck = 64;
+const iterationsPerCheck = 16;
+const spinStepMs = 100;
 
 let charged: LearnerTime | undefined;
 let lastCheckedAt = 0;
@@ -14,8 +15,8 @@ let lastHeartbeatAt = 0;
 let iterations = 0;
 
 /**
- * Tracks how much time the learner's code has used. It's wall-clock time, because browsers don't
- * expose CPU time.
+ * Tracks how much time the learner's code has used. Browsers don't expose CPU time, so it's
+ * estimated by a `WorkMeter`.
  */
 export class LearnerTime {
   /** Set when the current sandbox must stop, with the reason. */
@@ -69,9 +70,21 @@ export function guardLoop(): void {
   if (charged?.loss) throw new Error('out of time');
 }
 
+/** Keeps this worker busy until it has done `workMs` of work. */
+export function spin(workMs: number): WorkerResult {
+  const measure = createWorkMeter(now, 1);
+  for (let doneMs = 0; doneMs < workMs; ) doneMs += measure(spinStepMs);
+  return { type: 'spun' };
+}
+
 function checkClock(): void {
-  const timestamp = now();
-  charged?.add(Math.min(timestamp - lastCheckedAt, maxGapMs));
+  let timestamp = now();
+  const workMs = charged ? measureWork(timestamp - lastCheckedAt) : 0;
+  if (workMs > 0) {
+    charged!.add(workMs);
+    // The meter's own time isn't the learner's.
+    timestamp = now();
+  }
   lastCheckedAt = timestamp;
   if (timestamp - lastHeartbeatAt < heartbeatIntervalMs) return;
   lastHeartbeatAt = timestamp;

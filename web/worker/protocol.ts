@@ -46,8 +46,13 @@ export interface CoreCommand {
   readonly load?: { readonly entry: ModuleFile } & SandboxOptions;
 }
 
+/** A command to do a fixed amount of work, which times another worker. */
+interface SpinCommand {
+  readonly spinMs: number;
+}
+
 /** A message from the page to the worker. */
-export type WorkerCommand = GradingCommand | PlayCommand<PartSpec> | CoreCommand;
+export type WorkerCommand = GradingCommand | PlayCommand<PartSpec> | CoreCommand | SpinCommand;
 
 /** A message from the worker while it's running. Each one also serves as a heartbeat. */
 export type WorkerProgress =
@@ -58,6 +63,7 @@ export type WorkerProgress =
 /** The worker's final reply to a command. */
 export type WorkerResult =
   | { readonly type: 'done'; readonly run: RawRun }
+  | { readonly type: 'spun' }
   /** The core's response as JSON, or null if it timed out. */
   | { readonly type: 'answer'; readonly text: string | null }
   | Exclude<PlayEvent, { type: 'sandbox-ready' }>;

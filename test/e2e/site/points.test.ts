@@ -43,10 +43,7 @@ const needsInstall = findExercise('apiserver/authentication');
 /** These exercises are tested in every run, and they're the only ones in Firefox and WebKit. */
 const smokeTestIds = [warmUp.id, 'etcd/mvcc-store', 'controllers/replicaset'];
 const steps: SimulationInput[] = Array(5).fill({ do: 'step' });
-/**
- * Short, but longer than the one second that the browser grader charges at most for a single pause
- * on a busy machine.
- */
+/** Short, but well above what the browser grader charges for a single pause on a busy machine. */
 const shortLimitMs = 1200;
 const grader = await openGrader();
 
