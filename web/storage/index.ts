@@ -4,11 +4,9 @@ import { Database, type ReplacedWorkspace, type Replacement, storageName } from 
 import { LoadError } from './load/load-error.ts';
 import { Saver } from './saver.ts';
 import { readWorkspace, watchDisk, writeWorkspace } from './workspace-files.ts';
+import { lockWorkspace, offerHandover, type ShowNotice } from './workspace-lock.ts';
 
 export { workspacePath } from './workspace-files.ts';
-
-/** Shows a storage problem to the learner, or clears it if null. */
-export type ReportStorageProblem = (problem: string | null) => void;
 
 /** Rejects if storage is unavailable. */
 let database: Promise<Database>;
@@ -21,7 +19,7 @@ let isReplacing = false;
  * then on, every write is persisted. Never rejects: without storage, the course runs in memory and
  * warns through `report`.
  */
-export async function openStorage(report: ReportStorageProblem): Promise<void> {
+export async function openStorage(report: ShowNotice): Promise<void> {
   const setProblem = (messageId: string | null) => {
     problem = messageId && t(messageId);
     report(problem);
@@ -57,6 +55,14 @@ export async function openStorage(report: ReportStorageProblem): Promise<void> {
   addEventListener('focus', save);
   addEventListener('beforeunload', (event) => {
     if (!saver.isSaved && !isReplacing) event.preventDefault();
+  });
+  offerHandover(async () => {
+    // The editor writes its text on this event, which is canceled while anything is unsaved.
+    while (!dispatchEvent(new Event('beforeunload', { cancelable: true }))) {
+      await save();
+      if (problem) return false;
+    }
+    return true;
   });
 }
 
@@ -99,34 +105,9 @@ export function wasWorkspaceReplaced(): boolean {
 }
 
 /** Waits until no other tab holds the workspace, then copies it into memory. */
-async function openDatabase(report: ReportStorageProblem): Promise<Database> {
-  const name = storageName();
-  // A waiting tab forwards its URL hash to the tab that holds the workspace, so links still work.
-  const tabs = new BroadcastChannel(name);
-  if (!(await acquireLock(name, { ifAvailable: true }))) {
-    const forwardHash = () => tabs.postMessage(location.hash);
-    forwardHash();
-    addEventListener('hashchange', forwardHash);
-    report(
-      t('The course is open in another tab. Continue there, or close that tab to continue here.'),
-    );
-    await acquireLock(name, {});
-    removeEventListener('hashchange', forwardHash);
-    report(null);
-  }
-  tabs.onmessage = ({ data }: MessageEvent<string>) => data && location.assign(data);
-  const opened = await Database.open(name);
+async function openDatabase(report: ShowNotice): Promise<Database> {
+  await lockWorkspace(report);
+  const opened = await Database.open(storageName());
   writeWorkspace(await opened.read());
   return opened;
-}
-
-/** Acquires a Web Lock and holds it until the page closes. */
-function acquireLock(name: string, options: LockOptions): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const hold = (lock: Lock | null) => {
-      resolve(lock !== null);
-      return lock && new Promise(() => {});
-    };
-    navigator.locks.request(name, options, hold).catch(reject);
-  });
 }

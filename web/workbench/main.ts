@@ -8,14 +8,21 @@ import { loadCourseFolder } from './course-folder.ts';
 /** A startup failure. Unlike a storage problem, it isn't cleared by a successful save. */
 let failure: string | null = null;
 
-function showNotice(text: string | null): void {
-  element('notice').textContent = text;
+function showNotice(text: string | null, takeOver?: () => void): void {
+  const notice = element('notice');
+  const hadFocus = notice.matches(':focus-within');
+  notice.textContent = text;
+  if (!takeOver) return;
+  const button = document.createElement('button');
+  Object.assign(button, { textContent: t('Use it here'), className: 'primary', onclick: takeOver });
+  notice.append(' ', button);
+  if (hadFocus) button.focus();
 }
 
 try {
   connectInstall();
   element('install').onclick = () => element<HTMLDialogElement>('install-dialog').showModal();
-  await openStorage((storageProblem) => showNotice(storageProblem ?? failure));
+  await openStorage((text, takeOver) => showNotice(text ?? failure, takeOver));
   // This comes first, so that work can be downloaded even if the course fails to start.
   connectWorkspaceDialog();
   await loadCourseFolder();
