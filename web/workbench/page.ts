@@ -74,12 +74,14 @@ function exerciseMarkup(): Markup {
     <div id="hints"></div>
   </section>
   <section class="pane" id="code" aria-label="${t(paneLabels.code)}">
-    <div class="bar"><b id="file-name"></b><span class="tools">${Object.entries(toolLabels).map(button)}<button type="button" id="widen" aria-pressed="false">${t('Widen')}</button></span></div>
-    <div id="editor"></div>
-    <p class="editor-status"><span><span id="file-state"></span> <button type="button" id="storage-risk" data-open-workspace hidden>${t('Your browser may delete this work')}</button></span><span class="running">${t('Running the tests …')}</span><span class="escape">${t('Esc leaves the editor')}</span><span id="types-state"></span></p>
-    <div class="bar">
-      <p id="headline" role="status"></p>
-      <button type="button" id="run" aria-keyshortcuts="Control+S Meta+S" title="Ctrl+S / ⌘S">${t('Run tests')}</button>
+    <div class="pane" id="source">
+      <div class="bar"><b id="file-name"></b><span class="tools">${Object.entries(toolLabels).map(button)}<button type="button" id="widen" aria-pressed="false">${t('Widen')}</button></span></div>
+      <div id="editor"></div>
+      <p class="editor-status"><span><span id="file-state"></span> <button type="button" id="storage-risk" data-open-workspace hidden>${t('Your browser may delete this work')}</button></span><span class="running">${t('Running the tests …')}</span><span class="escape">${t('Esc leaves the editor')}</span><span id="types-state"></span></p>
+      <div class="bar">
+        <p id="headline" role="status"></p>
+        <button type="button" id="run" aria-keyshortcuts="Control+S Meta+S" title="Ctrl+S / ⌘S">${t('Run tests')}</button>
+      </div>
     </div>
     <div id="verdict" role="group" aria-label="${t('Test results')}" tabindex="0"></div>
   </section>

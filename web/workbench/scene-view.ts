@@ -93,6 +93,8 @@ export function mountScene(
       passes = options.passes;
       const paused = !options.autoplay || matchMedia('(prefers-reduced-motion: reduce)').matches;
       update({ ...initial, paused });
+      // The previous run's picture would stay until this one has drawn its first.
+      stage.innerHTML = placeholderMarkup.text;
       player.play(id, true);
     },
   };

@@ -7,13 +7,15 @@ import type { Workbench } from './workbench.ts';
 
 /**
  * Plays a simulation with the learner's passing files, and lets them switch to the reference
- * solutions. Returns a function that restarts it with the current files.
+ * solutions. Returns a function that restarts it with the current files. `onRun` is told whose
+ * files each run uses.
  */
 export function mountLearnerSimulation(
   host: HTMLElement,
   id: string,
   { simulator, progress }: Workbench,
   signal: AbortSignal,
+  onRun?: (learnerParts: readonly string[]) => void,
 ): () => void {
   host.innerHTML = '<p class="whose-code"></p><div></div>';
   const choice = host.querySelector('p')!;
@@ -33,10 +35,12 @@ export function mountLearnerSimulation(
     host.lastElementChild!.replaceWith(player);
     mountSimulation(player, {
       id,
-      open: () =>
-        simulator
+      open() {
+        onRun?.(learnerParts);
+        return simulator
           .open(id, learnerParts)
-          .catch((error) => rethrowWithoutCommand(error, learnerParts)),
+          .catch((error) => rethrowWithoutCommand(error, learnerParts));
+      },
       learnerParts,
       signal: run.signal,
     });

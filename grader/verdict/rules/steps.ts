@@ -80,7 +80,8 @@ export function findFailures<Test extends GroupedTest>(
 
 /**
  * Returns the tests as the learner sees them: failures in later steps are shown as waiting, as if
- * the step threw NotImplemented.
+ * the step threw NotImplemented. A timeout stays visible, because it decides the verdict's status
+ * and can keep other tests from running.
  */
 export function maskLaterFailures<Test extends GroupedTest>(
   steps: readonly EvaluatedStep[],
@@ -88,12 +89,10 @@ export function maskLaterFailures<Test extends GroupedTest>(
 ): Test[] {
   return tests.map((test) => {
     const step = steps.find(({ groups }) => groups.includes(test.group));
-    const keepsStatus = test.status === 'passed' || test.status === 'not-run';
-    if (step?.state !== 'later' || keepsStatus) return test;
+    if (step?.state !== 'later' || test.status !== 'failed') return test;
     const received = `NotImplemented: not implemented yet: step ${step.number}: ${step.title}`;
     return {
       ...test,
-      status: 'failed',
       did: [],
       expected: null,
       received,

@@ -81,10 +81,12 @@ describeInBrowsers((context) => {
     await visitor.typeBeforeReturn('nodes.fil ');
     await visitor.expectText('#headline').toMatch(/^Work in progress/);
     await visitor.expectText('.failure, .cm-lintRange-error').toBe('');
+    await visitor.expectText('.stale-note').toContain('an earlier version of your code');
     await visitor.click('#run');
     await visitor.expectText('#headline').toMatch(/can’t run yet.*attempt 1 /);
     await visitor.typeBeforeReturn(warmUpSolution);
     await visitor.expectText('#headline').toMatch(/Passed.*attempt 2 /);
+    await visitor.expectText('.stale-note').toBe('');
   });
 
   it("Run tests shows the stub's failure, and a step that passes leads to the next TODO", async () => {
@@ -96,9 +98,26 @@ describeInBrowsers((context) => {
     await visitor.expectText('#headline').toContain('1 of 3 steps done');
     await visitor.click('.next-step button');
     await visitor.expectText('.cm-activeLine').toContain('TODO step 2');
-    await visitor.expectText('.failure').toBe('');
+    await visitor.expectText('.failure[open]').toBe('');
     await visitor.click('#run');
     await visitor.expectText('.failure[open]').toContain('Rule 2');
+    await visitor.expectText('#headline .fail').toContain('Not passing yet');
+  });
+
+  it('a second tab takes over with the last keystroke, and the first can take it back', async () => {
+    const first = await visit('handover');
+    await first.openWarmUp();
+    const second = await visit('handover');
+    await second.waitFor('open in another tab');
+    expect(await second.listA11yViolations()).toEqual([]);
+    await first.tab.evaluate("document.execCommand('insertText', false, '/*mine*/')");
+    await first.expectText('.cm-content').toContain('/*mine*/');
+    await second.click('#notice button', 'Use it here');
+    await second.expectText('.cm-content').toContain('/*mine*/');
+    await first.waitFor('open in another tab');
+    await first.tab.evaluate("document.querySelector('#notice button').click()");
+    await first.expectText('.cm-content').toContain('/*mine*/');
+    await second.waitFor('open in another tab');
   });
 
   it('two sites on the same host have separate workspaces and locks', async () => {

@@ -13,19 +13,28 @@ import type { Workbench } from '../workbench.ts';
 export interface ClusterPane {
   /** Runs the file that was just graded, unless it's already the one on screen. */
   update(record: ResultRecord): void;
+  /** Says so if the picture comes from other code than the file has now. */
+  markIfStale(): void;
+}
+
+interface PaneOptions {
+  /** Whether the scene plays in an enlarged pane. */
+  readonly isWatching: boolean;
+  /** Returns the current text of the exercise's file. */
+  readonly readSource: () => string;
+  readonly signal: AbortSignal;
 }
 
 type Run = (record: ResultRecord, isFirst: boolean) => void;
 
 /**
  * Fills the pane with the exercise's preview, scene or simulation, in that order of preference, and
- * hides it if there is none. With `isWatching`, the scene plays in an enlarged pane.
+ * hides it if there is none.
  */
 export function mountClusterPane(
   exercise: Exercise,
-  isWatching: boolean,
+  { isWatching, readSource, signal }: PaneOptions,
   workbench: Workbench,
-  signal: AbortSignal,
 ): ClusterPane {
   const { id, hasScene, simulation } = exercise;
   const pane = element('cluster');
@@ -35,37 +44,67 @@ export function mountClusterPane(
   pane.innerHTML =
     markup`<div class="bar"><h2>${hasScene ? t('Your code in action') : t('Simulation')}</h2>
 <a href="#${isWatching ? id : enlarged}">${t(isWatching ? msg('Back to the task') : startsWithPreview(id) ? msg('Watch it run') : msg('Enlarge'))}</a></div>
-<div class="pane-body" tabindex="0"></div>`.text;
+<p class="stale-note"></p><div class="pane-body" tabindex="0"></div>`.text;
   const host = pane.lastElementChild as HTMLElement;
+  const note = host.previousElementSibling!;
+  /** The learner's code that the picture comes from, if any. */
+  let shownSource: string | undefined;
+  /** The code of a picture that's still being computed. */
+  let pendingSource: string | undefined;
+  let lastVerdict: string | undefined;
   const run = mount();
-  let shownHash: string | undefined;
   return {
     update(record) {
-      if (record.submission.hash === shownHash) return;
-      run?.(record, shownHash === undefined);
-      shownHash = record.submission.hash;
+      const verdict = `${record.submission.hash} ${record.status === 'passed'}`;
+      if (verdict === lastVerdict) return;
+      run?.(record, lastVerdict === undefined);
+      lastVerdict = verdict;
+      markIfStale();
     },
+    markIfStale,
   };
 
+  function markIfStale(): void {
+    const source = readSource();
+    if (shownSource === undefined || shownSource === source) note.textContent = '';
+    else if (pendingSource === source) note.textContent = t('Updating …');
+    else note.textContent = t('This shows an earlier version of your code.');
+  }
+
   function mount(): Run | undefined {
-    if (startsWithPreview(id) && !isWatching) return mountPreview(host, workbench);
+    if (startsWithPreview(id) && !isWatching) {
+      const showPreview = mountPreview(host, id, workbench);
+      return async () => {
+        const source = readSource();
+        pendingSource = source;
+        await showPreview();
+        if (pendingSource === source) shownSource = source;
+        markIfStale();
+      };
+    }
     if (hasScene) {
       const scene = mountScene(host, id, workbench, signal);
-      // Nothing moves next to the brief until the learner has written something.
-      return ({ status }, isFirst) =>
+      return ({ status }, isFirst) => {
+        shownSource = readSource();
+        // Nothing moves next to the brief until the learner has written something.
         scene.run({ autoplay: isWatching || !isFirst, passes: status === 'passed' });
+      };
     }
     if (!simulation) return undefined;
+    const onRun = (learnerParts: readonly string[]) => {
+      shownSource = learnerParts.includes(id) ? readSource() : undefined;
+      markIfStale();
+    };
     let restart: (() => void) | undefined;
     return ({ status }) => {
       if (status === 'passed') restart?.();
-      restart ??= mountLearnerSimulation(host, simulation, workbench, signal);
+      restart ??= mountLearnerSimulation(host, simulation, workbench, signal, onRun);
     };
   }
 }
 
-/** Shows where the learner's code puts the Pods, as a single picture. */
-function mountPreview(host: HTMLElement, workbench: Workbench): Run {
+/** Shows where the learner's code puts the Pods, as a single picture, on each call. */
+function mountPreview(host: HTMLElement, id: string, workbench: Workbench): () => Promise<void> {
   host.innerHTML =
     markup`<div class="stage">${placeholderMarkup}</div><p class="caption"></p>`.text;
   const stage = host.querySelector<HTMLElement>('.stage')!;
@@ -79,5 +118,5 @@ function mountPreview(host: HTMLElement, workbench: Workbench): Run {
       ? joinSentences(moment.sentences)
       : t('The cluster will be back as soon as your code runs.');
   });
-  return ({ exercise }) => void previews.render(exercise);
+  return () => previews.render(id);
 }

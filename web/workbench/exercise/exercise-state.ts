@@ -1,6 +1,7 @@
 import type { Outline, Progress } from '../../../learner/index.ts';
 import {
   evaluateBySteps,
+  firstFailure,
   getFocusedStep,
   type OpenHints,
   type RunnerAction,
@@ -14,7 +15,7 @@ export interface ExerciseState extends SteppedRecord {
   readonly isGrading: boolean;
   /** Whether the file has changed since `record`, and its verdict is being held back. */
   readonly isOutdated: boolean;
-  /** Whether a step has just passed, so the learner hasn't started on the one that's failing. */
+  /** Whether a step has just passed, and nothing suggests that the learner has begun the next. */
   readonly hasAdvanced: boolean;
   /** Why the file couldn't be graded. It's never the learner's fault. */
   readonly error: string | null;
@@ -34,10 +35,11 @@ export function createExerciseState(verdict: SteppedRecord, openStep = 1): Exerc
   return { ...verdict, ...idle, stepNumber, hasAdvanced: false, hints: null };
 }
 
+/** `course.source` is the text of the learner's file. */
 export function exerciseReducer(
   state: ExerciseState,
   action: ExerciseAction,
-  course: { readonly outline: Outline; readonly progress: Progress },
+  course: { readonly outline: Outline; readonly progress: Progress; readonly source: string },
 ): ExerciseState {
   switch (action.type) {
     case 'run-requested':
@@ -50,7 +52,8 @@ export function exerciseReducer(
       const isSolved =
         groupTests.length > 0 && groupTests.every(({ status }) => status === 'passed');
       const hasAdvanced =
-        advances(verdict, state) || (state.hasAdvanced && isSameFile(verdict, state));
+        (advances(verdict, state) || (state.hasAdvanced && isSameFile(verdict, state))) &&
+        !failsInAttemptedStep(verdict, course.source);
       const stepNumber = stepOf(verdict) ?? state.stepNumber;
       return { ...verdict, ...idle, stepNumber, hasAdvanced, hints: isSolved ? null : state.hints };
     }
@@ -82,6 +85,18 @@ function stepOf(verdict: SteppedRecord): number | undefined {
 
 function advances(next: SteppedRecord, { stepNumber }: ExerciseState): boolean {
   return (stepOf(next) ?? 0) > stepNumber;
+}
+
+/**
+ * A step that hasn't been written can fail too, if its stub returns a wrong result. But the stub
+ * keeps its TODO, and neither throws nor hangs.
+ */
+function failsInAttemptedStep(verdict: SteppedRecord, source: string): boolean {
+  const failure = verdict.record && firstFailure(verdict.record);
+  if (!failure) return false;
+  const step = getFocusedStep(verdict);
+  const hasTodo = step?.state === 'now' && new RegExp(`TODO step ${step.number}\\b`).test(source);
+  return !hasTodo || failure.at !== null || verdict.record?.status !== 'failed';
 }
 
 function isSameFile(a: SteppedRecord, b: SteppedRecord): boolean {

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { warmUpId } from '../../../content/index.ts';
 import type { Exercise } from '../../../exercises/index.ts';
 import { getExerciseSteps, type Step } from '../../../grader/index.ts';
@@ -73,11 +73,20 @@ export class ExerciseView {
     const saved = workspace.isUntouched(exercise.id) ? null : progress.lastVerdict(exercise.id);
     const unsolved = findOpenStep(progress.read(), exercise.id, getExerciseSteps(exercise));
     this.state = createExerciseState(evaluateBySteps(saved, this.course), unsolved?.number);
-    this.cluster = mountClusterPane(exercise, isWatching, workbench, signal);
+    this.cluster = mountClusterPane(
+      exercise,
+      { isWatching, readSource: () => this.readSource(), signal },
+      workbench,
+    );
   }
 
   private get course(): { outline: Outline; progress: Progress } {
     return { outline: this.workbench.outline, progress: this.workbench.progress.read() };
+  }
+
+  private readSource(): string {
+    const path = this.workbench.workspace.fileOf(this.exercise.id);
+    return existsSync(path) ? readFileSync(path, 'utf8') : '';
   }
 
   private start(): void {
@@ -161,7 +170,7 @@ export class ExerciseView {
   private dispatch(action: ExerciseAction): void {
     if (action.type === 'show-message') showMessage(markup`${action.message}`);
     const before = this.state;
-    this.state = exerciseReducer(before, action, this.course);
+    this.state = exerciseReducer(before, action, { ...this.course, source: this.readSource() });
     if (this.state === before) return;
     this.render();
     const { record, isOutdated, isGrading, hasAdvanced } = this.state;
@@ -185,6 +194,7 @@ export class ExerciseView {
       'primary',
       state.record?.status !== 'passed' || state.isOutdated,
     );
+    this.cluster.markIfStale();
     markPassingSteps(state.steps);
     if (step?.number !== this.step?.number) openStep(step);
     this.step = step;

@@ -19,24 +19,38 @@ const headlines = {
 
 /** Renders a verdict's one-line summary, which screen readers announce whenever it changes. */
 export function headlineMarkup(state: ExerciseState, { progress }: VerdictOptions): Markup {
-  const { record, steps, isOutdated, error } = state;
-  if (error || record?.problem?.kind === 'no-box') return markup`<b>${t('Not graded')}</b>`;
+  const { record, steps, isOutdated, hasAdvanced, error } = state;
+  if (error) return lineMarkup(['✗', 'fail'], t('Not graded'), [], error);
+  if (record?.problem?.kind === 'no-box') return markup`<b>${t('Not graded')}</b>`;
   if (isOutdated)
     return markup`<b>${t('Work in progress')}</b> <span>${t('Run the tests when you’re ready.')}</span>`;
   if (!record) return markup`<b>${t('Not started')}</b>`;
-  const [symbol, tone] = verdictSymbol(record, steps);
+  // The steps that pass only make up for a failure in one that the learner hasn't begun.
+  const symbol = verdictSymbol(record, hasAdvanced ? steps : []);
   const passed = steps.filter((step) => step.state === 'works').length;
-  const title =
-    tone === 'partial' && passed > 0 && record.status === 'failed'
-      ? t('{passed} of {total} steps done', { passed, total: steps.length })
-      : t(headlines[classifyVerdict(record)]);
+  const stepsDone =
+    passed > 0 &&
+    passed < steps.length &&
+    t('{passed} of {total} steps done', { passed, total: steps.length });
+  const title = (symbol[1] === 'partial' && stepsDone) || t(headlines[classifyVerdict(record)]);
   const { attempts } = exerciseProgress(progress, record.exercise);
   const facts = [
+    title !== stepsDone && stepsDone,
     record.tests.length > 0 &&
       t('{earned} of {worth} points', { earned: record.points, worth: record.maxPoints }),
     attempts > 0 && t('attempt {attempts}', { attempts }),
   ];
-  return markup`<b class="${tone}"><span aria-hidden="true">${symbol}</span> ${title}</b> <span>${facts.filter(Boolean).join(' · ')}</span> <span class="visually-hidden">${!state.hasAdvanced && describeFirstFailure(record)}</span>`;
+  return lineMarkup(symbol, title, facts, describeFirstFailure(record));
+}
+
+/** `spoken` is only for screen readers. */
+function lineMarkup(
+  [symbol, tone]: readonly [string, string],
+  title: string,
+  facts: readonly (string | false)[],
+  spoken: string,
+): Markup {
+  return markup`<b class="${tone}"><span aria-hidden="true">${symbol}</span> ${title}</b> <span>${facts.filter(Boolean).join(' · ')}</span> <span class="visually-hidden">${spoken}</span>`;
 }
 
 function describeFirstFailure({ problem, tests }: ResultRecord): string {

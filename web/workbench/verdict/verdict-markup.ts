@@ -21,7 +21,7 @@ import type { VerdictOptions } from './verdict-options.ts';
 /** Renders what to do next, which is usually to fix the first failure, and then all the results. */
 export function verdictMarkup(state: ExerciseState, options: VerdictOptions): Markup {
   const { record, error } = state;
-  if (error) return markup`<p>${error}</p>`;
+  if (error) return markup`<div class="failure"><p>${error}</p></div>`;
   if (record?.problem?.kind === 'no-box')
     return markup`<p>${t('You can write this exercise here, but its tests need Node, so only the installed course can grade it.')} <a href="${installAddress}">${t('Install the course')}</a></p>`;
   // An earlier failure is still worth reading, but an earlier pass would be misleading.
@@ -46,21 +46,24 @@ function nextStepMarkup({ step, exercise }: VerdictOptions): Markup | null {
   return markup`<p class="next-step"><b>${t('Step {number} of {total}: {title}', { number, total, title })}</b> ${actionButton('goToStep', msg('Go to the TODO'))}</p>`;
 }
 
-/** Renders the first failure in full, and the others collapsed. */
+/** Renders the first failure in full, unless its step is still to do, and the others collapsed. */
 function failuresMarkup(
   record: ResultRecord,
   { steps, hasAdvanced }: ExerciseState,
   options: VerdictOptions,
 ): Markup | null {
   const [first, ...others] = record.tests.filter(isFailure);
-  if (!first || hasAdvanced) return record.problem ? null : nextStepMarkup(options);
+  if (!first) return record.problem ? null : nextStepMarkup(options);
   const regressed = steps.find(({ state }) => state === 'broken');
   return markup`${regressed ? markup`<p class="muted">${t('Step {number} used to pass, but it fails now.', { number: regressed.number })}</p>` : null}
-${failureMarkup(first, record, options, true)}
-${collapse(
-  msg('Other failures ({count})'),
-  others.map((test) => failureMarkup(test, record, options, false)),
-)}`;
+${hasAdvanced && nextStepMarkup(options)}${failureMarkup(first, record, options, !hasAdvanced)}
+${
+  !hasAdvanced &&
+  collapse(
+    msg('Other failures ({count})'),
+    others.map((test) => failureMarkup(test, record, options, false)),
+  )
+}`;
 }
 
 /** Renders the buttons that a pass unlocks. */
