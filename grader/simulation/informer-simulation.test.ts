@@ -41,7 +41,7 @@ describe('the informer simulation', () => {
 
   it.each([
     ['short-outage', 'It calls onDelete(a v1), onAdd(c v1).'],
-    ['long-outage', 'It calls onUpdate(b v1), onAdd(c v1), onDelete(tombstone).'],
+    ['long-outage', 'It calls onUpdate(b v1), onAdd(c v1), onDelete(tombstone a).'],
   ])('catches up after a %s', async (outage, calls) => {
     const frames = await run([
       ...choose('disconnect', 'delete-a', 'create-c', outage),
@@ -53,6 +53,22 @@ describe('the informer simulation', () => {
       'Pod b v1 v1 v1',
       'Pod c v1 v1 v1',
     ]);
+  });
+
+  it('shows what the cache has missed, and why the informer relists', async () => {
+    const frames = await run([...choose('disconnect', 'create-c', 'long-outage'), ...steps(1)]);
+    expect(listRows(frames[2]!)).toContain('Pod c v1 not seen yet not seen yet');
+    expect(listRows(frames[4]!)).toContain(
+      '▸ watch 410 Gone: outage too long to resume → relisted all Pods',
+    );
+  });
+
+  it('abbreviates three tombstones instead of cutting one off', async () => {
+    const outage = choose('disconnect', 'delete-a', 'delete-b', 'delete-c', 'long-outage');
+    const frames = await run([...choose('create-c'), ...steps(1), ...outage, ...steps(1)]);
+    expect(listRows(frames.at(-1)!)).toContain(
+      '▸ handler onDelete(tombstone a) onDelete(tombstone b) … 1 more',
+    );
   });
 
   it('doubles the delay after each failure, and resets it after a success', async () => {

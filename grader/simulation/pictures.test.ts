@@ -57,6 +57,36 @@ describe('the picture of a packet', () => {
     const [, pods] = listPanels(await runToEnd(7, 'ipvs', 'crowd'), 'cards');
     expect(pods!.cards.map(({ facts }) => facts.at(-1)!.text)).toEqual(Array(3).fill('IPVS: 10'));
   });
+
+  it('counts a connection as failed only if the Pod was gone at the time', async () => {
+    await harness.open('proxy/service-proxy');
+    const listCounts = (frame: SimulationFrame) =>
+      listPanels(frame, 'cards')[1]!.cards[1]!.facts.slice(2).map(formatCell);
+    expect(listCounts(await runToEnd(7, 'pod-b'))).toEqual(['1 connection']);
+    const stale = await runToEnd('proxy', 'pod-b', 'crowd', 7);
+    expect(listCounts(stale)).toEqual(['12 connections', '✗ 12 failed']);
+    expect(formatPicture(stale)).toMatch(/gone +12 +✗ 12 failed/);
+    const delivery = listPanels(stale, 'steps')[0]!.steps.at(-1)!;
+    expect(delivery.facts.at(-1)).toEqual({ text: '→ gone', tone: 'bad' });
+  });
+
+  it('keeps the number of the traced connection during a burst', async () => {
+    await harness.open('proxy/service-proxy');
+    const frames = (await run(7, 'crowd', 1)).slice(-3);
+    expect(frames.map((frame) => listPanels(frame, 'cards')[0]!.cards[0]!.name)).toEqual([
+      'connection 1',
+      'connection 1',
+      'connection 32',
+    ]);
+  });
+
+  it('says what its numbers count', async () => {
+    await harness.open('proxy/service-proxy');
+    const frame = (await run('ipvs', 12)).find((each) => listRows(each).length > 0)!;
+    for (const text of [formatPicture(frame), JSON.stringify(frame.panels)])
+      for (const label of ['rule 3/6', 'checked to find web', 'userspace also copies every byte'])
+        expect(text).toContain(label);
+  });
 });
 
 it("a rollout's picture labels every Pod with its version", async () => {
@@ -71,6 +101,23 @@ it("a rollout's picture labels every Pod with its version", async () => {
   expect(formatPicture(stalled)).toContain('v1 v1 v1 v1 v1 v2 v2 │');
 });
 
+it("a rollout's picture tells a crash from a failed readiness probe", async () => {
+  await harness.open('controllers/deployment-rollout');
+  expect(formatPicture(await runToEnd('break', 8))).toMatch(/✗v2.*✗ crashing/s);
+  expect(formatPicture(await runToEnd('fail'))).toMatch(/!v1.*! not ready/s);
+});
+
+it("a rollout's deadline timer disappears once the deadline is exceeded", async () => {
+  await harness.open('controllers/deployment-rollout');
+  const frames = await run('break', 14);
+  const rows = frames.map((frame) => listRows(frame).at(-1)!.join(' '));
+  expect(rows).toContainEqual(expect.stringMatching(/True .* 60 s of 60 s elapsed$/));
+  expect(new Set(rows.filter((row) => row.includes('False')))).toEqual(
+    new Set(['Progressing False ProgressDeadlineExceeded']),
+  );
+  expect(formatPicture(frames.at(-1)!)).toMatch(/ProgressDeadlineExceeded$/m);
+});
+
 it("a flood's picture shows whose requests wait, and behind whom", async () => {
   await harness.open('apiserver/flow-control');
   const [, , crawler] = listRows(await runToEnd('flood', 6));
@@ -78,6 +125,8 @@ it("a flood's picture shows whose requests wait, and behind whom", async () => {
   expect(blocks).toBe('■'.repeat(Number(count)));
   expect(Number(count)).toBeGreaterThan(9);
   const pictures = (await run('swap', 'flood', 6)).map(formatPicture);
+  expect(pictures[0]).toContain('capacity: node-high 3, workload-low 12');
+  expect(pictures[1]).toContain('capacity: 15');
   expect(pictures).toContainEqual(
     expect.stringMatching(/front ◂ \[■+ crawler\] \[■ shop\] \[■+ crawler\]/),
   );
@@ -99,6 +148,7 @@ it("the ownership graph has a line for each reference, which breaks when the own
   const settled = await runToEnd('background', 20);
   expect(listLines(settled)).toEqual(['blog │ prices']);
   expect(formatPicture(settled).match(/▼ owns/g)).toHaveLength(1);
+  expect(formatPicture(settled)).toContain('deletion policy  Background (shop)');
 });
 
 describe('the table of Ingress rules', () => {
@@ -117,8 +167,8 @@ describe('the table of Ingress rules', () => {
       help: "✗ path doesn't match",
     });
     expect(await readResults('delete', 'copy')).toMatchObject({
-      cart: '✓ wins: older Ingress',
-      'copy-6': '· loses: newer Ingress',
+      cart: '✓ wins: older, created day 2',
+      'copy-6': '· loses: newer, created day 6',
       front: '· loses: shorter path',
     });
     const rows = (await run(10)).flatMap(listRows);

@@ -32,6 +32,7 @@ describe('the ReplicaSet simulation', () => {
       ['web-b', 'web-c'],
       ['web-b', 'web-c', 'web-d'],
     ]);
+    expect(frames[2]!.cluster!.parts.at(-1)!.note).toBe('sees 2 in the cache, wants 3');
   });
 
   it('releases and replaces a relabeled Pod, and has one too many when its label returns', async () => {

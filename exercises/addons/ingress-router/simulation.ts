@@ -11,6 +11,7 @@ import {
 } from '#simulation';
 import { drawRules } from './simulation/draw-rules.ts';
 import {
+  dayMs,
   describeVerdicts,
   judgeRules,
   type RouterPart,
@@ -109,7 +110,7 @@ class RouterWorld {
   }
 
   #add(name: string, match: Pick<Rule, 'pathType' | 'host' | 'path'>): void {
-    const creationTimestamp = formatTime(this.#createdCount++ * 86_400_000);
+    const creationTimestamp = formatTime(this.#createdCount++ * dayMs);
     const ingress = { metadata: { namespace: 'default', name, creationTimestamp } };
     const { pathType, host, path } = match;
     this.#rules.push({ ingress, pathType, host, path, service: { name } });

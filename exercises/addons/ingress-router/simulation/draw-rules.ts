@@ -1,6 +1,7 @@
+import { parseTime } from 'course/kit';
 import type { WebRequest } from '#exercise/addons/ingress-router';
 import { banner, Canvas, chip, type Drawing, type Span, span, t } from '#simulation';
-import type { Verdict } from './judge-rules.ts';
+import { dayMs, type Verdict } from './judge-rules.ts';
 
 const styles = {
   wins: { symbol: '✓', tone: 'good' },
@@ -49,5 +50,6 @@ function buildRow({ rule, outcome, reason }: Verdict): Span[] {
   const { symbol, tone } = styles[outcome];
   const host = rule.host || t('ingress::(every host)');
   const cells = [rule.service.name, host, rule.pathType, rule.path].map((text) => span(text, tone));
-  return [...cells, (outcome === 'wins' ? chip : span)(`${symbol} ${t(reason)}`, tone)];
+  const day = parseTime(rule.ingress.metadata?.creationTimestamp ?? '') / dayMs;
+  return [...cells, (outcome === 'wins' ? chip : span)(`${symbol} ${t(reason, { day })}`, tone)];
 }

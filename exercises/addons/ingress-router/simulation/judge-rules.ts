@@ -7,7 +7,7 @@ export interface RouterPart {
   findRule(rules: readonly Rule[], request: WebRequest): Rule | undefined;
 }
 
-/** What became of a rule, and why. `reason` is ready for `t`. */
+/** What became of a rule, and why. `reason` is a message that may use its Ingress's `{day}`. */
 export interface Verdict {
   readonly rule: Rule;
   readonly outcome: 'wins' | 'loses' | 'no match';
@@ -15,6 +15,9 @@ export interface Verdict {
   /** A message that gives the same reason for all such `{rules}`. */
   readonly sentence: string;
 }
+
+/** The time between one Ingress's creation and the next. */
+export const dayMs = 86_400_000;
 
 const rankHost = ({ host }: Rule) => (host === '' ? 0 : host.startsWith('*.') ? 1 : 2);
 const rankType = ({ pathType }: Rule) => Number(pathType === 'Exact');
@@ -41,8 +44,8 @@ const criteria = [
   },
   {
     compare: (a: Rule, b: Rule) => byAge(b.ingress, a.ingress),
-    wins: msg('wins: older Ingress'),
-    reason: msg('loses: newer Ingress'),
+    wins: msg('wins: older, created day {day}'),
+    reason: msg('loses: newer, created day {day}'),
     sentence: msg('It beats {rules}, because its Ingress is older.'),
   },
 ];

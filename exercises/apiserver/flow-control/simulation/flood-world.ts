@@ -1,5 +1,5 @@
 import type { FlowDecision, FlowLimits, Random } from 'course/kit';
-import { type Choice, type Frame, plural, type SimulationRun, t } from '#simulation';
+import { type Choice, type Frame, joinClauses, plural, type SimulationRun, t } from '#simulation';
 import { FirstComeQueue } from './first-come-queue.ts';
 import { type Client, drawQueues } from './queue-picture.ts';
 
@@ -90,6 +90,9 @@ export class FloodWorld implements SimulationRun {
       seats: Array.from({ length: limits.seats }, (_, seat) => running[seat]),
       waiting: [...this.#waiting.values()].map(({ client }) => client),
       isFirstCome: this.#isFirstCome,
+      capacity: this.#isFirstCome
+        ? String(totalQueueLength)
+        : joinClauses(limits.levels.map(({ name, maxWaiting }) => `${name} ${maxWaiting}`)),
     });
     return { sentences: this.#narration, ...drawing };
   }

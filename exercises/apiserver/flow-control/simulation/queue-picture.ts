@@ -27,14 +27,17 @@ export interface Queues {
   /** Oldest first. */
   readonly waiting: readonly Client[];
   readonly isFirstCome: boolean;
+  /** How many requests can wait, in total or at each level. */
+  readonly capacity: string;
 }
 
 const columns = [1, 10, 24, 43, 55];
 
 /** Draws the seats, and the requests that wait for them: in one queue, or in a queue per flow. */
 export function drawQueues(queues: Queues): Drawing {
-  const { clients, seats, waiting, isFirstCome } = queues;
+  const { clients, seats, waiting, isFirstCome, capacity } = queues;
   const order = isFirstCome ? t('one first-come queue') : t('flow control: one queue per flow');
+  const limit = span(t('flow::capacity: {capacity}', { capacity }), 'dim');
   const occupants = seats.map((client) =>
     client ? span(`■ ${client.flow}`, 'accent') : span(t('flow::free'), 'dim'),
   );
@@ -57,7 +60,7 @@ export function drawQueues(queues: Queues): Drawing {
   const canvas = new Canvas();
   const boxes = occupants.map(({ text, tone }) => span(`[${padText(text, 9)}]`, tone));
   canvas.putRows(columns, 0, [[span(t('flow::seats'), 'dim'), boxes]]);
-  canvas.put(1, 2, order, 'strong');
+  canvas.putRows(columns, 2, [[[span(order, 'strong'), limit]]], 2);
   const runs = queue.map((each) => (each.isChip ? span(`[${each.text}]`, each.tone) : each));
   canvas.putRows(columns, 3, [[runs]]);
   canvas.putRows(columns, 5, [header, ...rows, [span(legend, 'dim')]]);
@@ -65,7 +68,7 @@ export function drawQueues(queues: Queues): Drawing {
     picture: canvas.lines(),
     panels: [
       { kind: 'cards', cards },
-      banner(order, ...queue),
+      banner(order, limit, ...queue),
       { kind: 'table', widths: [5, 7, 12, 5, 5], header, rows, legend: [legend] },
     ],
   };

@@ -7,7 +7,7 @@ interface FakePod {
   /** The name of its ReplicaSet. */
   readonly set: string;
   readonly version: string;
-  state: 'starting' | 'available' | 'failing' | 'terminating';
+  state: 'starting' | 'available' | 'crashing' | 'unready' | 'terminating';
   stepsLeft: number;
 }
 
@@ -61,7 +61,7 @@ export class PodSimulator {
 
   /** Makes an available Pod fail its readiness probe for a while. */
   fail(pod: FakePod): string {
-    pod.state = 'failing';
+    pod.state = 'unready';
     pod.stepsLeft = 4;
     return t('A Pod of {version} fails its readiness probe and is no longer available.', {
       version: pod.version,
@@ -120,8 +120,8 @@ export class PodSimulator {
       pod.state = 'available';
       return 'available';
     }
-    if (pod.state === 'failing') return undefined;
-    pod.state = 'failing';
+    if (pod.state === 'crashing') return undefined;
+    pod.state = 'crashing';
     return 'crashed';
   }
 }

@@ -28,7 +28,8 @@ export interface RolloutSnapshot {
 const podStyles = {
   available: { symbol: '●', tone: 'accent', label: msg('rollout::available') },
   starting: { symbol: '○', tone: 'warn', label: msg('rollout::starting') },
-  failing: { symbol: '✗', tone: 'bad', label: msg('rollout::unavailable') },
+  crashing: { symbol: '✗', tone: 'bad', label: msg('rollout::crashing') },
+  unready: { symbol: '!', tone: 'bad', label: msg('not ready') },
   terminating: { symbol: '◌', tone: 'dim', label: msg('rollout::terminating') },
 } as const;
 const setColumns = [1, 13, 23, 29];

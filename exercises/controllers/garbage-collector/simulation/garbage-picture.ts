@@ -22,23 +22,35 @@ export interface ObjectState extends GraphObject {
 /** The size of a tree's column and row in the terminal. */
 const [columnWidth, rowHeight] = [12, 4];
 
-/** Draws each owner above its dependents, followed by the garbage collector's queue. */
+/** Draws each owner above its dependents, followed by the collector's queue and the deletion. */
 export function drawOwnerGraph(
   objects: readonly ObjectState[],
   queued: readonly string[],
+  lastDeletion: string,
 ): Drawing {
   const uids = new Set(objects.map(({ object }) => object?.metadata.uid));
   const cards = objects.map((each) => toCard(each, uids));
   const queueName = t("garbage::collector's queue");
   const queue = span(joinItems(queued) || t('garbage::empty'), 'accent');
+  const deletionName = t('deletion policy');
+  const deletion = span(lastDeletion || '–');
   const legend = [t('│ owns the object below'), t('┆ reference to a deleted owner')];
 
   const canvas = new Canvas();
   for (const card of cards) drawCard(canvas, card, cards);
-  canvas.putRows([1], 3 * rowHeight, [[[span(queueName, 'dim'), queue]]], 2);
+  canvas.putRows(
+    [1],
+    3 * rowHeight,
+    [[[span(queueName, 'dim'), queue]], [[span(deletionName, 'dim'), deletion]]],
+    2,
+  );
   return {
     picture: canvas.lines(),
-    panels: [{ kind: 'tree', cards, legend }, banner(queueName, queue)],
+    panels: [
+      { kind: 'tree', cards, legend },
+      banner(queueName, queue),
+      banner(deletionName, deletion),
+    ],
   };
 }
 

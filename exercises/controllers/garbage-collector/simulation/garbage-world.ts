@@ -63,6 +63,8 @@ export class GarbageWorld implements SimulationRun {
   readonly #names = new Map<string, string>();
   /** The uids of objects that the garbage collector knows are gone. */
   readonly #knownGone = new Set<string>();
+  /** The policy and the object of the latest deletion, such as `Orphan (shop)`. */
+  #lastDeletion = '';
   #idleSteps = 0;
   #isManual = false;
   #narration: string[] = [
@@ -122,7 +124,10 @@ export class GarbageWorld implements SimulationRun {
       object: findStored(this.#cluster, each),
       isRecreated: [...this.#names.values()].filter((name) => name === each.name).length > 1,
     }));
-    return { sentences: this.#narration, ...drawOwnerGraph(objects, this.#peekQueue()) };
+    return {
+      sentences: this.#narration,
+      ...drawOwnerGraph(objects, this.#peekQueue(), this.#lastDeletion),
+    };
   }
 
   /** Processes queued objects until something happens that is worth narrating. */
@@ -188,6 +193,7 @@ export class GarbageWorld implements SimulationRun {
   #delete(name: string, propagationPolicy: DeleteOptions['propagationPolicy'], text: string) {
     const options = { ...(propagationPolicy && { propagationPolicy }) };
     this.#cluster.server.delete('deployments', 'default', name, options);
+    this.#lastDeletion = `${propagationPolicy} (${name})`;
     return text;
   }
 

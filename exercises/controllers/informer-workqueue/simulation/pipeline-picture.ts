@@ -14,6 +14,8 @@ import type { Attempt, Delivery, Pipeline } from './pipeline.ts';
 export const podNames = ['a', 'b', 'c'] as const;
 /** The number of events or handler calls that fit in a row. */
 const maxPhrases = 3;
+/** The columns that they can take up together, which three tombstones would exceed. */
+const maxPhraseColumns = 59;
 
 /** What the informer or the worker did in the last step. */
 export interface Activity {
@@ -55,10 +57,11 @@ export function drawPipeline(view: PipelineView): Drawing {
 
 function buildPodRow(name: string, { server, pipeline }: PipelineView): Cell[] {
   const latest = versionOf(server.pods.get(name));
-  const compare = (version: string | undefined): Cell =>
-    version === latest
-      ? (version ?? '–')
-      : [span(version ?? '–', 'warn'), span(t('cache::stale'), 'warn')];
+  const compare = (version: string | undefined): Cell => {
+    if (version === latest) return version ?? '–';
+    if (!version) return span(t('not seen yet'), 'warn');
+    return [span(version, 'warn'), span(t('cache::stale'), 'warn')];
+  };
   return [
     `Pod ${name}`,
     latest ?? '–',
@@ -77,9 +80,10 @@ function watchStep({ server, isConnected, delivery, isRelist }: PipelineView): S
     const missed = plural('{count} event missed', '{count} events missed', count);
     return { name, mark: failed, facts: [span(t('informer::disconnected'), 'bad'), span(missed)] };
   }
-  if (server.isExpired)
-    return { name, mark: failed, facts: [span(t('410 Gone: too late to resume'), 'bad')] };
-  if (isRelist) return { name, mark: active, facts: [span(t('relisted all Pods'), 'accent')] };
+  const expiry = t('410 Gone: outage too long to resume');
+  if (server.isExpired) return { name, mark: failed, facts: [span(expiry, 'bad')] };
+  if (isRelist)
+    return { name, mark: active, facts: [span(expiry), span(t('→ relisted all Pods'), 'accent')] };
   if (delivery) {
     const text = plural(
       '{count} event delivered',
@@ -134,6 +138,7 @@ function backoffStep({ pipeline, attempt }: PipelineView): Step {
 
 function abbreviate(phrases: readonly string[]): Span[] {
   const shown = phrases.slice(0, maxPhrases).map((text) => span(text));
-  const count = phrases.length - maxPhrases;
+  if (shown.map(({ text }) => text).join('').length > maxPhraseColumns) shown.pop();
+  const count = phrases.length - shown.length;
   return count > 0 ? [...shown, span(t('… {count} more', { count }), 'dim')] : shown;
 }

@@ -75,7 +75,7 @@ export class Pipeline {
       onUpdate: (_, pod) => record('onUpdate', pod),
       onDelete: (gone) =>
         'lastKnown' in gone
-          ? void this.#calls.push('onDelete(tombstone)')
+          ? void this.#calls.push(`onDelete(tombstone ${splitKey(gone.key).name})`)
           : record('onDelete', gone),
     });
   }

@@ -111,8 +111,8 @@ function describeExpectations({
 
 function summarize({ counted, desired, wasWaiting }: Sync): string {
   return wasWaiting
-    ? t('counts {counted}, wants {desired}, waits for the cache', { counted, desired })
-    : t('counts {counted}, wants {desired}', { counted, desired });
+    ? t('sees {counted} in the cache, wants {desired}, waits for events', { counted, desired })
+    : t('sees {counted} in the cache, wants {desired}', { counted, desired });
 }
 
 function toCall(sync: Sync | undefined): CallPicture | undefined {

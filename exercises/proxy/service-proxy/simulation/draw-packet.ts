@@ -8,6 +8,7 @@ import {
   type Line,
   msg,
   type Panel,
+  pictureSize,
   plural,
   type Span,
   type Step,
@@ -20,7 +21,7 @@ import type { Cluster } from './cluster/cluster.ts';
 import { type Connection, destinations, formatDestination, senders } from './cluster/connection.ts';
 import { endpointOf, formatPodState, type WebPod } from './cluster/web-pods.ts';
 import { modes, type SearchCost } from './search-cost.ts';
-import type { Tally } from './tally.ts';
+import type { Count, Tally } from './tally.ts';
 import type { TraceEntry } from './trace/trace-entry.ts';
 
 /** The state that the picture shows. */
@@ -41,9 +42,11 @@ const marks: Readonly<Record<TraceEntry['outcome'], readonly [string, Tone]>> = 
   'passed by': ['·', 'dim'],
   ends: ['✗', 'bad'],
 };
-const connectionRow = 5;
+const tableRows = 5;
 const traceRows = 9;
 const costColumn = 46;
+const costTitle = msg('rules or entries checked to find web');
+const costNote = msg('userspace also copies every byte');
 
 /**
  * Draws each Pod's connection count and the Service lookup costs, followed by the current packet's
@@ -51,9 +54,12 @@ const costColumn = 46;
  */
 export function drawPacket(view: PacketView): Line[] {
   const canvas = new Canvas();
+  // The cost table's caption takes a row from the trace.
+  const captionRows = view.showsIpvs ? 1 : 0;
+  const connectionRow = tableRows + captionRows;
   canvas.put(1, connectionRow, t('connection {number}', { number: view.connection.number }), 'dim');
   canvas.put(21, connectionRow, formatRoute(view.connection), 'strong');
-  const entries = view.trace.concat(view.ipvsResult ?? []).slice(-traceRows);
+  const entries = view.trace.concat(view.ipvsResult ?? []).slice(captionRows - traceRows);
   for (const [index, entry] of entries.entries())
     drawTraceEntry(canvas, connectionRow + 1 + index, entry);
   drawPodTable(canvas, view);
@@ -85,7 +91,11 @@ export function buildPacketPanels(view: PacketView): Panel[] {
   panels.push(banner(t('with IPVS'), ...(ipvsResult ? toStep(ipvsResult).facts : [])));
   if (costs.size === 0) return panels;
   const [header = [], ...rows] = transpose(buildCostRows(view));
-  return [...panels, { kind: 'table', widths: header.map(() => 1), header, rows }];
+  return [
+    ...panels,
+    banner(t(costTitle)),
+    { kind: 'table', widths: header.map(() => 1), header, rows, legend: [t(costNote)] },
+  ];
 }
 
 function transpose(rows: readonly Span[][]): Span[][] {
@@ -94,14 +104,13 @@ function transpose(rows: readonly Span[][]): Span[][] {
 
 function toStep(entry: TraceEntry): Step {
   const { outcome, location, rule = '', condition } = entry;
-  const isSkipped = outcome === 'passed by';
   return {
     name: location,
     mark: span(...marks[outcome]),
     facts: [
       span(rule, 'dim'),
-      span(condition, isSkipped ? 'dim' : 'plain'),
-      span(formatEffect(entry), isSkipped ? 'dim' : 'accent'),
+      span(condition, outcome === 'passed by' ? 'dim' : 'plain'),
+      span(formatEffect(entry), outcome === 'fits' ? 'accent' : marks[outcome][1]),
     ],
   };
 }
@@ -118,18 +127,29 @@ function isReceiver({ name }: WebPod, { trace }: PacketView): boolean {
 function toCard(pod: WebPod, view: PacketView): Card {
   const { iptables, ipvs } = view.tally.of(endpointOf(pod));
   const counts = view.showsIpvs
-    ? [`iptables: ${iptables}`, `IPVS: ${ipvs}`]
-    : [plural('packet::{count} connection', 'packet::{count} connections', iptables)];
+    ? [
+        ...withFailures(`iptables: ${iptables.total}`, iptables),
+        ...withFailures(`IPVS: ${ipvs.total}`, ipvs),
+      ]
+    : withFailures(
+        plural('packet::{count} connection', 'packet::{count} connections', iptables.total),
+        iptables,
+      );
   const isReady = pod.state === 'ready';
   return {
     name: `Pod ${pod.name}`,
     facts: [
       span(`${isReady ? '' : '✗ '}${formatPodState(pod.state)}`, isReady ? 'good' : 'bad'),
       span(endpointOf(pod), 'dim'),
-      ...counts.map((count) => span(count, 'strong')),
+      ...counts,
     ],
     ...(isReceiver(pod, view) && { tone: isReady ? 'accent' : 'bad' }),
   };
+}
+
+function withFailures(total: string, { failed }: Count): Span[] {
+  const failures = span(t('packet::✗ {failed} failed', { failed }), 'bad');
+  return [span(total, 'strong'), ...(failed > 0 ? [failures] : [])];
 }
 
 function formatRoute({ sender, destination }: Connection): string {
@@ -147,9 +167,9 @@ function drawTraceEntry(canvas: Canvas, y: number, entry: TraceEntry): void {
   const textTone: Tone = entry.outcome === 'passed by' ? 'dim' : 'plain';
   canvas.put(1, y, symbol, tone);
   canvas.put(3, y, truncate(entry.location, 26), textTone);
-  canvas.put(19, y, entry.rule ?? '', 'dim');
-  canvas.put(30, y, truncate(entry.condition, 24), textTone);
-  canvas.put(55, y, formatEffect(entry), textTone === 'dim' ? 'dim' : 'strong');
+  canvas.put(18, y, entry.rule ?? '', 'dim');
+  canvas.put(31, y, truncate(entry.condition, 24), textTone);
+  canvas.put(56, y, formatEffect(entry), entry.outcome === 'fits' ? 'strong' : tone);
 }
 
 /** Truncates text with an ellipsis. */
@@ -161,18 +181,26 @@ function drawPodTable(canvas: Canvas, view: PacketView): void {
   const { cluster, tally } = view;
   const counts = view.showsIpvs ? ['iptables', 'IPVS'] : [t('packet::connections')];
   const headers = [t('web Pods'), t('header::state'), ...counts];
-  canvas.put(1, 0, alignText([1, 21, 30, 40], headers), 'dim');
+  canvas.put(1, 0, alignText([1, 21, 30, 41], headers), 'dim');
   for (const [index, pod] of cluster.pods.entries()) {
     const y = 1 + index;
     const { iptables, ipvs } = tally.of(endpointOf(pod));
     canvas.put(1, y, pod.name, 'strong');
     canvas.put(3, y, endpointOf(pod));
     canvas.put(21, y, formatPodState(pod.state), pod.state === 'ready' ? 'good' : 'warn');
-    canvas.put(30, y, String(iptables).padStart(8));
-    if (view.showsIpvs) canvas.put(38, y, String(ipvs).padStart(6));
-    else if (isReceiver(pod, view)) canvas.put(40, y, t('◂ this packet'), 'accent');
+    const pointer = span(isReceiver(pod, view) ? t('◂ this packet') : '', 'accent');
+    const cell = view.showsIpvs
+      ? [formatCount(iptables, 8), formatCount(ipvs, 7)]
+      : [...withFailures(String(iptables.total).padStart(8), iptables), pointer];
+    canvas.putRows([30], y, [[cell]], view.showsIpvs ? 0 : 2);
   }
   canvas.put(1, 4, formatWarnings(view), 'warn');
+}
+
+/** Formats a count for a narrow column, such as `12 ✗11` if 11 connections failed. */
+function formatCount({ total, failed }: Count, columns: number): Span {
+  const text = failed > 0 ? `${total} ✗${failed}` : String(total);
+  return span(text.padStart(columns), failed > 0 ? 'bad' : 'plain');
 }
 
 function drawCostTable(canvas: Canvas, view: PacketView): void {
@@ -181,6 +209,8 @@ function drawCostTable(canvas: Canvas, view: PacketView): void {
     for (const [index, { text, tone }] of cells.entries())
       canvas.put(costColumn + 17 + 4 * index, row, text.padStart(4), tone);
   }
+  const caption = `${joinClauses([t(costTitle), t(costNote)])} ▴`;
+  canvas.put(pictureSize.columns - 1 - textWidth(caption), tableRows, caption, 'dim');
 }
 
 /** Builds a row for each proxy mode, with a column for each number of Services measured so far. */

@@ -33,6 +33,8 @@ import type { TraceEntry } from './trace/trace-entry.ts';
  */
 export class PacketWorld implements SimulationRun {
   private connection: Connection = { number: 0, sender: 'shop', destination: 'cluster-ip' };
+  /** The number of connections so far, including those of bursts, which aren't traced. */
+  private openedCount = 0;
   private cluster: Cluster = initialCluster;
   private readonly random: Random;
   private readonly proxy: KubeProxy;
@@ -106,7 +108,7 @@ export class PacketWorld implements SimulationRun {
 
   /** Opens a connection, abandoning the current one. */
   private open(route: Route): void {
-    this.connection = { ...route, number: this.connection.number + 1 };
+    this.connection = { ...route, number: ++this.openedCount };
     this.trace = [];
     this.ipvsResult = undefined;
     this.narration.push(describeConnection(this.connection));
@@ -126,14 +128,14 @@ export class PacketWorld implements SimulationRun {
   }
 
   private deliver(): void {
-    this.tally.add('iptables', getEndpoint(this.outcome));
+    this.tally.add('iptables', getEndpoint(this.outcome), this.cluster.pods);
     this.appendToTrace(describeDelivery(this.outcome, this.cluster.pods));
   }
 
   /** Shows where IPVS sends the same packet, and the cost of finding web in each mode. */
   private compareWithIpvs(): void {
     const endpoint = this.proxy.balance(this.connection);
-    this.tally.add('ipvs', endpoint);
+    this.tally.add('ipvs', endpoint, this.cluster.pods);
     this.ipvsResult = describeIpvsDelivery(endpoint, this.connection, this.proxy.syncedCluster);
     this.narration.push(this.ipvsResult.sentence);
     this.measureCosts();
@@ -168,10 +170,10 @@ export class PacketWorld implements SimulationRun {
     const endpoints = this.proxy.distribute(this.connection, burstSize);
     for (const mode of ['iptables', 'ipvs'] as const) {
       if (mode === 'ipvs' && !this.showsIpvs) continue;
-      for (const endpoint of endpoints[mode]) this.tally.add(mode, endpoint);
+      for (const endpoint of endpoints[mode]) this.tally.add(mode, endpoint, this.cluster.pods);
       this.narration.push(describeBurst(mode, endpoints[mode], this.cluster.pods));
     }
-    this.connection = { ...this.connection, number: this.connection.number + burstSize };
+    this.openedCount += burstSize;
   }
 
   private changeRoute(id: 'sender' | 'destination'): void {

@@ -18,9 +18,9 @@ export interface SearchCost {
 
 /** The modes and their labels in the picture. */
 export const modes: readonly { readonly mode: keyof SearchCost; readonly label: string }[] = [
-  { mode: 'userspace', label: msg('userspace rules') },
-  { mode: 'iptables', label: msg('iptables rules') },
-  { mode: 'ipvs', label: msg('IPVS entries') },
+  { mode: 'userspace', label: msg('userspace checks') },
+  { mode: 'iptables', label: msg('iptables checks') },
+  { mode: 'ipvs', label: msg('IPVS checks') },
   { mode: 'nftables', label: msg('nftables lookups') },
 ];
 

@@ -1,19 +1,29 @@
 import { joinClauses, t } from '#simulation';
 import { endpointOf, type WebPod } from './cluster/web-pods.ts';
 
+/** The connections sent to an endpoint, and how many of them found its Pod gone or not ready. */
+export interface Count {
+  readonly total: number;
+  readonly failed: number;
+}
+
 /** Counts the connections that each endpoint has received in each mode. */
 export class Tally {
-  private readonly counts = new Map<string, { iptables: number; ipvs: number }>();
+  private readonly counts = new Map<string, { iptables: Count; ipvs: Count }>();
 
   /** Counts a connection, unless it reached no endpoint. */
-  add(mode: 'iptables' | 'ipvs', endpoint: string | undefined): void {
+  add(mode: 'iptables' | 'ipvs', endpoint: string | undefined, pods: readonly WebPod[]): void {
     if (endpoint === undefined) return;
-    const count = this.of(endpoint);
-    this.counts.set(endpoint, { ...count, [mode]: count[mode] + 1 });
+    const counts = this.of(endpoint);
+    const { total, failed } = counts[mode];
+    const isReady = pods.some((pod) => endpointOf(pod) === endpoint && pod.state === 'ready');
+    const count = { total: total + 1, failed: isReady ? failed : failed + 1 };
+    this.counts.set(endpoint, { ...counts, [mode]: count });
   }
 
-  of(endpoint: string): { readonly iptables: number; readonly ipvs: number } {
-    return this.counts.get(endpoint) ?? { iptables: 0, ipvs: 0 };
+  of(endpoint: string): { readonly iptables: Count; readonly ipvs: Count } {
+    const none = { total: 0, failed: 0 };
+    return this.counts.get(endpoint) ?? { iptables: none, ipvs: none };
   }
 }
 

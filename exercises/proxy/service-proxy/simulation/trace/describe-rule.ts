@@ -19,9 +19,10 @@ export function describeRule(rules: IptablesRules, step: PacketStep): TraceEntry
   const location = formatChain(rules, chain);
   const chainRules = rules.nat.get(chain)?.rules ?? [];
   const number = chainRules.indexOf(rule) + 1;
+  const position = { number, total: chainRules.length };
   const entry = {
     location,
-    rule: t('rule::{number} of {total}', { number, total: chainRules.length }),
+    rule: t('rule {number}/{total}', position),
     condition: formatConditions(rule),
     effect:
       rule.target?.kind === 'jump' ? formatChain(rules, rule.target.chain) : formatTarget(rule),
@@ -31,7 +32,12 @@ export function describeRule(rules: IptablesRules, step: PacketStep): TraceEntry
     const followsRandomRule = chainRules
       .slice(0, number - 1)
       .some((each) => getMatchProbability(each) !== undefined);
-    const sentence = narrateRule(step, entry, followsRandomRule);
+    const sentence = narrateRule(
+      step,
+      entry,
+      t('rule::{number} of {total}', position),
+      followsRandomRule,
+    );
     return { ...entry, outcome: isRandomMiss ? 'passed by' : 'fits', sentence };
   }
   if (number < chainRules.length) return undefined;
@@ -59,12 +65,8 @@ function formatChain(rules: IptablesRules, chain: string): string {
 
 function narrateRule(
   { rule, unmet }: PacketStep,
-  {
-    location: chain,
-    rule: position,
-    condition,
-    effect,
-  }: Required<Pick<TraceEntry, 'location' | 'rule' | 'condition' | 'effect'>>,
+  { location: chain, condition, effect }: Pick<TraceEntry, 'location' | 'condition' | 'effect'>,
+  position: string,
   followsRandomRule: boolean,
 ): string {
   const probability = getMatchProbability(rule);

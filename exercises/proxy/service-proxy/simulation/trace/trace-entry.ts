@@ -7,7 +7,7 @@ export interface TraceEntry {
   readonly outcome: 'fits' | 'passed by' | 'ends';
   /** A chain, a table, or the packet's recipient. */
   readonly location: string;
-  /** The rule's position in its chain, such as `3 of 6`. */
+  /** The rule's position in its chain, such as `rule 3/6`. */
   readonly rule?: string;
   readonly condition: string;
   readonly effect: string;
