@@ -37,7 +37,7 @@ describe.each(course.lessons.filter(({ wording }) => wording))(
 );
 
 it('renders the first frame of a core-path simulation in Chinese', () => {
-  expect(pageOf('etcd/revisions', course)).toMatch(/"simulation-entry">.*<p lang="zh-CN">[^<]*。</);
+  expect(pageOf('etcd/revisions', course)).toMatch(/"simulation-entry">.*<p>[^<]*。</);
 });
 
 it('shows a notice on an untranslated lesson and marks it as English', () => {

@@ -18,7 +18,6 @@ import { Playback } from './playback.ts';
 import { SimulationView } from './simulation-view.ts';
 
 interface MountOptions {
-  readonly id: string;
   /** Called again to retry, and for every run that uses the learner's code, to pick up edits. */
   readonly open: () => Promise<SimulationPlayer>;
   /** The exercises for which the player runs the learner's file. */
@@ -45,7 +44,7 @@ const commands: Record<string, (state: SimulationState, value: string) => Simula
 /** Plays a simulation in `host`, which is either empty or holds its prerendered first frame. */
 export function mountSimulation(
   host: HTMLElement,
-  { id, open, learnerParts = [], signal }: MountOptions,
+  { open, learnerParts = [], signal }: MountOptions,
 ): void {
   if (signal?.aborted) return;
   const view = new SimulationView(host, signal);

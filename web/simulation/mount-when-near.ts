@@ -9,7 +9,7 @@ export function mountWhenNear(host: HTMLElement): void {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
       observer.disconnect();
       const id = host.dataset.simulation!;
-      mountSimulation(host, { id, open: () => openReferencePlayer(id) });
+      mountSimulation(host, { open: () => openReferencePlayer(id) });
     },
     { rootMargin: '25% 0px' },
   );

@@ -34,7 +34,6 @@ export function mountLearnerSimulation(
     const player = document.createElement('div');
     host.lastElementChild!.replaceWith(player);
     mountSimulation(player, {
-      id,
       open() {
         onRun?.(learnerParts);
         return simulator

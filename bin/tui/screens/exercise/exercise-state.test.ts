@@ -85,7 +85,7 @@ it('expands the first failure after each save, and keeps other entries expanded 
   expect(verdict(passedRecord)(state).folds.expanded).toEqual([]);
 });
 
-it('hides failures in later steps, so that only the current step fails', () => {
+it('hides failures in later steps, except for a timeout', () => {
   const steps = { Revisions: ['Revisions'], Ranges: ['Ranges'], Rest: ['Deleting', 'Compaction'] };
   const contextWithSteps = {
     ...context,
@@ -104,6 +104,6 @@ it('hides failures in later steps, so that only the current step fails', () => {
     contextWithSteps,
   );
   expect(evaluated.map(({ state }) => state)).toEqual(['works', 'now', 'later']);
-  const failing = record!.tests.filter(isFailure).map(({ group }) => group);
-  expect(new Set(failing)).toEqual(new Set(['Ranges']));
+  const failing = record!.tests.filter(isFailure).map(({ group, status }) => `${group} ${status}`);
+  expect(new Set(failing)).toEqual(new Set(['Ranges failed', 'Compaction timed-out']));
 });
