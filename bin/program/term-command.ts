@@ -15,7 +15,7 @@ export function addTermCommand(classCommand: Command, setExitCode: SetExitCode):
     .option('--title <text>', "the term's name, also used for its gradebook column", 'Term')
     .option(
       '--weight <folder=n>',
-      "a week's weight (default: its assignment's weight, or 1)",
+      "a week's or table's weight (default: its assignment's weight, or 1)",
       collectWeight,
     )
     .option('--drop <n>', "how many of each student's lowest weeks to drop", parseNonNegativeInt, 0)
@@ -40,7 +40,16 @@ export function addTermCommand(classCommand: Command, setExitCode: SetExitCode):
     );
   addFillOptions(term)
     .option('--zeros', 'count ungraded work as 0')
-    .addHelpText('after', '\nExample:\n  npx course class term results/week-* --drop 1 --out term')
+    .addHelpText(
+      'after',
+      `
+To count interview or exam marks, list their table (CSV or .xlsx) with the
+folders. If it has several columns of marks, write FILE#COLUMN.
+
+Examples:
+  npx course class term results/week-* --drop 1 --out term
+  npx course class term results/week-* exam.csv --weight exam.csv=12`,
+    )
     .action(async (folders, options) =>
       setExitCode(
         await (await import('../commands/class/class-term.ts')).classTerm(folders, options),

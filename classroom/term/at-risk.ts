@@ -34,10 +34,20 @@ const warningChecks: readonly WarningCheck[] = [
     );
     return late.length > 1 && `Late for ${titlesOf(late)}.`;
   },
-  (graded, minPercent, { soFar }) => {
-    const low = graded.filter(({ percent, dropped }) => !dropped && percent! < minPercent);
+  (_, minPercent, row) =>
+    listLowMarks(row, minPercent)
+      .map(({ table, percent }) => `${formatPercent(percent!)} in ${table.title}.`)
+      .join(' '),
+  (graded, minPercent, row) => {
+    const { soFar } = row;
+    const low = [
+      ...graded
+        .filter(({ percent, dropped }) => !dropped && percent! < minPercent)
+        .map(({ week }) => week.title),
+      ...listLowMarks(row, minPercent).map(({ table }) => table.title),
+    ];
     if (soFar === null || soFar >= minPercent || low.length === 0) return false;
-    return `Below ${minPercent}% for the term, because of ${titlesOf(low)}.`;
+    return `Below ${minPercent}% for the term, because of ${low.join(', ')}.`;
   },
 ];
 
@@ -67,6 +77,12 @@ function takeLastWhile(
   predicate: (cell: TermCell) => boolean,
 ): TermCell[] {
   return cells.slice(cells.findLastIndex((cell) => !predicate(cell)) + 1);
+}
+
+function listLowMarks({ marks }: TermRow, minPercent: number): TermRow['marks'] {
+  return marks.filter(
+    ({ table, percent }) => table.weight > 0 && percent !== null && percent < minPercent,
+  );
 }
 
 function titlesOf(cells: readonly TermCell[]): string {

@@ -47,8 +47,8 @@ export async function exportTerm(
   return writers[format](options.into ? withUniqueIds(term) : term, options);
 }
 
-/** Filling a table needs distinct ids, but a student may have taken over that of one who left. */
-function withUniqueIds(term: Term): Term {
+/** Matching a table needs distinct ids, but a student may have taken over that of one who left. */
+export function withUniqueIds(term: Term): Term {
   const byId = groupBy(term.rows, ({ learner }) => learner.id);
   const rows = term.rows.map((row) => {
     const { id } = row.learner;
@@ -60,7 +60,7 @@ function withUniqueIds(term: Term): Term {
 }
 
 /** Formats one line per student. Missing grades are left empty. */
-function formatTermCsv({ weeks, rows }: Term): string {
+function formatTermCsv({ weeks, tables, rows }: Term): string {
   const learnerColumns = [
     'id',
     'name',
@@ -72,17 +72,20 @@ function formatTermCsv({ weeks, rows }: Term): string {
     'so far',
     'dropped',
   ];
-  const weekColumns = weeks.flatMap(({ title }) => [`${title} percent`, `${title} status`]);
-  const lines = rows.map(({ learner, status, total, soFar, cells }) => [
+  const partColumns = [...weeks, ...tables].flatMap(({ title }) => [
+    `${title} percent`,
+    `${title} status`,
+  ]);
+  const lines = rows.map(({ learner, status, total, soFar, cells, marks }) => [
     ...[learner.id, learner.name, learner.email, learner.group],
     ...[status, total ?? '', 100, soFar ?? ''],
     cells.flatMap(({ week, dropped }) => (dropped ? week.title : [])).join('; '),
-    ...cells.flatMap(({ percent, status }) => [
+    ...[...cells, ...marks].flatMap(({ percent, status }) => [
       percent === null ? '' : roundPoints(percent),
       status,
     ]),
   ]);
-  return formatCsv([[...learnerColumns, ...weekColumns], ...lines]);
+  return formatCsv([[...learnerColumns, ...partColumns], ...lines]);
 }
 
 /**
@@ -92,6 +95,7 @@ function formatTermCsv({ weeks, rows }: Term): string {
 function formatTermJson({
   rules: { title, drop, absent, zeros = false },
   weeks,
+  tables,
   rows,
 }: Term): string {
   const data = {
@@ -100,14 +104,31 @@ function formatTermJson({
     weeks: weeks.map(({ folder, title, weight, grades }) => {
       return { folder, title, weight, of: grades?.of ?? null };
     }),
-    learners: rows.map(({ learner: { id, name, email, group }, status, total, soFar, cells }) => ({
-      ...{ id, name, email, group, status, total, soFar },
-      weeks: cells.map(({ week, row, status, percent, dropped }) => ({
-        ...{ folder: week.folder, status, dropped },
-        points: percent === null ? null : (row?.total ?? 0),
-        percent: percent && roundPoints(percent),
+    ...(tables.length > 0 && {
+      tables: tables.map(({ source, title, column, weight }) => ({
+        source,
+        title,
+        column,
+        weight,
       })),
-    })),
+    }),
+    learners: rows.map(
+      ({ learner: { id, name, email, group }, status, total, soFar, cells, marks }) => ({
+        ...{ id, name, email, group, status, total, soFar },
+        weeks: cells.map(({ week, row, status, percent, dropped }) => ({
+          ...{ folder: week.folder, status, dropped },
+          points: percent === null ? null : (row?.total ?? 0),
+          percent: percent && roundPoints(percent),
+        })),
+        ...(tables.length > 0 && {
+          marks: marks.map(({ table: { source }, status, percent }) => ({
+            source,
+            status,
+            percent: percent && roundPoints(percent),
+          })),
+        }),
+      }),
+    ),
   };
   return `${JSON.stringify(data, null, 2)}\n`;
 }

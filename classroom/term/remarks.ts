@@ -2,7 +2,7 @@ import { pluralize } from '../../text/words.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
 import { hasRoster } from './link-learners.ts';
-import { isPending, type Term, type TermRow, type WeekStatus } from './term.ts';
+import { isPending, type MarkTable, type Term, type TermRow, type WeekStatus } from './term.ts';
 import type { Week } from './week.ts';
 import { formatLearnerName } from './wording.ts';
 
@@ -46,7 +46,7 @@ function listUnresolvedInWeek({ rows }: Term, week: Week): string[] {
 }
 
 /** Lists informational notes that don't block any grade. */
-export function listNotes({ rules, rows, weeks, unenrolled }: Term): string[] {
+export function listNotes({ rules, rows, weeks, tables, unenrolled }: Term): string[] {
   const rowsWithStatus = (wanted: WeekStatus) =>
     rows.filter(({ cells }) => cells.some(({ status }) => status === wanted));
   const unknown = unenrolled.flatMap((person) =>
@@ -54,6 +54,7 @@ export function listNotes({ rules, rows, weeks, unenrolled }: Term): string[] {
   );
   const isSkipped = rules.absent === 'skip';
   return [
+    ...tables.flatMap((table) => describeTable(table, rows)),
     ...describeRows(
       rowsWithStatus('not-joined'),
       'Joined late:',
@@ -73,6 +74,30 @@ export function listNotes({ rules, rows, weeks, unenrolled }: Term): string[] {
       grades && describeUncertainGrades(grades).length > 0
         ? [`${folder}: some submission times are uncertain. That week's report lists them.`]
         : [],
+    ),
+  ];
+}
+
+function describeTable(
+  { title, column, weight, marks, skipped }: MarkTable,
+  rows: readonly TermRow[],
+): string[] {
+  const count = [...marks.values()].filter(({ status }) => status === 'graded').length;
+  const rowsWith = (status?: string) =>
+    rows.filter((row) => row.status !== 'left' && marks.get(row.learner)?.status === status);
+  const others =
+    skipped.length > 0 ? ` Rows that aren't students: ${formatNameList(skipped)}.` : '';
+  return [
+    `${title}: ${pluralize(count, 'mark')} in the column "${column}", with weight ${weight}.${others}`,
+    ...describeRows(
+      rowsWith(undefined),
+      `${title} has no mark for`,
+      "It's left out of their grades. To count it as 0, enter 0.",
+    ),
+    ...describeRows(
+      rowsWith('excused'),
+      `Excused from ${title}:`,
+      "It's left out of their grades.",
     ),
   ];
 }

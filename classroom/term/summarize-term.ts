@@ -11,14 +11,16 @@ import { listAtRisk } from './at-risk.ts';
 import { exportTerm } from './export-term.ts';
 import type { TermFormat } from './formats.ts';
 import { linkLearners } from './link-learners.ts';
+import { isMarkTable, readMarkTables } from './mark-table.ts';
 import { listNotes, listUnresolved } from './remarks.ts';
 import { computeTerm, type Term, type TermRules } from './term.ts';
-import { readWeeks, saveLinks, type Week, type WeightOverride } from './week.ts';
+import { readWeeks, saveLinks, validateParts, type Week, type WeightOverride } from './week.ts';
 import { describeRules } from './wording.ts';
 import { writeTermPage } from './write-page.ts';
 
 /** The options of `class term`. */
 export interface TermRequest extends TermRules, FillOptions, Pick<ExportOptions, 'into'> {
+  /** The weeks' folders, and any tables of marks. */
   readonly folders: readonly string[];
   readonly weights: readonly WeightOverride[];
   /** New answers about who is who. */
@@ -40,11 +42,16 @@ export async function summarizeTerm(
   catalog: readonly Exercise[],
   options?: StoreOptions,
 ): Promise<ExportResult> {
-  const { folders, weights, format, out } = request;
+  const { weights, format, out } = request;
+  const sources = request.folders.filter(isMarkTable);
+  const folders = request.folders.filter((path) => !sources.includes(path));
+  validateParts(folders, sources, weights);
   const weeks = await readWeeks(folders, weights, catalog, options);
   validateWeights(weeks, request.drop);
   const linked = linkLearners(weeks, request.answer);
-  const term = computeTerm(request, weeks, linked);
+  const homework = computeTerm(request, weeks, linked);
+  const tables = await readMarkTables(sources, weights, homework);
+  const term = tables.length > 0 ? computeTerm(request, weeks, linked, tables) : homework;
   const atRisk = listAtRisk(term, request.behind);
   const { data, remarks, complete } = format
     ? await exportTerm(term, format, request)
@@ -77,11 +84,11 @@ function validateWeights(weeks: readonly Week[], drop: number): void {
 }
 
 function formatSummary(term: Term, atRiskCount: number): string {
-  const { rows, weeks } = term;
+  const { rows, weeks, tables } = term;
   const graded = rows.filter(({ total }) => total !== null).length;
   return [
-    `${pluralize(rows.length, 'student')}, ${pluralize(weeks.length, 'week')}:`,
-    ...weeks.map(({ title, weight }) => `  ${title}, weight ${weight}`),
+    `${pluralize(rows.length, 'student')}, ${pluralize(weeks.length, 'week')}${tables.length > 0 ? `, ${pluralize(tables.length, 'table')}` : ''}:`,
+    ...[...weeks, ...tables].map(({ title, weight }) => `  ${title}, weight ${weight}`),
     describeRules(term),
     ...weeks.flatMap(({ title, copies = [] }) =>
       copies.length > 0

@@ -5,6 +5,7 @@ import { renderQuestionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
 import { renderTable } from '../pages/table.ts';
 import type { AtRiskLearner } from './at-risk.ts';
+import type { Mark } from './parse-mark.ts';
 import { listNotes, listUnresolved } from './remarks.ts';
 import type { Term, TermCell, TermRow, WeekStatus } from './term.ts';
 import type { Week } from './week.ts';
@@ -49,11 +50,11 @@ ${atRisk.length > 0 ? renderTable(['Student', '#So far', 'Reason'], atRisk.map(r
 ${renderTable(
   ['Week', '#Weight', '#Mean', '#Not submitted', '#Excused', '#No grade yet'],
   term.weeks.map((week) => renderWeekRow(data, week)),
-)}
+)}${renderMarkTables(term)}
 <h2 id="learners">Students</h2>
 ${listNotes(term).map((text) => markup`<p class="quiet">${text}</p>`)}
 ${renderTable(
-  ['Student', '#Term (%)', ...term.weeks.map(({ title }) => `#${title}`)],
+  ['Student', '#Term (%)', ...[...term.weeks, ...term.tables].map(({ title }) => `#${title}`)],
   term.rows.map((row) => renderLearnerRow(data, row)),
 )}
 ${renderCopies(term)}`;
@@ -101,11 +102,30 @@ function renderWeekRow({ term, linkTo }: TermPageData, week: Week): Markup {
   return markup`<tr><td class="text" data-sort="${index}">${title}</td><td class="number">${week.weight}</td><td class="number" data-sort="${Number.parseFloat(mean) || 0}">${mean}</td>${counts.map((n) => markup`<td class="number" data-sort="${n || 0}">${n}</td>`)}</tr>`;
 }
 
+function renderMarkTables({ tables, rows }: Term): Markup | null {
+  if (tables.length === 0) return null;
+  const body = tables.map(({ title, weight }, index) => {
+    const marks = rows.map((row) => row.marks[index]!);
+    const count = (wanted: Mark['status']) =>
+      marks.filter(({ status }) => status === wanted).length;
+    const mean = formatMean(marks.map(({ percent }) => percent));
+    const numbers = [weight, mean, count('graded'), count('excused'), count('no-mark')];
+    return markup`<tr><td class="text">${title}</td>${numbers.map((n) => markup`<td class="number" data-sort="${Number.parseFloat(`${n}`) || 0}">${n}</td>`)}</tr>`;
+  });
+  return markup`<h2 id="marks">Interviews and exams</h2>${renderTable(['Table', '#Weight', '#Mean', '#Marks', '#Excused', '#No mark'], body)}`;
+}
+
+function renderMark({ status, percent }: Mark): Markup {
+  const text =
+    percent === null ? markup`–<small>${statusLabels[status]}</small>` : roundPoints(percent);
+  return markup`<td class="number" data-sort="${percent ?? -1}">${text}</td>`;
+}
+
 function renderLearnerRow(data: TermPageData, row: TermRow): Markup {
-  const { learner, status, total, soFar, cells } = row;
+  const { learner, status, total, soFar, cells, marks } = row;
   const note = status === 'ungraded' && soFar !== null ? `${soFar} so far` : statusLabels[status];
   const grade = total === null ? markup`–<small>${note}</small>` : markup`<b>${total}</b>`;
-  return markup`<tr><td class="name">${formatLearnerName(learner)}</td><td class="number" data-sort="${soFar ?? -1}">${grade}</td>${cells.map((cell) => renderCell(data, cell))}</tr>`;
+  return markup`<tr><td class="name">${formatLearnerName(learner)}</td><td class="number" data-sort="${soFar ?? -1}">${grade}</td>${cells.map((cell) => renderCell(data, cell))}${marks.map(renderMark)}</tr>`;
 }
 
 function renderCell({ linkTo }: TermPageData, cell: TermCell): Markup {

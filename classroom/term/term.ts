@@ -4,6 +4,7 @@ import { type GradebookRow, hasNoWork } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { hasRoster, type LearnerWeeks, linkLearners, type TermLinks } from './link-learners.ts';
+import { type Mark, noMark } from './parse-mark.ts';
 import type { Week } from './week.ts';
 import { keepBest, weightedMean } from './weighted-mean.ts';
 
@@ -42,13 +43,29 @@ export interface TermCell {
   readonly dropped: boolean;
 }
 
+/** A column of marks from outside the course, such as those of interviews or an exam. */
+export interface MarkTable {
+  /** `FILE` or `FILE#COLUMN`, as the teacher typed it. */
+  readonly source: string;
+  readonly title: string;
+  readonly weight: number;
+  /** The column's header. */
+  readonly column: string;
+  /** Keyed by `TermRow.learner`. */
+  readonly marks: ReadonlyMap<StoredLearner, Mark>;
+  /** The labels of the rows that aren't about a student, such as "Average". */
+  readonly skipped: readonly string[];
+}
+
 /** One student's results for the whole term. */
 export interface TermRow {
   /** The student's details from their latest week. */
   readonly learner: StoredLearner;
   readonly names: KnownNames;
   readonly cells: readonly TermCell[];
-  /** `excused` means that none of their weeks count. */
+  /** One for each of the term's tables. */
+  readonly marks: readonly (Mark & { readonly table: MarkTable })[];
+  /** `excused` means that none of their weeks or marks count. */
   readonly status: 'graded' | 'ungraded' | 'excused' | 'left';
   /** The term grade from 0 to 100, rounded to two decimals. Null unless the status is `graded`. */
   readonly total: number | null;
@@ -63,6 +80,7 @@ export interface TermRow {
 export interface Term {
   readonly rules: TermRules;
   readonly weeks: readonly Week[];
+  readonly tables: readonly MarkTable[];
   readonly rows: readonly TermRow[];
   /** Work from people who aren't on any roster. It doesn't count toward any grade. */
   readonly unenrolled: readonly LearnerWeeks[];
@@ -72,21 +90,24 @@ export interface Term {
 
 /**
  * Computes the term from its weeks, earliest first. Each week gives a student a percentage, their
- * `rules.drop` worst weeks are dropped, and the grade is the weighted mean of the rest.
+ * `rules.drop` worst weeks are dropped, and the grade is the weighted mean of the rest and of
+ * any marks that they have in `tables`.
  */
 export function computeTerm(
   rules: TermRules,
   weeks: readonly Week[],
   { people, questions, doubtful }: TermLinks = linkLearners(weeks),
+  tables: readonly MarkTable[] = [],
 ): Term {
   const isEnrolled = (person: LearnerWeeks) =>
     [...person].some(([week, { learner }]) => learner.inRoster || !hasRoster(week));
   const rows = people
     .filter(isEnrolled)
-    .map((person) => computeRow(rules, weeks, person, doubtful));
+    .map((person) => computeRow(rules, weeks, tables, person, doubtful));
   return {
     rules,
     weeks,
+    tables,
     rows,
     questions,
     unenrolled: people.filter((person) => !isEnrolled(person)),
@@ -101,26 +122,32 @@ export function isPending({ week, status, percent }: TermCell): boolean {
 function computeRow(
   rules: TermRules,
   weeks: readonly Week[],
+  tables: readonly MarkTable[],
   person: LearnerWeeks,
   doubtful: TermLinks['doubtful'],
 ): TermRow {
+  const appearances = [...person];
+  const [week, { learner }] =
+    appearances.findLast(([, row]) => row.learner.inRoster) ?? appearances.at(-1)!;
+  const marks = tables.map((table) => ({ table, ...(table.marks.get(learner) ?? noMark) }));
+  const fixed = marks.flatMap(({ table: { weight }, percent }) =>
+    percent === null || weight === 0 ? [] : [{ percent, weight }],
+  );
   const weekCells = weeks.map((week) => computeCell(rules, week, weeks, person));
   const counting = weekCells.flatMap(({ week, percent }) =>
     percent === null || week.weight === 0 ? [] : [{ week, percent, weight: week.weight }],
   );
-  const kept = keepBest(counting, rules.drop);
+  const kept = keepBest(counting, rules.drop, fixed);
   const dropped = counting.filter((one) => !kept.includes(one)).map(({ week }) => week);
   const cells = weekCells.map((cell) => ({ ...cell, dropped: dropped.includes(cell.week) }));
-  const soFar = kept.length === 0 ? null : roundPoints(weightedMean(kept));
-  const appearances = [...person];
+  const scores = [...kept, ...fixed];
+  const soFar = scores.length === 0 ? null : roundPoints(weightedMean(scores));
   const status = appearances.some(([, row]) => doubtful.has(row))
     ? 'ungraded'
-    : getTermStatus(cells);
-  const [week, { learner }] =
-    appearances.findLast(([, row]) => row.learner.inRoster) ?? appearances.at(-1)!;
+    : getTermStatus(cells, soFar);
   const total = status === 'graded' ? soFar : null;
   const names = { ...week.namesOf(learner), ...collectNames(person) };
-  return { learner, names, cells, status, total, soFar };
+  return { learner, names, cells, marks, status, total, soFar };
 }
 
 /** Collects a student's identifiers and names from all weeks, since a gradebook may use any. */
@@ -137,11 +164,11 @@ function collectNames(person: LearnerWeeks): Pick<KnownNames, 'logins' | 'aliase
   };
 }
 
-function getTermStatus(cells: readonly TermCell[]): TermRow['status'] {
+function getTermStatus(cells: readonly TermCell[], soFar: number | null): TermRow['status'] {
   const counting = cells.filter(({ week }) => week.weight > 0);
   if (counting.some(({ status, percent }) => status === 'left' && percent === null)) return 'left';
   if (counting.some(isPending)) return 'ungraded';
-  return counting.some(({ percent }) => percent !== null) ? 'graded' : 'excused';
+  return soFar === null ? 'excused' : 'graded';
 }
 
 function computeCell(

@@ -38,6 +38,11 @@ export interface WeightOverride {
   readonly weight: number;
 }
 
+/** Returns the weight that `--weight` sets for a folder or a table. */
+export function findWeight(weights: readonly WeightOverride[], path: string): number | undefined {
+  return weights.findLast(({ folder }) => canonicalPath(folder) === canonicalPath(path))?.weight;
+}
+
 /**
  * Reads the classes in these output folders and returns them earliest first. Throws
  * ClassInputError.
@@ -48,12 +53,11 @@ export async function readWeeks(
   catalog: readonly Exercise[],
   options: StoreOptions = {},
 ): Promise<Week[]> {
-  validateFolders(folders, weights);
   const weeks: Week[] = [];
   for (const folder of folders) {
     const week = await readWeek(folder.replace(/(?<=.)[/\\]+$/, ''), catalog, options);
-    const override = weights.findLast((one) => canonicalPath(one.folder) === canonicalPath(folder));
-    weeks.push({ ...week, weight: week.grades?.of === 0 ? 0 : (override ?? week).weight });
+    const weight = findWeight(weights, folder) ?? week.weight;
+    weeks.push({ ...week, weight: week.grades?.of === 0 ? 0 : weight });
   }
   if (weeks.some(({ grades }) => grades)) return orderWeeks(withUniqueTitles(weeks));
   throw new ClassInputError(
@@ -117,25 +121,30 @@ export async function saveLinks(
     .finally(() => course.close());
 }
 
-function validateFolders(folders: readonly string[], weights: readonly WeightOverride[]): void {
-  const file = folders.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
-  if (file)
+/** Checks the folders and tables that make up a term. Throws ClassInputError. */
+export function validateParts(
+  folders: readonly string[],
+  tables: readonly string[],
+  weights: readonly WeightOverride[],
+): void {
+  if (folders.length === 0 && tables.length > 0)
     throw new ClassInputError(
-      `${file} is a file, not a folder.`,
+      `${tables[0]} is a file, and a term needs at least one week's folder.`,
       'Pass the folders that you used as --out for class grade.',
     );
-  const paths = folders.map(canonicalPath);
-  const duplicate = folders.find((_, index) => paths.indexOf(paths[index]!) !== index);
+  const parts = [...folders, ...tables];
+  const paths = parts.map(canonicalPath);
+  const duplicate = parts.find((_, index) => paths.indexOf(paths[index]!) !== index);
   if (duplicate)
     throw new ClassInputError(
-      `The week ${duplicate} is listed twice.`,
+      `The ${tables.includes(duplicate) ? 'table' : 'week'} ${duplicate} is listed twice.`,
       `List it once. To count it twice, add --weight ${duplicate}=2`,
     );
   const unknown = weights.find(({ folder }) => !paths.includes(canonicalPath(folder)));
   if (unknown)
     throw new ClassInputError(
       `There is a weight for ${unknown.folder}, which isn't one of this term's weeks.`,
-      `The weeks are: ${folders.join(', ')}.`,
+      `The weeks${tables.length > 0 ? ' and tables' : ''} are: ${parts.join(', ')}.`,
     );
 }
 

@@ -1,10 +1,11 @@
 import { pluralize } from '../../text/words.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
+import type { Mark } from './parse-mark.ts';
 import type { Term, TermCell, WeekStatus } from './term.ts';
 
-/** Labels for the status of a week or term. */
-export const statusLabels: Readonly<Record<WeekStatus, string>> = {
+/** Labels for the status of a week, mark or term. */
+export const statusLabels: Readonly<Record<WeekStatus | Mark['status'], string>> = {
   graded: 'graded',
   'not-submitted': 'not submitted',
   excused: 'excused',
@@ -13,6 +14,7 @@ export const statusLabels: Readonly<Record<WeekStatus, string>> = {
   ungraded: 'no grade yet',
   unknown: 'not in this week',
   ahead: 'not graded yet',
+  'no-mark': 'no mark',
 };
 
 /** Formats a percentage, such as `87.5%`. */
@@ -35,7 +37,7 @@ export function listCellNotes({ status, dropped, row }: TermCell): string[] {
 }
 
 /** Describes how the term grade is calculated. */
-export function describeRules({ rules: { drop, absent, zeros }, weeks }: Term): string {
+export function describeRules({ rules: { drop, absent, zeros }, weeks, tables }: Term): string {
   const areEqual = new Set(weeks.map(({ weight }) => weight)).size === 1;
   return [
     areEqual ? 'All weeks count equally.' : 'Each week counts according to its weight.',
@@ -43,6 +45,8 @@ export function describeRules({ rules: { drop, absent, zeros }, weeks }: Term): 
       `Each student's lowest ${drop === 1 ? 'week is' : `${pluralize(drop, 'week')} are`} dropped.`,
     absent === 'zero' && 'Weeks before a student joined or after they left count as 0.',
     zeros && 'Ungraded work counts as 0.',
+    tables.length > 0 &&
+      'A table of marks counts only for students who have a mark in it, and is never dropped.',
   ]
     .filter(Boolean)
     .join(' ');

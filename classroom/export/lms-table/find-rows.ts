@@ -42,7 +42,7 @@ interface IdentifierSource {
  * ambiguous if they don't. Throws ClassInputError if no one is found.
  */
 export function findRows(
-  gradebookRows: readonly GradebookRow[],
+  gradebookRows: readonly Pick<GradebookRow, 'learner'>[],
   table: Table,
   { getNames }: TableFile,
   gradeColumn: number,

@@ -17,6 +17,8 @@ export interface EditableTable {
   readonly table: Table;
   /** The formulas that look empty in `table`, because the file has no cached results for them. */
   readonly uncalculated: readonly CellAnnotation[];
+  /** Undefined for a text file. */
+  readonly annotations?: readonly CellAnnotation[];
   describe(rowIndex: number, column: number): CellInfo;
   /** Returns the whole file with these grades written to a column. */
   write(column: number, grades: ReadonlyMap<number, number>): Uint8Array;
@@ -24,13 +26,19 @@ export interface EditableTable {
 
 /**
  * Opens a table file. In a workbook, picks the sheet that has the column `name`. Throws
- * ClassInputError rather than guess.
+ * ClassInputError rather than guess. `sheetFix` introduces the list of sheets in that error.
  */
-export async function openTable(file: TableFile, name: string): Promise<EditableTable> {
+export async function openTable(
+  file: TableFile,
+  name: string | undefined,
+  sheetFix = 'Choose one with --sheet',
+): Promise<EditableTable> {
   const { bytes, path } = file;
+  const hasName = (cells: readonly string[]) =>
+    name !== undefined && listMatchingColumns(cells, name).length > 0;
   const scoreHeaderRow = (cells: readonly string[]) => {
     const filled = cells.filter(Boolean).length;
-    const hasColumn = filled > 1 && listMatchingColumns(cells, name).length > 0;
+    const hasColumn = filled > 1 && hasName(cells);
     // A title above the table has fewer cells than the header.
     return countColumnNames(cells) + (hasColumn ? 1 + filled / 100_000 : 0);
   };
@@ -46,15 +54,15 @@ export async function openTable(file: TableFile, name: string): Promise<Editable
   // sheet.
   const rank = (sheet: Sheet) => {
     const { header } = read(sheet);
-    const fit =
-      listMatchingColumns(header, name).length > 0 ? 2 : Math.min(1, countColumnNames(header));
+    const fit = hasName(header) ? 2 : Math.min(1, countColumnNames(header));
     return fit - (sheet.isHidden ? 0.5 : 0);
   };
   const sheet = explainUncalculated(sheets.flatMap(listUncalculated), () =>
-    chooseSheet(sheets, file, rank),
+    chooseSheet(sheets, file, rank, sheetFix),
   );
   const editor = new SheetEditor(workbook, worksheets, worksheets[sheets.indexOf(sheet)]!);
-  return { ...openSheet(read(sheet), editor), uncalculated: listUncalculated(sheet) };
+  const { annotations = [] } = sheet;
+  return { ...openSheet(read(sheet), editor), annotations, uncalculated: listUncalculated(sheet) };
 }
 
 /** Returns the sheet that `--sheet` names, or else the one with the highest rank. */
@@ -62,6 +70,7 @@ function chooseSheet(
   sheets: readonly Sheet[],
   { path, sheet }: TableFile,
   rank: (sheet: Sheet) => number,
+  fix: string,
 ): Sheet {
   const used = sheets.filter(({ text }) => /[^",\s]/.test(text));
   if (used.length === 0) throw new ClassInputError(`${path} is empty.`, 'Add your students to it.');
@@ -75,7 +84,7 @@ function chooseSheet(
     matches.length > 0
       ? `${path} has several sheets that could take the grades.`
       : `${path} has no table on a sheet named "${sheet}".`,
-    `Choose one with --sheet: ${names}.`,
+    `${fix}: ${names}.`,
   );
 }
 

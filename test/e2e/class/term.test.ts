@@ -53,5 +53,9 @@ it('keeps each week in its own directory and sums the weeks into a term grade', 
   expect((await run('term', at('week-1'), at('week-2'), ...gradebookFlags)).code).toBe(0);
   expect(readFileSync(at('own.csv'), 'utf8')).toBe('Login;Week 1 /20;Term\nada;20;75\n');
 
+  writeFiles(dir, { 'exam.csv': 'Login;Exam /20\nada;8,5\n' });
+  const withExam = await run(...term, at('exam.csv'), '--weight', `${at('exam.csv')}=4`);
+  expect([withExam.code, withExam.out]).toEqual([0, expect.stringContaining(',graded,58.75,')]);
+
   expect((await grade(2, 'week-1', '--replace')).code).toBe(0);
 });

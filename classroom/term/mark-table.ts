@@ -1,0 +1,143 @@
+import { statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { isColumnMetadataRow, isTotalsRow } from '../assignment/roster-cells.ts';
+import { findRows, type RowMatches } from '../export/lms-table/find-rows.ts';
+import { findScaleLabel } from '../export/lms-table/grade-column.ts';
+import { type EditableTable, openTable } from '../export/lms-table/open-table.ts';
+import { readInputBytes } from '../setup/input-files.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
+import { isCanvasMetadataRow, isTestStudent } from '../tables/canvas-gradebook.ts';
+import { parseNumber } from '../tables/numbers.ts';
+import type { TableRow } from '../tables/table.ts';
+import { calculateAdvice } from '../tables/workbook.ts';
+import { withUniqueIds } from './export-term.ts';
+import { findMarkColumn, listMarkScales } from './mark-column.ts';
+import { type Mark, noMark, parseMark } from './parse-mark.ts';
+import type { MarkTable, Term } from './term.ts';
+import { findWeight, type WeightOverride } from './week.ts';
+
+const statisticLabel = /^(?:avg|min(?:imum)?|highest|lowest|st(?:d|andard)?\.? ?dev\w*)[.:]?$/i;
+
+/** Checks whether an argument of `class term` is a table, rather than a week's folder. */
+export function isMarkTable(source: string): boolean {
+  const stats = statSync(splitSource(source).path, { throwIfNoEntry: false });
+  return stats ? !stats.isDirectory() : /\.(?:[ct]sv|xls[xm])(?:#|$)/i.test(source);
+}
+
+/** Splits `FILE#COLUMN`. The file's own name may contain `#` too. */
+function splitSource(source: string): { path: string; name?: string | undefined } {
+  const [, path = source, name] = /^(.+?\.\w+)#(.+)$/.exec(source) ?? [];
+  return statSync(source, { throwIfNoEntry: false }) ? { path: source } : { path, name };
+}
+
+/** Reads the marks of a term's students. Throws ClassInputError rather than guess. */
+export async function readMarkTables(
+  sources: readonly string[],
+  weights: readonly WeightOverride[],
+  term: Term,
+): Promise<MarkTable[]> {
+  const titleOf = (source: string) =>
+    source.replace(splitSource(source).path, (path) => basename(path));
+  const tables: MarkTable[] = [];
+  for (const source of sources) {
+    const isShared = sources.some(
+      (other) => other !== source && titleOf(other) === titleOf(source),
+    );
+    const title = isShared ? source : titleOf(source);
+    const weight = findWeight(weights, source) ?? 1;
+    tables.push({ source, title, weight, ...(await readMarks(source, term)) });
+  }
+  return tables;
+}
+
+async function readMarks(source: string, term: Term) {
+  const { path, name } = splitSource(source);
+  const { rows: students } = withUniqueIds(term);
+  const names = new Map(students.map((row) => [row.learner, row.names]));
+  const getNames = (learner: StoredLearner) => names.get(learner)!;
+  const file = { bytes: readInputBytes(path, 'table'), path, getNames };
+  const sheetFix = `Add a header that only one sheet has to the file name, as in ${path}#Exam, or save the sheet as its own file. The sheets are`;
+  const opened = await openTable(file, name, sheetFix);
+  const { table } = opened;
+  const column = findMarkColumn(table, path, name, findRows(students, table, file, -1).columns);
+  const found = findRows(students, table, file, column);
+  const owners = new Map(
+    students.flatMap(({ learner }, index) =>
+      (found.rows.get(learner.id) ?? []).map((row) => [row, term.rows[index]!.learner] as const),
+    ),
+  );
+  const skipped = table.rows.filter((row, index) => !owners.has(index) && isLabelRow(row, found));
+  // Below the students, "Max" is more likely to be the best mark than the maximum.
+  const firstLine = table.rows.find((_, index) => owners.has(index))!.line;
+  const scaleRows = skipped.filter(
+    ({ line, cells }) => line < firstLine || /possible|out of/i.test(findScaleLabel(cells) ?? ''),
+  );
+  const marks = new Map<StoredLearner, Mark>();
+  const problems = table.rows.flatMap((row, index) => {
+    const who = found.columns.map((one) => row.cells[one]!).filter(Boolean);
+    if (skipped.includes(row) || isTestStudent(who, table.header)) return [];
+    const text = readCell(opened, index, column);
+    const mark = parseMark(text, listMarkScales(table, column, scaleRows, row));
+    const report = (problem: string) => `  ${[`Line ${row.line}`, ...who].join(', ')}: ${problem}`;
+    const cellProblem = findCellProblem(opened, row, column, found);
+    if (cellProblem) return report(cellProblem);
+    if (mark === noMark) return [];
+    const owner = owners.get(index);
+    if (!owner)
+      return report(
+        `no student in these weeks matches the row with "${text}". Correct the id or name, or remove the row.`,
+      );
+    if (found.ambiguous.has(index))
+      return report(
+        term.questions.length > 0
+          ? "it's unclear whose row this is. Run the command without this table, and answer its questions first."
+          : "it's unclear whose row this is. Give it one student's id, and a name that agrees.",
+      );
+    if (typeof mark === 'string') return report(`"${text}" ${mark}`);
+    if ((marks.get(owner) ?? mark).percent !== mark.percent)
+      return report('an earlier row has a different mark for them. Keep the one that counts.');
+    marks.set(owner, mark);
+    return [];
+  });
+  if (problems.length > 0)
+    throw new ClassInputError(
+      `Can't use the marks in ${table.path}, column "${table.header[column]}":\n${problems.join('\n')}`,
+      'Correct the table, then run the command again.',
+    );
+  const labels = skipped.flatMap(({ cells }) => cells.find(Boolean) ?? []);
+  return { column: table.header[column]!, marks, skipped: labels };
+}
+
+/** Checks for a row such as "Points possible" or "Average". A student named Max isn't one. */
+function isLabelRow({ cells }: TableRow, { columns }: RowMatches): boolean {
+  const personal = columns.map((column) => cells[column]!);
+  const label = findScaleLabel(cells) ?? cells.find((cell) => statisticLabel.test(cell));
+  if (label) return personal.every((cell) => !cell || cell === label);
+  return isTotalsRow(cells) || isColumnMetadataRow(cells, personal) || isCanvasMetadataRow(cells);
+}
+
+/** Returns a cell's text. A workbook stores 80% as 0.8. */
+function readCell(opened: EditableTable, index: number, column: number): string {
+  const text = opened.table.rows[index]!.cells[column]!;
+  const percent = Number((parseNumber(text) * 100).toFixed(8));
+  const isWorkbook = opened.annotations !== undefined;
+  const isPercent = isWorkbook && opened.describe(index, column).isPercent;
+  return isPercent && !Number.isNaN(percent) ? `${percent}%` : text;
+}
+
+function findCellProblem(
+  { annotations = [] }: EditableTable,
+  { line, cells }: TableRow,
+  column: number,
+  found: RowMatches,
+): string | undefined {
+  const columns = cells[column] ? [column, ...found.columns] : [column];
+  const cell = annotations.find(
+    (one) => one.line === line && columns.includes(one.column) && one.kind !== 'comment',
+  );
+  if (!cell) return undefined;
+  return cell.kind === 'uncalculated'
+    ? `the formula in ${cell.address} has no saved result. ${calculateAdvice}`
+    : `${cell.address} is struck through. Clear the mark, or remove the strikethrough.`;
+}
