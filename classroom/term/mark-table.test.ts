@@ -58,6 +58,7 @@ describe('a table of marks', () => {
     ['a title and notes', 'Orals\n\nid,Oral (4),Notes\n101,3,good\n102,0,absent\n103,,later'],
     ['statistics', 'Name,Oral (4)\nAda Abel,3\nBen Berg,0\nAverage,1.5\nMin,0\nMax,3'],
     ['a row of maximums', 'id,Exam\nPoints Possible,20\n101,15\n102,0'],
+    ['full-width digits', 'id,Oral (10)\n101,７．５\n102,０％'],
     ['a column of maximums', 'id,Score,Out of\n101,15,20\n102,0,10'],
     ['marks that look like ids', 'Name,Exam /136\nAda Abel,102\nBen Berg,0'],
     ['repeated rows', 'id,Oral (4)\n101,\n101,3\n101,3\n102,0\n999,'],

@@ -19,7 +19,8 @@ const datePattern = /^\d+[-/.]\d+[-/.]\d+|^\d+(?:-|\. ?)\p{L}{3,4}\.?$|^\p{L}{3}
  * Parses a cell, or returns what's wrong with it and how to fix that. `scales` has each maximum
  * that the table states for the cell.
  */
-export function parseMark(text: string, scales: readonly number[]): Mark | string {
+export function parseMark(cell: string, scales: readonly number[]): Mark | string {
+  const text = cell.normalize('NFKC');
   if (/^(?:[-–—]*|n\/a|not interviewed)$/i.test(text)) return noMark;
   if (/^(?:ex|excused|exempt|entschuldigt)$/i.test(text))
     return { status: 'excused', percent: null };
