@@ -6,6 +6,7 @@ import { addToGroup } from '../platform/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
 import { type ExerciseSummary, summarizeExercise, TestTally } from './gradebook/class-summary.ts';
 import type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
+import { readReportedGoals } from './gradebook/reported-goals.ts';
 import type { OpenedClass } from './opened-class.ts';
 import type { PageSources } from './page-sources.ts';
 import { renderClassPage, type SlowGrading } from './pages/class-page.ts';
@@ -31,6 +32,7 @@ export async function buildClassPage(
     slowest: listSlowestJobs(jobs),
     lostComments: await comments.listLost(grades.rows),
     copies: await findCopies(course, grades),
+    goals: await readReportedGoals(course.store.data, grades),
     notMatched: JSON.parse((await course.store.data.getMetadata('not matched')) ?? '[]'),
     notes: JSON.parse((await course.store.data.getMetadata('notes')) ?? '[]'),
     stopped: await course.listRunFailures(grades),

@@ -15,7 +15,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot, readSources } from '../../grader/index.ts';
 import { saveToHistory } from '../../learner/backups/history.ts';
-import { findWorkspace } from '../../learner/index.ts';
+import { findWorkspace, markGoalReached, openProgress } from '../../learner/index.ts';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
 const [store, taints] = ['etcd/mvcc-store', 'scheduler/taints-tolerations'].map(
@@ -91,6 +91,32 @@ it('includes the --from name, which the workspace remembers', async () => {
   const { out } = await runCourseInProcess(folder, command.split(' '));
   expect(out).toContain('a.zip: the submission says it\'s from "Ada Abel"');
   expect((await handIn('--from', 'x'.repeat(201))).code).toBe(2);
+});
+
+it('reports the assigned goals, and no others, to the teacher', async () => {
+  const run = (command: string) => runCourseInProcess(folder, command.split(' '));
+  const assign = (...goals: string[]) =>
+    write('goals/assignment.json', JSON.stringify({ exercises: [taints.id], goals }));
+  const progress = openProgress(findWorkspace({ from: workspace }));
+  for (const goal of ['bakery', 'cinema']) progress.update((all) => markGoalReached(all, goal, 1));
+  assign('bakery', 'bank', 'bakry');
+  const { out } = await run('hand-in --assignment goals/assignment.json --out goals/ada.zip');
+  expect(out).toContain('\nGoals reached: bakery\nGoals not reached: bank\n');
+  expect(out).toContain('The archive tells your teacher');
+  const grade = 'class grade goals --out goal-results --sandbox auto';
+  for (const command of [grade, 'class assignment goals/assignment.json'])
+    expect(await run(command)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('assignment.json: there is no goal "bakry".'),
+    });
+  assign('bakery', 'bank', 'cinema');
+  expect((await run(grade)).code).toBe(0);
+  const { learners } = JSON.parse((await run('class export --out goal-results --format json')).out);
+  expect(learners[0].selfReportedGoals).toEqual({
+    bakery: 'reached',
+    bank: 'not reached',
+    cinema: 'not reported',
+  });
 });
 
 it('`class grade` finds every submission, however the LMS names and nests it', async () => {

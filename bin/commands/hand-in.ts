@@ -2,17 +2,26 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import {
   type Assignment,
+  type GoalReport,
   handInFileName,
   readAssignment,
   readAssignmentFile,
 } from '../../classroom/index.ts';
+import { readGoals } from '../../cluster/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
-import { courseVersion, openGrader, type ResultRecord, readSources } from '../../grader/index.ts';
+import {
+  courseRoot,
+  courseVersion,
+  openGrader,
+  type ResultRecord,
+  readSources,
+} from '../../grader/index.ts';
 import {
   describeHandIn,
   findAssignments,
   type HandInPart,
   hasPassed,
+  isReached,
   isStarted,
   keepBetterArchive,
   type LearnerSession,
@@ -59,7 +68,8 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
     .map((exercise) => ({ exercise, record: records.get(exercise.id) ?? null }));
   const files = started.flatMap(({ file }) => [file, ...readSources(workspace.dir, file).keys()]);
   const now = new Date();
-  const text = describeHandIn({ assignment, from, parts, now, courseVersion });
+  const goals = reportGoals(session, assignment?.goals ?? []);
+  const text = describeHandIn({ assignment, from, parts, goals, now, courseVersion });
   const warning = await keepBetterArchive(path, text);
   await writeZip(path, {
     root: workspace.dir,
@@ -67,13 +77,27 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
     notes: { [handInFileName]: text },
     now,
   });
-  printText(`${text}\nUpload this file as is:\n  ${path}\n`);
+  printText(`${text}\n`);
+  if (goals.reached.length + goals.notReached.length > 0)
+    printText(
+      `${t('The archive tells your teacher which of these goals you reached. They earn no points.')}\n`,
+    );
+  printText(`Upload this file as is:\n  ${path}\n`);
   printText(
     `${from ? 'To change the name on it' : 'To add your name'}: npx course hand-in --from "NAME, ID"\n`,
   );
   for (const each of [warning, describeLostPasses(session, exercises, records)])
     if (each) printText(`\n${each}\n`);
   return exitCode.success;
+}
+
+/** Covers only the assigned goals, and leaves out any that this version of the course lacks. */
+function reportGoals({ progress }: LearnerSession, assigned: readonly string[]): GoalReport {
+  const known = assigned.length > 0 ? readGoals(courseRoot).map(({ name }) => name) : [];
+  const names = assigned.filter((name) => known.includes(name));
+  const history = progress.read();
+  const reached = names.filter((name) => isReached({ name }, history));
+  return { reached, notReached: names.filter((name) => !reached.includes(name)) };
 }
 
 /** An earlier archive can't reveal every loss, because it may be gone too, or never have existed. */

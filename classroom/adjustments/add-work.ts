@@ -54,6 +54,7 @@ export async function addWork(
   const {
     name,
     kind,
+    goalReports,
     contents: { tree, files },
   } = await readWork(course, work.path, storage);
   const isFolder = ['folder', 'clone', 'repository'].includes(kind);
@@ -82,6 +83,7 @@ export async function addWork(
       base64,
       knownUploads,
       takenFrom,
+      goalReports,
     },
   });
   const choice = row.choice?.value

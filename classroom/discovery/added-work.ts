@@ -47,13 +47,13 @@ function sharesWork(a: LearnerSubmissions, b: LearnerSubmissions): boolean {
 }
 
 function toAttempt(
-  { name, kind, tree, files, source, submittedMs }: AddedWork,
+  { name, kind, tree, files, source, submittedMs, goalReports }: AddedWork,
   { history, catalog }: HistoryOptions,
 ): LoadedAttempt {
   const time = { ms: submittedMs, source: 'platform', detail: '`class add`' } as const;
   const place = { name, kind, path: `${source}/${name}`, relativePath: name, upload: '' };
   return restoreUpload(
-    { ...place, key: source, tree, files, time, orderingTime: time, origin: 'added' },
+    { ...place, key: source, tree, files, time, orderingTime: time, goalReports, origin: 'added' },
     history.trees,
     catalog,
   );

@@ -3,6 +3,7 @@ import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-files.ts';
 import type { DecodedName } from '../intake/file-name.ts';
+import type { GoalReport } from '../intake/goal-report.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
@@ -58,6 +59,8 @@ export interface LoadedAttempt extends Attempt {
   readonly packed?: SourcedTime | undefined;
   /** The time in its hand-in.txt. */
   readonly handInMs?: number;
+  /** What the hand-in.txt files in its entry say about goals. It never affects a grade. */
+  readonly goalReports?: readonly GoalReport[] | undefined;
   /** When it was downloaded, for platforms that give the files that time. */
   readonly downloadedMs?: number | undefined;
   readonly firstSeen?: FirstSeen;

@@ -242,6 +242,7 @@ export async function readUploads(
     orderingTime: contents.time,
     ...(serial !== undefined && { serial }),
     ...(late !== undefined && { late }),
+    ...(contents.goalReports.length > 0 && { goalReports: contents.goalReports }),
     name: parts[0]!.entry.name,
     kind: parts[0]!.entry.kind,
     contents,

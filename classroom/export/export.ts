@@ -3,6 +3,7 @@ import { findLearnerRow } from '../adjustments/find-learner-row.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isQuestionOpen } from '../gradebook/questions.ts';
+import { readReportedGoals } from '../gradebook/reported-goals.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatFeedbackMarkdown } from '../pages/feedback.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
@@ -76,8 +77,10 @@ async function exportGrades(
       if (options.into)
         return fillTable(grades, await toTableFile(course, options), await getLineNotes());
       return exportGradebookCsv(grades, zeros, await getLineNotes());
-    case 'json':
-      return exportGradebookJson(grades, zeros, await getLineNotes());
+    case 'json': {
+      const goals = await readReportedGoals(course.store.data, grades);
+      return exportGradebookJson(grades, zeros, await getLineNotes(), goals);
+    }
     case 'canvas':
       if (options.into) return fillCanvas(grades, await toTableFile(course, options));
       throw new ClassInputError(

@@ -1,4 +1,5 @@
 import type { Gradebook } from '../gradebook/gradebook.ts';
+import type { ReportedGoals } from '../gradebook/reported-goals.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
 import type { LineNotes } from './notes.ts';
 import { getExportedPoints, getOutcome } from './outcome.ts';
@@ -11,6 +12,7 @@ export function exportGradebookJson(
   { rules, rows, of }: Gradebook,
   zeros?: boolean,
   lineNotes?: LineNotes,
+  goals?: ReportedGoals,
 ): ExportResult {
   const learners = rows.map((row) => {
     const { learner, lateMs, percentOff, cells, excused } = row;
@@ -44,6 +46,7 @@ export function exportGradebookJson(
       }),
       comment: row.comment ?? '',
       lineComments: lineNotes?.get(learner.id) ?? [],
+      ...(goals && { selfReportedGoals: Object.fromEntries(goals.get(learner.id)!) }),
     };
   });
   const { title, exercises } = rules;

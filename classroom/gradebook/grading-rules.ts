@@ -16,6 +16,8 @@ export interface GradebookColumn {
 export interface GradingRules {
   readonly title: string;
   readonly exercises: readonly GradebookColumn[];
+  /** The names of the assigned goals, which earn no points. */
+  readonly goals?: readonly string[];
   readonly dueMs: number | null;
   readonly timeZone?: string | null;
   readonly clockZone?: string | null;

@@ -5,6 +5,7 @@ import { isAssignmentText } from '../assignment/assignment.ts';
 import { parseDateTime } from '../assignment/parse-date-time.ts';
 import { classifyPath, isInIgnoredFolder } from './classify-path.ts';
 import { getFileKind } from './entry.ts';
+import { type GoalReport, parseGoalReport, removeGoalReport } from './goal-report.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
@@ -76,6 +77,8 @@ export class FileCollector {
   readonly signatures = new Set<string>();
   /** When each hand-in.txt was written, in epoch ms, by path. */
   readonly handIns = new Map<string, number>();
+  /** What the hand-in.txt files say about goals. */
+  readonly goalReports: GoalReport[] = [];
   /** The modification times of stored and inspected files, by path. */
   readonly times = new Map<string, SourcedTime>();
   /** The commits of the stored files that are in a git repository, by path. */
@@ -183,8 +186,12 @@ export class FileCollector {
     if (kind === 'unknown') {
       const signature = parseSignature(path, content);
       if (signature && this.signatures.size < maxNames) this.signatures.add(signature);
-      if (path.split('/').at(-1) === handInFileName) this.recordHandIn(path, content, time);
-      const text = content.toString('latin1');
+      let text = content.toString('latin1');
+      if (path.split('/').at(-1) === handInFileName) {
+        this.recordHandIn(path, content, time);
+        this.recordGoals(parseGoalReport(text), signature);
+        text = removeGoalReport(text);
+      }
       if (containsCode(text)) this.skip(path, /^```/m.test(text) ? fenceAdvice : nameAdvice);
       else this.recordName(path, content.length);
       return false;
@@ -238,6 +245,11 @@ export class FileCollector {
       // The note is in another language, or its zone is ambiguous.
       if (time?.source === 'archive') this.handIns.set(path, time.ms);
     }
+  }
+
+  private recordGoals(report: GoalReport | null, from: string | undefined): void {
+    if (report && this.goalReports.length < intakeLimits.archives)
+      this.goalReports.push({ ...report, from });
   }
 
   private recordName(

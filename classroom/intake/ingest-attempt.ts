@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { LocatedAttempt } from './attempt.ts';
 import { getFileKind } from './entry.ts';
 import { type BranchFile, FileCollector, type FileCommit } from './file-collector.ts';
+import type { GoalReport } from './goal-report.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
 import { readArchive, readPart } from './readers/read-part.ts';
@@ -47,6 +48,7 @@ export interface AttemptContents {
   readonly signatures: ReadonlySet<string>;
   /** When each hand-in.txt was written, in epoch ms, by path. */
   readonly handIns: ReadonlyMap<string, number>;
+  readonly goalReports: readonly GoalReport[];
   /** Why none of it can be graded, or null if it was read successfully. */
   readonly problem: string | null;
 }
@@ -242,5 +244,6 @@ function getMetadata(files: FileCollector) {
     archivePrefix,
     signatures,
   };
-  return { ...names, times: files.times, commits: files.commits, handIns: files.handIns };
+  const { times, commits, handIns, goalReports } = files;
+  return { ...names, times, commits, handIns, goalReports };
 }

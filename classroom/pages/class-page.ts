@@ -10,7 +10,9 @@ import {
 import { type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';
 import { listPenalties } from '../gradebook/penalties.ts';
 import { roundPoints } from '../gradebook/points.ts';
+import type { ReportedGoals } from '../gradebook/reported-goals.ts';
 import type { Copies } from '../similarity/copies.ts';
+import { renderGoalTable } from './goal-table.ts';
 import { renderLearnerLink } from './learner-link.ts';
 import { type AttentionData, renderNeedsAttention } from './needs-attention.ts';
 import { renderPage, renderStats } from './page.ts';
@@ -31,6 +33,7 @@ export interface ClassPageData extends AttentionData {
   readonly exercises: readonly ExerciseSummary[];
   readonly slowest: readonly SlowGrading[];
   readonly copies?: readonly Copies[];
+  readonly goals?: ReportedGoals | undefined;
   /** Jobs whose only failures come from code that isn't implemented yet. */
   readonly inProgressJobs: ReadonlySet<string>;
   /** When the page was generated. */
@@ -44,15 +47,16 @@ export interface ClassPageData extends AttentionData {
 export function renderClassPage(data: ClassPageData): string {
   const { gradebook, exercises, slowest, generatedAtMs, copies = [], stopped = [], links } = data;
   const { title, count = 'tests' } = gradebook.rules;
+  const goalTable = data.goals && renderGoalTable(gradebook, data.goals, links);
   const body = markup`<h1>${title}</h1>
 <p class="quiet">${formatDates(gradebook.rules, generatedAtMs)}</p>
 ${renderSummary(gradebook)}
-<nav class="quiet"><a href="#penalties">Penalties</a> · <a href="#learners">Students</a> · ${copies.length > 0 && markup`<a href="#copies">Identical files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
+<nav class="quiet"><a href="#penalties">Penalties</a> · <a href="#learners">Students</a> · ${goalTable && markup`<a href="#goals">Goals</a> · `}${copies.length > 0 && markup`<a href="#copies">Identical files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
 ${renderNeedsAttention(data)}
 ${renderPenaltyTables(listPenalties(gradebook, stopped), links)}
 <h2 id="learners">Students</h2>
 ${count !== 'tests' && markup`<p>${words.count[count]}</p>`}${renderLearnerTable(data)}
-${renderCopies(data)}
+${goalTable}${renderCopies(data)}
 <h2 id="points">Points</h2>
 ${renderHistogram(gradebook)}
 <h2 id="exercises">Exercises</h2>

@@ -1,6 +1,7 @@
 import { resolveGroup } from '../../exercises/index.ts';
 import type { Extension } from '../assignment/late-policy.ts';
 import type { EntryKind } from '../intake/entry.ts';
+import type { GoalReport } from '../intake/goal-report.ts';
 import { getAuthorName } from './author.ts';
 import type { Database, Row } from './database.ts';
 
@@ -83,6 +84,7 @@ export interface AddedWork {
   readonly knownUploads: readonly string[];
   /** The keys of the uploads whose entry the teacher took this work from. */
   readonly takenFrom: readonly string[];
+  readonly goalReports?: readonly GoalReport[] | undefined;
 }
 
 /** Work that a teacher added for a student. Null `work` takes back their last addition. */

@@ -7,6 +7,7 @@ it("stays English whatever the learner's language is", () => {
     assignment: { title: 'Week 1', dueMs: null, count: 'tests', exercises: [] },
     from: '',
     parts: [],
+    goals: { reached: [], notReached: [] },
     now: new Date(0),
     courseVersion: '1.0.0',
   };

@@ -1,4 +1,9 @@
-import { type Assignment, formatSignature } from '../../classroom/index.ts';
+import {
+  type Assignment,
+  formatGoalReport,
+  formatSignature,
+  type GoalReport,
+} from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
 import { withMessages } from '../../text/messages.ts';
@@ -17,6 +22,7 @@ export interface HandInDetails {
   /** The submitter's name, or empty if they didn't give one. */
   readonly from: string;
   readonly parts: readonly HandInPart[];
+  readonly goals: GoalReport;
   readonly now: Date;
   readonly courseVersion: string;
 }
@@ -27,7 +33,14 @@ export function describeHandIn(details: HandInDetails): string {
   return withMessages(undefined, () => formatHandIn(details));
 }
 
-function formatHandIn({ assignment, from, parts, now, courseVersion }: HandInDetails): string {
+function formatHandIn({
+  assignment,
+  from,
+  parts,
+  goals,
+  now,
+  courseVersion,
+}: HandInDetails): string {
   const width = Math.max(...parts.map(({ exercise }) => exercise.file.length));
   const due = assignment?.dueMs ?? null;
   const verdictOf = ({ id }: Exercise) =>
@@ -45,6 +58,7 @@ function formatHandIn({ assignment, from, parts, now, courseVersion }: HandInDet
     ...(scores
       ? [`You have ${formatEarnedPoints(scores)}. ${assignmentMessages.counts[assignment.count]}`]
       : []),
+    ...formatGoalReport(goals),
     ...(due === null
       ? []
       : [`Due ${formatLocalTime(new Date(due))}.${formatLateWarning(due, now)}`]),

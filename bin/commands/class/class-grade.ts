@@ -26,6 +26,7 @@ import { printUnrunnableSubmissions } from './print-unrunnable-submissions.ts';
 import { printWrapped } from './print-wrapped.ts';
 import { createProgressReporter } from './progress-reporter.ts';
 import { requireDirectoryPath } from './require-directory-path.ts';
+import { requireKnownGoals } from './require-known.ts';
 import { requireSandbox } from './require-sandbox.ts';
 import { listenForStop } from './stop-signal.ts';
 
@@ -57,6 +58,7 @@ export async function classGrade(
   const run = await prepareRun({ ...options, out, submissions, log: logStatus }, catalog);
   try {
     printText(`${escapeControlChars(run.describe())}\n`);
+    await requireKnownGoals(run.assignmentPath, run.listNewGoals());
     if (options.dryRun) return printDryRun(await run.preview());
     // Check these up front, or every learner's grading would fail for the same reason.
     await verifyCompiler();

@@ -1,0 +1,37 @@
+/**
+ * What a hand-in.txt says about the assignment's goals. It names the unreached ones too, so that a
+ * goal which was assigned later doesn't look unreached. Stored as JSON.
+ */
+export interface GoalReport {
+  readonly reached: readonly string[];
+  readonly notReached: readonly string[];
+  /** The signature of the same file. */
+  readonly from?: string | undefined;
+}
+
+const labels = { reached: 'Goals reached', notReached: 'Goals not reached' } as const;
+
+/** More than twice what all the course's goals need. */
+const maxListLength = 2000;
+
+/** Formats a report's lines for hand-in.txt. Returns none if it has no goals. */
+export function formatGoalReport(report: GoalReport): string[] {
+  return (['reached', 'notReached'] as const)
+    .filter((list) => report[list].length > 0)
+    .map((list) => `${labels[list]}: ${report[list].join(', ')}`);
+}
+
+/** Reads the goals in a hand-in.txt, ignoring malformed lines. Returns null if there are none. */
+export function parseGoalReport(text: string): GoalReport | null {
+  const readList = (label: string) =>
+    new RegExp(`^${label}: ([a-z0-9, -]{1,${maxListLength}})$`, 'm')
+      .exec(text)?.[1]!
+      .match(/[^, ]+/g) ?? [];
+  const [reached, notReached] = [readList(labels.reached), readList(labels.notReached)];
+  return reached.length + notReached.length > 0 ? { reached, notReached } : null;
+}
+
+/** Removes the lines about goals, so that nothing in them can be mistaken for submitted code. */
+export function removeGoalReport(text: string): string {
+  return text.replace(new RegExp(`^(?:${labels.reached}|${labels.notReached}): .*`, 'gm'), '');
+}
