@@ -116,6 +116,8 @@ it('shows only the goals that are assigned now', async () => {
   assign();
   const { text, page } = await enroll();
   expect(text + page).not.toMatch(/Goals|bakery/);
+  expect(page).toContain('Students</a> · <a href="#points">');
+  expect(page).toContain('</table></div>\n\n<h2 id="points">');
 });
 
 it.each([

@@ -23,10 +23,11 @@ export function formatGoalReport(report: GoalReport): string[] {
 
 /** Reads the goals in a hand-in.txt, ignoring malformed lines. Returns null if there are none. */
 export function parseGoalReport(text: string): GoalReport | null {
-  const readList = (label: string) =>
-    new RegExp(`^${label}: ([a-z0-9, -]{1,${maxListLength}})$`, 'm')
-      .exec(text)?.[1]!
-      .match(/[^, ]+/g) ?? [];
+  const readList = (label: string): string[] => {
+    const line = new RegExp(`^${label}: ([a-z0-9, -]{1,${maxListLength}})$`, 'm');
+    const [, list = ''] = line.exec(text) ?? [];
+    return list.match(/[^, ]+/g) ?? [];
+  };
   const [reached, notReached] = [readList(labels.reached), readList(labels.notReached)];
   return reached.length + notReached.length > 0 ? { reached, notReached } : null;
 }
