@@ -104,11 +104,10 @@ it('reports the assigned goals, and no others, to the teacher', async () => {
   expect(out).toContain('\nGoals reached: bakery\nGoals not reached: bank\n');
   expect(out).toContain('The archive tells your teacher');
   const grade = 'class grade goals --out goal-results --sandbox auto';
-  for (const command of [grade, 'class assignment goals/assignment.json'])
-    expect(await run(command)).toMatchObject({
-      code: 2,
-      err: expect.stringContaining('assignment.json: there is no goal "bakry".'),
-    });
+  expect(await run(grade)).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('Warning: there is no goal "bakry"'),
+  });
   assign('bakery', 'bank', 'cinema');
   expect((await run(grade)).code).toBe(0);
   const { learners } = JSON.parse((await run('class export --out goal-results --format json')).out);

@@ -49,7 +49,6 @@ async function enroll(folder = 'in') {
     return {
       text,
       goals: learners.map(({ selfReportedGoals = {} }) => Object.values(selfReportedGoals)),
-      newGoals: run.listNewGoals(),
       grades: await course.gradebook(),
       page: readFileSync(await course.report(0), 'utf8'),
     };
@@ -111,8 +110,7 @@ it('shows only the goals that are assigned now', async () => {
   await handIn('in/ada.zip', onlyBakery);
   await enroll();
   assign('cinema', 'bakery');
-  const added = await enroll();
-  expect([added.goals[0], added.newGoals]).toEqual([['not reported', 'reached'], ['cinema']]);
+  expect((await enroll()).goals[0]).toEqual(['not reported', 'reached']);
   assign();
   const { text, page } = await enroll();
   expect(text + page).not.toMatch(/Goals|bakery/);

@@ -115,20 +115,6 @@ export class ClassRun {
     this.#answers = new Answers(this.#savedSetup?.answers).withChanges(answer, forget);
   }
 
-  /** Empty if the class has no assignment file. */
-  get assignmentPath(): string {
-    return this.#assignmentFile?.path ?? '';
-  }
-
-  /**
-   * Lists the goals that the class wasn't graded with before. Only these need to exist, so that a
-   * class with a misspelled or retired goal can still be regraded.
-   */
-  listNewGoals(): string[] {
-    const before = this.previous?.rules.goals ?? [];
-    return (this.assignment.goals ?? []).filter((goal) => !before.includes(goal));
-  }
-
   /** Summarizes the inputs in one line. */
   describe(): string {
     const { path, dir, download } = this.#submissions;

@@ -22,11 +22,11 @@ import { printDryRun } from './print-dry-run.ts';
 import { printFindings, printSection } from './print-findings.ts';
 import { printGradeChanges } from './print-grade-changes.ts';
 import { printPenalties } from './print-penalties.ts';
+import { printUnknownGoals } from './print-unknown-goals.ts';
 import { printUnrunnableSubmissions } from './print-unrunnable-submissions.ts';
 import { printWrapped } from './print-wrapped.ts';
 import { createProgressReporter } from './progress-reporter.ts';
 import { requireDirectoryPath } from './require-directory-path.ts';
-import { requireKnownGoals } from './require-known.ts';
 import { requireSandbox } from './require-sandbox.ts';
 import { listenForStop } from './stop-signal.ts';
 
@@ -58,7 +58,7 @@ export async function classGrade(
   const run = await prepareRun({ ...options, out, submissions, log: logStatus }, catalog);
   try {
     printText(`${escapeControlChars(run.describe())}\n`);
-    await requireKnownGoals(run.assignmentPath, run.listNewGoals());
+    await printUnknownGoals(run.assignment.goals ?? []);
     if (options.dryRun) return printDryRun(await run.preview());
     // Check these up front, or every learner's grading would fail for the same reason.
     await verifyCompiler();
