@@ -38,7 +38,17 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 const subcommands: Record<string, readonly string[]> = {
   author: ['new', 'check', 'mutate'],
   cluster: ['up', 'down', 'status', 'blame', 'shell', 'get', 'logs', 'env', 'goal', 'drill'],
-  class: ['grade', 'report', 'export', 'similar', 'override', 'excuse', 'attempt', 'comment'],
+  class: [
+    'grade',
+    'report',
+    'export',
+    'similar',
+    'interview',
+    'override',
+    'excuse',
+    'attempt',
+    'comment',
+  ],
 };
 const runInChild = (...args: string[]) => course(folder, args);
 /** Runs a command in this process. */

@@ -10,6 +10,11 @@ export const openMarking = lazy(
   async () => (await import('./marking/marking-server.ts')).MarkingServer.open,
 );
 
+/** Prepares interview sheets for the students of a graded class. Throws ClassInputError. */
+export const openInterviews = lazy(
+  async () => (await import('./interview/interview.ts')).Interviews.open,
+);
+
 /**
  * Opens a copy of a graded class for previewing a regrade. Throws ClassInputError if there is no
  * class.

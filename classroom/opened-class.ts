@@ -86,11 +86,17 @@ export class OpenedClass {
 
   /** Returns the submitted text of the file that a job grades. */
   async readSubmittedFile(job: string): Promise<string> {
+    const { root, file } = await this.locateSubmittedFile(job);
+    return readFileSync(join(root, file), 'utf8');
+  }
+
+  /** Returns the directory with a job's submission, and the path of the graded file within it. */
+  async locateSubmittedFile(job: string): Promise<{ root: string; file: string }> {
     const { tree, file } = await this.store.data.getFileLocation(job);
     const { submissions } = this.store;
     // The submission may have been imported on another host.
     if (submissions) await fetchTree(submissions, this.trees, tree);
-    return readFileSync(join(this.trees, tree, file), 'utf8');
+    return { root: join(this.trees, tree), file };
   }
 
   /** Returns a job's record as learners may see it, or null if there is none yet. */

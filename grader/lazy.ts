@@ -47,6 +47,11 @@ export const findOrphanedAnswerKeys = lazy(
 /** Grades every generated mutant of an exercise's reference solution and records the score. */
 export const mutateExercise = lazy(async () => (await import('./author/mutate.ts')).mutateExercise);
 
+/** Finds interview questions about a student's passing files, each with a verified answer. */
+export const findQuestions = lazy(
+  async () => (await import('./interview/find-questions.ts')).findQuestions,
+);
+
 /**
  * Listens for debuggers on a local port (0 picks a free one). Rejects with Node's error if the port
  * is in use.

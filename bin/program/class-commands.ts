@@ -211,6 +211,26 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       (await import('../commands/class/class-similar.ts')).classSimilar(options),
     );
   classCommand
+    .command('interview [student]')
+    .helpGroup(classGroups.results)
+    .description("prepare questions about a student's own code, with verified answers")
+    .addOption(outOption())
+    .option('--sample <n>', 'pick this many students at random', parsePositiveInt)
+    .option('--seed <n>', "repeat an earlier run's students and questions", parseNonNegativeInt)
+    .addOption(sandboxOption())
+    .addHelpText(
+      'after',
+      '\nExamples:\n  npx course class interview ada --out results\n  npx course class interview --sample 3 --out results',
+    )
+    .action(async (learner, options) =>
+      setExitCode(
+        await (await import('../commands/class/class-interview.ts')).classInterview(
+          learner,
+          options,
+        ),
+      ),
+    );
+  classCommand
     .command('override <student> <exercise> <points>')
     .helpGroup(classGroups.manual)
     .description('set points manually (none removes the override); survives regrading')

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
@@ -20,16 +20,32 @@ export class VariantGrader {
   private readonly grader: Grader;
   private readonly folder = mkdtempSync(join(tmpdir(), 'course-variant-'));
 
-  /** Pass `sharedGrader` to reuse a warm grader. `close` leaves it open. */
+  /**
+   * Pass `sharedGrader` to reuse a warm grader. `close` leaves it open. Variants can import the
+   * files in `submission`, a directory that's copied first.
+   */
   constructor(
     private readonly exercise: Exercise,
     private readonly sharedGrader?: Grader,
+    submission?: string,
   ) {
+    if (submission) cpSync(submission, this.folder, { recursive: true });
     this.grader = sharedGrader ?? Grader.open();
   }
 
-  grade(text: string): Promise<ResultRecord> {
-    return this.gradeText(text);
+  grade(
+    text: string,
+    options: Omit<GradeRequest, 'exercise' | 'root' | 'file'> = {},
+  ): Promise<ResultRecord> {
+    const { exercise, folder: root } = this;
+    this.write(exercise.file, text);
+    return this.grader.grade({
+      exercise,
+      root,
+      wallClockFactor,
+      owner: root,
+      ...options,
+    });
   }
 
   /**
@@ -37,12 +53,12 @@ export class VariantGrader {
    * wrong solutions fail early.
    */
   gradeUntilFailed(text: string, ids: readonly string[] = []): Promise<ResultRecord> {
-    return this.gradeText(text, { untilFailed: ids });
+    return this.grade(text, { untilFailed: ids });
   }
 
   /** Returns the points that a solution earns. */
   async countPoints(text: string): Promise<number> {
-    return (await this.gradeText(text, { pointsOnly: true })).points;
+    return (await this.grade(text, { pointsOnly: true })).points;
   }
 
   /** Returns the first type error of each source as `line N: message`, or null if it has none. */
@@ -58,21 +74,6 @@ export class VariantGrader {
   async close(): Promise<void> {
     if (!this.sharedGrader) await this.grader.close();
     rmSync(this.folder, { recursive: true, force: true });
-  }
-
-  private gradeText(
-    text: string,
-    options: Pick<GradeRequest, 'untilFailed' | 'pointsOnly'> = {},
-  ): Promise<ResultRecord> {
-    const { exercise, folder: root } = this;
-    this.write(exercise.file, text);
-    return this.grader.grade({
-      exercise,
-      root,
-      wallClockFactor,
-      owner: root,
-      ...options,
-    });
   }
 
   private write(file: string, text: string): string {

@@ -1,0 +1,67 @@
+import type { Rule } from '../report/brief-rules.ts';
+import { splitFailure } from '../report/failure-parts.ts';
+import { formatFailure } from '../report/format-failure.ts';
+import type { ResultRecord, TestResult } from '../verdict/record.ts';
+
+/** What the tests found wrong with a changed file. */
+export interface Answer {
+  /** The rules that the change breaks, such as `rule 3`, or the test's id if it has no rule. */
+  readonly topics: readonly string[];
+  /** One failed test: its rule, its input, and the expected and the wrong result. */
+  readonly failure: string;
+}
+
+/** If more tests fail, almost any input shows the mistake. */
+const maxFailedTests = 5;
+const maxUnfoldedLines = 40;
+
+/**
+ * Explains a changed file's record by its clearest failure. Returns null if the change makes a poor
+ * question, because it breaks nothing, breaks too much or crashes.
+ */
+export function explainChange(
+  record: ResultRecord,
+  getRules: (test: TestResult) => readonly Rule[],
+): Answer | null {
+  const broken = record.tests.filter(({ status }) => status !== 'passed');
+  if (record.status !== 'failed' || record.problem || record.boxesEnded > 0) return null;
+  if (broken.length > maxFailedTests || broken.some(isCrash)) return null;
+  const failures = broken
+    .filter(({ status }) => status === 'failed')
+    .map((test) => describeFailure(test, getRules(test)));
+  // A test with random input checks many rules at once, so it doesn't count as another topic.
+  const examples = failures.filter(({ isRandom }) => !isRandom);
+  const [clearest] = failures
+    .filter(({ topics, group }) =>
+      examples.every(
+        (other) => other.group === group || other.topics.some((each) => topics.includes(each)),
+      ),
+    )
+    .filter(({ topics }) => topics.length > 0)
+    .sort(
+      (a, b) =>
+        +a.isRandom - +b.isRandom ||
+        a.topics.length - b.topics.length ||
+        a.failure.length - b.failure.length,
+    );
+  return clearest ? { topics: clearest.topics, failure: clearest.failure } : null;
+}
+
+function isCrash({ status, message, received }: TestResult): boolean {
+  return status === 'timed-out' || /\b(Type|Reference|Range)Error\b/.test(`${message} ${received}`);
+}
+
+function describeFailure(test: TestResult, rules: readonly Rule[]) {
+  const { rules: checked, mostRelevant, input } = splitFailure(test, rules);
+  // The differences replace the full values, and the rest only helps with debugging.
+  const values = test.differences?.length ? { expected: null, received: null } : {};
+  const shown = { ...test, ...values, output: '', seed: null };
+  const unfolded = formatFailure(shown, { rules });
+  const fold = unfolded.split('\n').length > maxUnfoldedLines;
+  return {
+    group: test.group,
+    isRandom: input !== '' || test.seed !== null,
+    topics: checked.length > 0 ? mostRelevant.map(({ number }) => `rule ${number}`) : [test.id],
+    failure: fold ? formatFailure(shown, { rules, fold }) : unfolded,
+  };
+}
