@@ -34,6 +34,8 @@ export interface GradeRequest {
   readonly untilFailed?: readonly string[] | undefined;
   /** Skips tests that can't change the points: the rest of a group whose basic case has failed. */
   readonly pointsOnly?: boolean | undefined;
+  /** Stops grading once this many tests have failed, like vitest's option of the same name. */
+  readonly bail?: number | undefined;
   /**
    * Identifies whose files these are. Later files of the same owner may reuse this sandbox, where
    * Node and the kit are already warm. Each file still gets a fresh JavaScript context. Never give
@@ -167,13 +169,13 @@ export class Grader {
     request: GradeRequest & { signal: AbortSignal },
     { suite, seed, file, inBatch, reportEarly }: RunContext,
   ): Promise<GradingOutcome | 'cancelled'> {
-    const { root, exercise, trace = false, untilFailed, pointsOnly, owner, signal } = request;
+    const { root, exercise, trace = false, untilFailed, pointsOnly, bail, owner, signal } = request;
     try {
       const submission = new Submission(root, file, { providedLines: readProvidedLines(exercise) });
       const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
-      const scope = { untilFailed, pointsOnly, slow: exercise.slow };
+      const scope = { untilFailed, pointsOnly, bail, slow: exercise.slow };
       const command = { suite, entry, texts, seed, trace, ...scope, reuseSandbox: true };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
@@ -247,6 +249,6 @@ interface RunContext {
 /**
  * Returns whether anyone will read the first failure's message, which makes it worth diagnosing.
  */
-function needsDiagnosis({ pointsOnly, untilFailed, trace }: GradeRequest): boolean {
-  return !pointsOnly && !trace && untilFailed?.length !== 0;
+function needsDiagnosis({ pointsOnly, bail, untilFailed, trace }: GradeRequest): boolean {
+  return !pointsOnly && !bail && !trace && untilFailed?.length !== 0;
 }

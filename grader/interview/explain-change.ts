@@ -12,12 +12,12 @@ export interface Answer {
 }
 
 /** If more tests fail, almost any input shows the mistake. */
-const maxFailedTests = 5;
+export const maxFailedTests = 5;
 const maxUnfoldedLines = 40;
 
 /**
- * Explains a changed file's record by its clearest failure. Returns null if the change makes a poor
- * question, because it breaks nothing, breaks too much or crashes.
+ * Explains a changed file's record by its first failure, since suites start with simple cases.
+ * Returns null if the change makes a poor question: it breaks nothing or too much, or crashes.
  */
 export function explainChange(
   record: ResultRecord,
@@ -31,20 +31,15 @@ export function explainChange(
     .map((test) => describeFailure(test, getRules(test)));
   // A test with random input checks many rules at once, so it doesn't count as another topic.
   const examples = failures.filter(({ isRandom }) => !isRandom);
-  const [clearest] = failures
+  const [chosen] = failures
     .filter(({ topics, group }) =>
       examples.every(
         (other) => other.group === group || other.topics.some((each) => topics.includes(each)),
       ),
     )
     .filter(({ topics }) => topics.length > 0)
-    .sort(
-      (a, b) =>
-        +a.isRandom - +b.isRandom ||
-        a.topics.length - b.topics.length ||
-        a.failure.length - b.failure.length,
-    );
-  return clearest ? { topics: clearest.topics, failure: clearest.failure } : null;
+    .sort((a, b) => +a.isRandom - +b.isRandom);
+  return chosen ? { topics: chosen.topics, failure: chosen.failure } : null;
 }
 
 function isCrash({ status, message, received }: TestResult): boolean {

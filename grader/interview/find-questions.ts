@@ -9,7 +9,7 @@ import { parseRules } from '../report/brief-rules.ts';
 import type { SandboxPolicy } from '../sandbox/sandbox-pool.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { getExerciseSteps } from '../verdict/rules/steps.ts';
-import { type Answer, explainChange } from './explain-change.ts';
+import { type Answer, explainChange, maxFailedTests } from './explain-change.ts';
 import { type Change, listChanges } from './list-changes.ts';
 import type { NumberedLine } from './source-lines.ts';
 
@@ -43,7 +43,7 @@ export interface SearchOptions {
 interface Candidate {
   readonly source: PassingFile;
   readonly change: Change;
-  /** The change's score, plus a random amount that depends on the seed. */
+  /** The change's score, plus a random amount below 0.75 that depends on the seed. */
   readonly priority: number;
 }
 
@@ -109,13 +109,13 @@ class QuestionSearch {
     for (const variantGrader of this.variantGraders.values()) await variantGrader.close();
   }
 
-  /** Prefers exercises and functions that have no question yet, and code that's cheap to try. */
+  /** Prefers exercises and functions that have no question yet, with few failed tries and cheap tests. */
   private rank({ source, change, priority }: Candidate): number {
     let rank = priority - (source.exercise.slow ? 2 : 0) - (this.originals.has(source) ? 0 : 0.25);
     for (const earlier of this.tried.filter((each) => each.source === source)) {
-      if (earlier.answer) rank -= 0.75;
+      rank -= earlier.answer ? 0.5 : 0.05;
       if (earlier.change.functionStart === change.functionStart)
-        rank -= earlier.answer ? 0.75 : 0.2;
+        rank -= earlier.answer ? 0.5 : 0.15;
     }
     return rank;
   }
@@ -144,7 +144,7 @@ class QuestionSearch {
     const timeout = new AbortController();
     try {
       return await variantGrader.grade(text, {
-        pointsOnly: true,
+        bail: maxFailedTests + 1,
         // This grader only ever runs one student's code.
         owner: 'student',
         onEarly: () => timeout.abort(),
@@ -163,7 +163,7 @@ function listCandidates(source: PassingFile, seed: string): Candidate[] {
   const stub = readFileSync(join(dir, publicFiles.stub), 'utf8');
   return listChanges(source.text, stub).map((change, index) => {
     const random = Number.parseInt(hashText(`${seed} ${id} ${index}`).slice(-4), 16) / 0x10000;
-    return { source, change, priority: change.score + random };
+    return { source, change, priority: change.score + random * 0.75 };
   });
 }
 

@@ -39,7 +39,7 @@ interface Edit {
 }
 
 /** Below this score, the line usually gives the answer away. */
-const minScore = 1;
+const minScore = 0.4;
 const maxLineLength = 140;
 
 /** Lists the changes worth trying in the lines of `code` that didn't come with the `stub`. */
@@ -100,7 +100,7 @@ function dropOperand(node: Node): Edit[] {
     // Without a check for a missing value, the code just crashes.
     if (kept.text.includes(subject)) return [];
     const isVariable = /^!?(this\.)?#?\w+$/.test(dropped.text);
-    const score = 2.75 + (isVariable ? 0.75 : 0) - (showsConsequence(node) ? 1.25 : 0);
+    const score = 2.25 + (isVariable ? 0.5 : 0) - (showsConsequence(node) ? 0.75 : 0);
     return [{ node, replacement: kept.text, score }];
   };
   return [...createEdit(left, right), ...createEdit(right, left)];

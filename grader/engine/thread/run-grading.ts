@@ -47,6 +47,7 @@ export async function runGrading(
     trace,
     untilFailed,
     pointsOnly,
+    bail: command.bail,
     slow: command.slow,
     only: only?.id,
     ...listener,

@@ -1,0 +1,153 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { writeFiles } from '../../../classroom/testing/write-archives.ts';
+import { courseRoot } from '../../../grader/course-root.ts';
+import { nightly } from '../../../test/support/nightly.ts';
+import { planWeeks, writePlanWeek } from '../../../test/support/plan-week.ts';
+import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
+
+const file = 'start/warm-up.ts';
+const assignment = { exercises: ['start/warm-up'] };
+const solution = `import { none } from './none.ts';
+export function chooseNode(nodes) {
+  const unused = '</pre><script>\u202e\u001b[2J';
+  let best = none;
+  let fewest = Infinity;
+  for (const { name, pods, ready } of nodes) {
+    if (!ready) continue; // A comment that explains the line.
+    if (pods < fewest) {
+      best = name;
+      fewest = pods;
+    }
+  }
+  return best;
+}`;
+const solved = { [file]: solution, 'start/none.ts': 'export const none = null;' };
+const readCourseFile = (path: string) => readFileSync(join(courseRoot, path), 'utf8');
+
+const folder = mkdtempSync(join(tmpdir(), 'course interview '));
+const run = (...args: string[]) => runCourseInProcess(folder, args);
+const interview = (out: string, ...args: string[]) =>
+  run('class', 'interview', '--out', out, '--sandbox', 'auto', ...args);
+const read = (path: string) => readFileSync(join(folder, path), 'utf8');
+
+/** Grades each student's files into the folder `out`. */
+async function gradeClass(
+  out: string,
+  students: Record<string, Record<string, string>>,
+  settings = {},
+) {
+  const dir = join(folder, `${out}-in`);
+  for (const [id, files] of Object.entries(students)) writeFiles(join(dir, id), files);
+  writeFiles(folder, {
+    [`${out}.json`]: JSON.stringify({ ...assignment, ...settings }),
+    [`${out}.csv`]: `id,name\nnobody,No Work\n${Object.keys(students)
+      .map((id) => `${id},${id} <b>Lee`)
+      .join('\n')}`,
+  });
+  const inputs = ['--assignment', `${out}.json`, '--roster', `${out}.csv`];
+  await run('class', 'grade', dir, '--out', out, ...inputs, '--jobs', '1', '--sandbox', 'auto');
+}
+
+beforeAll(() =>
+  gradeClass('out', {
+    ada: solved,
+    terse: { [file]: readCourseFile('grader/answer-keys/start/warm-up/reference.ts') },
+    stubby: { [file]: readCourseFile('exercises/start/warm-up/stub.ts') },
+    wrong: { [file]: 'export const chooseNode = () => "x";' },
+  }),
+);
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+it('writes a reproducible sheet, keeps its answers off the terminal, and changes no grade', async () => {
+  const exportGrades = () => run('class', 'export', '--out', 'out', '--format', 'json');
+  const before = [(await exportGrades()).out, read('out/feedback/ada.html')];
+
+  const { code, out } = await interview('out', 'ada', '--seed', '5');
+  expect(out).toMatch(/--seed 5\.\n\nada <b>Lee \(ada\)\n {2}\d questions?: .*ada-5\.html\n$/);
+  expect(code).toBe(0);
+  const sheet = read('out/interviews/ada-5.html');
+  expect(sheet).toMatch(
+    /What goes wrong if line \d+ .*<details><summary>.*expected.*chooseNode\(/s,
+  );
+  expect(sheet).toContain('&lt;/pre&gt;&lt;script&gt;\\u202e\\u001b[2J');
+  expect(sheet).not.toMatch(/<b>|<script>|A comment/);
+
+  await run('class', 'report', '--out', 'out');
+  expect([(await exportGrades()).out, read('out/feedback/ada.html')]).toEqual(before);
+  expect(readdirSync(join(folder, 'out/interviews'))).toEqual(['ada-5.html']);
+  await interview('out', 'ada', '--seed', '5');
+  expect(read('out/interviews/ada-5.html')).toBe(sheet);
+});
+
+it.each([
+  ['stubby', 'the file is the unchanged stub'],
+  ['wrong', "the file doesn't pass all its tests"],
+  ['nobody', 'nothing was submitted'],
+  ['terse', 'No small change to the passing code made a good question'],
+])('says why there is no sheet for %s', async (student, reason) => {
+  expect(await interview('out', student)).toMatchObject({
+    code: 1,
+    out: expect.stringContaining(reason),
+  });
+});
+
+it.each([
+  [['zed'], 'zed'],
+  [[], 'Name a student or use --sample'],
+  [['ada', '--sample', '1'], 'but not both'],
+  [['--sample', '3'], 'only 2 of 5 passed an exercise'],
+])('rejects the arguments %j', async (args, message) => {
+  expect(await interview('out', ...args)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(message),
+  });
+});
+
+it('samples the students with passing code, in an order that depends on the seed', async () => {
+  const sample = async (size: string, seed: string) =>
+    (await interview('out', '--sample', size, '--seed', seed)).out.match(/(?<=Lee \()\w+/g);
+  expect(await sample('2', '1')).toEqual(['ada', 'terse']);
+  expect(await sample('1', '2')).toEqual(['terse']);
+});
+
+it('gets past a submission or a change that loops forever', nightly, async () => {
+  const looping = solution.replace(
+    'for (const { name, pods, ready } of nodes) {',
+    'for (let i = 0; ; i++) {\nif (i === nodes.length) {\nbreak;\n}\nconst { name, pods, ready } = nodes[i] ?? {};',
+  );
+  await gradeClass('loops', { ada: { ...solved, [file]: looping }, spin: { [file]: 'for (;;);' } });
+  expect((await interview('loops', 'spin')).out).toContain('timed out, so it may loop forever');
+  expect((await interview('loops', 'ada', '--seed', '1')).code).toBe(0);
+  expect(read('loops/interviews/ada-1.html')).not.toMatch(/<del>[^<]*break/);
+});
+
+it("answers from a class's custom suite, and says when that is missing", nightly, async () => {
+  writeFiles(join(folder, 'keys'), {
+    'start/warm-up/suite.test.ts': `import { describe, expect, it } from 'vitest';
+import { chooseNode } from '#exercise/start/warm-up';
+const node = (name: string) => ({ name, pods: 1, ready: true });
+describe('Pods go to the node with the fewest Pods', () => {
+  it('picks the first of a tie', () => expect(chooseNode([node('a'), node('b')])).toBe('a'));
+});
+describe('A node that is not ready gets no Pods', () => it('is empty', () => {}));
+describe('If no node is ready, the Pod waits', () => it('is empty', () => {}));`,
+  });
+  await gradeClass('custom', { ada: solved }, { answerKeys: 'keys' });
+  expect((await interview('custom', 'ada', '--seed', '1')).out).toMatch(/\(ada\)\n {2}1 question:/);
+  expect(read('custom/interviews/ada-1.html')).toContain('picks the first of a tie');
+  rmSync(join(folder, 'keys'), { recursive: true });
+  expect((await interview('custom', 'ada')).err).toContain('answerKeys points to');
+});
+
+it.each(planWeeks.map((_, index) => index + 1))(
+  'finds three questions in accepted solutions for week %i',
+  nightly,
+  async (week) => {
+    const commands = writePlanWeek(join(folder, `week-${week}`), week);
+    await run(...commands.grade);
+    expect((await run(...commands.interview)).out).toContain('3 questions: ');
+  },
+);
