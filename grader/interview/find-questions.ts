@@ -52,9 +52,9 @@ const maxQuestions = 3;
  * The search is limited by a count of gradings, so that its result doesn't depend on the machine.
  * A slow suite or a timeout counts as several.
  */
-const maxGradings = 28;
+const maxGradings = 40;
 const typicalGradingMs = 500;
-const slowSuiteGradings = 5;
+const slowSuiteGradings = 7;
 
 /**
  * Finds up to three questions about one student's files, by changing a line and grading the result.
@@ -113,7 +113,7 @@ class QuestionSearch {
   private rank({ source, change, priority }: Candidate): number {
     let rank = priority - (source.exercise.slow ? 2 : 0) - (this.originals.has(source) ? 0 : 0.25);
     for (const earlier of this.tried.filter((each) => each.source === source)) {
-      rank -= earlier.answer ? 0.5 : 0.05;
+      rank -= earlier.answer ? 0.5 : 0.02;
       if (earlier.change.functionStart === change.functionStart)
         rank -= earlier.answer ? 0.5 : 0.15;
     }
