@@ -11,8 +11,8 @@ import { writeSolutions } from './write-solutions.ts';
 
 const workspaceRounds = 3;
 const exerciseRounds = 7;
-/** Raft's suites make this the week of the plan whose interview sheet takes longest. */
-const slowestWeek = 2;
+/** The week of the plan whose interview sheet takes longest. */
+const slowestWeek = 9;
 const maxSheetSeconds = 30;
 const cpuMeterRequirement = 'a cgroup (Linux, as root) or perf';
 

@@ -43,13 +43,15 @@ function renderQuestion(question: InterviewQuestion, index: number): Markup {
 
 function renderAnswer({ answer }: InterviewQuestion): Markup {
   return markup`<p class="quiet">The student's code passes this test, and the changed code fails it. “Expected” is the right result, and “received” is the result after the change. Other inputs may show the same mistake.</p>
-<pre>${answer.failure}</pre>`;
+<pre>${answer.failure}</pre>
+${answer.others.length > 0 && markup`<p class="quiet">The change also fails these tests:</p><pre>${answer.others.join('\n')}</pre>`}`;
 }
 
 const style = `
 body { max-width: 62rem; } pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 .code > * { display: block; padding-left: 10ch; text-indent: -10ch; text-decoration: none; }
 del, ins { font-weight: 700; } del { background: color-mix(in srgb, var(--bad) 15%, transparent); } ins { background: color-mix(in srgb, var(--good) 15%, transparent); }
+p code { padding: .1rem .3rem; background: var(--soft); border: 1px solid var(--line); border-radius: 4px; }
 .answers { display: none; }
 @media print { :root { color-scheme: light; --quiet: #444; --soft: #fff; --line: #bbb; } body { max-width: none; } pre { font-size: 10px; break-inside: avoid; } p { break-after: avoid; } details { display: none; } .question { break-inside: avoid; } .answers { display: block; break-before: page; } }
 `;

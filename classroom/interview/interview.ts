@@ -1,3 +1,4 @@
+import type { Exercise } from '../../exercises/index.ts';
 import { hashText } from '../../grader/hosting.ts';
 import { findQuestions, type PassingFile, type SearchOptions } from '../../grader/index.ts';
 import { pluralize } from '../../text/words.ts';
@@ -6,7 +7,6 @@ import { type AssignedExercise, parseAssignment } from '../assignment/assignment
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { CellStatus, GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import type { Exercise } from '../../exercises/index.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { assignFileNames } from '../pages/file-names.ts';
 import { readGradedInputs } from '../setup/graded-inputs.ts';

@@ -19,6 +19,15 @@ it('answers with the rule, the input and both results, preferring an example to 
   );
 });
 
+it('lists the other failed tests, and quotes their rules once', () => {
+  const tests = [fail('A', 'one (rule 1)'), fail('A', 'two (rule 2)'), fail('A', 'three (rule 2)')];
+  expect(explain(tests)?.others).toEqual([
+    '✗ two (rule 2)',
+    '✗ three (rule 2)',
+    'Rule 2: Stop at the limit.',
+  ]);
+});
+
 it('uses the test itself as the topic if there are no rules', () => {
   expect(explain([fail('A', 'starts at 0')], [])?.topics).toEqual(['A > starts at 0']);
 });

@@ -9,6 +9,8 @@ export interface Answer {
   readonly topics: readonly string[];
   /** One failed test: its rule, its input, and the expected and the wrong result. */
   readonly failure: string;
+  /** The names of the other failed tests, followed by any further rules that they check. */
+  readonly others: readonly string[];
 }
 
 /** If more tests fail, almost any input shows the mistake. */
@@ -39,7 +41,18 @@ export function explainChange(
     )
     .filter(({ topics }) => topics.length > 0)
     .sort((a, b) => +a.isRandom - +b.isRandom);
-  return chosen ? { topics: chosen.topics, failure: chosen.failure } : null;
+  if (!chosen) return null;
+  const others = examples.filter((other) => other !== chosen);
+  const rules = others.flatMap((other) => other.rules.slice(0, 1));
+  const quotes = rules
+    .filter(({ number }) => !chosen.rules.some((quoted) => quoted.number === number))
+    .map(({ number, text }) => `Rule ${number}: ${text}`);
+  const { topics, failure } = chosen;
+  return {
+    topics,
+    failure,
+    others: [...others.map(({ name }) => `✗ ${name}`), ...new Set(quotes)],
+  };
 }
 
 function isCrash({ status, message, received }: TestResult): boolean {
@@ -54,7 +67,9 @@ function describeFailure(test: TestResult, rules: readonly Rule[]) {
   const unfolded = formatFailure(shown, { rules });
   const fold = unfolded.split('\n').length > maxUnfoldedLines;
   return {
+    name: test.name,
     group: test.group,
+    rules: mostRelevant,
     isRandom: input !== '' || test.seed !== null,
     topics: checked.length > 0 ? mostRelevant.map(({ number }) => `rule ${number}`) : [test.id],
     failure: fold ? formatFailure(shown, { rules, fold }) : unfolded,
