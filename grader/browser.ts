@@ -40,7 +40,7 @@ export { totalLimitFactor } from './engine/time/time-budget.ts';
 export { createWorkMeter } from './engine/time/work-meter.ts';
 export type { SimulationCode } from './simulation/built-simulation.ts';
 export { readBuiltSimulation } from './simulation/built-simulation.ts';
-export { loadSimulation, loadTrusted } from './simulation/load-simulation.ts';
+export { loadTrusted } from './simulation/load-simulation.ts';
 export type { Part } from './simulation/part.ts';
 export { listPartExercises, type PartPlacement, placeParts } from './simulation/part-placement.ts';
 export type { PlayCommand, PlayEvent } from './simulation/play-protocol.ts';
