@@ -209,7 +209,7 @@ function drawCostTable(canvas: Canvas, view: PacketView): void {
     for (const [index, { text, tone }] of cells.entries())
       canvas.put(costColumn + 17 + 4 * index, row, text.padStart(4), tone);
   }
-  const caption = `${joinClauses([t(costTitle), t(costNote)])} ▴`;
+  const caption = `${joinClauses([t(costTitle), t(costNote)])} ▲`;
   canvas.put(pictureSize.columns - 1 - textWidth(caption), tableRows, caption, 'dim');
 }
 
