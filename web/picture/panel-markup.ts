@@ -18,7 +18,7 @@ import { timelineMarkup } from './timeline-markup.ts';
 export function panelMarkup(panel: Panel): Markup {
   switch (panel.kind) {
     case 'cards':
-      return markup`<ul class="cards">${panel.cards.map(cardMarkup)}</ul>`;
+      return markup`<ul class="cards">${panel.cards.map((card) => cardMarkup(card))}</ul>`;
     case 'steps':
       return stepsMarkup(panel);
     case 'table':
@@ -32,8 +32,8 @@ export function panelMarkup(panel: Panel): Markup {
   }
 }
 
-function cardMarkup({ name, facts, tone = 'plain' }: Card): Markup {
-  return markup`<li data-tone="${tone}" data-name="${name}"><b>${name}</b> ${facts.map(factMarkup)}</li>`;
+function cardMarkup({ name, facts, tone = 'plain' }: Card, style?: string): Markup {
+  return markup`<li data-tone="${tone}" data-name="${name}"${style ? markup` style="${style}"` : null}><b>${name}</b> ${facts.map(factMarkup)}</li>`;
 }
 
 function stepsMarkup({ steps, capacity = 0, leadsTo }: StepsPanel): Markup {
@@ -85,9 +85,8 @@ function treeMarkup({ cards, legend }: TreePanel): Markup {
         ),
     ),
   );
-  const items = cards.map(
-    ({ name, facts, tone = 'plain', column, row }) =>
-      markup`<li data-name="${name}" data-tone="${tone}" style="grid-area: ${row + 1} / ${column + 1} / auto / span 2"><b>${name}</b> ${facts.map(factMarkup)}</li>`,
+  const items = cards.map((card) =>
+    cardMarkup(card, `grid-area: ${card.row + 1} / ${card.column + 1} / auto / span 2`),
   );
   return markup`<div><div class="tree"><svg viewBox="0 0 ${columns} ${rows}" preserveAspectRatio="none" aria-hidden="true">${lines}</svg><ul class="cards">${items}</ul></div>${legendMarkup(legend)}</div>`;
 }
