@@ -1,7 +1,8 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { hashText } from '../../grader/hosting.ts';
 import { findQuestions, type PassingFile, type SearchOptions } from '../../grader/index.ts';
-import { pluralize } from '../../text/words.ts';
+import { groupBy } from '../../platform/index.ts';
+import { formatList, pluralize } from '../../text/words.ts';
 import { findLearnerRow } from '../adjustments/find-learner-row.ts';
 import { type AssignedExercise, parseAssignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
@@ -21,6 +22,9 @@ export interface SheetSummary {
   /** Why exercises weren't used, or why there are few questions. */
   readonly notes: readonly string[];
 }
+
+/** As many as a week of the plan has. A class without an assignment has the whole course. */
+const maxNamedExercises = 4;
 
 const skipReasons: Record<Exclude<CellStatus, 'passed'>, string> = {
   'not-submitted': 'nothing was submitted',
@@ -88,10 +92,9 @@ export class Interviews {
     const { course, seed } = this;
     const notes: string[] = [];
     const jobs = new Map<PassingFile, string>();
-    for (const cell of cells) {
-      const reason = findSkipReason(cell);
-      if (reason) notes.push(`Skipped ${cell.exercise}: ${reason}.`);
-      else jobs.set(await this.readFile(cell), cell.job!);
+    for (const [reason, group] of groupBy(cells, findSkipReason)) {
+      if (reason) notes.push(`Skipped ${nameExercises(group)}: ${reason}.`);
+      else for (const cell of group) jobs.set(await this.readFile(cell), cell.job!);
     }
     const { questions, originals } = await findQuestions([...jobs.keys()], {
       ...options,
@@ -135,4 +138,9 @@ function findSkipReason({ status, isStub, held, open }: GradebookCell): string |
   if (held || open) return "it isn't settled which work counts; see the class report";
   if (isStub) return 'the file is the unchanged stub';
   return status === 'passed' ? null : skipReasons[status];
+}
+
+function nameExercises(cells: readonly GradebookCell[]): string {
+  if (cells.length > maxNamedExercises) return pluralize(cells.length, 'exercise');
+  return formatList(cells.map(({ exercise }) => exercise));
 }

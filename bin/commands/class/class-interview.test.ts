@@ -94,6 +94,15 @@ it.each([
   });
 });
 
+it('groups skipped exercises by their reason', async () => {
+  writeFiles(join(folder, 'whole-in/wrong'), { [file]: 'export const chooseNode = () => "x";' });
+  await run('class', 'grade', 'whole-in', '--out', 'whole', '--jobs', '1', '--sandbox', 'auto');
+  expect((await interview('whole', 'wrong')).out.match(/Skipped.*/g)).toEqual([
+    "Skipped start/warm-up: the file doesn't pass all its tests.",
+    expect.stringMatching(/^Skipped \d+ exercises: nothing was submitted\.$/),
+  ]);
+});
+
 it.each([
   [['zed'], 'zed'],
   [[], 'Name a student or use --sample'],
