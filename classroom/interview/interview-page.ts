@@ -19,26 +19,39 @@ export function renderInterviewPage({ title, learner, seed, questions }: Sheet):
 ${questions.map(renderQuestion)}
 <section class="answers">
 <h1>Answers for the interview with ${name}</h1>
-${questions.map((question, index) => markup`<h2>Answer ${index + 1}: line ${question.line} of ${question.source.file}</h2>${renderAnswer(question)}`)}
+${questions.map((question, index) => markup`<h2>Answer ${index + 1}: line ${question.edit.line} of ${question.source.file}</h2>${renderAnswer(question)}`)}
 </section>`;
   return renderPage(`Interview with ${name}`, body, { style });
 }
 
 function renderQuestion(question: InterviewQuestion, index: number): Markup {
-  const { source, line, after, excerpt } = question;
-  const code = excerpt.map((each) => {
-    if (!each) return markup`<span>       ⋮</span>`;
-    const text = `${String(each.number).padStart(4)}  ${each.text}`;
-    if (each.number !== line) return markup`<span>  ${text}</span>`;
-    return markup`<del>- ${text}</del>${after !== '' && markup`<ins>+       ${after}</ins>`}`;
+  const { source, edit, diff } = question;
+  const code = diff.map((line) => {
+    if (!line) return markup`<span>       ⋮</span>`;
+    const text = `${line.sign} ${String(line.number ?? '').padStart(4)}  ${line.text}`;
+    if (line.sign === ' ') return markup`<span>${text}</span>`;
+    return line.sign === '-' ? markup`<del>${text}</del>` : markup`<ins>${text}</ins>`;
   });
   return markup`<section class="question">
 <h2>Question ${index + 1}: ${source.exercise.title} (${source.file})</h2>
-<p>What goes wrong if line ${line} ${after ? markup`becomes <code>${after.trim()}</code>` : 'is deleted'}? Give an input that shows it.</p>
+<p>What goes wrong if ${describeEdit(edit)}? Give an input that shows it.</p>
 <pre class="code">${code}</pre>
 <details><summary>Show the answer</summary>${renderAnswer(question)}</details>
 </section>
 `;
+}
+
+function describeEdit(edit: InterviewQuestion['edit']): Markup {
+  switch (edit.type) {
+    case 'delete':
+      return markup`line ${edit.line} is deleted`;
+    case 'replace':
+      return markup`line ${edit.line} becomes <code>${edit.text.trim()}</code>`;
+    case 'insert':
+      return markup`line ${edit.line} is followed by <code>${edit.text.trim()}</code>`;
+    case 'move':
+      return markup`line ${edit.line} moves above line ${edit.above}`;
+  }
 }
 
 function renderAnswer({ answer }: InterviewQuestion): Markup {

@@ -13,12 +13,13 @@ export interface Answer {
   readonly others: readonly string[];
 }
 
-/** If more tests fail, almost any input shows the mistake. */
-export const maxFailedTests = 5;
-const maxUnfoldedLines = 40;
+/** If more tests fail, or most of a small suite, almost any input shows the mistake. */
+export const maxFailedTests = 10;
+/** A longer failure is hard to follow during a conversation. */
+const maxReadableLines = 40;
 
 /**
- * Explains a changed file's record by its first failure, since suites start with simple cases.
+ * Explains a changed file's record by its most typical failure.
  * Returns null if the change makes a poor question: it breaks nothing or too much, or crashes.
  */
 export function explainChange(
@@ -27,22 +28,14 @@ export function explainChange(
 ): Answer | null {
   const broken = record.tests.filter(({ status }) => status !== 'passed');
   if (record.status !== 'failed' || record.problem || record.boxesEnded > 0) return null;
-  if (broken.length > maxFailedTests || broken.some(isCrash)) return null;
+  if (broken.length > Math.min(maxFailedTests, record.tests.length / 2)) return null;
+  if (broken.some(isCrash)) return null;
   const failures = broken
     .filter(({ status }) => status === 'failed')
     .map((test) => describeFailure(test, getRules(test)));
-  // A test with random input checks many rules at once, so it doesn't count as another topic.
-  const examples = failures.filter(({ isRandom }) => !isRandom);
-  const [chosen] = failures
-    .filter(({ topics, group }) =>
-      examples.every(
-        (other) => other.group === group || other.topics.some((each) => topics.includes(each)),
-      ),
-    )
-    .filter(({ topics }) => topics.length > 0)
-    .sort((a, b) => +a.isRandom - +b.isRandom);
+  const chosen = chooseFailure(failures);
   if (!chosen) return null;
-  const others = examples.filter((other) => other !== chosen);
+  const others = failures.filter((other) => other !== chosen && !other.isRandom);
   const rules = others.flatMap((other) => other.rules.slice(0, 1));
   const quotes = rules
     .filter(({ number }) => !chosen.rules.some((quoted) => quoted.number === number))
@@ -55,6 +48,26 @@ export function explainChange(
   };
 }
 
+type Failure = ReturnType<typeof describeFailure>;
+
+/**
+ * Picks a short example of the rule that fails most often, because tests of other rules may only
+ * run the changed line in passing. A tie goes to the first test: suites start with simple cases.
+ */
+function chooseFailure(failures: readonly Failure[]): Failure | undefined {
+  // A test with random input checks many rules at once.
+  const examples = failures.filter(({ isRandom }) => !isRandom);
+  const countSimilar = ({ topics: [topic] }: Failure) =>
+    examples.filter(({ topics }) => topics.includes(topic!)).length;
+  const isLong = ({ failure }: Failure) => failure.split('\n').length > maxReadableLines;
+  return failures
+    .filter(({ topics }) => topics.length > 0)
+    .sort(
+      (a, b) =>
+        +a.isRandom - +b.isRandom || countSimilar(b) - countSimilar(a) || +isLong(a) - +isLong(b),
+    )[0];
+}
+
 function isCrash({ status, message, received }: TestResult): boolean {
   return status === 'timed-out' || /\b(Type|Reference|Range)Error\b/.test(`${message} ${received}`);
 }
@@ -63,15 +76,13 @@ function describeFailure(test: TestResult, rules: readonly Rule[]) {
   const { rules: checked, mostRelevant, input } = splitFailure(test, rules);
   // The differences replace the full values, and the rest only helps with debugging.
   const values = test.differences?.length ? { expected: null, received: null } : {};
-  const shown = { ...test, ...values, output: '', seed: null };
-  const unfolded = formatFailure(shown, { rules });
-  const fold = unfolded.split('\n').length > maxUnfoldedLines;
+  // A location would refer to the changed file, whose lines are numbered differently.
+  const shown = { ...test, ...values, output: '', seed: null, at: null };
   return {
     name: test.name,
-    group: test.group,
     rules: mostRelevant,
     isRandom: input !== '' || test.seed !== null,
     topics: checked.length > 0 ? mostRelevant.map(({ number }) => `rule ${number}`) : [test.id],
-    failure: fold ? formatFailure(shown, { rules, fold }) : unfolded,
+    failure: formatFailure(shown, { rules }),
   };
 }

@@ -5,13 +5,13 @@ import { VariantGrader } from '../author/variant-grader.ts';
 import { hashText } from '../bundle/hash.ts';
 import { Grader } from '../engine/grader.ts';
 import { wasCancelled } from '../engine/was-cancelled.ts';
-import { parseRules } from '../report/brief-rules.ts';
+import { parseRules, type Rule } from '../report/brief-rules.ts';
 import type { SandboxPolicy } from '../sandbox/sandbox-pool.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { getExerciseSteps } from '../verdict/rules/steps.ts';
 import { type Answer, explainChange, maxFailedTests } from './explain-change.ts';
+import { type DiffLine, diffLine, type LineEdit } from './line-edit.ts';
 import { type Change, listChanges } from './list-changes.ts';
-import type { NumberedLine } from './source-lines.ts';
 
 /** A student's file that passed its tests. `file` is relative to `root`, which is never changed. */
 export interface PassingFile {
@@ -22,13 +22,12 @@ export interface PassingFile {
   readonly text: string;
 }
 
-/** Asks what goes wrong if a line is changed. `after` is empty if the line is deleted. */
+/** Asks what goes wrong if a line is changed. */
 export interface InterviewQuestion {
   readonly source: PassingFile;
-  readonly line: number;
-  readonly after: string;
-  /** The surrounding code, where null marks a gap. */
-  readonly excerpt: readonly (NumberedLine | null)[];
+  readonly edit: LineEdit;
+  /** The edit with the code around it, where null marks a gap. */
+  readonly diff: readonly (DiffLine | null)[];
   readonly answer: Answer;
 }
 
@@ -43,7 +42,7 @@ export interface SearchOptions {
 interface Candidate {
   readonly source: PassingFile;
   readonly change: Change;
-  /** The change's score, plus a random amount below 0.75 that depends on the seed. */
+  /** The change's score, plus a random amount below 1 that depends on the seed. */
   readonly priority: number;
 }
 
@@ -95,10 +94,9 @@ class QuestionSearch {
       const isPassing = this.originals.get(source)?.status === 'passed';
       const answer = isPassing ? await this.findAnswer(next) : null;
       this.tried.push({ ...next, answer });
-      const { line, after } = change;
-      if (answer) questions.push({ source, line, after, excerpt: change.excerpt(), answer });
+      if (answer) questions.push(createQuestion(next, answer));
       const isUsedUp = (other: Change) =>
-        !isPassing || (answer ? other.line === line : other === change);
+        !isPassing || (answer ? other.edit.line === change.edit.line : other === change);
       candidates = candidates.filter((other) => other.source !== source || !isUsedUp(other.change));
     }
     return questions;
@@ -109,9 +107,17 @@ class QuestionSearch {
     for (const variantGrader of this.variantGraders.values()) await variantGrader.close();
   }
 
-  /** Prefers exercises and functions that have no question yet, with few failed tries and cheap tests. */
+  /**
+   * Prefers exercises, functions and types of edit that have no question yet, with few failed
+   * tries and cheap tests.
+   */
   private rank({ source, change, priority }: Candidate): number {
-    let rank = priority - (source.exercise.slow ? 2 : 0) - (this.originals.has(source) ? 0 : 0.25);
+    let rank = priority - (source.exercise.slow ? 4 : 0) - (this.originals.has(source) ? 0 : 0.25);
+    const alike = this.tried.filter(
+      (each) => each.answer && each.change.edit.type === change.edit.type,
+    );
+    // Two questions of one type are fine, but three would teach the student a stock answer.
+    rank -= alike.length ** 2;
     for (const earlier of this.tried.filter((each) => each.source === source)) {
       rank -= earlier.answer ? 0.5 : 0.02;
       if (earlier.change.functionStart === change.functionStart)
@@ -123,7 +129,7 @@ class QuestionSearch {
   /** Returns null if the change makes a poor question, or breaks a rule that already has one. */
   private async findAnswer({ source, change }: Candidate): Promise<Answer | null> {
     const record = await this.grade(source, change.apply());
-    const answer = record && explainChange(record, (test) => listRules(source, test));
+    const answer = record && explainChange(record, createRuleLookup(source));
     const covered = this.tried.flatMap(
       (each) => (each.source === source && each.answer?.topics) || [],
     );
@@ -163,12 +169,19 @@ function listCandidates(source: PassingFile, seed: string): Candidate[] {
   const stub = readFileSync(join(dir, publicFiles.stub), 'utf8');
   return listChanges(source.text, stub).map((change, index) => {
     const random = Number.parseInt(hashText(`${seed} ${id} ${index}`).slice(-4), 16) / 0x10000;
-    return { source, change, priority: change.score + random * 0.75 };
+    return { source, change, priority: change.score + random };
   });
 }
 
+function createQuestion({ source, change }: Candidate, answer: Answer): InterviewQuestion {
+  const { edit } = change;
+  const diff = change.excerpt().flatMap((line) => line && diffLine(line, edit));
+  return { source, edit, diff, answer };
+}
+
 /** A custom test may check a rule of the teacher's own, unless it names one from the brief. */
-function listRules({ exercise, hasCustomSuite }: PassingFile, { name, message }: TestResult) {
-  if (hasCustomSuite && !/\brules? \d/i.test(`${name} ${message}`)) return [];
-  return parseRules(readTextFile(exercise, 'brief').text, getExerciseSteps(exercise));
+function createRuleLookup({ exercise, hasCustomSuite }: PassingFile): (test: TestResult) => Rule[] {
+  const rules = parseRules(readTextFile(exercise, 'brief').text, getExerciseSteps(exercise));
+  return ({ name, message }) =>
+    hasCustomSuite && !/\brules? \d/i.test(`${name} ${message}`) ? [] : rules;
 }

@@ -1,7 +1,5 @@
-// Finds small changes to a student's code that could make good interview questions. A question is
-// good if the changed line doesn't answer it, so the best changes take effect on some other line.
-import { groupBy } from '../../platform/index.ts';
 import {
+  contains,
   findAncestor,
   functionPattern,
   isCondition,
@@ -12,14 +10,13 @@ import {
   splitCall,
   unwrap,
 } from '../traps/syntax-tree.ts';
+import { applyEdit, type LineEdit } from './line-edit.ts';
+import { isExit, listMutations, type Mutation, mutationScores } from './mutators.ts';
 import { SourceLines } from './source-lines.ts';
 
 /** A change to one line of a file. */
 export interface Change {
-  /** The line's number, starting at 1. */
-  readonly line: number;
-  /** The line after the change, without comments. Empty if it's deleted. */
-  readonly after: string;
+  readonly edit: LineEdit;
   /** Higher if the change is more likely to need an understanding of the code around it. */
   readonly score: number;
   /** The offset of the enclosing function, which identifies it. */
@@ -30,16 +27,6 @@ export interface Change {
   excerpt(): ReturnType<SourceLines['excerpt']>;
 }
 
-interface Edit {
-  readonly node: Node;
-  readonly replacement: string;
-  readonly score: number;
-  /** Where the code makes a decision with the value that `node` updates. */
-  readonly reader?: Node | undefined;
-}
-
-/** Below this score, the line usually gives the answer away. */
-const minScore = 0.4;
 const maxLineLength = 140;
 
 /** Lists the changes worth trying in the lines of `code` that didn't come with the `stub`. */
@@ -47,86 +34,66 @@ export function listChanges(code: string, stub: string): Change[] {
   const file = parseSource(code.replace(/\r\n?/g, '\n'));
   const lines = new SourceLines(file);
   const isProvided = createProvidedCheck(stub);
-  const readers = groupBy(file.nodes.filter(isReader), ({ text }) => text);
-  const edits = file.nodes.flatMap((node) => [
-    ...moveBoundary(node),
-    ...dropOperand(node),
-    ...dropStatement(node, readers),
-  ]);
-  return edits.flatMap(({ node, replacement, score: base, reader }) => {
-    const line = lines.lineAt(node.from);
-    const before = lines.text(line);
+  return file.nodes.flatMap(listMutations).flatMap((mutation) => {
+    const { kind, node } = mutation;
+    const edit = toLineEdit(mutation, lines);
     const enclosing = findFunction(node);
-    if (!enclosing || node.text.includes('\n') || before.length > maxLineLength) return [];
-    if (isProvided(before, node) || givesAnswerAway(node, before, enclosing)) return [];
-    const score = base - rateExplicitness(before);
-    if (score < minScore) return [];
-    const end = node.from + node.text.length;
+    if (!edit || !enclosing) return [];
+    const line = edit.type === 'insert' ? edit.text : lines.text(edit.line);
+    if (line.length > maxLineLength || givesAnswerAway(mutation, line, enclosing)) return [];
+    // Every stub has exits somewhere, so judge one by the block around it.
+    const isAboutExit = edit.type === 'insert' || isExit(node) || kind === 'swap-jump';
+    if (isProvided(isAboutExit ? findAncestor(node, /^Block$/)!.parent!.text : line, node))
+      return [];
     return {
-      line,
-      score,
-      after: lines.replace(node, replacement),
+      edit,
+      score: mutationScores[kind] - rateExplicitness(line),
       functionStart: enclosing.from,
-      apply: () => file.text.slice(0, node.from) + replacement + file.text.slice(end),
-      excerpt: () => lines.excerpt(reader ? [node, reader] : [node]),
+      apply: () => applyEdit(file.text, edit),
+      excerpt: () => lines.excerpt([node, ...listContext(mutation)]),
     };
   });
 }
 
-/** Strings, field names and long lines tend to spell out the case that a line handles. */
+/** Returns null if the code is laid out so that the mutation isn't a change to one line. */
+function toLineEdit(mutation: Mutation, lines: SourceLines): LineEdit | null {
+  const { node } = mutation;
+  const line = lines.lastLineOf(node);
+  if (mutation.type === 'insert') {
+    if (!lines.hasOwnLines(node) || mutation.text.includes('\n')) return null;
+    const [indent] = /^\s*/.exec(lines.text(lines.lineAt(node.from)))!;
+    return { type: 'insert', line, text: indent + mutation.text };
+  }
+  if (node.text.includes('\n')) return null;
+  if (mutation.type === 'move') {
+    if (!lines.hasOwnLines(node) || !lines.hasOwnLines(mutation.above)) return null;
+    return { type: 'move', line, text: lines.text(line), above: lines.lineAt(mutation.above.from) };
+  }
+  const text = lines.replace(node, mutation.text);
+  return text ? { type: 'replace', line, text } : { type: 'delete', line };
+}
+
+const keywordPattern = /^(break|const|continue|else|false|if|let|null|return|this|true|undefined)$/;
+
+/**
+ * Rates how much a line says about its purpose. A single word such as `leader` is often enough for
+ * someone who knows Kubernetes, and a condition spells out the input too.
+ */
 function rateExplicitness(line: string): number {
-  const fields = line.match(/(?<!\bthis|\.)\.[a-z]\w*\b(?!\()/g) ?? [];
-  return (
-    (/['"`]/.test(line) ? 0.75 : 0) + Math.min(fields.length, 2) / 4 + line.trim().length / 150
+  const words = new Set(
+    line.match(/[A-Za-z][a-z]+/g)?.filter((word) => !keywordPattern.test(word)),
   );
+  return (words.size > 0 ? 2 : 0) + words.size / 3 + (/\bif\b/.test(line) ? 1 : 0);
 }
 
-/** Turns `<` into `<=`, and so on. */
-function moveBoundary(node: Node): Edit[] {
-  const [left, operator, right] = node.name === 'BinaryExpression' ? node.children : [];
-  if (!left || !operator || !right || !/^[<>]=?$/.test(operator.text)) return [];
-  const moved = operator.text.endsWith('=') ? operator.text[0] : `${operator.text}=`;
-  const hasLiteral = [left, right].some(({ name }) => name === 'Number');
-  const score = 3.5 - (hasLiteral ? 1 : 0) - (showsConsequence(node) ? 1.25 : 0);
-  return [{ node, replacement: `${left.text} ${moved} ${right.text}`, score }];
-}
-
-/** Turns `a && b` or `a || b` into `a`, and into `b`. */
-function dropOperand(node: Node): Edit[] {
-  const [left, operator, right] = node.name === 'BinaryExpression' ? node.children : [];
-  if (!left || !right || !/^(&&|\|\|)$/.test(operator?.text ?? '')) return [];
-  const createEdit = (dropped: Node, kept: Node): Edit[] => {
-    const subject = dropped.text.replace(/^!|\s*[!=]==?\s*(undefined|null)$/g, '');
-    // Without a check for a missing value, the code just crashes.
-    if (kept.text.includes(subject)) return [];
-    const isVariable = /^!?(this\.)?#?\w+$/.test(dropped.text);
-    const score = 2.25 + (isVariable ? 0.5 : 0) - (showsConsequence(node) ? 0.75 : 0);
-    return [{ node, replacement: kept.text, score }];
-  };
-  return [...createEdit(left, right), ...createEdit(right, left)];
-}
-
-/** Deletes a jump or an update, along with an `if` on the same line. */
-function dropStatement(node: Node, readers: ReadonlyMap<string, readonly Node[]>): Edit[] {
-  if (node.parent?.name !== 'Block') return [];
-  const isGuarded = node.name === 'IfStatement' && node.children.length === 3;
-  const statement = isGuarded ? node.children[2]! : node;
-  if (isJump(statement)) return [{ node, replacement: '', score: isGuarded ? 2.5 : 3.5 }];
-  // Such a loop may depend on the update to end.
-  if (statement.name !== 'ExpressionStatement' || findAncestor(node, /^(While|Do)Statement$/))
-    return [];
-  // Without a default, the code just crashes.
-  if (statement.text.includes('??=')) return [];
-  const target = findTarget(statement.children[0]);
-  const reader = readers.get(target?.text ?? '')?.find((each) => readsUpdate(each, target!, node));
-  // Code that cleans up or runs conditionally matters in few cases, which take thought to find.
-  const isRare =
-    /\.(clear|pop|shift|sort)\(|= (0|false|null|undefined)\b/.test(statement.text) ||
-    node.parent.parent?.name === 'IfStatement';
-  // The name of a called function often says what will be missing.
-  const hasCall = /\b(?!(add|set|push|clear|pop|shift|sort|min|max)\()\w+\(/.test(statement.text);
-  const score = (reader ? 4 : 2.5) + (isRare ? 0.5 : 0) - (isGuarded || hasCall ? 0.75 : 0);
-  return [{ node, replacement: '', score, reader }];
+/** Lists the code that a student needs to see besides the changed statement. */
+function listContext(mutation: Mutation): Node[] {
+  const { node } = mutation;
+  if (mutation.type === 'insert') return [node.parent!];
+  const target = node.name === 'ExpressionStatement' ? findTarget(node.children[0]) : undefined;
+  const reader =
+    target && node.file.nodes.find((each) => !contains(node, each) && reads(each, target));
+  return [...(mutation.type === 'move' ? [mutation.above] : []), ...(reader ? [reader] : [])];
 }
 
 /** Returns the name of the variable or property that an expression updates. */
@@ -150,35 +117,20 @@ function isReader(node: Node): boolean {
   return outer.name === 'VariableDeclaration';
 }
 
-function readsUpdate(reader: Node, target: Node, statement: Node): boolean {
-  if (reader.name !== target.name || findAncestor(reader, /Statement$/) === statement) return false;
-  return reader.name !== 'VariableName' || resolveVariable(reader) === resolveVariable(target);
-}
-
-function isJump({ text }: Node): boolean {
-  return /^(continue|break|return);?$/.test(text);
-}
-
-/** Returns whether the statement around a condition also shows what the condition leads to. */
-function showsConsequence(node: Node): boolean {
-  const statement = findAncestor(node, /Statement$|^VariableDeclaration$/);
-  if (statement?.name !== 'IfStatement') return statement?.name === 'ReturnStatement';
-  const body = statement.children[2];
-  return (
-    !!body &&
-    !isJump(body) &&
-    !statement.text.slice(0, body.from - statement.from + 2).includes('\n')
-  );
+function reads(node: Node, target: Node): boolean {
+  if (node.name !== target.name || node.text !== target.text || !isReader(node)) return false;
+  return node.name !== 'VariableName' || resolveVariable(node) === resolveVariable(target);
 }
 
 /** Rules out loop headers, error checks, messages, constructors and one-statement functions. */
-function givesAnswerAway(node: Node, line: string, enclosing: Node): boolean {
+function givesAnswerAway({ type, node }: Mutation, line: string, enclosing: Node): boolean {
   const statement = node.name === 'IfStatement' ? node : findAncestor(node, /Statement$/);
   const [only, second] = enclosing.children.at(-1)!.children;
   return (
     /^\s*(for|while|constructor)\b|\b(throw|console)\b/.test(line) ||
     (line.match(/(['"`]).*?\1/g) ?? []).some((string) => /\w \w/.test(string)) ||
-    (statement?.name === 'IfStatement' &&
+    (type === 'replace' &&
+      statement?.name === 'IfStatement' &&
       /^\{?\s*throw\b/.test(statement.children[2]?.text ?? '')) ||
     getName(enclosing) === 'constructor' ||
     (!second && /^(Return|Expression)Statement$/.test(only?.name ?? ''))
@@ -201,17 +153,16 @@ function getName({ children }: Node): string | undefined {
  * Creates a check for code that came with the stub, even if a formatter has rewritten it or it's a
  * finished function from another version of the stub.
  */
-function createProvidedCheck(stub: string): (line: string, node: Node) => boolean {
+function createProvidedCheck(stub: string): (code: string, node: Node) => boolean {
   const squash = (text: string) => text.replace(/[\s;,'"()]/g, '');
   const functions = parseSource(stub).nodes.filter(({ name }) => name === 'FunctionDeclaration');
   const finished = new Set(
     functions.filter(({ text }) => !/NotImplemented|TODO/.test(text)).map(getName),
   );
   const provided = squash(stub);
-  return (line, node) => {
+  return (code, node) => {
     const declaration = findAncestor(node, /^FunctionDeclaration$/);
     if (declaration && finished.has(getName(declaration))) return true;
-    // Every stub has jumps somewhere, so judge a jump by the statement around it.
-    return provided.includes(squash(isJump(node) ? node.parent!.parent!.text : line));
+    return provided.includes(squash(code));
   };
 }

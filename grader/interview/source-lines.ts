@@ -29,20 +29,34 @@ export class SourceLines {
     return this.starts.findIndex((start) => start > offset);
   }
 
+  lastLineOf({ from, text }: Node): number {
+    return this.lineAt(from + text.length);
+  }
+
+  /** Returns whether a node shares its first and last lines with no other code. */
+  hasOwnLines(node: Node): boolean {
+    return this.replace(node, '') === '';
+  }
+
   text(line: number): string {
     return this.lines[line - 1]!.trimEnd();
   }
 
-  /** Returns the line of a single-line node, with that node replaced. */
-  replace({ from, text }: Node, replacement: string): string {
-    const line = this.lineAt(from);
-    const head = this.code.slice(this.starts[line - 1], from);
-    return (head + replacement + this.code.slice(from + text.length, this.starts[line])).trimEnd();
+  /** Returns a node's line with that node replaced. */
+  replace(node: Node, replacement: string): string {
+    const head = this.code.slice(this.starts[this.lineAt(node.from) - 1], node.from);
+    const tail = this.code.slice(node.from + node.text.length, this.starts[this.lastLineOf(node)]);
+    return (head + replacement + tail).trimEnd();
   }
 
   /** Returns the non-empty lines of the functions around the nodes. Null marks omitted code. */
   excerpt(nodes: readonly Node[]): (NumberedLine | null)[] {
-    const shown = new Set(nodes.flatMap((node) => this.listLinesAround(node)));
+    const shown = new Set(
+      nodes.flatMap((node) => [
+        ...range(this.lineAt(node.from), this.lastLineOf(node)),
+        ...this.listLinesAround(node),
+      ]),
+    );
     const all = this.lines.map((_, index) => ({ number: index + 1, text: this.text(index + 1) }));
     const filled = all.filter(({ text }) => text);
     return filled
@@ -61,7 +75,7 @@ export class SourceLines {
       outer;
       outer = findAncestor(outer, functionPattern)
     ) {
-      const [first, last] = [this.lineAt(outer.from), this.lineAt(outer.from + outer.text.length)];
+      const [first, last] = [this.lineAt(outer.from), this.lastLineOf(outer)];
       if (last - first < maxFunctionLines) lines = range(first, last);
       else if (lines.length > maxFunctionLines / 4) return lines;
       else {
