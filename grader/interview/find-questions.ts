@@ -108,15 +108,15 @@ class QuestionSearch {
   }
 
   /**
-   * Prefers exercises, functions and types of edit that have no question yet, with few failed
+   * Prefers exercises, functions and edits that have no question yet, with few failed
    * tries and cheap tests.
    */
   private rank({ source, change, priority }: Candidate): number {
     let rank = priority - (source.exercise.slow ? 4 : 0) - (this.originals.has(source) ? 0 : 0.25);
     const alike = this.tried.filter(
-      (each) => each.answer && each.change.edit.type === change.edit.type,
+      (each) => each.answer && isAlike(each.change.edit, change.edit),
     );
-    // Two questions of one type are fine, but three would teach the student a stock answer.
+    // Two similar questions are fine, but three would teach the student a stock answer.
     rank -= alike.length ** 2;
     for (const earlier of this.tried.filter((each) => each.source === source)) {
       rank -= earlier.answer ? 0.5 : 0.02;
@@ -171,6 +171,11 @@ function listCandidates(source: PassingFile, seed: string): Candidate[] {
     const random = Number.parseInt(hashText(`${seed} ${id} ${index}`).slice(-4), 16) / 0x10000;
     return { source, change, priority: change.score + random };
   });
+}
+
+function isAlike(a: LineEdit, b: LineEdit): boolean {
+  const describe = (edit: LineEdit) => (edit.type === 'insert' ? edit.text.trim() : edit.type);
+  return describe(a) === describe(b);
 }
 
 function createQuestion({ source, change }: Candidate, answer: Answer): InterviewQuestion {

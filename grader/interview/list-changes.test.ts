@@ -41,6 +41,27 @@ it('prefers lines that say little about their purpose, and conditions least', ()
   ]);
 });
 
+it("prefers a line that the file has twice, since the line alone doesn't say which one is meant", () => {
+  const code = inFunction('if (a) term = 0;', 'if (b) vote = 0;') + inFunction('if (b) vote = 0;');
+  expect(list(code)).toEqual(['delete 3', 'delete 5', 'delete 2']);
+});
+
+it("skips a function's last two or three statements", () => {
+  const code = inFunction('a();', 'b();', 'c();', 'd();', 'e();', 'return all;');
+  expect(list(code).filter((change) => change.startsWith('insert'))).toEqual([
+    'insert 3: return all;',
+    'insert 4: return all;',
+  ]);
+});
+
+it("replaces a function's last result with the constant of an early return", () => {
+  const guards = ['if (a) return false;', 'if (b) return true;', 'if (c) return c;'];
+  expect(applyAll('replace', inFunction(...guards, 'return true;'))).toEqual([
+    inFunction(...guards, 'return false;'),
+  ]);
+  expect(applyAll('replace', inFunction(guards[0]!, 'return true;'))).toEqual([]);
+});
+
 it('leaves a loop early, from a branch or from the end of its body', () => {
   const loop = ['for (const a of all) {', '  if (a) {', '    x();', '  }', '  y();', '}'];
   expect(applyAll('insert', inFunction(...loop))).toEqual([
@@ -86,7 +107,7 @@ it("doesn't add or move lines where statements share a line", () => {
 
 it('shows the whole loop that a change ends, however long it is', () => {
   const code = inFunction('for (const a of all) {', ...Array(100).fill('x();'), '}');
-  const change = listChanges(code, '').find(({ edit }) => edit.type === 'insert')!;
+  const change = listChanges(code, '').findLast(({ edit }) => edit.type === 'insert')!;
   expect(change.excerpt().map((line) => line?.text)).toEqual(code.split('\n'));
 });
 

@@ -11,7 +11,7 @@ import {
   unwrap,
 } from '../traps/syntax-tree.ts';
 import { applyEdit, type LineEdit } from './line-edit.ts';
-import { isExit, listMutations, type Mutation, mutationScores } from './mutators.ts';
+import { listMutations, type Mutation, mutationScores } from './mutators.ts';
 import { SourceLines } from './source-lines.ts';
 
 /** A change to one line of a file. */
@@ -28,6 +28,7 @@ export interface Change {
 }
 
 const maxLineLength = 140;
+const bareExitPattern = /^\s*(break|continue|return)( (true|false|null|undefined|[^a-z]+))?;?$/;
 
 /** Lists the changes worth trying in the lines of `code` that didn't come with the `stub`. */
 export function listChanges(code: string, stub: string): Change[] {
@@ -41,13 +42,14 @@ export function listChanges(code: string, stub: string): Change[] {
     if (!edit || !enclosing) return [];
     const line = edit.type === 'insert' ? edit.text : lines.text(edit.line);
     if (line.length > maxLineLength || givesAnswerAway(mutation, line, enclosing)) return [];
-    // Every stub has exits somewhere, so judge one by the block around it.
-    const isAboutExit = edit.type === 'insert' || isExit(node) || kind === 'swap-jump';
-    if (isProvided(isAboutExit ? findAncestor(node, /^Block$/)!.parent!.text : line, node))
-      return [];
+    // Every stub has a line such as `return false` somewhere, so judge one by the code around it.
+    const isGeneric = edit.type === 'insert' || bareExitPattern.test(line);
+    const surrounding = findAncestor(node, /^Block$/)?.parent ?? enclosing;
+    if (isProvided(isGeneric ? surrounding.text : line, node)) return [];
+    const isRepeated = edit.type === 'insert' || file.text.split(line.trim()).length > 2;
     return {
       edit,
-      score: mutationScores[kind] - rateExplicitness(line),
+      score: mutationScores[kind] - rateExplicitness(line, isRepeated),
       functionStart: enclosing.from,
       apply: () => applyEdit(file.text, edit),
       excerpt: () => lines.excerpt([node, ...listContext(mutation)]),
@@ -75,15 +77,22 @@ function toLineEdit(mutation: Mutation, lines: SourceLines): LineEdit | null {
 
 const keywordPattern = /^(break|const|continue|else|false|if|let|null|return|this|true|undefined)$/;
 
+/** Counts the different words in a line's names and strings. `podCount` has two. */
+function countWords(line: string): number {
+  return new Set(line.match(/[A-Za-z][a-z]+/g)?.filter((word) => !keywordPattern.test(word))).size;
+}
+
 /**
  * Rates how much a line says about its purpose. A single word such as `leader` is often enough for
- * someone who knows Kubernetes, and a condition spells out the input too.
+ * someone who knows Kubernetes, unless the file has the same line in several places. A call names
+ * its effect, and a condition spells out the input too.
  */
-function rateExplicitness(line: string): number {
-  const words = new Set(
-    line.match(/[A-Za-z][a-z]+/g)?.filter((word) => !keywordPattern.test(word)),
-  );
-  return (words.size > 0 ? 2 : 0) + words.size / 3 + (/\bif\b/.test(line) ? 1 : 0);
+function rateExplicitness(line: string, isRepeated: boolean): number {
+  const words = countWords(line);
+  if (words === 0) return 0;
+  const call = /\w\(/.test(line) ? 0.5 : 0;
+  const condition = /\bif\b/.test(line) ? 1.5 : 0;
+  return (isRepeated ? 0.5 : 2) + words / 3 + call + condition;
 }
 
 /** Lists the code that a student needs to see besides the changed statement. */

@@ -17,11 +17,13 @@ import {
  */
 export const mutationScores = {
   'exit-branch': 9,
-  'swap-jump': 8.5,
-  'exit-loop': 7.5,
   'drop-exit': 8,
   'drop-update': 8,
   'move-update': 8,
+  'swap-jump': 7.5,
+  'swap-result': 7.5,
+  'exit-loop': 7.5,
+  'skip-rest': 7,
   'move-guard': 7,
   'drop-if': 6,
   'move-boundary': 6,
@@ -36,17 +38,27 @@ export type Mutation = { readonly kind: MutationKind; readonly node: Node } & (
   | { readonly type: 'move'; readonly above: Node }
 );
 
+/** Skipping more tends to break nearly every test. */
+const maxSkippedStatements = 3;
+const constantPattern = /^(true|false|null|undefined|-?\d+|\[\]|['"]\w*['"])$/;
+const loopPattern = /^(For|While|Do)Statement$/;
+const exitTargetPattern = new RegExp(`${loopPattern.source}|${functionPattern.source}|^Switch`);
+
 /** Lists the mistakes that could be made at a node. */
 export function listMutations(node: Node): Mutation[] {
   const mutators =
     node.parent?.name === 'Block'
-      ? [dropStatement, exitEarly, moveAboveGuard]
+      ? [dropStatement, swapResult, exitEarly, skipRest, moveAboveGuard]
       : [moveBoundary, dropOperand];
   return [swapJump, ...mutators].flatMap((mutate) => mutate(node));
 }
 
 function replace(kind: MutationKind, node: Node, text: string): Mutation[] {
   return [{ type: 'replace', kind, node, text }];
+}
+
+function insert(kind: MutationKind, node: Node, text: string): Mutation[] {
+  return [{ type: 'insert', kind, node, text }];
 }
 
 /** Deletes an update or an early exit, along with an `if` on the same line. */
@@ -67,25 +79,54 @@ function swapJump(node: Node): Mutation[] {
   return replace('swap-jump', node, node.name === 'break' ? 'continue' : 'break');
 }
 
+/** Changes the result for an input that gets past every early return to the result of one of them. */
+function swapResult(node: Node): Mutation[] {
+  const results = listResults(node.parent!.parent);
+  const last = results.pop();
+  // After a single early return, the function would always return the same.
+  if (last?.parent !== node || results.length < 2) return [];
+  const constants = results.map(({ text }) => text).filter((text) => constantPattern.test(text));
+  return [...new Set(constants)]
+    .filter((text) => text !== last.text)
+    .flatMap((text) => replace('swap-result', last, text));
+}
+
 /** Ends a branch or a loop's body with an exit, as if there were nothing left to do. */
 function exitEarly(node: Node): Mutation[] {
   const block = node.parent!;
   if (node !== block.children.at(-1) || isExit(node)) return [];
-  if (loopPattern.test(block.parent!.name))
-    return [{ type: 'insert', kind: 'exit-loop', node, text: 'break;' }];
+  if (loopPattern.test(block.parent!.name)) return insert('exit-loop', node, 'break;');
   if (!isBranch(block)) return [];
-  return listExits(node).map((text) => ({ type: 'insert', kind: 'exit-branch', node, text }));
+  const { exit, skipped } = findShortcut(node);
+  return [
+    ...(isInLoop(node) ? insert('exit-branch', node, 'break;') : []),
+    ...(skipped.length > 0 ? insert('exit-branch', node, exit) : []),
+  ];
 }
 
-/** Lists the exits that are valid after a statement and would skip something. */
-function listExits(node: Node): string[] {
+/** Leaves out the last steps of a function or a loop's body. */
+function skipRest(node: Node): Mutation[] {
+  if (node === node.parent!.children.at(-1) || node.name === 'VariableDeclaration') return [];
+  const { exit, skipped } = findShortcut(node);
+  // Skipping a single line would only disguise its deletion.
+  const isSeveralLines = skipped.length > 1 || skipped[0]?.text.includes('\n');
+  if (!isSeveralLines || skipped.length > maxSkippedStatements || skipped.some(isExit)) return [];
+  return insert('skip-rest', node, exit);
+}
+
+/**
+ * Finds the exit that jumps from a statement to the end of its loop's body or function. If there is
+ * no valid one, nothing is skipped.
+ */
+function findShortcut(node: Node): { exit: string; skipped: Node[] } {
   const skipped = listLaterStatements(node);
-  if (isInLoop(node)) return skipped.length > 0 ? ['break;', 'continue;'] : ['break;'];
+  if (isInLoop(node)) return { exit: 'continue;', skipped };
+  if (listResults(findAncestor(node, functionPattern)).length === 0)
+    return { exit: 'return;', skipped };
   const last = skipped.pop();
-  if (!last) return [];
-  if (listResults(findAncestor(node, functionPattern)).length === 0) return ['return;'];
-  if (last.name !== 'ReturnStatement' || skipped.length === 0) return [];
-  return skipped.some((each) => dependsOn(last, each)) ? [] : [last.text];
+  const isValid =
+    last?.name === 'ReturnStatement' && !skipped.some((each) => dependsOn(last, each));
+  return isValid ? { exit: last.text, skipped } : { exit: '', skipped: [] };
 }
 
 /** Moves a statement above the nearest early exit, so that it also runs in that case. */
@@ -125,8 +166,7 @@ function getConsequence({ name, children }: Node): Node | undefined {
   return body?.name === 'Block' ? body.children.at(-1) : body;
 }
 
-/** Returns whether a statement leaves its block. */
-export function isExit(node: Node | undefined): boolean {
+function isExit(node: Node | undefined): boolean {
   return /^(Return|Break|Continue|Throw)Statement$/.test(node?.name ?? '');
 }
 
@@ -137,9 +177,6 @@ function isGuard(node: Node): boolean {
 function isBranch(block: Node): boolean {
   return /^(IfStatement|CatchClause)$/.test(block.parent!.name);
 }
-
-const loopPattern = /^(For|While|Do)Statement$/;
-const exitTargetPattern = new RegExp(`${loopPattern.source}|${functionPattern.source}|^Switch`);
 
 function isInLoop(node: Node): boolean {
   return loopPattern.test(findAncestor(node, exitTargetPattern)?.name ?? '');
