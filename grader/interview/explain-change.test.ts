@@ -21,25 +21,18 @@ it('answers with the rule, the input and both results, preferring an example to 
   );
 });
 
-it('leads with the rule that fails most often, and quotes the other rules once', () => {
-  const answer = explain([
-    ...['a', 'b'].map((name) => fail('A', `${name} (rule 1)`)),
-    ...['c', 'd', 'e'].map((name) => fail('B', `${name} (rule 2)`)),
-  ]);
-  expect(answer?.failure).toMatch(/^✗ B: c\n {2}Rule 2/);
-  expect(answer?.others).toEqual([
-    '✗ a (rule 1)',
-    '✗ b (rule 1)',
-    '✗ d (rule 2)',
-    '✗ e (rule 2)',
-    'Rule 1: Count from zero.',
+it('lists the other failed tests, and quotes their rules once', () => {
+  const tests = [fail('A', 'one (rule 1)'), fail('B', 'two (rule 2)'), fail('B', 'three (rule 2)')];
+  expect(explain(tests)?.others).toEqual([
+    '✗ two (rule 2)',
+    '✗ three (rule 2)',
+    'Rule 2: Stop at the limit.',
   ]);
 });
 
-it("prefers a short failure, but never cuts a long one's input", () => {
-  const long = fail('A', 'long', { did: Array.from({ length: 50 }, (_, i) => `add(${i})`) });
-  expect(explain([long, fail('A', 'short')])?.failure).toMatch(/^✗ A: short/);
-  expect(explain([long])?.failure.match(/add\(\d+\)/g)).toEqual(long.did);
+it('shows every call of a long test, since any of them may be the deciding input', () => {
+  const did = Array.from({ length: 50 }, (_, i) => `add(${i})`);
+  expect(explain([fail('A', 'long', { did })])?.failure.match(/add\(\d+\)/g)).toEqual(did);
 });
 
 it('rejects a change that fails most of a small suite', () => {
@@ -52,7 +45,7 @@ it('uses the test itself as the topic if there are no rules', () => {
 
 it.each([
   ['breaks nothing', [createFakeTest('A', 'passes')]],
-  ['fails eleven tests', [...'abcdefghijk'].map((name) => fail('A', name))],
+  ['fails nine tests', [...'123456789'].map((name) => fail('A', name))],
   ['crashes', [fail('A', 'one', { received: 'TypeError: x is undefined' })]],
 ])('rejects a change that %s', (_, tests) => {
   expect(explain(tests)).toBeNull();

@@ -14,12 +14,10 @@ export interface Answer {
 }
 
 /** If more tests fail, or most of a small suite, almost any input shows the mistake. */
-export const maxFailedTests = 10;
-/** A longer failure is hard to follow during a conversation. */
-const maxReadableLines = 40;
+export const maxFailedTests = 8;
 
 /**
- * Explains a changed file's record by its most typical failure.
+ * Explains a changed file's record by its first failure, since suites start with simple cases.
  * Returns null if the change makes a poor question: it breaks nothing or too much, or crashes.
  */
 export function explainChange(
@@ -33,7 +31,10 @@ export function explainChange(
   const failures = broken
     .filter(({ status }) => status === 'failed')
     .map((test) => describeFailure(test, getRules(test)));
-  const chosen = chooseFailure(failures);
+  // A test with random input checks many rules at once, so it's the last resort.
+  const [chosen] = failures
+    .filter(({ topics }) => topics.length > 0)
+    .sort((a, b) => +a.isRandom - +b.isRandom);
   if (!chosen) return null;
   const others = failures.filter((other) => other !== chosen && !other.isRandom);
   const rules = others.flatMap((other) => other.rules.slice(0, 1));
@@ -46,26 +47,6 @@ export function explainChange(
     failure,
     others: [...others.map(({ name }) => `✗ ${name}`), ...new Set(quotes)],
   };
-}
-
-type Failure = ReturnType<typeof describeFailure>;
-
-/**
- * Picks a short example of the rule that fails most often, because tests of other rules may only
- * run the changed line in passing. A tie goes to the first test: suites start with simple cases.
- */
-function chooseFailure(failures: readonly Failure[]): Failure | undefined {
-  // A test with random input checks many rules at once.
-  const examples = failures.filter(({ isRandom }) => !isRandom);
-  const countSimilar = ({ topics: [topic] }: Failure) =>
-    examples.filter(({ topics }) => topics.includes(topic!)).length;
-  const isLong = ({ failure }: Failure) => failure.split('\n').length > maxReadableLines;
-  return failures
-    .filter(({ topics }) => topics.length > 0)
-    .sort(
-      (a, b) =>
-        +a.isRandom - +b.isRandom || countSimilar(b) - countSimilar(a) || +isLong(a) - +isLong(b),
-    )[0];
 }
 
 function isCrash({ status, message, received }: TestResult): boolean {

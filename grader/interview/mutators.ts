@@ -46,6 +46,8 @@ const exitTargetPattern = new RegExp(`${loopPattern.source}|${functionPattern.so
 
 /** Lists the mistakes that could be made at a node. */
 export function listMutations(node: Node): Mutation[] {
+  // Where Lezer misreads valid code, it makes up empty nodes.
+  if (node.text === '') return [];
   const mutators =
     node.parent?.name === 'Block'
       ? [dropStatement, swapResult, exitEarly, skipRest, moveAboveGuard]
@@ -81,6 +83,7 @@ function swapJump(node: Node): Mutation[] {
 
 /** Changes the result for an input that gets past every early return to the result of one of them. */
 function swapResult(node: Node): Mutation[] {
+  if (node.name !== 'ReturnStatement') return [];
   const results = listResults(node.parent!.parent);
   const last = results.pop();
   // After a single early return, the function would always return the same.
@@ -106,7 +109,9 @@ function exitEarly(node: Node): Mutation[] {
 
 /** Leaves out the last steps of a function or a loop's body. */
 function skipRest(node: Node): Mutation[] {
-  if (node === node.parent!.children.at(-1) || node.name === 'VariableDeclaration') return [];
+  // The window leaves room for a final `return`, which isn't skipped.
+  const isNearEnd = node.parent!.children.slice(-maxSkippedStatements - 2, -1).includes(node);
+  if (!isNearEnd || node.name === 'VariableDeclaration') return [];
   const { exit, skipped } = findShortcut(node);
   // Skipping a single line would only disguise its deletion.
   const isSeveralLines = skipped.length > 1 || skipped[0]?.text.includes('\n');
@@ -124,8 +129,7 @@ function findShortcut(node: Node): { exit: string; skipped: Node[] } {
   if (listResults(findAncestor(node, functionPattern)).length === 0)
     return { exit: 'return;', skipped };
   const last = skipped.pop();
-  const isValid =
-    last?.name === 'ReturnStatement' && !skipped.some((each) => dependsOn(last, each));
+  const isValid = last?.name === 'ReturnStatement' && !dependsOn(last, skipped);
   return isValid ? { exit: last.text, skipped } : { exit: '', skipped: [] };
 }
 
@@ -135,10 +139,10 @@ function moveAboveGuard(node: Node): Mutation[] {
   // The order of two guards doesn't matter if they exit in the same way.
   const isOtherGuard = (other: Node) =>
     isGuard(other) && getConsequence(other)?.text !== getConsequence(node)?.text;
-  const above = node.parent!.children.findLast(
-    (other) => other.from < node.from && (isOtherGuard(other) || dependsOn(node, other)),
-  );
-  if (!above || !isOtherGuard(above)) return [];
+  const siblings = node.parent!.children;
+  const earlier = siblings.slice(0, siblings.indexOf(node));
+  const above = earlier.findLast(isOtherGuard);
+  if (!above || dependsOn(node, earlier.slice(earlier.indexOf(above)))) return [];
   return [{ type: 'move', kind: isGuard(node) ? 'move-guard' : 'move-update', node, above }];
 }
 
@@ -189,11 +193,10 @@ function listLaterStatements({ parent, from }: Node): Node[] {
   return [...later, ...listLaterStatements(parent)];
 }
 
-/** Returns whether a node uses a variable that a statement declares. */
-function dependsOn(node: Node, statement: Node): boolean {
-  if (statement.name !== 'VariableDeclaration') return false;
+/** Returns whether a node uses a variable that one of the statements declares. */
+function dependsOn(node: Node, statements: readonly Node[]): boolean {
   return listDescendants(node).some((each) => {
     const definition = resolveVariable(each);
-    return definition && contains(statement, definition);
+    return definition && statements.some((statement) => contains(statement, definition));
   });
 }
