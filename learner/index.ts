@@ -131,7 +131,7 @@ export {
   setPosition,
   setShowsAll,
 } from './progress/progress-state.ts';
-export { hasNewerStub, isUntouched } from './saved-stub.ts';
+export { findCourseStub, hasNewerStub, isUntouched } from './saved-stub.ts';
 export {
   completeClone,
   courseContents,

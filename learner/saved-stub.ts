@@ -63,15 +63,22 @@ export function isUntouched(workspace: Workspace, exercise: ExerciseFile): boole
 
 /** Lists every version of a stub that the workspace or the course knows, the most likely first. */
 export function listKnownStubs(workspace: Workspace, exercise: ExerciseFile): string[] {
-  const histories = [statePath(workspace.dir), exercise.dir && join(exercise.dir, '..', '..')];
   const stubs = [
     readIfExists(savedStubPath(workspace, exercise)),
     readCurrentStub(exercise),
-    ...histories.flatMap((dir) =>
-      dir ? listStubVersions(readStubHistory(join(dir, stubHistoryFile)), exercise.file) : [],
-    ),
+    ...listStubVersions(readStubHistory(statePath(workspace.dir, stubHistoryFile)), exercise.file),
+    ...listReleasedStubs(exercise),
   ];
   return [...new Set(stubs)].filter((stub) => stub !== null);
+}
+
+/** Returns the stub that a file without a workspace came from, such as one that was handed in. */
+export function findCourseStub(exercise: Required<ExerciseFile>, text: string): string {
+  return findOrigin(text, [readCurrentStub(exercise)!, ...listReleasedStubs(exercise)]);
+}
+
+function listReleasedStubs({ dir, file }: ExerciseFile): string[] {
+  return dir ? listStubVersions(readStubHistory(join(dir, '..', '..', stubHistoryFile)), file) : [];
 }
 
 /** Returns whether the stub has changed since this workspace installed or last updated it. */

@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { type Exercise, publicFiles, readTextFile } from '../../exercises/index.ts';
+import { type Exercise, readTextFile } from '../../exercises/index.ts';
 import { VariantGrader } from '../author/variant-grader.ts';
 import { hashText } from '../bundle/hash.ts';
 import { Grader } from '../engine/grader.ts';
@@ -34,6 +32,8 @@ export interface InterviewQuestion {
 export interface SearchOptions {
   readonly seed: string;
   readonly sandbox: SandboxPolicy;
+  /** Returns the version of the stub that a student started from, whose code isn't theirs. */
+  readonly findStub: (exercise: Exercise, text: string) => string;
   readonly progress?: ((progress: { done: number; all: number }) => void) | undefined;
   /** Cancels the search, which then rejects with GradingCancelled. */
   readonly signal?: AbortSignal | undefined;
@@ -80,7 +80,7 @@ class QuestionSearch {
   }
 
   async run(files: readonly PassingFile[]): Promise<InterviewQuestion[]> {
-    let candidates = files.flatMap((source) => listCandidates(source, this.options.seed));
+    let candidates = files.flatMap((source) => listCandidates(source, this.options));
     const questions: InterviewQuestion[] = [];
     while (
       candidates.length > 0 &&
@@ -164,11 +164,11 @@ class QuestionSearch {
   }
 }
 
-function listCandidates(source: PassingFile, seed: string): Candidate[] {
-  const { dir, id } = source.exercise;
-  const stub = readFileSync(join(dir, publicFiles.stub), 'utf8');
-  return listChanges(source.text, stub).map((change, index) => {
-    const random = Number.parseInt(hashText(`${seed} ${id} ${index}`).slice(-4), 16) / 0x10000;
+function listCandidates(source: PassingFile, { seed, findStub }: SearchOptions): Candidate[] {
+  const { exercise, text } = source;
+  return listChanges(text, findStub(exercise, text)).map((change, index) => {
+    const random =
+      Number.parseInt(hashText(`${seed} ${exercise.id} ${index}`).slice(-4), 16) / 0x10000;
     return { source, change, priority: change.score + random };
   });
 }

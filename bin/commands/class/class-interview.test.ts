@@ -3,7 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
+import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
+import { listChanges } from '../../../grader/interview/list-changes.ts';
+import { findCourseStub } from '../../../learner/index.ts';
+import { listStubVersions } from '../../../learner/update/stub-history.ts';
 import { nightly } from '../../../test/support/nightly.ts';
 import { planWeeks, writePlanWeek } from '../../../test/support/plan-week.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
@@ -120,6 +124,16 @@ it('samples the students with passing code, in an order that depends on the seed
     (await interview('out', '--sample', size, '--seed', seed)).out.match(/(?<=Lee \()\w+/g);
   expect(await sample('2', '1')).toEqual(['ada', 'terse']);
   expect(await sample('1', '2')).toEqual(['terse']);
+});
+
+it("doesn't ask about code that came with an older version of a stub", () => {
+  const history = JSON.parse(readCourseFile('exercises/stub-history.json'));
+  for (const exercise of readCatalog(courseRoot))
+    for (const stub of listStubVersions(history, exercise.file)) {
+      const text = `function own() {\n  mine = 1;\n  return mine;\n}\n${stub}`;
+      const edits = listChanges(text, findCourseStub(exercise, text)).map(({ edit }) => edit);
+      expect(edits, exercise.id).toEqual([{ type: 'delete', line: 2 }]);
+    }
 });
 
 it('gets past a submission or a change that loops forever', nightly, async () => {

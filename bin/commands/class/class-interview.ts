@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { ClassInputError, openInterviews } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
+import { findCourseStub } from '../../../learner/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
@@ -48,7 +49,7 @@ export async function classInterview(
         printText(`\n${name && name !== id ? `${name} (${id})` : id}\n`);
         const { show: progress, end } = createProgressReporter();
         const { path, questionCount, notes } = await interviews
-          .writeSheet(row, { sandbox, signal, progress })
+          .writeSheet(row, { sandbox, signal, progress, findStub: findCourseStub })
           .finally(end);
         for (const note of notes) printWrapped(`  ${note}\n`);
         printText(
