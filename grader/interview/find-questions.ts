@@ -53,7 +53,7 @@ const maxQuestions = 3;
  */
 const maxGradings = 40;
 const typicalGradingMs = 500;
-const slowSuiteGradings = 7;
+const slowSuiteGradings = 5;
 
 /**
  * Finds up to three questions about one student's files, by changing a line and grading the result.
@@ -108,16 +108,13 @@ class QuestionSearch {
   }
 
   /**
-   * Prefers exercises, functions and edits that have no question yet, with few failed
+   * Prefers exercises, functions and kinds of mistake that have no question yet, with few failed
    * tries and cheap tests.
    */
   private rank({ source, change, priority }: Candidate): number {
-    let rank = priority - (source.exercise.slow ? 4 : 0) - (this.originals.has(source) ? 0 : 0.25);
-    const alike = this.tried.filter(
-      (each) => each.answer && isAlike(each.change.edit, change.edit),
-    );
-    // Two similar questions are fine, but three would teach the student a stock answer.
-    rank -= alike.length ** 2;
+    let rank = priority - (source.exercise.slow ? 5 : 0) - (this.originals.has(source) ? 0 : 0.25);
+    // A student who has explained one kind of mistake has a stock answer for the next.
+    rank -= this.tried.filter((each) => each.answer && each.change.kind === change.kind).length;
     for (const earlier of this.tried.filter((each) => each.source === source)) {
       rank -= earlier.answer ? 0.5 : 0.02;
       if (earlier.change.functionStart === change.functionStart)
@@ -171,11 +168,6 @@ function listCandidates(source: PassingFile, { seed, findStub }: SearchOptions):
       Number.parseInt(hashText(`${seed} ${exercise.id} ${index}`).slice(-4), 16) / 0x10000;
     return { source, change, priority: change.score + random };
   });
-}
-
-function isAlike(a: LineEdit, b: LineEdit): boolean {
-  const describe = (edit: LineEdit) => (edit.type === 'insert' ? edit.text.trim() : edit.type);
-  return describe(a) === describe(b);
 }
 
 function createQuestion({ source, change }: Candidate, answer: Answer): InterviewQuestion {

@@ -54,12 +54,10 @@ it("skips a function's last two or three statements", () => {
   ]);
 });
 
-it("replaces a function's last result with the constant of an early return", () => {
-  const guards = ['if (a) return false;', 'if (b) return true;', 'if (c) return c;'];
-  expect(applyAll('replace', inFunction(...guards, 'return true;'))).toEqual([
-    inFunction(...guards, 'return false;'),
-  ]);
-  expect(applyAll('replace', inFunction(guards[0]!, 'return true;'))).toEqual([]);
+it('prefers cutting a search short to cutting a plain loop short', () => {
+  const loop = (body: string) => `for (const a of all) {\n${body}\n}`;
+  const changes = list(inFunction(loop('sum += a;'), loop('if (a) return a;')));
+  expect(changes.slice(0, 2)).toEqual(['insert 6: break;', 'insert 3: break;']);
 });
 
 it('leaves a loop early, from a branch or from the end of its body', () => {

@@ -11,11 +11,12 @@ import {
   unwrap,
 } from '../traps/syntax-tree.ts';
 import { applyEdit, type LineEdit } from './line-edit.ts';
-import { listMutations, type Mutation, mutationScores } from './mutators.ts';
+import { listMutations, type Mutation, type MutationKind, mutationScores } from './mutators.ts';
 import { SourceLines } from './source-lines.ts';
 
 /** A change to one line of a file. */
 export interface Change {
+  readonly kind: MutationKind;
   readonly edit: LineEdit;
   /** Higher if the change is more likely to need an understanding of the code around it. */
   readonly score: number;
@@ -48,6 +49,7 @@ export function listChanges(code: string, stub: string): Change[] {
     if (isProvided(isGeneric ? surrounding.text : line, node)) return [];
     const isRepeated = edit.type === 'insert' || file.text.split(line.trim()).length > 2;
     return {
+      kind,
       edit,
       score: mutationScores[kind] - rateExplicitness(line, isRepeated),
       functionStart: enclosing.from,

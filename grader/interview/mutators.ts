@@ -12,25 +12,25 @@ import {
 } from '../traps/syntax-tree.ts';
 
 /**
- * Ranks the kinds of mistake by how hard their effect is to guess from the changed line. The grader's
- * README describes how that's measured.
+ * Ranks the kinds of mistake by how much of the code one must understand to explain them. The
+ * grader's README describes how that's measured.
  */
 export const mutationScores = {
-  'exit-branch': 9,
-  'drop-exit': 8,
+  'exit-branch': 10,
+  'drop-exit': 9,
+  'exit-search': 8.5,
+  'move-update': 8.5,
   'drop-update': 8,
-  'move-update': 8,
-  'swap-jump': 7.5,
-  'swap-result': 7.5,
   'exit-loop': 7.5,
-  'skip-rest': 7,
+  'swap-jump': 7.5,
   'move-guard': 7,
+  'skip-rest': 6.5,
   'drop-if': 6,
   'move-boundary': 6,
   'drop-operand': 5.5,
 } as const;
 
-type MutationKind = keyof typeof mutationScores;
+export type MutationKind = keyof typeof mutationScores;
 
 /** A mistake that replaces a node, inserts a statement after it, or moves it. */
 export type Mutation = { readonly kind: MutationKind; readonly node: Node } & (
@@ -40,7 +40,6 @@ export type Mutation = { readonly kind: MutationKind; readonly node: Node } & (
 
 /** Skipping more tends to break nearly every test. */
 const maxSkippedStatements = 3;
-const constantPattern = /^(true|false|null|undefined|-?\d+|\[\]|['"]\w*['"])$/;
 const loopPattern = /^(For|While|Do)Statement$/;
 const exitTargetPattern = new RegExp(`${loopPattern.source}|${functionPattern.source}|^Switch`);
 
@@ -50,7 +49,7 @@ export function listMutations(node: Node): Mutation[] {
   if (node.text === '') return [];
   const mutators =
     node.parent?.name === 'Block'
-      ? [dropStatement, swapResult, exitEarly, skipRest, moveAboveGuard]
+      ? [dropStatement, exitEarly, skipRest, moveAboveGuard]
       : [moveBoundary, dropOperand];
   return [swapJump, ...mutators].flatMap((mutate) => mutate(node));
 }
@@ -81,24 +80,15 @@ function swapJump(node: Node): Mutation[] {
   return replace('swap-jump', node, node.name === 'break' ? 'continue' : 'break');
 }
 
-/** Changes the result for an input that gets past every early return to the result of one of them. */
-function swapResult(node: Node): Mutation[] {
-  if (node.name !== 'ReturnStatement') return [];
-  const results = listResults(node.parent!.parent);
-  const last = results.pop();
-  // After a single early return, the function would always return the same.
-  if (last?.parent !== node || results.length < 2) return [];
-  const constants = results.map(({ text }) => text).filter((text) => constantPattern.test(text));
-  return [...new Set(constants)]
-    .filter((text) => text !== last.text)
-    .flatMap((text) => replace('swap-result', last, text));
-}
-
 /** Ends a branch or a loop's body with an exit, as if there were nothing left to do. */
 function exitEarly(node: Node): Mutation[] {
   const block = node.parent!;
   if (node !== block.children.at(-1) || isExit(node)) return [];
-  if (loopPattern.test(block.parent!.name)) return insert('exit-loop', node, 'break;');
+  if (loopPattern.test(block.parent!.name)) {
+    // Any two items expose a plain loop, but a search needs the right ones in the right order.
+    const isSearch = listDescendants(block).some(({ name }) => name === 'ReturnStatement');
+    return insert(isSearch ? 'exit-search' : 'exit-loop', node, 'break;');
+  }
   if (!isBranch(block)) return [];
   const { exit, skipped } = findShortcut(node);
   return [
