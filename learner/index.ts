@@ -16,7 +16,7 @@ export { createFile } from './disk/create-file.ts';
 export { unlessMissing, withDiskErrors } from './disk/disk-errors.ts';
 export { findUnwritable, getPermissionFixCommand, isInUserOwnedDir } from './disk/permissions.ts';
 export { chooseEditor, type Editor, getEditorCommand, openInEditor } from './editor.ts';
-export { findLineToEdit } from './find-line-to-edit.ts';
+export { findLineToEdit, hasStepTodo } from './find-line-to-edit.ts';
 export { chooseFailingTest, chooseTest } from './grading/choose-test.ts';
 export { type RegradeListener, refreshStatus, type StatusScope } from './grading/refresh-status.ts';
 export { type GradingTrigger, gradeFiles, isStarted, saveGrading } from './grading/save-grading.ts';

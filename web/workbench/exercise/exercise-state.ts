@@ -1,4 +1,4 @@
-import type { Outline, Progress } from '../../../learner/index.ts';
+import { hasStepTodo, type Outline, type Progress } from '../../../learner/index.ts';
 import {
   evaluateBySteps,
   firstFailure,
@@ -92,11 +92,12 @@ function advances(next: SteppedRecord, { stepNumber }: ExerciseState): boolean {
  * keeps its TODO, and neither throws nor hangs.
  */
 function failsInAttemptedStep(verdict: SteppedRecord, source: string): boolean {
-  const failure = verdict.record && firstFailure(verdict.record);
+  const { record } = verdict;
+  const failure = record && firstFailure(record);
   if (!failure) return false;
   const step = getFocusedStep(verdict);
-  const hasTodo = step?.state === 'now' && new RegExp(`TODO step ${step.number}\\b`).test(source);
-  return !hasTodo || failure.at !== null || verdict.record?.status !== 'failed';
+  const hasTodo = step?.state === 'now' && hasStepTodo(record.exercise, source, step);
+  return !hasTodo || failure.at !== null || record.status !== 'failed';
 }
 
 function isSameFile(a: SteppedRecord, b: SteppedRecord): boolean {

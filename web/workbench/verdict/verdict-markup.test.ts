@@ -40,6 +40,12 @@ function show(source: string, results: readonly Partial<TestResult>[]) {
 
 it.each([
   ['fails without its TODO', '', [passes, fails, fails], 'test 2'],
+  [
+    'shares its number with a TODO from an older stub',
+    `// TODO step 2, ${steps[2]!.title}.`,
+    [passes, fails, fails],
+    'test 2',
+  ],
   ['throws', '// TODO step 2', [passes, throws, fails], 'test 2'],
   ['times out', '// TODO step 2', [passes, hangs, fails], 'test 2'],
   ['times out after an unwritten one', '// TODO step 2', [passes, waits, hangs], 'test 3'],
