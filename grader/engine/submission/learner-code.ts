@@ -90,7 +90,8 @@ async function transform(
       format: 'cjs',
       target: 'node20',
       sourcefile: file,
-      tsconfigRaw: '{}',
+      // The output is CommonJS, but it must behave like the ES module that the learner wrote.
+      tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
       logLevel: 'silent',
       ...options,
     });
