@@ -5,7 +5,7 @@ export { checkSourceLinks } from './author/source-links.ts';
 export { toMissingPackageFault } from './broken-install.ts';
 export { learnerCompilerOptions } from './compiler-options.ts';
 export { courseRoot } from './course-root.ts';
-export { courseVersion } from './course-version.ts';
+export { courseVersion, graderRevision } from './course-version.ts';
 export type { DebugPort } from './debugging/debug-port.ts';
 export type { GradeRequest, Grader } from './engine/grader.ts';
 export { wasCancelled } from './engine/was-cancelled.ts';

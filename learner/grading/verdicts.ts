@@ -6,6 +6,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import {
   courseVersion,
   getSuiteHash,
+  graderRevision,
   type ResultRecord,
   readSources,
   type Sources,
@@ -20,10 +21,10 @@ export interface WorkspaceRecord extends ResultRecord {
   readonly inputHash?: string;
 }
 
-/** Hashes everything that decides a verdict: the learner's code, the tests and their points. */
+/** Hashes everything that decides a verdict: the grader, the code, the tests and their points. */
 export function hashInputs({ id, points }: Exercise, sources: Sources): string {
   const hash = createHash('sha256');
-  hash.update(JSON.stringify([courseVersion, getSuiteHash(id), points]));
+  hash.update(JSON.stringify([courseVersion, graderRevision, getSuiteHash(id), points]));
   for (const [file, content] of sources) hash.update(`${file} ${content.length}\n`).update(content);
   return hash.digest('hex');
 }
