@@ -139,9 +139,12 @@ export class Session implements Sender, CallbackSession {
     this.labels.clear();
     this.suiteLabels.clear();
     this.channel = this.takeReadySandbox();
+    const { printed } = this;
     const { frame, text } = this.exchange(
       stringify({ op: 'load', ...this.entry } satisfies Request),
     );
+    // The first sandbox has already reported what the file prints at its top level.
+    if (this.losses > 0) this.printed = printed;
     this.unwrapOutcome(frame, text);
   }
 

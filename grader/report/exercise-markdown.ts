@@ -21,6 +21,7 @@ export function formatExerciseMarkdown({ exercise, record }: GradedExercise): st
   return [
     `## ${escapeMarkdown(exercise.title)} (${escapeMarkdown(exercise.id)})`,
     `${getVerdictSymbol(record)} **${getVerdictLabel(record)}**, ${record.points} of ${record.maxPoints} points`,
+    record.output ? formatCodeBlock(wording.topLevelOutput(record)) : '',
     record.problem ? formatCodeBlock(wording.problem(record.problem)) : '',
     record.tests.length > 0
       ? ['| Group | Tests | Points |', '|---|---|---:|', ...groups].join('\n')

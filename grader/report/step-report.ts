@@ -42,6 +42,7 @@ export function formatStepReport(
   const shown = unfold ? failures : failures.slice(0, 1);
   const blocks = [
     `${paint('strong', record.exercise)}  ${wording.points(record.points, record.maxPoints)}`,
+    wording.topLevelOutput(record),
     shown.length > 0 && !unfold
       ? formatPassedSteps(evaluated, paint)
       : formatStepTable(evaluated, record, paint),

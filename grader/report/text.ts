@@ -42,6 +42,7 @@ export function formatTextReport(
   const unfolded = unfold ? failed : failed.slice(0, 1);
   const blocks = [
     formatHeadline(record, paint),
+    wording.topLevelOutput(record),
     record.tests.length > 0 ? formatGroupTable(record, exercise, paint) : '',
     record.problem ? formatProblem(record, paint) : '',
     ...unfolded.map((test) => formatRecordFailure(test, record, { paint, unfold, rules })),

@@ -67,6 +67,8 @@ export const wording = {
       name,
     }),
   output: msg('Your code printed'),
+  topLevelOutput: ({ output }: ResultRecord) =>
+    output ? `${t('Top-level output')}\n${indentText(output.trimEnd())}` : '',
   seed: (seed: number) =>
     t('This test used random input. Reproduce it with --seed {seed}.', { seed }),
   moreFailuresHeading: (count: number) =>

@@ -97,6 +97,11 @@ const recordSchema = v.object({
     }),
   ),
   /**
+   * What the file and its imports printed at their top level, truncated. Absent if they printed
+   * nothing. If the file failed to load, `problem` has the output instead.
+   */
+  output: v.exactOptional(v.string()),
+  /**
    * Type errors. They are shown with the verdict but never affect it. Null if types weren't
    * checked.
    */

@@ -85,6 +85,7 @@ export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): 
     ...base,
     status,
     problem: run.problem && sanitizeProblem({ ...run.problem, at, ...quoteAt(at, submission) }),
+    ...(run.output && { output: escapeControlChars(run.output, limits.output) }),
     tests,
     boxesEnded: run.boxesEnded,
     points: groups.reduce((sum, { earned }) => sum + earned, 0),

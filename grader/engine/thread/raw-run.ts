@@ -50,6 +50,8 @@ export interface RawProblem {
 export interface RawRun {
   readonly tests: readonly RawTest[];
   readonly problem: RawProblem | null;
+  /** What the learner's code printed while it loaded, unless `problem` has it. */
+  readonly output?: string;
   /**
    * How many of the `sandboxesLost` exited or crashed, as opposed to being stopped by the grader.
    */

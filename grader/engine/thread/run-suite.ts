@@ -28,6 +28,7 @@ export async function runSuite(options: SuiteRunOptions): Promise<RawRun> {
 
 class SuiteRun implements RunListener {
   private problem: RawProblem | null = null;
+  private output = '';
   private tests: readonly Test[] = [];
   private hasReportedEarly = false;
   private finished = false;
@@ -45,11 +46,12 @@ class SuiteRun implements RunListener {
 
   /** Loads the learner's file once, before any test. If it fails to load, no test runs. */
   loadLearnerFile(): void {
+    const { session } = this.options;
     this.options.onTestStart();
     try {
-      this.options.session.open();
+      session.open();
+      this.output = session.printed;
     } catch (error) {
-      const { session } = this.options;
       const problem = toLoadProblem(error as Error, session.stackOf(error) ?? null);
       this.stopWith(problem && { ...problem, output: session.printed });
     }
@@ -105,7 +107,7 @@ class SuiteRun implements RunListener {
   snapshot(): RawRun {
     const { boxesEnded, losses: sandboxesLost } = this.options.session;
     const tests = this.tests.map((test) => this.results.get(test) ?? describeNotRun(test));
-    return { tests, problem: this.problem, boxesEnded, sandboxesLost };
+    return { tests, problem: this.problem, output: this.output, boxesEnded, sandboxesLost };
   }
 
   private fail(tests: readonly Test[], { error }: Failure): void {

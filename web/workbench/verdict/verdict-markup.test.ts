@@ -70,3 +70,9 @@ it('shows and announces why a file was not graded', () => {
   const state = { ...notStarted, error: 'The page crashed.' };
   expect(headlineMarkup(state, options).text).toMatch(/class="fail".*The page crashed/);
 });
+
+it.each(['passed', 'failed'] as const)('shows top-level output once if the file %s', (status) => {
+  const record = createFakeRecord({ exercise: exercise.id, status, output: '<hello>' });
+  const { text } = verdictMarkup({ ...notStarted, record }, options);
+  expect(text.match(/&lt;hello/g)).toHaveLength(1);
+});

@@ -33,9 +33,12 @@ export function verdictMarkup(state: ExerciseState, options: VerdictOptions): Ma
     (text) => markup`<p>${inlineCodeMarkup(t('Tip (no points lost): {text}', { text }))}</p>`,
   );
   const details = markup`${advice}${groupsMarkup(record, options)}${outputMarkup(record)}${typeErrorsMarkup(record, options)}`;
+  const output =
+    record.output !== undefined &&
+    markup`<details open><summary>${t('Top-level output')}</summary><pre>${record.output}</pre></details>`;
   return record.status === 'passed'
-    ? markup`${milestoneReachedMarkup(options)}${unlocked}${details}`
-    : markup`${record.problem && problemMarkup(record.problem, options)}${failuresMarkup(record, state, options)}${details}${unlocked}`;
+    ? markup`${milestoneReachedMarkup(options)}${unlocked}${output}${details}`
+    : markup`${output}${record.problem && problemMarkup(record.problem, options)}${failuresMarkup(record, state, options)}${details}${unlocked}`;
 }
 
 function nextStepMarkup({ step, exercise }: VerdictOptions): Markup | null {

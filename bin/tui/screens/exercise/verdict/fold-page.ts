@@ -63,6 +63,7 @@ export function groupFoldId(group: string): string {
 /** The ids of the folds that don't belong to a test. */
 export const typeErrorsId = 'type errors';
 export const outputId = 'output';
+export const topLevelOutputId = 'top-level output';
 
 const valuesFoldPrefix = 'values of ';
 

@@ -48,8 +48,9 @@ function renderFirstScreen(
   height: number,
   changes: Partial<TestResult> = {},
   passedBefore: string[] = [],
+  output = '',
 ) {
-  const changed = { ...record, tests: tests.with(2, { ...tests[2]!, ...changes }) };
+  const changed = { ...record, output, tests: tests.with(2, { ...tests[2]!, ...changes }) };
   const entries = verdictEntries(changed, initialFolds(changed), {
     width: 74,
     height,
@@ -125,4 +126,13 @@ it('reports a step that regressed, even a later one', () => {
   expect(renderFirstScreen(12, {}, ['Watch'])[0]).toBe(
     '✗ Step 4 used to pass but now fails too. Fix step 3 first.',
   );
+});
+
+it.each([
+  ['a\n', ['  Top-level output', '    a']],
+  ['a\nb\nc\nd\ne\n', ['▸ Top-level output', '    a', '    b', '    c', '    …']],
+])('shows the top-level output %j together with the first failure', (output, rows) => {
+  const screen = renderFirstScreen(16, {}, [], output);
+  expect(screen.slice(0, rows.length)).toEqual(rows);
+  expect(screen).toContain('    received  0');
 });

@@ -24,7 +24,14 @@ import { warmUpLines } from '../warm-up-lines.ts';
 import { messages, problemAdvice, verdictHeadline } from '../wording.ts';
 import { locationLink } from './failure-lines.ts';
 import type { FoldState } from './fold-page.ts';
-import { countRows, type Fold, foldMarker, outputId, typeErrorsId } from './fold-page.ts';
+import {
+  countRows,
+  type Fold,
+  foldMarker,
+  outputId,
+  topLevelOutputId,
+  typeErrorsId,
+} from './fold-page.ts';
 import { groupEntries } from './group-entries.ts';
 import { offersScene } from './group-summaries.ts';
 import { wrapRecordText } from './label-lines.ts';
@@ -33,9 +40,9 @@ import type { VerdictOptions } from './verdict-options.ts';
 
 /**
  * Builds the entries of the verdict pane, which shows an exercise's test results. From top to
- * bottom: a preview of the code running (if any), the headline and advice, any problem that stopped
- * the tests, the test groups, printed output, and type errors, which go last because they arrive
- * late. Entries with an `id` can be selected and expanded.
+ * bottom: a preview of the code running (if any), the headline and advice, top-level output, any
+ * problem that stopped the tests, the test groups, their output, and type errors, which go last
+ * because they arrive late. Entries with an `id` can be selected and expanded.
  */
 export function verdictEntries(
   record: ResultRecord,
@@ -48,6 +55,7 @@ export function verdictEntries(
     ...(preview ? [{ id: null, lines: warmUpLines(preview, width, fails) }] : []),
     { id: null, lines: headerLines(record, options) },
     ...(fails ? [] : [blankEntry]),
+    ...topLevelOutputEntries(record, folds, options),
     ...problemEntries(record, options),
   ];
   return [
@@ -139,6 +147,23 @@ function titleLines(record: ResultRecord, steps: readonly EvaluatedStep[]): Line
       ? line(`✓ ${messages.stepPasses(previousStep, steps.length)}`, 'pass', 'strong')
       : overallTitle(),
   ];
+}
+
+/** Longer top-level output is folded, to leave room for the first failure. */
+const maxTopLevelRows = 4;
+
+function topLevelOutputEntries(
+  { output }: ResultRecord,
+  folds: FoldState,
+  { width }: VerdictOptions,
+): Fold[] {
+  if (!output) return [];
+  const title = span(t('Top-level output'), 'muted');
+  const rows = indentLines(wrapRecordText(output, width - 4), '    ');
+  if (rows.length <= maxTopLevelRows) return [{ id: null, lines: [[span('  '), title], ...rows] }];
+  const isExpanded = folds.expanded.includes(topLevelOutputId);
+  const shown = isExpanded ? rows : [...rows.slice(0, maxTopLevelRows - 1), line('    …', 'muted')];
+  return [{ id: topLevelOutputId, lines: [[foldMarker(isExpanded), title], ...shown] }];
 }
 
 function problemEntries({ problem }: ResultRecord, options: VerdictOptions): Fold[] {
