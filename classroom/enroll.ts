@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
 import { courseVersion } from '../grader/index.ts';
@@ -20,7 +18,6 @@ import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
 import { toStoredQuestions } from './gradebook/questions.ts';
 import { hashBytes } from './intake/hash-tree.ts';
-import type { AttemptContents } from './intake/ingest-attempt.ts';
 import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';
@@ -68,7 +65,7 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
     );
     const hasOnlyUnrelated = hasOnlyUnrelatedFiles(learner.attempts, ids);
     for (const exercise of exercises) {
-      const context = { trees, files, hasOnlyUnrelated, suite: suites.get(exercise.id)! };
+      const context = { files, hasOnlyUnrelated, suite: suites.get(exercise.id)! };
       for (const [work, job] of createWorks(learner, exercise, context)) {
         works.push(work);
         if (job) jobs.set(job.id, job);
@@ -200,7 +197,6 @@ function findGradingProblem(
 }
 
 interface WorkContext {
-  readonly trees: string;
   readonly suite: string;
   /** The file that each attempt has for each exercise. */
   readonly files: ReadonlyMap<LoadedAttempt, ReadonlyMap<string, ExerciseFileResult>>;
@@ -227,7 +223,7 @@ function createWorks(
       const missing = context.hasOnlyUnrelated ? 'not-gradable' : fileResult.missing;
       return [{ ...base, job: null, missing }, null];
     }
-    const job = createJob(exercise, attempt.contents, fileResult.file, context);
+    const job = createJob(exercise, attempt, fileResult.file, context.suite);
     return [{ ...base, job: job.id, missing: null }, job];
   });
 }
@@ -238,22 +234,13 @@ function createWorks(
  */
 function createJob(
   exercise: Exercise,
-  contents: AttemptContents,
+  { contents, matches }: LoadedAttempt,
   file: string,
-  { trees, suite }: Pick<WorkContext, 'trees' | 'suite'>,
+  suite: string,
 ): NewJob {
-  const text = readFileSync(join(trees, contents.tree, file), 'utf8');
-  const submission = importsOwnFiles(text) ? `${contents.tree} ${file}` : contents.files.get(file)!;
+  const submission = matches.hashes.get(exercise.id)!;
   const id = hashBytes([submission, exercise.id, suite, courseVersion].join('\n')).slice(0, 32);
   return { id, exercise: exercise.id, tree: contents.tree, file, suite };
-}
-
-/**
- * Returns whether the text may import another submitted file, in which case the verdict depends on
- * the whole submission.
- */
-function importsOwnFiles(text: string): boolean {
-  return /['"`]\.{1,2}\//.test(text);
 }
 
 async function loadSuiteHashes({ exercises }: Assignment): Promise<ReadonlyMap<string, string>> {

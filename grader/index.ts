@@ -9,13 +9,11 @@ export { courseVersion, graderRevision } from './course-version.ts';
 export type { DebugPort } from './debugging/debug-port.ts';
 export type { GradeRequest, Grader } from './engine/grader.ts';
 export { wasCancelled } from './engine/was-cancelled.ts';
-export { fingerprintFile, fingerprintWithImports } from './fingerprint.ts';
 export type { InterviewQuestion, PassingFile, SearchOptions } from './interview/find-questions.ts';
 export { kitTypes } from './kit-types.ts';
 export * from './lazy.ts';
 export { MachineFault } from './machine-fault.ts';
 export { maxFileBytes } from './max-file-size.ts';
-export { listModulePaths } from './module-paths.ts';
 export {
   formatRuleNumbers,
   formatRuleRange,
@@ -56,7 +54,10 @@ export { getSimulationTitle, listSimulationParts } from './simulation/built-simu
 export { MissingPartError } from './simulation/missing-part-error.ts';
 export type { SimulationFrame, SimulationInput } from './simulation/simulation-frame.ts';
 export type { Simulator } from './simulation/simulator.ts';
-export { readSources, type Sources } from './sources.ts';
+export { fingerprintFile, fingerprintWithImports } from './solution/fingerprint.ts';
+export { toolFolders } from './solution/resolve-import.ts';
+export { SourceTree } from './solution/source-tree.ts';
+export { hashSolution, openSourceTree, readSources, type Sources } from './solution/sources.ts';
 export { getSuiteHash, suiteHashesPath } from './suite-hashes.ts';
 export { hasTraps, withTraps } from './traps/with-traps.ts';
 export { listAdvice } from './verdict/advice.ts';

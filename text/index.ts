@@ -11,6 +11,7 @@ export {
   removeComments,
   removeSourceLinks,
 } from './code-tokens.ts';
+export { decodeText } from './decode-text.ts';
 export { escapeControlChars, escapeControlCharsExceptColors } from './escape-control-chars.ts';
 export {
   centerLine,

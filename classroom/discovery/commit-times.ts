@@ -4,15 +4,11 @@
 // An entry is a file or folder in the teacher's submissions directory. It holds one or more
 // attempts, which are separate uploads of the student's work. Every time has a `source` (platform,
 // commit, archive or files) and a `detail` that tells the teacher where it came from.
-import { posix } from 'node:path';
-import { listModulePaths } from '../../grader/index.ts';
-import { listNormalizedTokens } from '../../text/index.ts';
+import type { SourceTree } from '../../grader/index.ts';
 import type { FileCommit } from '../intake/file-collector.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
-
-type ReadText = (path: string) => string;
 
 /**
  * Returns the attempt with its `time` set to the last change to a graded file. The first rule that
@@ -24,24 +20,19 @@ type ReadText = (path: string) => string;
  *    modification time but not its commit time.
  * 3. Otherwise, the newest commit that changed a graded file is used, if there is one.
  *
- * `entryContents` has the files of the whole entry, because a graded file may import one from
+ * `tree` has the files of the whole entry, because a graded file may import one from
  * outside its attempt.
  */
 export function dateByCommits(
   attempt: LoadedAttempt,
-  entryContents: AttemptContents,
+  tree: SourceTree,
   exercises: readonly string[],
-  readText: ReadText,
 ): LoadedAttempt {
   const { time, contents } = attempt;
   if (time === null || time.source === 'platform' || contents.commits.size === 0) return attempt;
   const commitTimes: SourcedTime[] = [];
   const uncommittedTimes: SourcedTime[] = [];
-  for (const path of listGradedFiles(
-    { ...attempt, contents: entryContents },
-    exercises,
-    readText,
-  )) {
+  for (const path of listGradedFiles(attempt, tree, exercises)) {
     const commit = findCommit(contents, path);
     if (commit) {
       // With an incomplete history, the file may be older than the commit that was found.
@@ -80,35 +71,17 @@ export function dateByCommits(
  * earn nothing and shouldn't make other work late. If all of them are unchanged, they all count.
  */
 function listGradedFiles(
-  { matches, contents }: LoadedAttempt,
+  { matches }: LoadedAttempt,
+  tree: SourceTree,
   exercises: readonly string[],
-  readText: ReadText,
 ): ReadonlySet<string> {
   const submittedExercises = exercises.filter((id) => matches.files.has(id));
   const startedExercises = submittedExercises.filter((id) => !matches.untouched.has(id));
-  const files = new Set(
-    (startedExercises.length > 0 ? startedExercises : submittedExercises).map(
-      (id) => matches.files.get(id)!,
-    ),
+  return new Set(
+    (startedExercises.length > 0 ? startedExercises : submittedExercises).flatMap((id) => [
+      ...tree.readSolution(matches.files.get(id)!, { runtimeOnly: true }).keys(),
+    ]),
   );
-  // The loop also visits the files that it adds.
-  for (const file of files)
-    for (const specifier of listImports(readText(file))) {
-      const candidates = listModulePaths(posix.join(posix.dirname(file), specifier));
-      const imported = candidates.find((path) => contents.files.has(path));
-      if (imported) files.add(imported);
-    }
-  return files;
-}
-
-/**
- * Lists the relative import specifiers that are loaded at run time, which excludes `import type`.
- */
-function listImports(code: string): string[] {
-  const statements = listNormalizedTokens(code)
-    .join(' ')
-    .replace(/\b(?:import|export) type (?:\{[^{}]*\}|\* as \w+|\w+) from '[^']*'/g, '');
-  return [...statements.matchAll(/\b(?:from|import) '(\.{1,2}\/[^']*)'/g)].map(([, path]) => path!);
 }
 
 /**

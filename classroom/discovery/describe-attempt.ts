@@ -70,6 +70,8 @@ export function describeUnrelatedFiles(
   { contents, matches }: LoadedAttempt,
   exercises: readonly string[],
 ): string {
+  if (matches.files.size === 0 && contents.files.size > 0)
+    return `It contains no exercise, only ${formatQuotedList([...contents.files.keys()])}.`;
   if (matches.files.size === 0)
     return `It contains no TypeScript, only ${formatQuotedList(contents.notes)}.`;
   const files = formatQuotedList([...matches.files.values()]);

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import { openSourceTree } from '../../grader/index.ts';
+import { decodeText } from '../../text/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
@@ -8,7 +10,6 @@ import type { LocatedAttempt } from '../intake/attempt.ts';
 import type { EntryLabel } from '../intake/downloads/label.ts';
 import { countOwners, labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
-import { decodeText } from '../intake/exercise-files/decode-text.ts';
 import { findWorkOnOtherBranches } from '../intake/exercise-files/find-work-on-other-branches.ts';
 import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
 import { normalizeFileName } from '../intake/exercise-files/normalize-file-name.ts';
@@ -227,7 +228,8 @@ export async function readUploads(
   );
   const contents = { ...ingested, ungradable };
   const readText = (path: string) => decodeText(readFileSync(join(trees, contents.tree, path)));
-  const find = (paths: readonly string[]) => matchExerciseFiles(catalog, paths, readText);
+  const tree = openSourceTree(join(trees, contents.tree));
+  const find = (paths: readonly string[]) => matchExerciseFiles(catalog, paths, readText, tree);
   const matches = find([...contents.files.keys()]);
   const { path, late, serial, zone, parts, notes = [] } = attempt;
   const combined: LoadedAttempt = {
@@ -264,7 +266,7 @@ export async function readUploads(
   const savedMs =
     combined.kind === 'folder' ? Infinity : Math.max(...parts.map(({ entry }) => entry.modifiedMs));
   const uploads = splitUploads(combined, exercises, find).map((upload) =>
-    dateByCommits(dateByPacking(upload, savedMs), contents, exercises, readText),
+    dateByCommits(dateByPacking(upload, savedMs), tree, exercises),
   );
   return {
     combined: dateByPacking(combined, savedMs),
@@ -285,8 +287,8 @@ function hasWork({ combined: { contents }, isNotes, isDocument }: AttemptUploads
  * without work.
  */
 function fingerprint(attempt: AttemptUploads, exercises: readonly string[]): string {
-  const { contents, matches, path } = attempt.combined;
-  const hashes = exercises.map((id) => contents.files.get(matches.files.get(id) ?? ''));
+  const { matches, path } = attempt.combined;
+  const hashes = exercises.map((id) => matches.hashes.get(id));
   return hasWork(attempt) ? hashes.join('') || path : '';
 }
 

@@ -35,7 +35,7 @@ function listWorkHashes(
     const last = attempts.findLast(
       ({ matches }) => matches.files.has(id) && !matches.untouched.has(id),
     );
-    return last ? [last.contents.files.get(last.matches.files.get(id)!)!] : [];
+    return last ? [last.matches.hashes.get(id)!] : [];
   });
   return files.length === 0 && attempts.length > 0 ? ['no work'] : files;
 }

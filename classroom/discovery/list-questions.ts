@@ -158,7 +158,7 @@ function getContentKey(
   exercises: readonly string[],
 ): string | null {
   const result = findExerciseFiles(attempt, exercises).get(id)!;
-  if ('file' in result) return attempt.contents.files.get(result.file)!;
+  if ('file' in result) return attempt.matches.hashes.get(id)!;
   return result.missing === 'not-gradable' ? 'unreadable' : null;
 }
 

@@ -80,13 +80,17 @@ function isArchive(name: string): boolean {
   return !['unknown', 'typescript'].includes(getFileKind(name.replace(/\.icloud$/, '')));
 }
 
-/** Creates an attempt from a subset of another attempt's files. */
+/**
+ * Creates an attempt from a subset of another attempt's files. A helper goes with the file that
+ * imports it, even if its folder has a name such as `v2`.
+ */
 function selectFiles(
   attempt: LoadedAttempt,
   upload: string,
-  isSelected: (path: string) => boolean,
+  filter: (path: string) => boolean,
   matchFiles: MatchFiles,
 ): LoadedAttempt {
+  const isSelected = (path: string) => filter(attempt.matches.helpers.get(path) ?? path);
   const original = attempt.contents;
   const skippedFiles = original.skippedFiles.filter(isSelected);
   const isAboutUnselected = (remark: string) =>

@@ -5,10 +5,11 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import { openSourceTree } from '../../grader/index.ts';
+import { decodeText } from '../../text/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { parseEvidence } from '../gradebook/evidence.ts';
 import { fetchTree } from '../grading/fetch-tree.ts';
-import { decodeText } from '../intake/exercise-files/decode-text.ts';
 import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
 import { hashBytes, hashTree } from '../intake/hash-tree.ts';
 import { createContents } from '../intake/ingest-attempt.ts';
@@ -132,6 +133,7 @@ export function restoreUpload(
     catalog,
     files.map(([path]) => path),
     readText,
+    openSourceTree(join(trees, tree)),
   );
   return {
     ...rest,

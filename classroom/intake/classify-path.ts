@@ -1,8 +1,10 @@
+import { toolFolders } from '../../grader/index.ts';
 import { getFileKind } from './entry.ts';
 import { intakeLimits } from './intake-limits.ts';
 
-/** Folders that never contain a student's work. */
-const ignoredFolders = /^(?:\.(?!\.?$).*|node_modules|__MACOSX|dist|Feedback Attachment\(s\))$/;
+/** Folders whose files only count if a solution imports them. */
+const ignoredFolders =
+  /^(?:\.(?!\.?$).*|node_modules|__MACOSX|dist|coverage|Feedback Attachment\(s\))$/;
 
 /** Browsers and email clients append `.txt` to unknown file types. */
 const typeScriptExtension = /\.ts(?:\.txt)?$/i;
@@ -54,8 +56,23 @@ export function classifyPath(name: string): PathClassification {
   const path = parts.join('/').normalize('NFC');
   if (kind === 'packed') return { reject: unsupportedArchiveAdvice };
   if (kind !== 'unknown') return { keep: path.replace(typeScriptExtension, '.ts') };
+  if (isToolingFile(file)) return { category: 'note' };
   if (maybeTypeScript.test(file)) return { inspect: path };
   return { category: notePattern.test(file) ? 'note' : 'other' };
+}
+
+/** Returns the path under which a file is stored if it's imported, or null if it can't be. */
+export function toImportablePath(name: string): string | null {
+  // Older versions of `hand-in` packed the import `./lib/` as `lib//index.ts`.
+  const path = name.replace(/^(?:\.\/)+/, '').replace(/(?<=\/)\/(?=index\.ts$)/, '');
+  const parts = path.split('/');
+  if (!path.endsWith('.ts') || parts.some((part) => toolFolders.has(part))) return null;
+  return validatePath(path, parts) === null ? path.normalize('NFC') : null;
+}
+
+/** Returns whether a file is named like a test, a snapshot or a tool's configuration. */
+export function isToolingFile(name: string): boolean {
+  return /\.(?:test|spec|bench|config|setup|workspace)\.[cm]?[jt]s(?:\.snap)?$/.test(name);
 }
 
 /** Returns whether a path is inside a folder such as `node_modules`. */

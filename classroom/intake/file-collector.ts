@@ -3,12 +3,13 @@ import { dirname, join } from 'node:path';
 import { escapeControlChars } from '../../text/index.ts';
 import { isAssignmentText } from '../assignment/assignment.ts';
 import { parseDateTime } from '../assignment/parse-date-time.ts';
-import { classifyPath, isInIgnoredFolder } from './classify-path.ts';
+import { classifyPath, isInIgnoredFolder, toImportablePath } from './classify-path.ts';
 import { getFileKind } from './entry.ts';
 import { type GoalReport, parseGoalReport, removeGoalReport } from './goal-report.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
+import { OverlookedFiles } from './overlooked-files.ts';
 import { containsCode, decodeIfText, isIrrelevantPath, type SideFile } from './side-file.ts';
 import { findCreatedText, handInFileName, parseSignature } from './signature.ts';
 import type { SourcedTime } from './sourced-time.ts';
@@ -92,6 +93,8 @@ export class FileCollector {
   count = 0;
   private archives: NestedArchive[] = [];
   private readonly hashes = new Map<string, string>();
+  private readonly contents = new Map<string, Buffer>();
+  private readonly overlooked = new OverlookedFiles();
   private readonly pathsByLowerCase = new Map<string, string>();
   /** The names of files that are only read for their text. */
   private readonly textOnly = new Set<string>();
@@ -101,11 +104,13 @@ export class FileCollector {
 
   /**
    * `dir` must be new and empty, or null to hash the files without writing them. `archiveDir` is
-   * created if an archive is found.
+   * created if an archive is found. `imported` is what `findOverlookedImports` returned in an
+   * earlier pass.
    */
   constructor(
     private readonly dir: string | null,
     private readonly archiveDir: string,
+    readonly imported: ReadonlySet<string> = new Set(),
   ) {}
 
   /** Returns a sink that prefixes every name with `folder`. */
@@ -142,6 +147,11 @@ export class FileCollector {
     return hashTree(this.hashes);
   }
 
+  /** Returns the files that weren't stored because of their names, although others import them. */
+  findOverlookedImports(): ReadonlySet<string> {
+    return this.overlooked.findImported(this.contents);
+  }
+
   /**
    * Decides whether a file should be read. Returns the path to pass to `add`, or null to skip it.
    * `bytes` is the size that the source claims. Throws IntakeProblem if there are too many entries.
@@ -150,7 +160,15 @@ export class FileCollector {
     if (!isInIgnoredFolder(name)) this.entryCount += 1;
     if (this.entryCount > intakeLimits.entries)
       throw new IntakeProblem(`it contains more than ${intakeLimits.entries} files and folders`);
-    const classification = classifyPath(name);
+    const path = toImportablePath(name);
+    const isImported = path !== null && this.imported.has(path);
+    const classification = isImported ? { keep: path } : classifyPath(name);
+    if (path !== null && !('keep' in classification)) {
+      this.count += 1;
+      this.recordName(name, bytes);
+      this.offerSideFile(name, bytes);
+      return this.overlooked.offer(name, path, bytes) ? name : null;
+    }
     if ('category' in classification && classification.category === 'system')
       return this.offerSideFile(name, bytes);
     this.count += 1;
@@ -179,6 +197,7 @@ export class FileCollector {
 
   /** Stores or inspects a file that `offer` accepted. Returns true if it was stored. */
   add(path: string, content: Buffer, time: SourcedTime | null = null): boolean {
+    if (this.overlooked.add(path, content)) return false;
     const kind = getFileKind(path);
     if (kind === 'unknown') this.addSideFile(path, content);
     if (this.textOnly.has(path)) return false;
@@ -209,6 +228,7 @@ export class FileCollector {
       mkdirSync(dirname(target), { recursive: true });
       writeFileSync(target, content, { flag: 'wx' });
     }
+    this.contents.set(path, content);
     this.hashes.set(path, hashBytes(content));
     this.pathsByLowerCase.set(path.toLowerCase(), path);
     return true;

@@ -23,6 +23,8 @@ export interface AttemptContents {
   readonly tree: string;
   /** The content hash of each stored file, sorted by relative path. */
   readonly files: ReadonlyMap<string, string>;
+  /** The files that were only stored because others import them. */
+  readonly imported: ReadonlySet<string>;
   /** The submission time, or null if unknown. */
   readonly time: SourcedTime | null;
   /** File modification times by path, where available. */
@@ -74,7 +76,7 @@ export async function ingestAttempt(
   // writing.
   const dryRun = await readAttempt(attempt, { trees, timeZone, writeFiles: false });
   if (dryRun.problem !== null || existsSync(join(trees, dryRun.tree))) return dryRun;
-  return readAttempt(attempt, { trees, timeZone, writeFiles: true });
+  return readAttempt(attempt, { trees, timeZone, writeFiles: true, imported: dryRun.imported });
 }
 
 async function readAttempt(
@@ -83,6 +85,7 @@ async function readAttempt(
     readonly trees: string;
     readonly timeZone: string | null;
     readonly writeFiles: boolean;
+    readonly imported?: ReadonlySet<string>;
   },
   triesLeft = maxTries,
 ): Promise<AttemptContents> {
@@ -90,12 +93,15 @@ async function readAttempt(
   const dir = join(trees, `.new-${randomUUID()}`);
   mkdirSync(trees, { recursive: true });
   if (writeFiles) mkdirSync(dir, { mode: 0o700 });
-  const files = new FileCollector(writeFiles ? dir : null, `${dir}-archives`);
+  const files = new FileCollector(writeFiles ? dir : null, `${dir}-archives`, options.imported);
   try {
     const contentTimes = [
       await readParts(attempt, files, timeZone),
       await openArchives(files, timeZone),
     ];
+    const imported = options.imported ? null : files.findOverlookedImports();
+    // Read it again, so that the readers also date those files.
+    if (imported?.size) return await readAttempt(attempt, { ...options, imported });
     if (writeFiles) storeTree(dir, join(trees, files.treeHash));
     return { ...toContents(files), time: getAttemptTime(attempt, contentTimes), problem: null };
   } catch (error) {
@@ -244,6 +250,6 @@ function getMetadata(files: FileCollector) {
     archivePrefix,
     signatures,
   };
-  const { times, commits, handIns, goalReports } = files;
-  return { ...names, times, commits, handIns, goalReports };
+  const { times, commits, handIns, goalReports, imported } = files;
+  return { ...names, times, commits, handIns, goalReports, imported };
 }

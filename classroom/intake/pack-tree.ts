@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { classifyPath } from './classify-path.ts';
+import { toImportablePath } from './classify-path.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 
 /** Packs a submission's stored files into one buffer, for sending to another machine. */
@@ -36,7 +36,7 @@ export function unpackTree(packed: Uint8Array, trees: string, tree: string): voi
   if (hashTree(hashes) !== tree)
     throw new Error(`the files of submission ${tree} don't match its hash`);
   for (const path of files.keys())
-    if (!('keep' in classifyPath(path)))
+    if (toImportablePath(path) === null)
       throw new Error(`submission ${tree} contains the invalid path ${path}`);
   const dir = mkdtempSync(join(trees, '.new-'));
   for (const [path, content] of files) {

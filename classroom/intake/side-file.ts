@@ -1,4 +1,5 @@
-import { decodeText } from './exercise-files/decode-text.ts';
+import { decodeText } from '../../text/index.ts';
+import { isToolingFile } from './classify-path.ts';
 import { decodeName } from './file-name.ts';
 
 /**
@@ -18,12 +19,16 @@ export interface SideFile {
 const irrelevantFiles =
   /^(?:\.(?:_.*|DS_Store|localized|git\w*|keep|editorconfig|\w+(?:rc|ignore)(?:\.\w+)?|~lock.*)|~\$.*|thumbs\.db|desktop\.ini|Icon\r|package-lock\.json|tsconfig.*|.*\.(?:d\.ts|lock|map)|pnpm-lock\.yaml|biome\.json|license.*|assignment\.json|hand-in\.txt|submission_metadata\.yml)$/i;
 const irrelevantFolders =
-  /(?:^|\/)(?:node_modules|__MACOSX|dist|examples|feedback[^/]*|\.(?:git\w*|course(?:-progress|-bin)?|vscode|idea|cache|yarn|npm|devcontainer))(?:\/|$)/i;
+  /(?:^|\/)(?:node_modules|__MACOSX|dist|coverage|examples|feedback[^/]*|\.(?:git\w*|course(?:-progress|-bin)?|vscode|idea|cache|yarn|npm|devcontainer))(?:\/|$)/i;
 
 /** Returns whether a file or folder is known not to affect any grade. */
 export function isIrrelevantPath(path: string): boolean {
   const folders = path.slice(0, path.lastIndexOf('/') + 1);
-  return irrelevantFiles.test(path.slice(folders.length)) || irrelevantFolders.test(folders);
+  return (
+    isToolingFile(path) ||
+    irrelevantFiles.test(path.slice(folders.length)) ||
+    irrelevantFolders.test(folders)
+  );
 }
 
 /**

@@ -1,9 +1,11 @@
 // Handles students who submitted nothing because a partner submitted for both. `findPartners` finds
 // the candidates, `askAboutPartners` asks the teacher about them, and `sharePartnersWork` applies
 // the answer.
+
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { addToGroup } from '../../platform/index.ts';
+import { decodeText } from '../../text/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type {
   ClassSubmissions,
@@ -12,7 +14,6 @@ import type {
 } from '../discovery/class-submissions.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { decodeText } from '../intake/exercise-files/decode-text.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { splitWords } from '../matching/find-mentions.ts';

@@ -54,6 +54,7 @@ it('keeps the previous file if the cluster fails to start with the new one', asy
 });
 
 it("resolves each part's imports relative to its own file", async () => {
+  for (const { file } of exercises) save(file, "export * from './more.ts';");
   const { importModule } = await buildCoreBundle('', { exercises, learnerIds, files });
   for (const { file } of exercises)
     expect(await importModule(file, './more.ts')).toMatchObject({

@@ -195,6 +195,9 @@ export class Grader {
         outcome = await this.runner.run(command, submission, firstRunOptions, signal);
       }
       if (typeof outcome === 'string') return 'cancelled';
+      const problem =
+        'run' in outcome && submission.findSyntaxError(outcome.run.problem?.message ?? '');
+      if (problem) return { problem };
       if ('internalError' in outcome || !needsDiagnosis(request)) return { ...outcome, submission };
       const rerun = this.createRerunner(command, submission, options, signal);
       return { run: await explainFailure(outcome.run, exercise, submission, rerun), submission };

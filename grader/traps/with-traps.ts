@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles } from '../../exercises/index.ts';
-import { readSources } from '../sources.ts';
+import { readSources } from '../solution/sources.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/test-state.ts';
 

@@ -94,3 +94,18 @@ it('prefers an edited file to an unchanged stub at the expected path', () => {
   });
   expect(matchFiles(['etcd/lease.ts', untouched]).files).toEqual({ 'etcd/lease': 'etcd/lease.ts' });
 });
+
+it('lets one loose exercise import another', () => {
+  const lease = `${stub('etcd/lease')};1`;
+  expect(matchFiles(['watch.ts', "export * from './lease';"], ['lease.ts', lease]).files).toEqual({
+    'etcd/watch': 'watch.ts',
+    'etcd/lease': 'lease.ts',
+  });
+});
+
+it("doesn't choose between two copies whose helpers differ", () => {
+  const text = "export * from './impl';";
+  expect(
+    matchFiles(['a/lease.ts', text], 'a/impl.ts', ['b/lease.ts', text], 'b/impl.ts').ambiguous,
+  ).toEqual({ 'etcd/lease': ['a/lease.ts', 'b/lease.ts'] });
+});

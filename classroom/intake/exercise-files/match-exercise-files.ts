@@ -1,4 +1,6 @@
 import type { Exercise } from '../../../exercises/index.ts';
+import { hashSolution, SourceTree } from '../../../grader/index.ts';
+import { assignRoles, type Candidate, matchRank } from './assign-roles.ts';
 import { getExportedNames } from './exported-names.ts';
 import { getBaseName, normalizeFileName } from './normalize-file-name.ts';
 import { getStub, isUnchangedStub } from './stubs.ts';
@@ -11,6 +13,10 @@ import { validateSourceText } from './validate-source-text.ts';
 export interface ExerciseMatches {
   /** The path of each exercise's file. */
   readonly files: ReadonlyMap<string, string>;
+  /** The hash of each of those files together with its imports. */
+  readonly hashes: ReadonlyMap<string, string>;
+  /** Maps the path of each imported file that isn't an exercise to a file that needs it. */
+  readonly helpers: ReadonlyMap<string, string>;
   /** The exercises whose file is the unchanged stub. */
   readonly untouched: ReadonlySet<string>;
   /** Matching files whose content can't be graded, with the reason. */
@@ -19,33 +25,26 @@ export interface ExerciseMatches {
   readonly ambiguous: ReadonlyMap<string, readonly string[]>;
   /** Other files that match an exercise but are in a less likely location. */
   readonly duplicates: ReadonlyMap<string, readonly string[]>;
-  /** Files that match no exercise and that no other file imports. */
+  /** Files that are neither an exercise, a helper nor one of the student's own tests. */
   readonly unrecognized: readonly string[];
-}
-
-/** How confidently a file matches an exercise. The lowest number wins. */
-const matchRank = { exactPath: 0, similarPath: 1, name: 2, exports: 3 } as const;
-
-interface Candidate {
-  readonly exercise: Exercise;
-  readonly path: string;
-  readonly rank: number;
 }
 
 /**
  * Matches a submission's files to exercises. Prefers the expected path, such as
  * `etcd/mvcc-store.ts`, at the root or under the folder that has the most exercise files. Falls
  * back to a similar path or name, ignoring spelling and copy suffixes, and then to a file that
- * exports the same names as the stub. `catalog` has every exercise in the course.
+ * exports the same names as the stub. `catalog` has every exercise in the course. Pass `tree` if
+ * the files can import others besides `paths`.
  */
 export function matchExerciseFiles(
   catalog: readonly Exercise[],
   paths: readonly string[],
   readText: (path: string) => string,
+  tree: SourceTree = SourceTree.fromPaths(paths, (path) => Buffer.from(readText(path))),
 ): ExerciseMatches {
   const prefix = findWorkspacePrefix(catalog, paths);
-  const candidates = paths.flatMap((path) => matchFile(path, catalog, prefix, readText) ?? []);
-  const matchedPaths = new Set(candidates.map(({ path }) => path));
+  const lookalikes = paths.flatMap((path) => matchFile(path, catalog, prefix, readText) ?? []);
+  const { candidates, helpers, unrecognized } = assignRoles(paths, lookalikes, tree, readText);
   const matches = {
     files: new Map(),
     untouched: new Set<string>(),
@@ -57,6 +56,7 @@ export function matchExerciseFiles(
     const exerciseCandidates = dedupeCandidates(
       candidates.filter((candidate) => candidate.exercise === exercise),
       readText,
+      tree,
     );
     if (exerciseCandidates.length === 0) continue;
     const rank = Math.min(...exerciseCandidates.map((candidate) => candidate.rank));
@@ -65,7 +65,7 @@ export function matchExerciseFiles(
       .map(({ path }) => path);
     const text = readText(best[0]!);
     const rest = exerciseCandidates
-      .filter((candidate) => candidate.rank !== rank && !isImportedHelper(candidate, text))
+      .filter((candidate) => candidate.rank !== rank)
       .map(({ path }) => path);
     const reason = validateSourceText(text);
     if (best.length > 1) matches.ambiguous.set(exercise.id, best);
@@ -74,12 +74,8 @@ export function matchExerciseFiles(
     if (best.length === 1 && isUnchangedStub(text, exercise)) matches.untouched.add(exercise.id);
     if (best.length === 1 && rest.length > 0) matches.duplicates.set(exercise.id, rest);
   }
-  const unmatchedPaths = paths.filter((path) => !matchedPaths.has(path));
-  const imported = unmatchedPaths.length > 0 ? getImportedNames(paths.map(readText)) : new Set();
-  return {
-    ...matches,
-    unrecognized: unmatchedPaths.filter((path) => !imported.has(normalizeFileName(path))),
-  };
+  const hashes = new Map(Array.from(matches.files, ([id, path]) => [id, hashSolution(tree, path)]));
+  return { ...matches, hashes, helpers, unrecognized };
 }
 
 function matchFile(
@@ -101,11 +97,6 @@ function matchFile(
   return exercise && { exercise, path, rank: matchRank.exports };
 }
 
-/** Detects a helper module that the exercise's file imports, which may export the same names. */
-function isImportedHelper({ path, rank }: Candidate, text: string): boolean {
-  return rank === matchRank.exports && getImportedNames([text]).has(normalizeFileName(path));
-}
-
 const names = new WeakMap<Exercise, string>();
 
 /**
@@ -116,17 +107,6 @@ function getNormalizedName(exercise: Exercise): string {
   const name = names.get(exercise) ?? normalizeFileName(exercise.file);
   names.set(exercise, name);
   return name;
-}
-
-/** Returns the normalized names of the files that these sources import by relative path. */
-function getImportedNames(texts: readonly string[]): ReadonlySet<string> {
-  return new Set(
-    texts.flatMap((text) =>
-      [...text.matchAll(/['"`]\.{1,2}\/([^'"`\n]+)['"`]/g)].map(([, path]) =>
-        normalizeFileName(path!.replace(/\.js$/, '')),
-      ),
-    ),
-  );
 }
 
 /** Returns the name of a file's parent folder, or an empty string at the root. */
@@ -155,20 +135,23 @@ function findExerciseByExports(exercises: readonly Exercise[], text: string): Ex
 }
 
 /**
- * Keeps only the best match among identical files. Also drops unchanged stubs and invalid files if
+ * Keeps only the best match among identical solutions. Also drops unchanged stubs and invalid files if
  * there's a file with real work.
  */
 function dedupeCandidates(
   candidates: readonly Candidate[],
   readText: (path: string) => string,
+  tree: SourceTree,
 ): Candidate[] {
   if (candidates.length < 2) return [...candidates];
   const seen = new Set<string>();
   const different = [...candidates]
     .sort((a, b) => a.rank - b.rank)
     .filter(({ path }) => {
-      const text = readText(path);
-      return !seen.has(text) && seen.add(text);
+      const [text, hash] = [readText(path), hashSolution(tree, path)];
+      // A stray copy of the file alone isn't another version.
+      const isCopy = seen.has(tree.readSolution(path).size > 1 ? hash : text);
+      return !isCopy && seen.add(text).add(hash);
     });
   const withWork = different.filter(({ path, exercise }) => {
     const text = readText(path);

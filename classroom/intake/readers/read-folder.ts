@@ -1,4 +1,5 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync } from 'node:fs';
+import { toolFolders } from '../../../grader/index.ts';
 import type { FileSink } from '../file-collector.ts';
 import { type DirectoryItem, encodePath, readDirectory } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
@@ -6,7 +7,6 @@ import { IntakeProblem } from '../intake-problem.ts';
 import { chooseTime, type SourcedTime } from '../sourced-time.ts';
 
 const openFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
-const skippedFolders = new Set(['node_modules', '.git', '.course', '.course-progress', '__MACOSX']);
 
 /**
  * Recursively collects the regular files in a folder, without following symlinks. Returns the time
@@ -21,7 +21,7 @@ export function readFolder(root: string, files: FileSink): SourcedTime | null {
       if (entry.isFolder) {
         if (depth >= intakeLimits.depth)
           files.skip(name, `it's nested more than ${intakeLimits.depth} folders deep`);
-        else if (skippedFolders.has(entry.name)) files.offer(`${name}/.`, 0);
+        else if (toolFolders.has(entry.name)) files.offer(`${name}/.`, 0);
         else visit(entry.path, `${name}/`, depth + 1);
       } else if (entry.isFile) {
         times.push(readSingleFile(entry.path, name, files));

@@ -59,11 +59,12 @@ describe('the graded file', () => {
   );
 
   it('can import a directory with an index.ts, and gets an explanation for importing JSON', async () => {
-    const submission = new Submission(root, 'etcd/store.ts');
-    await submission.readEntry();
+    write('etcd/store.ts', "import './parts'; import './data.json';");
     mkdirSync(join(root, 'etcd/parts'));
     write('etcd/parts/index.ts', 'export const b = 2;');
     write('etcd/data.json', '{}');
+    const submission = new Submission(root, 'etcd/store.ts');
+    await submission.readEntry();
     expect(await submission.importModule('etcd/store.ts', './parts')).toMatchObject({
       file: 'etcd/parts/index.ts',
     });
@@ -139,6 +140,7 @@ describe('the graded file', () => {
 
 describe('imports in the graded code', () => {
   const importModule = async (specifier: string, from = 'etcd/store.ts') => {
+    write('etcd/store.ts', `import ${JSON.stringify(specifier)};`);
     const submission = new Submission(root, 'etcd/store.ts');
     await submission.readEntry();
     return submission.importModule(from, specifier);
@@ -168,7 +170,7 @@ describe('imports in the graded code', () => {
     ['./'],
     [''],
     ['./a\u0000.ts'],
-    [`./${'x'.repeat(100_000)}`],
+    [`./${'x'.repeat(50_000)}`],
   ])('are rejected for %s', async (specifier) => {
     const response = await importModule(specifier);
     expect(response).toHaveProperty('rejected');
@@ -200,10 +202,29 @@ describe('imports in the graded code', () => {
     expect(await importModule('./again')).toHaveProperty('code');
   });
 
-  it('are limited to 64 files', async () => {
+  it("are rejected if the path is computed, because hand-in couldn't follow it", async () => {
+    write('etcd/keys.ts', '');
     const submission = new Submission(root, 'etcd/store.ts');
     await submission.readEntry();
+    expect(await submission.importModule('etcd/store.ts', './keys')).toEqual({
+      rejected: expect.stringContaining("a path can't be computed"),
+    });
+  });
+
+  it('stay as they were when the graded file was read', async () => {
+    write('etcd/store.ts', "import './keys';");
+    write('etcd/keys.ts', '');
+    const submission = new Submission(root, 'etcd/store.ts');
+    await submission.readEntry();
+    rmSync(join(root, 'etcd/keys.ts'));
+    expect(await submission.importModule('etcd/store.ts', './keys')).toHaveProperty('code');
+  });
+
+  it('are limited to 64 files', async () => {
     for (let i = 0; i < 70; i++) write(`etcd/m${i}.ts`, '');
+    write('etcd/store.ts', Array.from({ length: 70 }, (_, i) => `import './m${i}';`).join(''));
+    const submission = new Submission(root, 'etcd/store.ts');
+    await submission.readEntry();
     const responses = [];
     for (let i = 0; i < 70; i++)
       responses.push(await submission.importModule('etcd/store.ts', `./m${i}`));

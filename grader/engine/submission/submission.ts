@@ -1,8 +1,13 @@
-import { join, posix } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { decodeText } from '../../../text/index.ts';
 import type { ModuleResponse } from '../../boundary/protocol.ts';
 import { hashText } from '../../bundle/hash.ts';
-import { listModulePaths } from '../../module-paths.ts';
+import { isRelativeSpecifier } from '../../solution/list-imports.ts';
+import { foldName } from '../../solution/resolve-import.ts';
+import { type SourceFile, SourceTree } from '../../solution/source-tree.ts';
+import { SubmissionFolder } from '../../solution/submission-folder.ts';
 import type { SourceLocation } from '../../verdict/record.ts';
 import { formatCodeFrame } from './code-frame.ts';
 import {
@@ -12,7 +17,6 @@ import {
   transformLearnerFile,
 } from './learner-code.ts';
 import { quoteCall } from './quote-call.ts';
-import { SubmissionFolder } from './submission-folder.ts';
 import { SubmissionProblem } from './submission-problem.ts';
 import { ParseTimeoutError } from './type-stripper.ts';
 
@@ -27,11 +31,13 @@ export interface SubmissionOptions {
 
 /**
  * A learner's directory and the file in it that is graded. Files outside the directory are never
- * read.
+ * read. A file's imports are read along with it, so later saves don't affect them.
  */
 export class Submission {
   private readonly modules = new Map<string, LearnerCode>();
-  private readonly folder: SubmissionFolder;
+  private readonly sources = new Map<string, SourceFile>();
+  private readonly syntaxErrors = new Map<string, SubmissionProblem>();
+  private readonly tree: SourceTree;
   /** Hash of the graded file's source. Empty until the file has been read. */
   hash = '';
 
@@ -44,14 +50,16 @@ export class Submission {
     readonly file: string,
     private readonly options: SubmissionOptions = {},
   ) {
-    this.folder = new SubmissionFolder(root);
+    if (!existsSync(root))
+      throw new SubmissionProblem('missing', `the directory ${root} doesn't exist`);
+    this.tree = new SourceTree(new SubmissionFolder(root));
   }
 
   /** Reads and compiles the graded file. Throws SubmissionProblem. */
   async readEntry(): Promise<{ file: string; code: string }> {
-    const text = this.folder.read(this.file);
-    this.hash = hashText(text);
-    return { file: this.file, code: (await this.compile(this.file, text)).code };
+    const entry = await this.readPart(this.file);
+    this.hash = hashText(this.getText(this.file));
+    return entry;
   }
 
   /**
@@ -59,7 +67,8 @@ export class Submission {
    * SubmissionProblem.
    */
   async readPart(file: string): Promise<{ file: string; code: string }> {
-    return { file, code: (await this.compile(file, this.folder.read(file))).code };
+    for (const [path, source] of this.tree.readSolution(file)) this.sources.set(path, source);
+    return { file, code: (await this.compile(file, this.getText(file))).code };
   }
 
   /** Resolves and compiles the import `specifier` in the file `from`. Never throws. */
@@ -68,12 +77,20 @@ export class Submission {
       const file = this.resolve(from, specifier);
       const cached = this.modules.get(file);
       if (!cached && this.modules.size >= maxFiles)
-        throw new SubmissionProblem('unreadable', `your code imports more than ${maxFiles} files`);
-      const { code } = cached ?? (await this.compile(file, this.folder.read(file)));
+        throw new SubmissionProblem(
+          'unreadable',
+          `your code imports more than ${maxFiles} files: merge some of them`,
+        );
+      const { code } = cached ?? (await this.compile(file, this.getText(file)));
       return { file, code };
     } catch (error) {
       return { rejected: (error as Error).message };
     }
+  }
+
+  /** Returns the syntax error in an imported file that made loading fail with this message. */
+  findSyntaxError(message: string): SubmissionProblem | undefined {
+    return [...this.syntaxErrors].find(([summary]) => message.includes(summary))?.[1];
   }
 
   /**
@@ -101,14 +118,23 @@ export class Submission {
   }
 
   private listLocations(stack: string | null): SourceLocation[] {
-    const rootUrl = `${pathToFileURL(this.root).href}/`;
     const lines = (stack ?? '').slice(0, maxStackChars).split('\n');
     return lines.flatMap((line) => {
-      const frame = this.options.forDebuggers ? line.replace(rootUrl, '') : line;
-      const [, file, row, column] = framePattern.exec(frame.slice(-maxFrameChars)) ?? [];
+      const [, frame, row, column] = framePattern.exec(line.slice(-maxFrameChars)) ?? [];
+      const file = frame && this.findFileOfFrame(frame);
       const location = file && this.modules.get(file)?.original(Number(row), Number(column));
       return location ? [{ file, ...location }] : [];
     });
+  }
+
+  /** A path may contain spaces and parentheses, so only the known paths show where it starts. */
+  private findFileOfFrame(frame: string): string | undefined {
+    const endsWith = (name: string): boolean =>
+      frame.endsWith(name) && /(?:^|[\s(])$/.test(frame.slice(0, -name.length));
+    const toUrl = (file: string): string => pathToFileURL(join(this.root, file)).href;
+    return [...this.modules.keys()]
+      .filter((file) => endsWith(file) || (this.options.forDebuggers && endsWith(toUrl(file))))
+      .sort((a, b) => b.length - a.length)[0];
   }
 
   private isProvidedLine({ file, line }: SourceLocation): boolean {
@@ -132,26 +158,30 @@ export class Submission {
   }
 
   private resolve(from: string, specifier: string): string {
-    const quoted = JSON.stringify(specifier.slice(0, 200));
-    if (!/^\.{1,2}\//.test(specifier) || !this.modules.has(from))
-      throw new SubmissionProblem(
-        'missing',
-        `${from.slice(0, 200)} imports ${quoted}, but you can only import course/kit and your own files (./...)`,
+    const reject = (reason: string): Error =>
+      new Error(
+        `${from.slice(0, 200)} imports ${JSON.stringify(specifier.slice(0, 200))}, but ${reason}`,
       );
-    const target = posix.join(posix.dirname(from), specifier);
-    const resolved = listModulePaths(target).find(
-      (path) => !path.startsWith('../') && this.folder.hasFile(path),
+    if (!isRelativeSpecifier(specifier) || !this.modules.has(from))
+      throw reject('you can only import course/kit and your own files (./...)');
+    const found = this.sources
+      .get(from)!
+      .imports.find((each) => each.specifier === specifier && !each.isTypeOnly);
+    if (!found)
+      throw reject("a path can't be computed: write `import ... from` at the top of the file");
+    if (found.rejected !== undefined) throw reject(found.rejected);
+    const { file } = found;
+    const twin = [...this.sources.keys()].find(
+      (other) => other !== file && foldName(other) === foldName(file),
     );
-    if (resolved) return resolved;
-    if (target.endsWith('.json'))
-      throw new SubmissionProblem(
-        'missing',
-        `${from} imports ${quoted}, but you can only import .ts files: put the data in one, as \`export const data = ...\``,
-      );
-    throw new SubmissionProblem(
-      'missing',
-      `${from} imports ${quoted}, but there is no such .ts file in the workspace`,
-    );
+    if (twin) throw reject(`macOS and Windows can't tell ${file} from ${twin}: rename one of them`);
+    return file;
+  }
+
+  private getText(file: string): string {
+    const { content } = this.sources.get(file)!;
+    if (content instanceof Error) throw content;
+    return decodeText(content);
   }
 
   private async compile(file: string, text: string): Promise<LearnerCode> {
@@ -168,7 +198,9 @@ export class Submission {
       const { line, column } = error;
       const summary = `${file}:${line}:${column}: ${error.message}`;
       const message = [summary, formatCodeFrame(text, line, column)].filter(Boolean).join('\n');
-      throw new SubmissionProblem('syntax', message, { file, line, column });
+      const problem = new SubmissionProblem('syntax', message, { file, line, column });
+      this.syntaxErrors.set(summary, problem);
+      throw problem;
     }
   }
 }
@@ -176,4 +208,4 @@ export class Submission {
 const maxStackChars = 16_384;
 const maxFrameChars = 400;
 /** Matches the end of a stack frame, such as `at put (etcd/mvcc-store.ts:1:234)`. */
-const framePattern = /(?:^|[\s(])([^\s():]+\.ts):(\d{1,9}):(\d{1,9})\)?$/;
+const framePattern = /^(.+\.ts):(\d{1,9}):(\d{1,9})\)?$/;
