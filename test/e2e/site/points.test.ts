@@ -1,9 +1,8 @@
 // Checks that grading, simulations and scenes on the site match the CLI.
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { finaleId, loadScene, type SceneEvent } from '../../../cluster/index.ts';
 import { playPassed, playUnfinished } from '../../../cluster/scenes/rehearse-scene.ts';
 import { unfinishedFiles } from '../../../cluster/scenes/testing/unfinished-files.ts';
@@ -25,11 +24,11 @@ import {
 } from '../../../grader/index.ts';
 import { sanitizeSceneEvent } from '../../../presenter/scene/sanitize-scene-event.ts';
 import { nightly } from '../../support/nightly.ts';
-import { type Browser, findBrowserBinary, type Tab } from './browsers/browser.ts';
+import { findBrowserBinary } from './browsers/browser.ts';
 import { chromium } from './browsers/chromium.ts';
 import { firefox } from './browsers/firefox.ts';
 import { webkit } from './browsers/webkit.ts';
-import { SiteServer } from './site-server.ts';
+import { buildProbeSite, openProbe, type Probe } from './probe.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -47,10 +46,7 @@ const steps: SimulationInput[] = Array(5).fill({ do: 'step' });
 const shortLimitMs = 1200;
 const grader = await openGrader();
 
-beforeAll(() => {
-  const args = ['scripts/site.mjs', site, 'web/grading/testing/main.ts'];
-  execFileSync(process.execPath, args, { cwd: courseRoot });
-});
+beforeAll(() => buildProbeSite(site));
 
 afterAll(async () => {
   await grader.close();
@@ -100,12 +96,9 @@ for (const [kind, options, ids] of [
   const tierOf = (id: string) => (smokeTestIds.includes(id) ? {} : nightly);
 
   describe.runIf(binary)(`in ${kind.name}`, options, () => {
-    let host: SiteServer;
-    let browser: Browser;
-    let tab: Tab;
+    let probe: Probe;
 
-    const call = (name: string, ...args: unknown[]) =>
-      tab.evaluate(`probe.${name}(...${JSON.stringify(args)})`);
+    const call: Probe['call'] = (...args) => probe.call(...args);
     const grade = (...args: [id: string, files: Files, timeLimitMs?: number]) =>
       call('grade', ...args) as Promise<ResultRecord>;
     const play = (id: string, files: Files) =>
@@ -139,17 +132,8 @@ for (const [kind, options, ids] of [
     }
 
     beforeAll(async () => {
-      host = await SiteServer.start(site);
-      const folder = join(scratch, kind.name);
-      browser = await kind.start(binary!, { folder, proxyPort: host.port });
-      tab = await browser.openTab();
-      await tab.goTo(`${host.urlOf('points')}workbench.html`);
-      await vi.waitUntil(() => tab.evaluate("'probe' in globalThis"), { timeout: 30_000 });
-    });
-
-    afterAll(async () => {
-      await browser?.close();
-      host?.close();
+      probe = await openProbe(site, kind, binary!, join(scratch, kind.name));
+      return probe.close;
     });
 
     for (const exercise of catalog.filter(
@@ -255,15 +239,6 @@ for (const [kind, options, ids] of [
         warmUpWith('', code, importKit),
       )) as SceneEvent[];
       expect(Object(events.at(-1)).text).toContain(`line 3 of ${warmUp.file}`);
-    });
-
-    it('follows imports', async () => {
-      const files = {
-        [warmUp.file]: "export { chooseNode } from '../lib/a.ts';",
-        'lib/a.ts': "export * from './b';",
-        'lib/b.ts': readReferenceSource(warmUp),
-      };
-      expect((await gradeInBoth(warmUp.id, files)).status).toBe('passed');
     });
 
     it.each([

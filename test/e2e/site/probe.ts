@@ -1,0 +1,46 @@
+import { execFileSync } from 'node:child_process';
+import { vi } from 'vitest';
+import { courseRoot } from '../../../grader/index.ts';
+import type { Browser, BrowserType } from './browsers/browser.ts';
+import { SiteServer } from './site-server.ts';
+
+/** A browser tab that has the site's grader and simulator, without the UI. */
+export interface Probe {
+  /** Calls a function of web/grading/testing/probe.ts in the tab. */
+  call(name: 'grade' | 'play' | 'watch', ...args: unknown[]): Promise<unknown>;
+  close(): Promise<void>;
+}
+
+/** Builds the site into a directory, with the probe in place of the workbench. */
+export function buildProbeSite(site: string): void {
+  const args = ['scripts/site.mjs', site, 'web/grading/testing/main.ts'];
+  execFileSync(process.execPath, args, { cwd: courseRoot });
+}
+
+/** Serves that site and opens it in a new browser, which keeps its profile in `folder`. */
+export async function openProbe(
+  site: string,
+  kind: BrowserType,
+  binary: string,
+  folder: string,
+): Promise<Probe> {
+  const host = await SiteServer.start(site);
+  let browser: Browser | undefined;
+  const close = async () => {
+    await browser?.close();
+    host.close();
+  };
+  try {
+    browser = await kind.start(binary, { folder, proxyPort: host.port });
+    const tab = await browser.openTab();
+    await tab.goTo(`${host.urlOf('probe')}workbench.html`);
+    await vi.waitUntil(() => tab.evaluate("'probe' in globalThis"), { timeout: 30_000 });
+    return {
+      call: (name, ...args) => tab.evaluate(`probe.${name}(...${JSON.stringify(args)})`),
+      close,
+    };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
