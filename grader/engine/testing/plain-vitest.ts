@@ -20,15 +20,19 @@ interface VitestReport {
 
 /**
  * Runs the exercises' hidden suites under plain vitest against a directory of submissions. Returns
- * the results by exercise id.
+ * the results by exercise id. `seeds` has the seeds of the suites that shouldn't use the default.
  */
 export async function runPlainVitest(
   submissions: string,
   ids: readonly string[],
+  seeds: Readonly<Record<string, number>> = {},
 ): Promise<Map<string, Verdicts>> {
   const folder = mkdtempSync(join(tmpdir(), 'course-vitest-'));
   const output = join(folder, 'report.json');
-  await runVitest(submissions, ids, output);
+  await runVitest(ids, output, {
+    COURSE_SUBMISSION: submissions,
+    COURSE_SEEDS: JSON.stringify(seeds),
+  });
   const report = JSON.parse(readFileSync(output, 'utf8')) as VitestReport;
   rmSync(folder, { recursive: true });
   return new Map(
@@ -46,11 +50,15 @@ export async function runPlainVitest(
  * Ignores vitest's exit code, which is nonzero when tests fail. Only a missing report is an error
  * here.
  */
-function runVitest(submissions: string, ids: readonly string[], output: string): Promise<void> {
+function runVitest(
+  ids: readonly string[],
+  output: string,
+  variables: NodeJS.ProcessEnv,
+): Promise<void> {
   const vitest = join(courseRoot, 'node_modules/vitest/vitest.mjs');
   const suites = ids.map((id) => `answer-keys/${id}/`);
   const args = ['run', '--config', 'vitest.suites.config.ts', '--reporter=json', ...suites];
-  const env = { ...process.env, COURSE_SUBMISSION: submissions, VITEST: undefined };
+  const env = { ...process.env, ...variables, VITEST: undefined };
   return new Promise((resolve) => {
     const options = { cwd: courseRoot, env, maxBuffer: 64 * 1024 * 1024 };
     execFile(process.execPath, [vitest, ...args, `--outputFile=${output}`], options, () =>
