@@ -1,4 +1,5 @@
 import { etcdArguments } from './arguments/etcd-arguments.ts';
+import { bindMethods } from './bind-methods.ts';
 import type {
   CompactionResponse,
   DeleteRangeOptions,
@@ -28,6 +29,7 @@ export class EtcdServer implements KeyValueStore {
   readonly #parts: EtcdParts;
 
   constructor(parts: EtcdParts) {
+    bindMethods(this, EtcdServer);
     this.#parts = parts;
   }
 

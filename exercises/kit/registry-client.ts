@@ -1,5 +1,6 @@
 import { ApiError, conflict, invalid, methodNotSupported } from './api-error.ts';
 import { apiResources, type ResourceName, type ResourceTypes } from './api-resources.ts';
+import { bindMethods } from './bind-methods.ts';
 import type { Client, Patch, StoredResource } from './client.ts';
 import type { Clock } from './clock.ts';
 import type { DeleteOptions, KubernetesList, Pod, Stored, Unstructured } from './kubernetes.ts';
@@ -23,6 +24,7 @@ export class RegistryClient implements Client {
   readonly #parts: RegistryClientParts;
 
   constructor(parts: RegistryClientParts) {
+    bindMethods(this, RegistryClient);
     this.#parts = parts;
   }
 

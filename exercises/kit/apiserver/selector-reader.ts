@@ -1,3 +1,4 @@
+import { bindMethods } from '../bind-methods.ts';
 import { compareBytes } from '../bytes.ts';
 import { type SelectorRequirement, SelectorSyntaxError } from '../labels.ts';
 import { requirementProblem } from './selector-problems.ts';
@@ -13,6 +14,7 @@ export class SelectorReader {
   #position = 0;
 
   constructor(text: string) {
+    bindMethods(this, SelectorReader);
     this.#text = text;
     this.#tokens = text.match(/==|!=|[=!<>(),]|[^=!<>(), \t\r\n]+/g) ?? [];
   }

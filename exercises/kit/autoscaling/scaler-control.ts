@@ -1,4 +1,5 @@
 import { ApiError } from '../api-error.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Client } from '../client.ts';
 import type { Clock } from '../clock.ts';
 import type { EventRecorder } from '../controller/event-recorder.ts';
@@ -68,6 +69,7 @@ export class ScalerControl {
   readonly #parts: ScalerControlParts;
 
   constructor(parts: ScalerControlParts) {
+    bindMethods(this, ScalerControl);
     this.#parts = parts;
   }
 

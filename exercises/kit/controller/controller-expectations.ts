@@ -1,4 +1,5 @@
 import { expectationsArguments } from '../arguments/controller-arguments.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Clock } from '../clock.ts';
 import type { Expectations } from './expectations.ts';
 
@@ -19,6 +20,7 @@ export class ControllerExpectations implements Expectations {
   readonly #expected = new Map<string, Expected>();
 
   constructor(clock: Clock) {
+    bindMethods(this, ControllerExpectations);
     this.#clock = clock;
   }
 

@@ -1,4 +1,5 @@
 import { queueArguments } from '../arguments/controller-arguments.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Clock } from '../clock.ts';
 import type { WorkQueue } from './work-queue.ts';
 
@@ -23,6 +24,7 @@ export class DelayingQueue implements WorkQueue {
 
   /** `backoffMs` returns a key's delay, given the number of times it has already been rate limited. */
   constructor(clock: Clock, queue: PlainQueue, backoffMs: (requeues: number) => number) {
+    bindMethods(this, DelayingQueue);
     this.#clock = clock;
     this.#queue = queue;
     this.#backoffMs = backoffMs;

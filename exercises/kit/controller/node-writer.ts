@@ -1,4 +1,5 @@
 import { ApiError } from '../api-error.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Client } from '../client.ts';
 import type { Clock } from '../clock.ts';
 import { deepEqual } from '../equality.ts';
@@ -21,6 +22,7 @@ export class NodeWriter {
   readonly #parts: NodeWriterParts;
 
   constructor(parts: NodeWriterParts) {
+    bindMethods(this, NodeWriter);
     this.#parts = parts;
   }
 

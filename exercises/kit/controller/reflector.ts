@@ -1,4 +1,5 @@
 import { ApiError } from '../api-error.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Clock } from '../clock.ts';
 import type { KubernetesObject, Stored } from '../kubernetes.ts';
 import type {
@@ -56,6 +57,7 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
   #resyncedAt = 0;
 
   constructor(listWatcher: ListWatcher<T>, options: InformerOptions, store: ReflectorStore<T>) {
+    bindMethods(this, Reflector);
     this.#listWatcher = listWatcher;
     this.#options = options;
     this.#store = store;

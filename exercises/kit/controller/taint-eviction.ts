@@ -1,4 +1,5 @@
 import { ApiError } from '../api-error.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Client } from '../client.ts';
 import type { Clock } from '../clock.ts';
 import type { Node, Pod, Stored } from '../kubernetes.ts';
@@ -28,6 +29,7 @@ export class TaintEvictionController implements Controller {
   readonly #evictions = new Map<string, { readonly uid: string; readonly at: number }>();
 
   constructor(parts: TaintEvictionParts) {
+    bindMethods(this, TaintEvictionController);
     this.#parts = parts;
     const { nodes, pods, queue } = parts;
     const addPodsOf = (node: Stored<Node>) => {

@@ -1,5 +1,6 @@
 import { groupOf } from '../api-group.ts';
 import { type ApiResource, apiResources, type ResourceName } from '../api-resources.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Client } from '../client.ts';
 import type { Informer } from '../controller/informer.ts';
 import type { WorkQueue } from '../controller/work-queue.ts';
@@ -48,6 +49,7 @@ export class ClusterObjects {
   #changes: ObjectChange[] = [];
 
   constructor({ client, queue, informers, defined }: ClusterObjectsParts) {
+    bindMethods(this, ClusterObjects);
     this.#client = client;
     this.#queue = queue;
     for (const [resource, informer] of Object.entries(informers) as [ResourceName, Informer][])

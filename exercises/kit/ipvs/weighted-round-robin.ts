@@ -1,3 +1,5 @@
+import { bindMethods } from '../bind-methods.ts';
+
 /** A server with an integer weight. 0 means no new connections. */
 export interface WeightedServer {
   readonly address: string;
@@ -13,6 +15,10 @@ export class WeightedRoundRobin {
   #lastIndex = -1;
   /** The minimum weight that a server currently needs. It drops with each pass over the list. */
   #minWeight = 0;
+
+  constructor() {
+    bindMethods(this, WeightedRoundRobin);
+  }
 
   /** Returns the next server, or undefined if none accepts new connections. */
   choose(servers: readonly WeightedServer[]): string | undefined {

@@ -1,4 +1,5 @@
 import { ApiError } from '../api-error.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Client } from '../client.ts';
 import type { Clock } from '../clock.ts';
 import type { EventRecorder } from '../controller/event-recorder.ts';
@@ -29,6 +30,7 @@ export class JobControl {
   readonly #deps: JobControlDeps;
 
   constructor(deps: JobControlDeps) {
+    bindMethods(this, JobControl);
     this.#deps = deps;
   }
 

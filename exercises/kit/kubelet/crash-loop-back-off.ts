@@ -1,3 +1,4 @@
+import { bindMethods } from '../bind-methods.ts';
 import type { Container, Pod } from '../kubernetes.ts';
 import { hashContainer } from './container-hash.ts';
 import type { RuntimePodStatus } from './runtime.ts';
@@ -15,6 +16,10 @@ const healthyAfterMs = 600_000;
 export class CrashLoopBackOff {
   /** When each container was last allowed to restart, and how long it must wait after its next exit. */
   readonly #restarts = new Map<string, { readonly at: number; readonly wait: number }>();
+
+  constructor() {
+    bindMethods(this, CrashLoopBackOff);
+  }
 
   /**
    * Asks to start a container listed in `start`. `now` is in milliseconds since 1970.

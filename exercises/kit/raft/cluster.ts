@@ -1,3 +1,4 @@
+import { bindMethods } from '../bind-methods.ts';
 import type { Random } from '../random.ts';
 import type { Message } from './message.ts';
 import { Network } from './network.ts';
@@ -32,6 +33,7 @@ export class Cluster<Node extends ClusterNode> {
     private readonly startNode: StartNode<Node>,
     readonly trace = new Trace(),
   ) {
+    bindMethods(this, Cluster);
     this.network = new Network(random, this.trace);
     for (const id of ids) this.#running.set(id, startNode(id));
   }

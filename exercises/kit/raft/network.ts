@@ -1,3 +1,4 @@
+import { bindMethods } from '../bind-methods.ts';
 import type { Random } from '../random.ts';
 import type { Message } from './message.ts';
 import type { Trace } from './trace.ts';
@@ -40,7 +41,9 @@ export class Network {
   constructor(
     private readonly random: Random,
     private readonly trace: Trace,
-  ) {}
+  ) {
+    bindMethods(this, Network);
+  }
 
   /** The messages in flight, oldest first. */
   get flights(): readonly Flight[] {

@@ -1,3 +1,4 @@
+import { bindMethods } from '../bind-methods.ts';
 import type { SavedLog } from './halves.ts';
 import type { Entry } from './message.ts';
 
@@ -13,6 +14,7 @@ export class RaftLog {
 
   /** Creates an empty log, or restores one from `saved` after a restart. */
   constructor(saved: SavedLog = { entries: [], commit: 0, applied: 0 }) {
+    bindMethods(this, RaftLog);
     this.#entries = [...saved.entries];
     this.#commit = saved.commit;
     this.#applied = saved.applied;

@@ -1,3 +1,4 @@
+import { bindMethods } from '../bind-methods.ts';
 import type { ElectionHalf, RaftRole, ReplicationHalf } from './halves.ts';
 import type { Entry, Message } from './message.ts';
 
@@ -25,7 +26,9 @@ export class RaftNode {
   constructor(
     private readonly election: ElectionHalf,
     private readonly replication: ReplicationHalf,
-  ) {}
+  ) {
+    bindMethods(this, RaftNode);
+  }
 
   get role(): RaftRole {
     return this.election.role;

@@ -1,3 +1,4 @@
+import { bindMethods } from '../bind-methods.ts';
 import type { RaftRole } from './halves.ts';
 import type { Entry, Message } from './message.ts';
 
@@ -51,6 +52,10 @@ export class Safety {
   readonly #entries = new Map<string, { entry: Entry; previousTerm: number }>();
   readonly #committed = new Map<number, { entry: Entry; term: number }>();
   readonly #applied = new Map<number, { entry: Entry; by: number }>();
+
+  constructor() {
+    bindMethods(this, Safety);
+  }
 
   /** Checks a sent message, which reveals leaders and votes. */
   sent(message: Message): void {

@@ -1,3 +1,4 @@
+import { bindMethods } from '../bind-methods.ts';
 import { formatNodeList, nameOf, sentenceOf } from './describe-message.ts';
 import type { Message } from './message.ts';
 
@@ -19,6 +20,10 @@ export class Trace {
   /** The current tick. */
   tick = 0;
   readonly #events: TracedEvent[] = [];
+
+  constructor() {
+    bindMethods(this, Trace);
+  }
 
   get events(): readonly TracedEvent[] {
     return this.#events;
@@ -43,6 +48,11 @@ export class Trace {
 
 /** A trace that records nothing, for clusters that run for days. */
 export class BlankTrace extends Trace {
+  constructor() {
+    super();
+    bindMethods(this, BlankTrace);
+  }
+
   override note(): void {}
 }
 

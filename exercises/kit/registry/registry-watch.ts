@@ -1,6 +1,7 @@
 import { expired } from '../api-error.ts';
 import type { ApiResource } from '../api-resources.ts';
 import { anyObject, callable, fields, listOf, numeric, signature } from '../arguments/shape.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { KeyValueEvent, KeyValueStore } from '../etcd.ts';
 import type { Unstructured } from '../kubernetes.ts';
 import type { Watch, WatchEvent } from '../list-watch.ts';
@@ -47,6 +48,7 @@ export class RegistryWatch implements Watch<Unstructured> {
   #hasEnded = false;
 
   constructor(parts: RegistryWatchParts) {
+    bindMethods(this, RegistryWatch);
     checkParts(parts);
     this.#options = parts;
     this.#initialEvents = parts.first;

@@ -1,4 +1,5 @@
 import { ApiError } from '../api-error.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Client } from '../client.ts';
 import type { Clock } from '../clock.ts';
 import type { EventRecorder } from '../controller/event-recorder.ts';
@@ -30,6 +31,7 @@ export class PodControl {
   readonly #deps: PodControlDeps;
 
   constructor(deps: PodControlDeps) {
+    bindMethods(this, PodControl);
     this.#deps = deps;
   }
 

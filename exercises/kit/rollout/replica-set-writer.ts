@@ -1,4 +1,5 @@
 import { ApiError } from '../api-error.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Client } from '../client.ts';
 import type { EventRecorder } from '../controller/event-recorder.ts';
 import { deepEqual } from '../equality.ts';
@@ -19,6 +20,7 @@ export class ReplicaSetWriter {
   readonly #options: ReplicaSetWriterOptions;
 
   constructor(options: ReplicaSetWriterOptions) {
+    bindMethods(this, ReplicaSetWriter);
     this.#options = options;
   }
 

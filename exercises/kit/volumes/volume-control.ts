@@ -1,4 +1,5 @@
 import { ApiError } from '../api-error.ts';
+import { bindMethods } from '../bind-methods.ts';
 import type { Client } from '../client.ts';
 import type { EventRecorder } from '../controller/event-recorder.ts';
 import type {
@@ -38,6 +39,7 @@ export class VolumeControl {
   readonly #deps: VolumeControlDeps;
 
   constructor(deps: VolumeControlDeps) {
+    bindMethods(this, VolumeControl);
     this.#deps = deps;
   }
 
