@@ -112,7 +112,8 @@ export class ControllerRunner implements Component {
       events: eventsOf(name),
       informer: <R extends ResourceName>(resource: R) => {
         const informer = caches.of(resource);
-        this.#informers.push(informer);
+        // These go back to the informer's own file, where its methods wouldn't be bound.
+        this.#informers.push({ hasSynced: () => informer.hasSynced() });
         resources.push(resource);
         return informer;
       },

@@ -61,6 +61,8 @@ export interface LiveType {
   readonly kind: 'live';
   readonly members: DeclaredExports;
   readonly item?: DeclaredType;
+  /** True for an object that the course provides to the learner's file, such as a clock. */
+  readonly isProvided?: boolean;
 }
 
 /** Whether a value is going `out` of the learner's code or `in` to it. */

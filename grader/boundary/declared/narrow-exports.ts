@@ -22,10 +22,13 @@ import {
   mapItems,
   mapList,
 } from './plain-values.ts';
+import { wrapProvidedObject } from './provided-object.ts';
 
 const { apply, construct, get, ownKeys, set } = Reflect;
 const { assign, create, getPrototypeOf, hasOwn, is, isExtensible } = Object;
 const { isArray } = Array;
+
+type Method = () => unknown;
 
 /**
  * Wraps a learner file's exports so that each value of a course type leaves the file as an object
@@ -123,17 +126,20 @@ class Narrower {
     if (!this.proxies.has(type)) this.proxies.set(type, new WeakMap());
     const cache = this.proxies.get(type)!;
     if (cache.has(value)) return cache.get(value)!;
-    const proxy =
-      type.kind === 'live'
-        ? this.wrapObject(value, type, direction)
-        : this.wrapFunction(value as () => unknown, type, direction);
+    const proxy = this.wrap(value, type, direction);
     cache.set(value, proxy);
     this.originals[direction].set(proxy, value);
     if (isRemoteProxy(value)) registerProxy(proxy, getProxyShape(value));
     return proxy;
   }
 
-  private wrapFunction(target: () => unknown, type: FunctionType, direction: Direction): object {
+  private wrap(value: object, type: FunctionType | LiveType, direction: Direction): object {
+    if (type.kind === 'function') return this.wrapFunction(value as Method, type, direction);
+    if (!type.isProvided) return this.wrapObject(value, type, direction);
+    return wrapProvidedObject(value, type, this.convert.bind(this));
+  }
+
+  private wrapFunction(target: Method, type: FunctionType, direction: Direction): object {
     const convertArgs = (args: unknown[]) =>
       mapList(args, (arg, i) => this.convert(arg, type.parameters[i] ?? null, opposite[direction]));
     const unwrapThis = (self: object) =>

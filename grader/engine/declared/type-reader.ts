@@ -12,7 +12,14 @@ import {
 const kubernetesFiles = /\/kubernetes-types\/|\/kit[\w-]*\/kubernetes(\.d)?\.ts$/;
 /** The methods in these kit files send requests to the apiserver or etcd. */
 const requestFiles = /\/kit[\w-]*\/(client|etcd|lease|list-watch|registry)(\.d)?\.ts$/;
+const stubFiles = /\/stub\.ts$/;
 const standardLibraryFiles = /\/lib\.[\w.]+\.d\.ts$/;
+
+/**
+ * Learners implement these interfaces, and the informer exercise tests that their methods are
+ * called with the right `this`.
+ */
+const unboundInterfaces = new Set<string | undefined>(['Controller', 'ResourceEventHandler']);
 
 const collections = new Map<string | undefined, CollectionType['kind']>([
   ['Array', 'list'],
@@ -27,7 +34,8 @@ const collections = new Map<string | undefined, CollectionType['kind']>([
 /**
  * Converts the compiler's types for an exercise's stub to DeclaredTypes, a runtime description that
  * is used to narrow the learner's results: to strip the fields that the stub doesn't declare. A
- * type with nothing to narrow becomes null, so it costs nothing at run time.
+ * type with nothing to narrow becomes null, so it costs nothing at run time. The exception is
+ * an object with methods that enters the file, because its methods have to be bound.
  *
  * The direction is `out` for values that leave the learner's file and `in` for those that enter it.
  * It flips for a function's parameters. A `live` object has methods, so it's proxied, not copied.
@@ -94,7 +102,7 @@ export class TypeReader {
         index.valueType,
         direction,
       );
-    return this.readObject(this.checker.getPropertiesOfType(type), direction);
+    return this.readObject(type, direction);
   }
 
   /** A union isn't narrowed unless all its object members can be. */
@@ -126,7 +134,8 @@ export class TypeReader {
     return kind === 'list' || kind === 'record' ? { kind, item } : null;
   }
 
-  private readObject(properties: readonly ts.Symbol[], direction: Direction): DeclaredType {
+  private readObject(type: ts.Type, direction: Direction): DeclaredType {
+    const properties = this.checker.getPropertiesOfType(type);
     const symbols = properties.filter(({ name }) => !/^(#|__[#@])/.test(name));
     const isForeign = (symbol: ts.Symbol) =>
       isDeclaredIn(symbol, kubernetesFiles) || isDeclaredIn(symbol, standardLibraryFiles);
@@ -136,8 +145,10 @@ export class TypeReader {
     // The keys of a type like `Record<'a' | 'b', Value>` have no declarations.
     if (symbols.every(({ declarations }) => declarations.length === 0))
       return types[0] ? { kind: 'record', item: types[0] } : null;
-    if (symbols.some((symbol) => this.isFunction(symbol)) || types.some(isLive))
-      return types.some(Boolean) ? { kind: 'live', members } : null;
+    const hasMethods = symbols.some((symbol) => this.isFunction(symbol)) || types.some(isLive);
+    if (hasMethods && direction === 'in' && !this.isLearnersOwn(type))
+      return { kind: 'live', members, isProvided: true };
+    if (hasMethods) return types.some(Boolean) ? { kind: 'live', members } : null;
     const id = Object.keys(members).sort().join();
     this.seenIds[direction].add(id);
     const goesBothWays = this.bothWays.has(id);
@@ -145,6 +156,12 @@ export class TypeReader {
     const fields = symbols.map((each) => [each.name, this.readField(each, members[each.name]!)]);
     const isRequest = this.isForRequests;
     return { kind: 'data', id, fields: Object.fromEntries(fields), goesBothWays, isRequest };
+  }
+
+  private isLearnersOwn(type: ts.Type): boolean {
+    const symbol = type.getSymbol();
+    const isClass = symbol && (symbol.flags & this.compiler.SymbolFlags.Class) !== 0;
+    return isClass ? isDeclaredIn(symbol, stubFiles) : unboundInterfaces.has(symbol?.name);
   }
 
   private readField(symbol: ts.Symbol, type: DeclaredType): Field {
