@@ -1,6 +1,7 @@
 import { expandLastBatch, expandSteps } from './expand-batches.ts';
 import type { FailureFocus, LoggedCall } from './logged-call.ts';
 import { omitCorrectCalls, omitEarlierCallbacks, omitMiddleCalls } from './omit-calls.ts';
+import { ignoreSharedObjects } from './shared-objects.ts';
 import type { Wire } from './wire.ts';
 
 /** Options for formatting one logged call. */
@@ -63,7 +64,8 @@ export class CallLog {
     const threwError = ({ by, outcome }: LoggedCall) => {
       if (by !== 'learner' && by !== 'answer') return false;
       const result = outcome?.();
-      const thrown = result && 'threw' in result ? (result.threw as Wire[]) : [];
+      const thrown =
+        result && 'threw' in result ? (ignoreSharedObjects(result.threw) as Wire[]) : [];
       return thrown[errorNameIndex] === name && thrown[errorNameIndex + 1] === message;
     };
     return this.calls.findLast(threwError)?.label;

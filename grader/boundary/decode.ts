@@ -3,8 +3,10 @@
 // hostile, so its shape and size are checked throughout.
 import { decodeBytes } from './bytes.ts';
 import { isPlainData } from './plain-data.ts';
+import { findSharedObjects, ignoreSharedObjects } from './shared-objects.ts';
 import {
   escapedTagMarker,
+  getTag,
   type Reference,
   Tag,
   tagMarker,
@@ -23,8 +25,14 @@ export interface DecodeHooks {
    * Returns the local object that was registered under `id`. Throws WireError for an unknown id.
    */
   getLocal(requireId: number): unknown;
-  /** Creates an error with the given name, message and properties. */
-  createError(name: string, message: string, stack: string, data: Record<string, unknown>): unknown;
+  /** Creates an error with the given name, message, properties and class. */
+  createError(
+    name: string,
+    message: string,
+    stack: string,
+    data: Record<string, unknown>,
+    className: string,
+  ): unknown;
   /** Returns false for a property that must never hold a function on this side. */
   mayBeCallable(key: string): boolean;
 }
@@ -44,12 +52,16 @@ export class Opaque {
 export function decode(wire: Wire, hooks: DecodeHooks, text?: string): unknown {
   if (text && text.length < shortTextLength && !text.includes(escapedTagMarker))
     return requireValue(wire);
+  if (getTag(wire) === Tag.shared) {
+    const decoder = new Decoder(hooks, findSharedObjects(wire as Wire[]));
+    return decoder.decodeValue(ignoreSharedObjects(wire), 0);
+  }
   return isPlainData(wire) ? wire : decodeAll(wire, hooks);
 }
 
-/** Like `decode`, but without the fast paths. */
+/** Like `decode`, but without the fast paths, and an object that appears twice becomes two. */
 export function decodeAll(wire: Wire, hooks: DecodeHooks): unknown {
-  return new Decoder(hooks).decodeValue(wire, 0);
+  return new Decoder(hooks).decodeValue(ignoreSharedObjects(wire), 0);
 }
 
 /** JSON shorter than this can't exceed the limits on depth or size. */
@@ -60,16 +72,30 @@ const { isArray } = Array;
 
 class Decoder {
   private nodes = 0;
-  constructor(private readonly hooks: DecodeHooks) {}
+  private decoded: WeakMap<object, unknown> | undefined;
+
+  /** `originals` maps each occurrence of a repeated object to the first one. */
+  constructor(
+    private readonly hooks: DecodeHooks,
+    private readonly originals?: WeakMap<object, object>,
+  ) {}
 
   decodeValue(wire: Wire | undefined, depth: number): unknown {
     if (++this.nodes > wireLimits.nodes || depth > wireLimits.depth)
       throw new WireError('the value is too large');
     if (typeof wire !== 'object' || wire === null) return requireValue(wire);
-    if (!isArray(wire)) return this.decodeFields(wire, depth + 1);
-    return wire[0] === tagMarker
-      ? this.decodeTagged(wire, depth + 1)
-      : this.decodeArray(wire, depth + 1);
+    // A repeat is decoded too, because it counts toward the limits.
+    const value = this.decodeContainer(wire, depth + 1);
+    const original = this.originals?.get(wire);
+    if (!original) return value;
+    this.decoded ??= new WeakMap();
+    if (!this.decoded.has(original)) this.decoded.set(original, value);
+    return this.decoded.get(original);
+  }
+
+  private decodeContainer(wire: Wire & object, depth: number): unknown {
+    if (!isArray(wire)) return this.decodeFields(wire, depth);
+    return wire[0] === tagMarker ? this.decodeTagged(wire, depth) : this.decodeArray(wire, depth);
   }
 
   private decodeFields(wire: { [key: string]: Wire }, depth: number): Record<string, unknown> {
@@ -141,13 +167,17 @@ class Decoder {
     return time;
   }
 
-  private decodeError([, , name, message, stack, data]: Wire[], depth: number): unknown {
+  private decodeError(
+    [, , name, message, stack, data, className = 'Error']: Wire[],
+    depth: number,
+  ): unknown {
     const fields = this.decodeFields(requireObject(data), depth);
     return this.hooks.createError(
       requireString(name),
       requireString(message),
       requireString(stack),
       fields,
+      requireString(className),
     );
   }
 

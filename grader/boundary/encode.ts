@@ -3,9 +3,11 @@
 // instances stay on this side and are sent as an id. Other objects with methods send a copy of
 // their data plus an id, through which the receiver calls the methods.
 import { encodeBytes } from './bytes.ts';
+import { getErrorClassName } from './errors.ts';
 import { mayBeCallable } from './may-be-callable.ts';
 import { isPlainData } from './plain-data.ts';
 import { getProxyShape, getShape, isRemoteProxy, type Shape } from './shape.ts';
+import { markSharedObjects } from './shared-objects.ts';
 import {
   type Reference,
   Tag,
@@ -41,11 +43,13 @@ const arrayPrototype = Array.prototype;
  * circular.
  */
 export function encode(value: unknown, hooks: EncodeHooks): Wire {
-  return isPlainData(value) ? (value as Wire) : new Encoder(hooks).encodeValue(value, 0);
+  const wire = isPlainData(value) ? (value as Wire) : new Encoder(hooks).encodeValue(value, 0);
+  return markSharedObjects(wire);
 }
 
 class Encoder {
   private nodes = 0;
+  private encoded: WeakMap<object, Wire> | undefined;
   constructor(private readonly hooks: EncodeHooks) {}
 
   encodeValue(value: unknown, depth: number): Wire {
@@ -60,7 +64,7 @@ class Encoder {
           ? value
           : encodeSpecialNumber(value);
       case 'object':
-        return value === null ? null : this.encodeObject(value, depth + 1);
+        return value === null ? null : this.encodeShared(value, depth + 1);
       case 'undefined':
         return tagged(Tag.undefined);
       case 'bigint':
@@ -70,6 +74,19 @@ class Encoder {
       default:
         return this.encodeReference(value as object, 'function');
     }
+  }
+
+  /**
+   * Returns the same wire form for every occurrence of an object. Each is still visited, because it
+   * counts toward the limits.
+   */
+  private encodeShared(value: object, depth: number): Wire {
+    const wire = this.encodeObject(value, depth);
+    if (wire === value || depth === 1) return wire;
+    this.encoded ??= new WeakMap();
+    const earlier = this.encoded.get(value);
+    if (!earlier) this.encoded.set(value, wire);
+    return earlier ?? wire;
   }
 
   private encodeObject(value: object, depth: number): Wire {
@@ -175,6 +192,7 @@ class Encoder {
       truncateText(message),
       truncateText(stack),
       this.encodeFields(error, depth),
+      getErrorClassName(error),
     );
   }
 

@@ -2,19 +2,33 @@ import * as kit from 'course/kit';
 
 /**
  * Rebuilds an error that was sent between the grader and the learner's sandbox, in either
- * direction, with its name, message and own properties. If JavaScript or `course/kit` has an error
- * class of that name, the error gets that class. The remote stack is dropped: it means nothing here
- * and must not be mistaken for a local one.
+ * direction, with its name, message and own properties. `className` comes from
+ * `getErrorClassName`. The remote stack is dropped: it means nothing here and
+ * must not be mistaken for a local one.
  */
-export function rebuildError(name: string, message: string, data: Record<string, unknown>): Error {
+export function rebuildError(
+  name: string,
+  message: string,
+  data: Record<string, unknown>,
+  className: string,
+): Error {
   const error = createStacklessError(message);
-  const prototype = kitErrors.get(name) ?? builtInErrors.find((each) => each.name === name);
+  const prototype = errorPrototypes.get(className);
   if (prototype) Object.setPrototypeOf(error, prototype);
   define(error, 'stack', `${name}: ${message}`, false);
   for (const [key, value] of Object.entries(data))
     if (shouldCopyField(key, value)) define(error, key, value, true);
   if (error.name !== name) define(error, 'name', name, false);
   return error;
+}
+
+/**
+ * Returns the name of the kit or built-in class that an error is an instance of. The error's own
+ * `name` doesn't say, because a subclass can change it and any error can claim it.
+ */
+export function getErrorClassName(error: object): string {
+  const prototype = Object.getPrototypeOf(error);
+  return prototype ? (errorClassNames.get(prototype) ?? getErrorClassName(prototype)) : 'Error';
 }
 
 /** Returns whether `course/kit` exports an error class with this name. */
@@ -33,9 +47,9 @@ function createStacklessError(message: string): Error {
   }
 }
 
-/** Prototypes of JavaScript's own error classes. */
+/** Prototypes of JavaScript's own error classes, with their names. */
 const builtInErrors = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError].map(
-  (type) => type.prototype,
+  (type) => [type.name, type.prototype] as const,
 );
 
 /** Prototypes of the error classes that `course/kit` exports, by name. */
@@ -47,6 +61,9 @@ const kitErrors = new Map(
     )
     .map((item) => [item.name, item.prototype as Error]),
 );
+
+const errorPrototypes = new Map([...builtInErrors, ...kitErrors]);
+const errorClassNames = new Map([...errorPrototypes].map(([name, prototype]) => [prototype, name]));
 
 /**
  * Returns whether to copy a property. `name` and `message` must be strings, whatever the sender put

@@ -8,6 +8,7 @@
 import type { CallFormatOptions } from './call-log.ts';
 import { type DecodeHooks, decodeAll, Opaque } from './decode.ts';
 import type { LoggedCall } from './logged-call.ts';
+import { ignoreSharedObjects } from './shared-objects.ts';
 import { getTag, type Reference, Tag, type Wire } from './wire.ts';
 
 /** Looks up the display names of objects by id, for the learner's side and the suite's side. */
@@ -69,7 +70,7 @@ export function formatLoggedCall(
     layOut,
   }: Partial<CallFormatOptions> & { layOut?: CallLayout | undefined } = {},
 ): string {
-  const args = readArgs && listItems(readArgs());
+  const args = readArgs && listItems(ignoreSharedObjects(readArgs()));
   const outcome = readOutcome?.();
   // Split the budget between the result and the arguments that are encoded as arrays.
   const largeValueCount = (args ?? []).filter((item) => Array.isArray(item)).length + 1;

@@ -26,6 +26,7 @@ import type {
 } from './protocol.ts';
 import type { BatchLabels, Sender } from './remote.ts';
 import { createInstanceProxy, formatInstanceLabel } from './remote-instance.ts';
+import { ignoreSharedObjects } from './shared-objects.ts';
 import { Side } from './side.ts';
 import { countExecutedSteps, createStepCalls, getLazyArguments } from './step-calls.ts';
 import { type CallbackSession, SuiteCallbacks } from './suite-callbacks.ts';
@@ -392,7 +393,7 @@ function formatMemberLabel(owner: string | undefined, member: string): string {
 
 /** Names an object with methods after the call that returned it: `store.write().put("a", "1")`. */
 function labelResult(labels: Map<number, string>, label: string, outcome: Outcome): void {
-  const value = 'value' in outcome ? outcome.value : null;
+  const value = 'value' in outcome ? ignoreSharedObjects(outcome.value) : null;
   if (getTag(value) !== Tag.object) return;
   const [, , id] = value as Wire[];
   if (typeof id === 'number' && !labels.has(id))

@@ -132,8 +132,14 @@ export class Side implements EncodeHooks, DecodeHooks {
     return data;
   }
 
-  createError(name: string, message: string, stack: string, data: Record<string, unknown>): Error {
-    const error = rebuildError(name, message, data);
+  createError(
+    name: string,
+    message: string,
+    stack: string,
+    data: Record<string, unknown>,
+    className: string,
+  ): Error {
+    const error = rebuildError(name, message, data, className);
     this.options.onError?.(error, stack);
     return error;
   }

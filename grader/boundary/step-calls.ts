@@ -1,5 +1,6 @@
 import type { LoggedCall } from './logged-call.ts';
 import type { Batch, Outcome, Step } from './protocol.ts';
+import { ignoreSharedObjects } from './shared-objects.ts';
 import type { Wire } from './wire.ts';
 
 const { parse } = JSON;
@@ -42,6 +43,10 @@ export function getLazyArguments(step: Step, read: () => Step): LoggedCall['args
   if (step.op === 'read') return null;
   return () => {
     const sent = read();
-    return 'value' in sent ? [sent.value] : 'args' in sent ? (sent.args as Wire) : [];
+    return 'value' in sent
+      ? [ignoreSharedObjects(sent.value)]
+      : 'args' in sent
+        ? (sent.args as Wire)
+        : [];
   };
 }

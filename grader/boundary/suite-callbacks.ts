@@ -2,6 +2,7 @@ import type { QueryHost } from './channel.ts';
 import { SandboxLostError } from './loss-errors.ts';
 import type { ModuleResponse, Outcome } from './protocol.ts';
 import { isQuiet } from './quiet.ts';
+import { ignoreSharedObjects } from './shared-objects.ts';
 import type { Side } from './side.ts';
 import { getTag, Tag, tagged, type Wire, WireError } from './wire.ts';
 
@@ -94,7 +95,7 @@ export class SuiteCallbacks implements QueryHost {
    */
   private encodeError(error: unknown): Wire {
     if (isAssertionFailure(error)) return tagged(Tag.error, 'Error', 'the test has failed', '', {});
-    const wire = this.encodeValue(error);
+    const wire = ignoreSharedObjects(this.encodeValue(error));
     return getTag(wire) === Tag.error ? (wire as Wire[]).with(stackIndex, '') : wire;
   }
 }

@@ -32,6 +32,7 @@ export const Tag = {
   set: 5,
   date: 6,
   bytes: 7,
+  /** Name, message, stack, own properties, and the name of its kit or built-in class. */
   error: 8,
   /**
    * A function or instance that stays with the sender: id, kind, name, method names, getter names.
@@ -43,6 +44,11 @@ export const Tag = {
   object: 11,
   /** A description of a value that can't cross, such as a promise or a symbol. */
   opaque: 12,
+  /**
+   * A whole value in which an object appears more than once: the value, and a flat list with the
+   * positions of each repeat and its original.
+   */
+  shared: 13,
 } as const;
 
 /** Limits for one frame. Anything larger is rejected before it's read or decoded. */

@@ -143,6 +143,7 @@ export function copyBack(
   const remoteTarget = getRemoteHandle(target);
   if (remoteTarget) return callWithCopies(remoteTarget, method, args);
   // Functions can't be cloned, and have no data to modify.
-  const copies = args.map((arg) => (typeof arg === 'function' ? arg : structuredClone(arg)));
+  const data = structuredClone(args.map((arg) => (typeof arg === 'function' ? null : arg)));
+  const copies = args.map((arg, i) => (typeof arg === 'function' ? arg : data[i]));
   return { value: invoke(target, method, copies), args: copies };
 }
