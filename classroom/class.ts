@@ -2,7 +2,6 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import type { SandboxPolicy } from '../grader/index.ts';
-import { courseVersion } from '../grader/index.ts';
 import { type AddWorkOptions, addWork } from './adjustments/add-work.ts';
 import { type ChooseAttemptOptions, chooseAttempt } from './adjustments/choose-attempt.ts';
 import { commentLine, type LineCommentOptions } from './adjustments/comment-line.ts';
@@ -31,11 +30,13 @@ import type { ExportResult } from './export/export-result.ts';
 import type { ExportFormat } from './export/formats.ts';
 import { serializeKnownNames } from './export/lms-table/known-names.ts';
 import { type GradeChange, listChangedJobs, listGradeChanges } from './gradebook/changes.ts';
-import type { JobInputs } from './gradebook/describe-job-change.ts';
+import type { GradedJob } from './gradebook/describe-job-change.ts';
 import type { Gradebook } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
+import { formatShortfall, listShortfalls } from './gradebook/shortfalls.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
 import { gradeJobs } from './grading/grade-jobs.ts';
+import { graderVersion } from './grading/grader-version.ts';
 import { isOwnerAlive } from './grading/owner.ts';
 import { pollProgress } from './grading/poll-progress.ts';
 import { packTree } from './intake/pack-tree.ts';
@@ -288,6 +289,11 @@ export class CourseClass extends OpenedClass {
     return (await import('./export/export.ts')).exportClass(this, format, options);
   }
 
+  /** Lists the exercises that earn less than `hand-in` recorded, one line each. */
+  async listShortfalls(grades: Gradebook): Promise<string[]> {
+    return (await listShortfalls(this, grades)).map(formatShortfall);
+  }
+
   /** Lists the sets of identical files, one line each. */
   async listCopies(grades: Gradebook): Promise<string[]> {
     return (await findCopies(this, grades)).map(describeCopies);
@@ -322,10 +328,9 @@ export class CourseClass extends OpenedClass {
 
   private async compareWith(before: Gradebook): Promise<GradeChange[]> {
     const now = await this.gradebook();
-    const jobInputs = new Map<string, JobInputs>();
-    for (const job of listChangedJobs(before, now))
-      jobInputs.set(job, await this.store.data.getJobInputs(job));
-    return listGradeChanges(before, now, (job) => jobInputs.get(job)!);
+    const jobs = new Map<string, GradedJob>();
+    for (const job of listChangedJobs(before, now)) jobs.set(job, await this.readGradedJob(job));
+    return listGradeChanges(before, now, (job) => jobs.get(job)!);
   }
 
   /**
@@ -345,7 +350,7 @@ export class CourseClass extends OpenedClass {
    * join.
    */
   private async publishRequirements(sandbox: SandboxPolicy): Promise<void> {
-    const requirements: ClassRequirements = { course: courseVersion, sandbox };
+    const requirements: ClassRequirements = { course: graderVersion, sandbox };
     await this.store.data.setMetadata('demand', JSON.stringify(requirements));
   }
 

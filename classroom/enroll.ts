@@ -1,6 +1,5 @@
 import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
-import { courseVersion } from '../grader/index.ts';
 import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
@@ -17,6 +16,7 @@ import { saveUploadHistory } from './discovery/upload-history.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
 import { toStoredQuestions } from './gradebook/questions.ts';
+import { graderVersion } from './grading/grader-version.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
@@ -239,7 +239,7 @@ function createJob(
   suite: string,
 ): NewJob {
   const submission = matches.hashes.get(exercise.id)!;
-  const id = hashBytes([submission, exercise.id, suite, courseVersion].join('\n')).slice(0, 32);
+  const id = hashBytes([submission, exercise.id, suite, graderVersion].join('\n')).slice(0, 32);
   return { id, exercise: exercise.id, tree: contents.tree, file, suite };
 }
 

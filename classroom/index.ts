@@ -12,7 +12,13 @@ export type { GradeChange } from './gradebook/changes.ts';
 export type { Gradebook } from './gradebook/gradebook.ts';
 export type { Penalties, Penalty } from './gradebook/penalties.ts';
 export { roundPoints, scalePoints } from './gradebook/points.ts';
+export { graderVersion } from './grading/grader-version.ts';
 export { formatGoalReport, type GoalReport } from './intake/goal-report.ts';
+export {
+  formatGradingInputs,
+  parseRecordedScores,
+  type RecordedScore,
+} from './intake/recorded-scores.ts';
 export { formatSignature, handInFileName, maxSignatureLength } from './intake/signature.ts';
 export * from './lazy.ts';
 export type { ClassRun, RunRequest } from './setup/class-run.ts';

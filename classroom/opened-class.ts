@@ -1,11 +1,20 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import type { ResultRecord } from '../grader/index.ts';
-import { redactForClass, type ScorableRecord, scoreFraction } from '../grader/index.ts';
+import {
+  hashSolution,
+  openSourceTree,
+  readSources,
+  redactForClass,
+  type ScorableRecord,
+  scoreFraction,
+} from '../grader/index.ts';
+import { decodeText } from '../text/index.ts';
 import { addMarking } from './adjustments/add-marking.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
 import { getShareByTests } from './gradebook/cell.ts';
+import type { GradedJob } from './gradebook/describe-job-change.ts';
 import { parseEvidence } from './gradebook/evidence.ts';
 import { getActiveExtensions } from './gradebook/extensions.ts';
 import { computeGradebook, type Gradebook } from './gradebook/gradebook.ts';
@@ -87,7 +96,39 @@ export class OpenedClass {
   /** Returns the submitted text of the file that a job grades. */
   async readSubmittedFile(job: string): Promise<string> {
     const { root, file } = await this.locateSubmittedFile(job);
-    return readFileSync(join(root, file), 'utf8');
+    return decodeText(readFileSync(join(root, file)));
+  }
+
+  /** Returns the other files in a job's solution. */
+  async readHelpers(job: string): Promise<{ path: string; text: string }[]> {
+    const { root, file } = await this.locateSubmittedFile(job);
+    return [...readSources(root, file)].slice(1).map(([path, content]) => ({
+      path,
+      text: decodeText(content),
+    }));
+  }
+
+  /** Returns a job's solution as one text to compare, without any other exercise that it imports. */
+  async readSolutionText(job: string): Promise<string> {
+    const helpers = (await this.readHelpers(job))
+      .filter(({ path }) => !this.catalog.some(({ file }) => `/${path}`.endsWith(`/${file}`)))
+      .map(({ text }) => text);
+    return [await this.readSubmittedFile(job), ...helpers].join('\n');
+  }
+
+  /** Returns a job's result and the inputs that determined it. */
+  async readGradedJob(job: string): Promise<GradedJob> {
+    const record = await this.store.data.getRecord(job);
+    // Missing files must not prevent a report or an export.
+    const found = await this.locateSubmittedFile(job).catch(() => null);
+    const isStored = found && existsSync(join(found.root, found.file));
+    return {
+      submission: isStored ? hashSolution(openSourceTree(found.root), found.file) : null,
+      suite: await this.store.data.getSuiteHash(job),
+      seed: record?.seed,
+      version: record?.course.version ?? '',
+      record,
+    };
   }
 
   /** Returns the directory with a job's submission, and the path of the graded file within it. */

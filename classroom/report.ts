@@ -1,12 +1,14 @@
 // Gathers the data for the teacher's class page and each learner's feedback, and passes it to the
 // renderers in `pages/`. A job grades one file, so learners who submit identical files share one.
 // Its record holds the test results.
+
 import { isInProgress } from '../grader/index.ts';
 import { addToGroup } from '../platform/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
 import { type ExerciseSummary, summarizeExercise, TestTally } from './gradebook/class-summary.ts';
 import type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
 import { readReportedGoals } from './gradebook/reported-goals.ts';
+import { listShortfalls } from './gradebook/shortfalls.ts';
 import type { OpenedClass } from './opened-class.ts';
 import type { PageSources } from './page-sources.ts';
 import { renderClassPage, type SlowGrading } from './pages/class-page.ts';
@@ -36,6 +38,7 @@ export async function buildClassPage(
     notMatched: JSON.parse((await course.store.data.getMetadata('not matched')) ?? '[]'),
     notes: JSON.parse((await course.store.data.getMetadata('notes')) ?? '[]'),
     stopped: await course.listRunFailures(grades),
+    shortfalls: await listShortfalls(course, grades),
     links: new Map(
       [...names].map(([id, name]) => [id, `feedback/${encodeURIComponent(name)}.html`]),
     ),

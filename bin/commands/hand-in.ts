@@ -2,7 +2,9 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import {
   type Assignment,
+  formatGradingInputs,
   type GoalReport,
+  graderVersion,
   handInFileName,
   readAssignment,
   readAssignmentFile,
@@ -12,7 +14,9 @@ import type { Exercise } from '../../exercises/index.ts';
 import {
   courseRoot,
   courseVersion,
+  hashSolution,
   openGrader,
+  openSourceTree,
   type ResultRecord,
   readSources,
 } from '../../grader/index.ts';
@@ -62,6 +66,9 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
     );
   const path = resolveArchivePath(options.out, `${getArchiveName(assignment)}.zip`);
   const from = await resolveSubmitterName(workspace, options.from);
+  // Hash first, so that a save during the grading shows up as a change.
+  const tree = openSourceTree(workspace.dir);
+  const hashes = new Map(started.map(({ id, file }) => [id, hashSolution(tree, file)]));
   const records = await gradeAll(session, started);
   const parts: HandInPart[] = exercises
     .filter((exercise) => assignment || started.includes(exercise))
@@ -74,7 +81,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   await writeZip(path, {
     root: workspace.dir,
     files: [...new Set(files)],
-    notes: { [handInFileName]: text },
+    notes: { [handInFileName]: `${text}\n${describeInputs(records, hashes)}\n` },
     now,
   });
   printText(`${text}\n`);
@@ -89,6 +96,20 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   for (const each of [warning, describeLostPasses(session, exercises, records)])
     if (each) printText(`\n${each}\n`);
   return exitCode.success;
+}
+
+function describeInputs(
+  records: ReadonlyMap<string, ResultRecord>,
+  hashes: ReadonlyMap<string, string>,
+): string {
+  return Array.from(records, ([id, { submission, suite, seed }]) =>
+    formatGradingInputs(submission.file, {
+      submission: hashes.get(id)!,
+      suite: suite.hash,
+      seed,
+      version: graderVersion,
+    }),
+  ).join('\n');
 }
 
 /** Covers only the assigned goals, and leaves out any that this version of the course lacks. */

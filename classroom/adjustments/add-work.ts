@@ -55,6 +55,7 @@ export async function addWork(
     name,
     kind,
     goalReports,
+    recordedScores,
     contents: { tree, files },
   } = await readWork(course, work.path, storage);
   const isFolder = ['folder', 'clone', 'repository'].includes(kind);
@@ -84,6 +85,7 @@ export async function addWork(
       knownUploads,
       takenFrom,
       goalReports,
+      recordedScores,
     },
   });
   const choice = row.choice?.value

@@ -20,6 +20,6 @@ export function describeOutdatedOverrides(
     .filter((key) => typeof points.get(key) === 'number');
   if (outdated.length === 0) return [];
   return [
-    `Your manual points still count for these students, although their work or its tests have changed: ${formatNameList([...new Set(outdated)])}. To use the new result, run \`class override STUDENT EXERCISE none\`.`,
+    `Your manual points still count for these students, although their work, its tests or the course version has changed: ${formatNameList([...new Set(outdated)])}. To use the new result, run \`class override STUDENT EXERCISE none\`.`,
   ];
 }

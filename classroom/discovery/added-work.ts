@@ -47,13 +47,23 @@ function sharesWork(a: LearnerSubmissions, b: LearnerSubmissions): boolean {
 }
 
 function toAttempt(
-  { name, kind, tree, files, source, submittedMs, goalReports }: AddedWork,
+  { name, kind, tree, files, source, submittedMs, goalReports, recordedScores }: AddedWork,
   { history, catalog }: HistoryOptions,
 ): LoadedAttempt {
   const time = { ms: submittedMs, source: 'platform', detail: '`class add`' } as const;
   const place = { name, kind, path: `${source}/${name}`, relativePath: name, upload: '' };
   return restoreUpload(
-    { ...place, key: source, tree, files, time, orderingTime: time, goalReports, origin: 'added' },
+    {
+      ...place,
+      key: source,
+      tree,
+      files,
+      time,
+      orderingTime: time,
+      goalReports,
+      recordedScores,
+      origin: 'added',
+    },
     history.trees,
     catalog,
   );

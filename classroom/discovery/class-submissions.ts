@@ -5,6 +5,7 @@ import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-fi
 import type { DecodedName } from '../intake/file-name.ts';
 import type { GoalReport } from '../intake/goal-report.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
+import type { RecordedScore } from '../intake/recorded-scores.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
@@ -61,6 +62,8 @@ export interface LoadedAttempt extends Attempt {
   readonly handInMs?: number;
   /** What the hand-in.txt files in its entry say about goals. It never affects a grade. */
   readonly goalReports?: readonly GoalReport[] | undefined;
+  /** The points that its hand-in.txt claims. Missing if an older version read the upload. */
+  readonly recordedScores?: readonly RecordedScore[] | undefined;
   /** When it was downloaded, for platforms that give the files that time. */
   readonly downloadedMs?: number | undefined;
   readonly firstSeen?: FirstSeen;

@@ -26,6 +26,7 @@ import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { toExtensionPattern } from '../unparsed/file-patterns.ts';
 import { applyLateMark } from './apply-late-mark.ts';
 import { areSections } from './ask-about-groups.ts';
+import { attachRecordedScores } from './attach-recorded-scores.ts';
 import type {
   ClassSubmissions,
   GroupMeaning,
@@ -265,11 +266,13 @@ export async function readUploads(
   const sideFiles = [...innerFiles, ...noteFiles.flat(), ...(asNotes ?? documents)];
   const savedMs =
     combined.kind === 'folder' ? Infinity : Math.max(...parts.map(({ entry }) => entry.modifiedMs));
+  const withNote = (upload: LoadedAttempt) =>
+    attachRecordedScores(dateByPacking(upload, savedMs), catalog);
   const uploads = splitUploads(combined, exercises, find).map((upload) =>
-    dateByCommits(dateByPacking(upload, savedMs), tree, exercises),
+    dateByCommits(withNote(upload), tree, exercises),
   );
   return {
-    combined: dateByPacking(combined, savedMs),
+    combined: withNote(combined),
     uploads,
     sideFiles,
     isNotes,

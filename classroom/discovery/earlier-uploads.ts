@@ -39,7 +39,7 @@ export function mergeEarlierUploads(
     const rosterMs = submittedMs === own?.claim?.ms ? undefined : (submittedMs ?? undefined);
     const attempts = learner.attempts.map((attempt): LoadedAttempt => {
       const { downloadedMs = 0, name, upload, time: ownTime } = attempt;
-      const key = getUploadKey(attempt);
+      const key = findOlderKey(attempt, earlier) ?? getUploadKey(attempt);
       const same = earlier.filter((one) => one.key === key);
       const known = same.find((one) => one.name === name && one.upload === upload) ?? same[0];
       const absentMs =
@@ -79,6 +79,23 @@ export function mergeEarlierUploads(
   function isReassigned({ key, name }: StoredUpload): boolean {
     return present.has(key + name);
   }
+}
+
+/**
+ * Older versions overlooked helpers such as `dist/heap.ts`. An upload that they read keeps its key,
+ * because it would otherwise look like new work, which may be late.
+ */
+function findOlderKey(
+  attempt: LoadedAttempt,
+  earlier: readonly StoredUpload[],
+): string | undefined {
+  const { contents } = attempt;
+  if (contents.imported.size === 0) return undefined;
+  const files = new Map([...contents.files].filter(([path]) => !contents.imported.has(path)));
+  const key = getUploadKey({ ...attempt, contents: { ...contents, files } });
+  const isSame = (one: StoredUpload): boolean =>
+    !one.recordedScores || hashTree(new Map(one.files)) === hashTree(contents.files);
+  return earlier.find((one) => one.key === key && isSame(one))?.key;
 }
 
 /** Merges two lists that are each oldest first. Without any clue, the current upload is newer. */

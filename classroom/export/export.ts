@@ -4,6 +4,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isQuestionOpen } from '../gradebook/questions.ts';
 import { readReportedGoals } from '../gradebook/reported-goals.ts';
+import { formatShortfall, listShortfalls } from '../gradebook/shortfalls.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatFeedbackMarkdown } from '../pages/feedback.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
@@ -55,6 +56,7 @@ export async function exportClass(
     ...exported.remarks,
     ...questions.map(({ text, remedy }) => `${text} ${remedy}`),
     ...describeUncertainGrades({ ...grades, rows }),
+    ...(await listShortfalls(course, { ...grades, rows })).map(formatShortfall),
     ...staleness.remarks,
   ];
   return {

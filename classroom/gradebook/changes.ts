@@ -1,10 +1,11 @@
 import { basename } from 'node:path';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradebookCell } from './cell.ts';
-import { describeJobChange, type JobInputs } from './describe-job-change.ts';
+import { describeJobChange, type GradedJob } from './describe-job-change.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 import { formatDeadline, formatSubmissionTime } from './penalties.ts';
+import { describeFailure } from './run-failures.ts';
 
 /** A change in one student's grade between two runs. */
 export interface GradeChange {
@@ -26,14 +27,14 @@ export interface GradeChange {
 export function listGradeChanges(
   before: Gradebook,
   after: Gradebook,
-  getJobInputs: (job: string) => JobInputs,
+  getJob: (job: string) => GradedJob,
 ): GradeChange[] {
   const rowsById = new Map(after.rows.map((row) => [row.learner.id, row]));
   return before.rows.flatMap((row) => {
     const { id, name } = row.learner;
     const newRow = rowsById.get(id);
     const reasons = newRow
-      ? compareRows({ row, rules: before.rules }, { row: newRow, rules: after.rules }, getJobInputs)
+      ? compareRows({ row, rules: before.rules }, { row: newRow, rules: after.rules }, getJob)
       : ['no longer in the class'];
     if (reasons.length === 0) return [];
     const newTotal = newRow ? formatTotal(newRow, after.of) : 'no grade';
@@ -70,7 +71,7 @@ interface CellState extends RowState {
 function compareRows(
   before: RowState,
   after: RowState,
-  getJobInputs: (job: string) => JobInputs,
+  getJob: (job: string) => GradedJob,
 ): string[] {
   const [previous, current] = [before.row, after.row];
   if (previous.excused && current.excused) return [];
@@ -87,10 +88,23 @@ function compareRows(
       const earlier = previousCells.get(cell.exercise);
       if (!earlier) return `${cell.exercise} now counts: ${formatCell(cell)}`;
       if (formatCell(earlier) === formatCell(cell)) return [];
-      const reasons = listReasons({ ...before, cell: earlier }, { ...after, cell }, getJobInputs);
-      return `${cell.exercise}: ${formatCell(earlier)} -> ${formatCell(cell)}, because ${reasons.join(', and ')}`;
+      const reasons = listReasons({ ...before, cell: earlier }, { ...after, cell }, getJob);
+      const failure = describeNewFailure(earlier, cell, getJob);
+      return `${cell.exercise}: ${formatCell(earlier)} -> ${formatCell(cell)}, because ${reasons.join(', and ')}${failure && `. ${failure}`}`;
     }),
   ];
+}
+
+/** Says what fails now if a new result earns less. Otherwise, returns an empty string. */
+function describeNewFailure(
+  before: GradebookCell,
+  after: GradebookCell,
+  getJob: (job: string) => GradedJob,
+): string {
+  if (!before.job || !after.job || before.job === after.job) return '';
+  const [previous, current] = [getJob(before.job).record, getJob(after.job).record];
+  const isLower = after.earned / after.of < before.earned / before.of;
+  return current && isLower ? describeFailure(current, previous) : '';
 }
 
 /**
@@ -108,7 +122,7 @@ function formatCell({ status, points, of, override, held, open }: GradebookCell)
 function listReasons(
   previous: CellState,
   current: CellState,
-  getJobInputs: (job: string) => JobInputs,
+  getJob: (job: string) => GradedJob,
 ): string[] {
   const [before, after] = [previous.cell, current.cell];
   const serializeOverrides = ({ override, groups }: GradebookCell) =>
@@ -124,7 +138,7 @@ function listReasons(
     before.count !== after.count &&
       `${after.count ?? 'tests'} count instead of ${before.count ?? 'tests'}`,
     ...(before.job !== after.job ? listSubmissionChanges(previous, current) : []),
-    before.job !== after.job && describeJobChange(before, after, getJobInputs),
+    before.job !== after.job && describeJobChange(before, after, getJob),
     ...(before.percentOff !== after.percentOff && !after.held
       ? listLatenessChanges(previous, current)
       : []),

@@ -1,32 +1,45 @@
+import type { ResultRecord } from '../../grader/index.ts';
+import type { GradingInputs } from '../intake/recorded-scores.ts';
 import type { GradebookCell } from './cell.ts';
 
-/**
- * The inputs that determine a grading job's result: the file hash, the suite hash and the course
- * version.
- */
-export interface JobInputs {
-  readonly submission: string;
-  readonly suite: string;
-  readonly version: string;
+/** A grading job's inputs, and its result if it has one. */
+export interface GradedJob extends GradingInputs {
+  readonly record?: ResultRecord | null;
 }
 
 /** Explains why a cell now points to a different grading job. */
 export function describeJobChange(
   before: GradebookCell,
   after: GradebookCell,
-  getJobInputs: (job: string) => JobInputs,
+  getJob: (job: string) => GradedJob,
 ): string {
   if (after.job === null)
     return after.status === 'not-gradable'
       ? "the submission can't be read"
       : 'its file is no longer in the folder (leave older downloads there to keep it)';
   if (before.job === null) return 'there is now a file for it';
-  const [previous, current] = [getJobInputs(before.job), getJobInputs(after.job)];
-  const reasons = [
-    previous.submission !== current.submission && 'a different file counts',
-    previous.suite !== current.suite && 'its tests changed',
-    previous.version !== current.version && 'the course version changed',
+  const [previous, current] = [getJob(before.job), getJob(after.job)];
+  const fileHash = previous.record?.submission.hash;
+  const isSameFile = fileHash && fileHash === current.record?.submission.hash;
+  const codeChange = isSameFile ? 'a file that it imports changed' : 'a different file counts';
+  const reasons = listInputChanges(previous, current, codeChange);
+  // A job's id has only one other part, the grader's revision.
+  return reasons.join(', and ') || versionChange;
+}
+
+const versionChange = 'the course version changed';
+
+/** Lists how the inputs of two gradings differ. `codeChange` is the wording for other code. */
+export function listInputChanges(
+  before: GradingInputs,
+  after: GradingInputs,
+  codeChange: string,
+): string[] {
+  const isKnown = before.submission !== null && after.submission !== null;
+  return [
+    before.submission !== after.submission && (isKnown ? codeChange : 'its code may have changed'),
+    before.suite !== after.suite && 'its tests changed',
+    before.suite === after.suite && before.seed !== after.seed && "its tests' seed changed",
+    before.version !== after.version && versionChange,
   ].filter((reason) => reason !== false);
-  // The file may import other files in the submission.
-  return reasons.join(', and ') || 'a file that it imports changed';
 }

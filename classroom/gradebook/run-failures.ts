@@ -1,4 +1,4 @@
-import type { ResultRecord } from '../../grader/index.ts';
+import { isFailure, type ResultRecord } from '../../grader/index.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 
@@ -32,6 +32,27 @@ export async function listRunFailures(data: ClassData, { rows }: Gradebook): Pro
         failures.push({ learner, exercise, cause, isResolved: excused || override !== null });
     }
   return failures;
+}
+
+/**
+ * Says where a result loses points, with the line if there is one, or returns an empty string. It
+ * prefers a test that passed in `previous`, and then one that points to code the student wrote.
+ */
+export function describeFailure(record: ResultRecord, previous?: ResultRecord | null): string {
+  if (record.problem) return describeCause(record)!;
+  const failed = record.tests.filter(isFailure);
+  const broken = failed.filter(({ id }) =>
+    previous?.tests.some((each) => each.id === id && each.status === 'passed'),
+  );
+  const tests = broken.length > 0 ? broken : failed;
+  const test =
+    tests.find(({ at }) => at) ??
+    tests[0] ??
+    record.tests.find(({ status }) => status !== 'passed');
+  if (!test) return '';
+  const { name, status, at, message } = test;
+  const location = at ? ` (${at.file}, line ${at.line})` : '';
+  return `The test "${name}" ${status === 'timed-out' ? 'times out' : 'fails'}${location}: ${firstLine(message)}`;
 }
 
 const problemLabels: Readonly<Record<string, string>> = {

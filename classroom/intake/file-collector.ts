@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { escapeControlChars } from '../../text/index.ts';
+import { toolFolders } from '../../grader/index.ts';
+import { decodeText, escapeControlChars } from '../../text/index.ts';
 import { isAssignmentText } from '../assignment/assignment.ts';
 import { parseDateTime } from '../assignment/parse-date-time.ts';
 import { classifyPath, isInIgnoredFolder, toImportablePath } from './classify-path.ts';
@@ -10,6 +11,7 @@ import { hashBytes, hashTree } from './hash-tree.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
 import { OverlookedFiles } from './overlooked-files.ts';
+import { parseRecordedScores, type RecordedScore } from './recorded-scores.ts';
 import { containsCode, decodeIfText, isIrrelevantPath, type SideFile } from './side-file.ts';
 import { findCreatedText, handInFileName, parseSignature } from './signature.ts';
 import type { SourcedTime } from './sourced-time.ts';
@@ -80,6 +82,8 @@ export class FileCollector {
   readonly handIns = new Map<string, number>();
   /** What the hand-in.txt files say about goals. */
   readonly goalReports: GoalReport[] = [];
+  /** The scores in each hand-in.txt, by its folder, which is empty or ends in a slash. */
+  readonly scoresByFolder = new Map<string, ReadonlyMap<string, RecordedScore>>();
   /** The modification times of stored and inspected files, by path. */
   readonly times = new Map<string, SourcedTime>();
   /** The commits of the stored files that are in a git repository, by path. */
@@ -259,6 +263,11 @@ export class FileCollector {
   }
 
   private recordHandIn(path: string, content: Buffer, time: SourcedTime | null): void {
+    if (this.scoresByFolder.size < maxNames)
+      this.scoresByFolder.set(
+        path.slice(0, -handInFileName.length),
+        parseRecordedScores(decodeText(content)),
+      );
     try {
       this.handIns.set(path, parseDateTime(findCreatedText(content) ?? '', path));
     } catch {
@@ -279,8 +288,12 @@ export class FileCollector {
   ): null {
     const names = kind === 'other' ? this.ungradable : this.notes;
     const isEmptyPlatformFile = bytes === 0 && platformTexts.test(name);
-    // A folder that isn't opened is offered as `node_modules/.`.
-    if (names.length < maxNames && !isEmptyPlatformFile) names.push(name.replace(/\/\.$/, ''));
+    // A tool's folder is listed as a whole, so that `node_modules/a/watch.js` can't suggest work.
+    const parts = name.split('/');
+    const end = parts.findIndex((part) => toolFolders.has(part)) + 1;
+    const listed = end > 0 ? parts.slice(0, end).join('/') : name;
+    if (names.length < maxNames && !isEmptyPlatformFile && !names.includes(listed))
+      names.push(listed);
     return null;
   }
 

@@ -51,6 +51,7 @@ export interface AttemptContents {
   /** When each hand-in.txt was written, in epoch ms, by path. */
   readonly handIns: ReadonlyMap<string, number>;
   readonly goalReports: readonly GoalReport[];
+  readonly scoresByFolder: FileCollector['scoresByFolder'];
   /** Why none of it can be graded, or null if it was read successfully. */
   readonly problem: string | null;
 }
@@ -250,6 +251,6 @@ function getMetadata(files: FileCollector) {
     archivePrefix,
     signatures,
   };
-  const { times, commits, handIns, goalReports, imported } = files;
-  return { ...names, times, commits, handIns, goalReports, imported };
+  const { times, commits, handIns, goalReports, scoresByFolder, imported } = files;
+  return { ...names, times, commits, handIns, goalReports, scoresByFolder, imported };
 }

@@ -106,9 +106,7 @@ export class Interviews {
         notes.push(
           `Skipped ${id}: the unchanged file no longer passes (${record?.problem?.message ?? record?.status ?? 'timed-out'}). Run class grade again.`,
         );
-      else if (
-        record.suite.hash !== (await course.store.data.getJobInputs(jobs.get(source)!)).suite
-      )
+      else if (record.suite.hash !== (await course.store.data.getSuiteHash(jobs.get(source)!)))
         notes.push(`The tests for ${id} have changed since grading. The answers use the new ones.`);
     }
     if (questions.length === 0) {

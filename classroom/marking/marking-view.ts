@@ -99,6 +99,8 @@ export interface WorkView {
   readonly chosen: number | null;
   readonly notes: readonly string[];
   readonly code: readonly string[];
+  /** The files that the code imports, directly or not. */
+  readonly helpers: readonly { readonly path: string; readonly text: string }[];
   /** One flag per line: true if the student wrote it, false if it's from the stub. */
   readonly own: readonly boolean[];
   readonly comments: Readonly<Record<number, string>>;
@@ -214,6 +216,7 @@ export async function getWorkView(
     chosen: row.choice?.value ?? null,
     notes: [...listGeneralNotes(row), ...listExerciseNotes(row, part)],
     code: code ?? [],
+    helpers: cell.job === null ? [] : await course.readHelpers(cell.job),
     own: findStudentLines(splitLines(stub), code ?? []),
     comments: Object.fromEntries(comments.map(({ line, text }) => [line, text])),
     groups: record

@@ -4,6 +4,7 @@ import { isDecided } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { RunFailure } from '../gradebook/run-failures.ts';
+import type { Shortfall } from '../gradebook/shortfalls.ts';
 import { formatRowName, renderLearnerLink } from './learner-link.ts';
 import { renderInlineCode, renderQuestionItem } from './question-item.ts';
 import { renderTable } from './table.ts';
@@ -15,6 +16,7 @@ export interface AttentionData {
   readonly gradebook: Gradebook;
   readonly lostComments?: readonly LostComment[];
   readonly stopped?: readonly RunFailure[];
+  readonly shortfalls?: readonly Shortfall[];
   /** One line for each entry whose owner is unclear. */
   readonly notMatched?: readonly string[];
   /** Informational notes from `class grade`. */
@@ -67,12 +69,14 @@ function renderIssueRows({
   links,
   lostComments = [],
   stopped = [],
+  shortfalls = [],
 }: AttentionData): Markup[] {
   const titles = new Map(rules.exercises.map(({ id, title }) => [id, title]));
   const renderRow = (row: Pick<GradebookRow, 'learner'>, exercise: string, text: string) =>
     markup`<tr><td class="name">${renderLearnerLink(row, links)}</td><td class="name">${titles.get(exercise) ?? ''}</td><td class="text">${renderInlineCode(text)}</td></tr>`;
   const hasRoster = rows.some(({ learner }) => learner.inRoster);
   return [
+    ...shortfalls.map((each) => renderRow(each, each.exercise, each.text)),
     ...stopped
       .filter(({ isResolved }) => !isResolved)
       .map((work) => renderRow(work, work.exercise, `No points. ${work.cause}`)),

@@ -43,8 +43,7 @@ export async function readGradedInputs(
   const works = await data.works();
   const suites = new Map<string, string>();
   for (const { exercise, job } of works)
-    if (job !== null && !suites.has(exercise))
-      suites.set(exercise, (await data.getJobInputs(job)).suite);
+    if (job !== null && !suites.has(exercise)) suites.set(exercise, await data.getSuiteHash(job));
   return {
     setup: relocateSetup(setup, out ?? setup.out),
     rules: JSON.parse((await data.getMetadata('rules'))!),

@@ -63,7 +63,7 @@ export async function updateFingerprints(course: OpenedClass): Promise<Fingerpri
     if (id in cached) current[id] = cached[id] ?? null;
     else {
       // A missing file must not prevent the report.
-      const text = await course.readSubmittedFile(id).catch(() => null);
+      const text = await course.readSolutionText(id).catch(() => null);
       fingerprinters[exercise] ??= createFingerprinter(course.exercise(exercise));
       if (text !== null) current[id] = fingerprinters[exercise](text);
     }

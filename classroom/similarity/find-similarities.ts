@@ -130,7 +130,7 @@ async function listDistinctFiles(
   for (const { learner, cells } of rows) {
     const { job } = cells.find((cell) => cell.exercise === exercise)!;
     if (job === null) continue;
-    const text = normalizeLineEndings(await course.readSubmittedFile(job));
+    const text = normalizeLineEndings(await course.readSolutionText(job));
     addToGroup(learners, text, learner.id);
   }
   return [...learners].map(([text, ids]) => ({ text, learners: ids }));

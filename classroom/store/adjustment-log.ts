@@ -2,6 +2,7 @@ import { resolveGroup } from '../../exercises/index.ts';
 import type { Extension } from '../assignment/late-policy.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { GoalReport } from '../intake/goal-report.ts';
+import type { RecordedScore } from '../intake/recorded-scores.ts';
 import { getAuthorName } from './author.ts';
 import type { Database, Row } from './database.ts';
 
@@ -85,6 +86,7 @@ export interface AddedWork {
   /** The keys of the uploads whose entry the teacher took this work from. */
   readonly takenFrom: readonly string[];
   readonly goalReports?: readonly GoalReport[] | undefined;
+  readonly recordedScores?: readonly RecordedScore[] | undefined;
 }
 
 /** Work that a teacher added for a student. Null `work` takes back their last addition. */

@@ -1,6 +1,5 @@
 import type { ScorableRecord } from '../../grader/index.ts';
 import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
-import type { JobInputs } from '../gradebook/describe-job-change.ts';
 import { AdjustmentLog } from './adjustment-log.ts';
 import { type Database, insertRows } from './database.ts';
 import type { ClassProgress } from './job-queue.ts';
@@ -182,16 +181,9 @@ export class ClassData {
     return (await this.#database.get('select tree, file from jobs where id = ?', job)) as never;
   }
 
-  /** Returns the inputs that determined a job's result. */
-  async getJobInputs(job: string): Promise<JobInputs> {
-    const record = await this.getRecord(job);
-    const row = await this.#database.get('select tree, file, suite from jobs where id = ?', job);
-    const { tree, file, suite } = row!;
-    return {
-      submission: record?.submission.hash ?? `${tree} ${file}`,
-      suite: suite as string,
-      version: record?.course.version ?? '',
-    };
+  /** Returns the hash of the tests that a job runs. */
+  async getSuiteHash(job: string): Promise<string> {
+    return (await this.#database.get('select suite from jobs where id = ?', job))!.suite as string;
   }
 
   /** Returns a job's result record, or null if it has none yet. */

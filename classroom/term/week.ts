@@ -30,6 +30,8 @@ export interface Week {
   readonly links?: ReadonlyMap<string, string>;
   /** The sets of identical files, one line each. */
   readonly copies?: readonly string[];
+  /** One line for each exercise that earns less than `hand-in` recorded. */
+  readonly shortfalls?: readonly string[];
 }
 
 /** A `--weight` option, which overrides the assignment's own weight. */
@@ -94,6 +96,7 @@ async function readWeek(
       namesOf,
       ...(await readLinks(course.store.data)),
       copies: await course.listCopies(grades),
+      shortfalls: await course.listShortfalls(grades),
       inputs,
     };
   } finally {

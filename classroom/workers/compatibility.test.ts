@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { courseVersion } from '../../grader/course-version.ts';
 import { loadSuiteCode } from '../../grader/engine/suite/suite-code.ts';
+import { graderVersion } from '../grading/grader-version.ts';
 import { checkJobSuite, checkRequirements } from './compatibility.ts';
 
 const exercises = new Map(readCatalog(courseRoot).map((each) => [each.id, each]));
@@ -10,7 +10,7 @@ const id = 'start/warm-up';
 const job = { id: 'j', exercise: id, tree: 't', file: 'f.ts', tries: 0 };
 
 it('rejects a class that needs another version or a stronger sandbox, and says what to do', () => {
-  const requirements = { course: courseVersion, sandbox: 'required' } as const;
+  const requirements = { course: graderVersion, sandbox: 'required' } as const;
   expect(() => checkRequirements(requirements, 'bubblewrap')).not.toThrow();
   expect(() => checkRequirements({ ...requirements, course: '9.9.9' }, 'bubblewrap')).toThrow(
     'Install version 9.9.9 here',

@@ -1,12 +1,12 @@
 import type { Exercise } from '../../exercises/index.ts';
 import type { SandboxStrength } from '../../grader/hosting.ts';
 import { loadSuiteCode } from '../../grader/hosting.ts';
-import { courseVersion } from '../../grader/index.ts';
+import { graderVersion } from '../grading/grader-version.ts';
 import type { Job } from '../store/job-queue.ts';
 
 /** What a class requires of every worker, so that they all reach the same verdicts. */
 export interface ClassRequirements {
-  /** The course version. */
+  /** See `graderVersion`. */
   readonly course: string;
   readonly sandbox: 'required' | 'auto' | 'none';
 }
@@ -24,9 +24,9 @@ export function checkRequirements(
   { course, sandbox }: ClassRequirements,
   strength: SandboxStrength,
 ): void {
-  if (course !== courseVersion)
+  if (course !== graderVersion)
     throw new IncompatibleWorkerError(
-      `it uses version ${course} of the course, but this computer has ${courseVersion}. Install version ${course} here.`,
+      `it uses version ${course} of the course, but this computer has ${graderVersion}. Install version ${course} here.`,
     );
   if (sandbox === 'required' && strength !== 'bubblewrap')
     throw new IncompatibleWorkerError(

@@ -1,15 +1,9 @@
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fromBufferPromise } from 'yauzl';
-import { handInFileName } from '../../classroom/index.ts';
+import { handInFileName, parseRecordedScores, type RecordedScore } from '../../classroom/index.ts';
 import { t } from '../../text/messages.ts';
 import { withDiskErrors } from '../disk/disk-errors.ts';
-
-/** A file's line in a summary. `fraction` is its share of the points, or -1 if it's missing. */
-interface FileScore {
-  readonly status: string;
-  readonly fraction: number;
-}
 
 /**
  * Copies the archive at `path` to a new name, unless one with this summary is at least as good in
@@ -18,16 +12,16 @@ interface FileScore {
  */
 export async function keepBetterArchive(path: string, summary: string): Promise<string | null> {
   if (!existsSync(path)) return null;
-  const before = parseScores(await readSummary(path).catch(() => ''));
+  const before = parseRecordedScores(await readSummary(path).catch(() => ''));
   if (before.size === 0)
     return t(
       "Couldn't compare the new archive with the file that it replaced, which is now {path}",
       { path: keepCopy(path) },
     );
-  const after = parseScores(summary);
+  const after = parseRecordedScores(summary);
   const losses = [...before].flatMap(([file, old]) => {
-    const { status, fraction } = after.get(file) ?? { status: 'missing', fraction: -1 };
-    return fraction < old.fraction ? `  ${file}  ${old.status} -> ${status}` : [];
+    const score = after.get(file) ?? { file, status: 'missing', points: null };
+    return getRank(score) < getRank(old) ? `  ${file}  ${old.status} -> ${score.status}` : [];
   });
   if (losses.length === 0) return null;
   return [
@@ -37,15 +31,10 @@ export async function keepBetterArchive(path: string, summary: string): Promise<
   ].join('\n');
 }
 
-/** Every release has written these lines in English. Their points vary in scale. */
-function parseScores(summary: string): Map<string, FileScore> {
-  const scores = new Map<string, FileScore>();
-  for (const [, file = '', status = ''] of summary.matchAll(/^ {2}(\S+) {2,}(.+)$/gm)) {
-    const [, earned, worth] = /^([\d.]+) of ([\d.]+) /.exec(status) ?? [];
-    const fraction = status.startsWith('missing') ? -1 : Number(earned) / Number(worth) || 0;
-    scores.set(file, { status, fraction });
-  }
-  return scores;
+/** Returns a file's share of the points, or -1 if it's missing. */
+function getRank({ status, points }: RecordedScore): number {
+  if (points) return points.earned / points.worth;
+  return status.startsWith('missing') ? -1 : 0;
 }
 
 async function readSummary(path: string): Promise<string> {

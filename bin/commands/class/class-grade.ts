@@ -31,6 +31,7 @@ import { requireSandbox } from './require-sandbox.ts';
 import { listenForStop } from './stop-signal.ts';
 
 const maxCopies = 10;
+const maxShortfalls = 20;
 
 /** The options of `course class grade`. */
 export interface ClassGradeOptions extends RunRequest {
@@ -100,6 +101,7 @@ async function gradeClass(
   if (finished) await printGradeChanges(course, preview);
   printPenalties(await course.listPenalties(grades), page);
   await printUnrunnableSubmissions(course, grades);
+  printShortfalls(await course.listShortfalls(grades));
   printCopies(await course.listCopies(grades));
   // Learners with no submission are already listed under the penalties. If some entries are
   // unmatched, the teacher needs the full list of names to match them.
@@ -109,6 +111,15 @@ async function gradeClass(
   return finished && !needsAttention && !hasUngraded(grades)
     ? exitCode.success
     : exitCode.notPassed;
+}
+
+function printShortfalls(shortfalls: readonly string[]): void {
+  const { length } = shortfalls;
+  printSection(
+    'Fewer points than `hand-in` recorded (before any late penalty)',
+    shortfalls.slice(0, maxShortfalls),
+    `${length > maxShortfalls ? `The class report lists all ${length}. ` : ''}A recorded score earns nothing. To award points, use \`class override\`.`,
+  );
 }
 
 function printCopies(copies: readonly string[]): void {

@@ -38,6 +38,7 @@ export class WorkPanel {
       this.overall.field,
       this.overall.warning,
       ...renderFailures(work),
+      ...renderHelpers(work),
       this.#extension.element,
       this.#notes,
       this.#choices,
@@ -100,6 +101,19 @@ function renderFailures({ failures }: WorkView): HTMLElement[] {
     renderHeading(`Failed tests: ${failures.length}`, 'with full details for you'),
     ...details,
   ];
+}
+
+function renderHelpers({ helpers }: WorkView): HTMLElement[] {
+  if (helpers.length === 0) return [];
+  const details = helpers.map(({ path, text }) =>
+    createElement(
+      'details',
+      {},
+      createElement('summary', {}, path),
+      createElement('pre', {}, text),
+    ),
+  );
+  return [renderHeading('Imported files'), ...details];
 }
 
 function renderNotes({ notes }: WorkView): HTMLElement[] {

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { graderVersion } from '../../../classroom/grading/grader-version.ts';
 import { ClassDatabase } from '../../../classroom/store/postgres/class-database.ts';
 import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { workOnClasses } from '../../../classroom/workers/work-on-classes.ts';
-import { courseVersion } from '../../../grader/course-version.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 
 const hasPostgres = findPostgres() !== undefined;
@@ -28,7 +28,7 @@ describe.skipIf(!hasPostgres)('a worker', () => {
     const [exercise, tree] = ['etcd/watch', 't'];
     await queue.put([{ id: 'a', exercise, tree, file: 'f.ts', suite: 's' }]);
     await data.enroll([], [{ learner: 'ada', exercise, job: 'a', missing: null }]);
-    await data.setMetadata('demand', JSON.stringify({ course: courseVersion, sandbox: 'none' }));
+    await data.setMetadata('demand', JSON.stringify({ course: graderVersion, sandbox: 'none' }));
     await queue.startRun(() => true);
     await queue.claim('somebody else', 1e9);
     await close();
