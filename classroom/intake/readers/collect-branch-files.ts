@@ -1,3 +1,4 @@
+import { toolFolders } from '../../../grader/index.ts';
 import { getFileKind } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { intakeLimits } from '../intake-limits.ts';
@@ -46,6 +47,7 @@ export async function collectBranchFiles(
 }
 
 function isTypeScript({ kind, path, bytes }: TreeEntry): boolean {
+  if (path.split('/').some((part) => toolFolders.has(part))) return false;
   return kind === 'file' && getFileKind(path) === 'typescript' && bytes <= intakeLimits.fileBytes;
 }
 
