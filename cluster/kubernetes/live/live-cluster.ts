@@ -132,6 +132,7 @@ export class LiveCluster {
       metrics,
       meter: this.#meter,
       parts,
+      learnerExercises: options.learnerExercises,
       ...loaders,
       clock,
       seed,

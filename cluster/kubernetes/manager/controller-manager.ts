@@ -20,6 +20,7 @@ import type { Metrics } from '../node/metrics/metrics-server.ts';
 import type { ClusterParts } from '../parts.ts';
 import type { MeasureQueue } from '../prometheus/queue-metrics.ts';
 import type { Caches } from './caches.ts';
+import { createCopyingInformer } from './copying-informer.ts';
 import { Discovery } from './discovery.ts';
 
 /** The exercise that provides the informers and work queues for all controllers. */
@@ -45,6 +46,8 @@ const maxKeysPerTurn = 200;
 /** The controller manager's dependencies. */
 export interface ManagerContext {
   readonly parts: ClusterParts;
+  /** The parts that are the learner's files. */
+  readonly learnerExercises?: readonly string[] | undefined;
   readonly controllers: readonly ControllerDefinition[];
   /** Returns an API client with the named controller's identity. */
   readonly clientOf: (controller: string) => Client;
@@ -102,6 +105,7 @@ export class ControllerRunner implements Component {
     const queue = new part.RateLimitingQueue(clock);
     this.#queue = queueName && measureQueue ? measureQueue(queueName, queue) : queue;
     const resources: ResourceName[] = [];
+    const runsLearnerCode = definition.parts.some((id) => context.learnerExercises?.includes(id));
     this.#running = start({
       parts,
       clock,
@@ -115,7 +119,7 @@ export class ControllerRunner implements Component {
         // These go back to the informer's own file, where its methods wouldn't be bound.
         this.#informers.push({ hasSynced: () => informer.hasSynced() });
         resources.push(resource);
-        return informer;
+        return runsLearnerCode ? createCopyingInformer(informer) : informer;
       },
       catchUp: () => caches.catchUp(resources),
       expectations: () => new part.ControllerExpectations(clock),

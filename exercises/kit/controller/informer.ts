@@ -2,7 +2,8 @@ import type { KubernetesObject, Stored } from '../kubernetes.ts';
 
 /**
  * A cache of all the objects of one resource. It reflects the last event received, so it may lag behind the server. The
- * objects are shared with every other reader, so copy one with `structuredClone` before modifying it.
+ * objects may be shared with other readers, so copy one with `structuredClone` before modifying it. Two reads may also
+ * return separate copies, so compare objects by `metadata.uid` instead of with `===`.
  * Upstream: client-go listers and tools/cache/store.go.
  */
 export interface Lister<T extends KubernetesObject = KubernetesObject> {
