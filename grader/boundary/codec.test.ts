@@ -108,12 +108,21 @@ describe('an error sent across the sandbox boundary', () => {
     expect(received.stack).toBe('RangeError: too far');
   });
 
-  it('becomes an instance of the course/kit class with the same name', () => {
+  it('keeps its course/kit class', () => {
     const received = roundTrip(new NotImplemented('step 1'));
     expect(received).toBeInstanceOf(NotImplemented);
     expect(received).toEqual(new NotImplemented('step 1'));
     expect(Object.prototype.toString.call(received)).toBe('[object Error]');
     expect(EtcdError.prototype).toBeInstanceOf(Error);
+  });
+
+  it('takes its class from its prototype, whatever its name is', () => {
+    class Unfinished extends NotImplemented {}
+    const renamed = roundTrip(Object.assign(new Unfinished('step 1'), { name: 'Unfinished' }));
+    expect(renamed).toBeInstanceOf(NotImplemented);
+    expect(renamed).toHaveProperty('name', 'Unfinished');
+    const lookalike = Object.assign(new Error('compacted'), { name: 'EtcdError' });
+    expect(roundTrip(lookalike)).not.toBeInstanceOf(EtcdError);
   });
 
   it.each([EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError])(

@@ -31,9 +31,9 @@ export function getErrorClassName(error: object): string {
   return prototype ? (errorClassNames.get(prototype) ?? getErrorClassName(prototype)) : 'Error';
 }
 
-/** Returns whether `course/kit` exports an error class with this name. */
-export function isKitError(name: string): boolean {
-  return kitErrors.has(name);
+/** Returns whether an error is an instance of a class that `course/kit` exports. */
+export function isKitError(error: Error): boolean {
+  return kitErrors.has(getErrorClassName(error));
 }
 
 /** Creates an error without capturing a stack, which is expensive and useless here. */

@@ -67,7 +67,7 @@ export class CallWatcher {
       callee,
       how,
       name: isError ? String(error.name).slice(0, maxTextLength) : null,
-      isOfKit: isError && isKitError(error.name),
+      isOfKit: isError && isKitError(error),
       message: isError ? String(error.message).slice(0, maxTextLength) : describeValue(error),
       code: typeof code === 'string' || typeof code === 'number' ? String(code) : null,
     });

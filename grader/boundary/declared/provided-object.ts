@@ -52,11 +52,14 @@ export function wrapProvidedObject(
         ? set(target, name, convert(value, null, 'out'))
         : set(copy, name, value, receiver),
     defineProperty: (_, name, property) =>
-      defineProperty(isExtensible(copy) ? target : copy, name, property),
+      defineProperty(copy, name, property) &&
+      (!isExtensible(copy) || defineProperty(target, name, property)),
     deleteProperty: (_, name) => deleteProperty(copy, name) && deleteProperty(target, name),
     ownKeys: () => (isExtensible(copy) ? listKeys() : ownKeys(copy)),
-    getOwnPropertyDescriptor: (_, name) =>
-      isExtensible(copy) ? describe(name) : getOwnPropertyDescriptor(copy, name),
+    getOwnPropertyDescriptor: (_, name) => {
+      const own = getOwnPropertyDescriptor(copy, name);
+      return isExtensible(copy) && own?.configurable !== false ? describe(name) : own;
+    },
     preventExtensions: () => {
       for (const name of listKeys())
         defineProperty(copy, name, {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { narrowExports } from '../../boundary/declared/narrow-exports.ts';
+import { createConnectedSides } from '../../boundary/testing/connected-sides.ts';
 import { declaredTypes } from './declared-types.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'course-stub-'));
@@ -18,6 +19,7 @@ writeFileSync(
   export declare function follow(step: Step): Step;
   export declare function notify(listeners: { onStep(step: Step): void }[]): void;
   export declare function write(etcd: KeyValueStore): void;
+  export declare function use(counter: { readonly count: number; add(): number }): unknown;
   export declare class Planner { next(): Step; describe(): string }`,
 );
 const types = declaredTypes({ dir });
@@ -123,5 +125,49 @@ describe('a file whose results are narrowed', () => {
     }
     const planner = new (narrowExports({ Planner }, types).Planner)();
     expect([planner.next(), planner.describe()]).toStrictEqual([{ name: 'a' }, '1 of 1']);
+  });
+});
+
+describe('an object that the course provides', () => {
+  class Counter {
+    #count = 0;
+    get count(): number {
+      return this.#count;
+    }
+    add(): number {
+      return ++this.#count;
+    }
+  }
+  const use = <T>(work: (counter: Counter) => T, counter = new Counter()): T =>
+    narrowExports({ use: work }, types).use(counter);
+
+  it.each<[string, (counter: Counter) => Pick<Counter, 'add'>]>([
+    ['destructured', ({ add }) => ({ add })],
+    ['spread', (counter) => ({ ...counter }) as Counter],
+    ['frozen and spread', (counter) => ({ ...Object.freeze(counter) })],
+    ['inherited from', (counter) => Object.create(counter)],
+  ])('can be %s', (_, derive) => {
+    const remote = createConnectedSides().toSandbox(new Counter()) as Counter;
+    for (const provided of [new Counter(), Object.freeze(new Counter()) as Counter, remote])
+      expect(use((counter) => [derive(counter).add(), counter.count], provided)).toEqual([1, 1]);
+  });
+
+  it('keeps its class and the identity of its methods', () => {
+    expect(use((counter) => counter instanceof Counter)).toBe(true);
+    expect(use((counter) => Object.is(counter.add, counter.add))).toBe(true);
+  });
+
+  it('can be given a new property', () => {
+    const define = (counter: Counter) => Object.defineProperty(counter, 'id', { value: 7 });
+    expect(use((counter) => Reflect.get(define(counter), 'id'))).toBe(7);
+    expect(use((counter) => Object.keys(define(counter)))).toEqual(['count', 'add']);
+  });
+
+  it("isn't affected by an override in an object that inherits from it", () => {
+    const addAfterOverride = (counter: Counter) => {
+      Object.create(counter).add = () => 100;
+      return counter.add();
+    };
+    expect(use(addAfterOverride)).toBe(1);
   });
 });
