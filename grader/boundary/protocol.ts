@@ -37,11 +37,15 @@ export interface ModuleFile {
 }
 
 /** A request from the trusted side. The sandbox sends exactly one Reply to each. */
-export type Request =
+export type Request = {
+  /** How much the current test has printed so far. */
+  readonly printedChars?: number;
+} & (
   | ({ readonly op: 'load'; readonly watching?: WatchMode } & ModuleFile)
   | { readonly op: 'report' }
   | Step
-  | Batch;
+  | Batch
+);
 
 /**
  * How a failed test is rerun for diagnosis. With `calls`, the sandbox records the calls and replies

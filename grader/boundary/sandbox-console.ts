@@ -1,4 +1,4 @@
-import { wireLimits } from './wire.ts';
+import { maxOutputChars, wireLimits } from './wire.ts';
 
 const consoleMethods = [
   ...(['log', 'info', 'warn', 'error', 'debug', 'dir', 'dirxml', 'table', 'assert'] as const),
@@ -13,6 +13,12 @@ const consoleMethods = [
 const maxImmediateWrites = 20;
 
 let print: (text: string) => void = () => {};
+let printedChars = 0;
+
+/** Says how much the current test printed before this request, which only the trusted side knows. */
+export function setPrintedChars(count: number): void {
+  printedChars = count;
+}
 
 /**
  * Serves as `process.stdout` and `process.stderr` for a learner's file. It's defined here because
@@ -39,12 +45,15 @@ export function captureOutput(
   let writeCount = 0;
   print = (text) => {
     writeCount += 1;
+    printedChars += text.length;
     if (writeCount <= maxImmediateWrites) sendNow(text.slice(0, wireLimits.textBytes));
     else if (buffered.length < wireLimits.textBytes)
       buffered += text.slice(0, wireLimits.textBytes);
   };
   for (const method of consoleMethods)
     console[method] = (...items: unknown[]) => {
+      // Formatting is slow enough to make a correct solution time out.
+      if (printedChars > maxOutputChars) return;
       const text = format(method, items);
       if (text !== '') print(text);
     };

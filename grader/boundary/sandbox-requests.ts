@@ -6,6 +6,7 @@ import { missingExportError, missingFunctionError } from './missing-member.ts';
 import type { ModuleFile, Outcome, Request, SandboxQuery, Step, Target } from './protocol.ts';
 import type { RealmHost } from './realm/realm-host.ts';
 import { CallWatcher } from './sandbox-call-watcher.ts';
+import { setPrintedChars } from './sandbox-console.ts';
 import { createModuleLoader } from './sandbox-modules.ts';
 import { Side } from './side.ts';
 import { Tag, tagged, type Wire, WireError } from './wire.ts';
@@ -75,6 +76,7 @@ class LearnerFile {
   }
 
   handleRequest(request: Request, isPlain: boolean): string {
+    setPrintedChars(request.printedChars ?? 0);
     switch (request.op) {
       case 'load':
         if (request.watching) this.watcher = new CallWatcher();

@@ -328,9 +328,11 @@ export class Session implements Sender, CallbackSession {
   private exchange(message: string): ReceivedFrame<Reply> {
     if (this.depth >= maxCallDepth)
       throw new RangeError(`calls are nested more than ${maxCallDepth} levels deep`);
+    const { length } = this.printed;
+    const request = length === 0 ? message : `${message.slice(0, -1)},"printedChars":${length}}`;
     this.depth += 1;
     try {
-      const reply = this.guardProtocol(() => this.channel!.request(message, this.callbacks));
+      const reply = this.guardProtocol(() => this.channel!.request(request, this.callbacks));
       this.onOutput(reply.frame.printed ?? '');
       return reply;
     } finally {

@@ -62,6 +62,9 @@ export const wireLimits = {
   names: 1000,
 } as const;
 
+/** How much of a test's output is kept. Once it has printed more, the console stops formatting. */
+export const maxOutputChars = 8192;
+
 /**
  * Describes a function or object that stays with the sender, so that the receiver can create a
  * proxy for it.
