@@ -1,5 +1,11 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type Exercise, readGuide, storyId } from '../../exercises/index.ts';
-import { type Grader, listSimulationParts, type ResultRecord } from '../../grader/index.ts';
+import {
+  type Grader,
+  listSimulationParts,
+  type ResultRecord,
+  readSources,
+} from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import {
   announceMilestone,
@@ -51,7 +57,10 @@ function formatSuggestions(
   options: { readonly workspace?: string },
 ): string {
   if (status !== 'passed') {
-    if (!readVersion(session.workspace, exercise, 'passing')) return '';
+    const passing = readVersion(session.workspace, exercise, 'passing');
+    // After an upgrade, the very code that once passed may fail.
+    if (!passing || isDeepStrictEqual(passing, readSources(session.workspace.dir, exercise.file)))
+      return '';
     const advice = t('To get your last passing version back: npx course reset {id} --to passing', {
       id: exercise.id,
     });

@@ -132,7 +132,7 @@ it.each([
   ['counts.get(key);', 'counts.get is not a function', 'object[key]'],
   ['if (!pod.spec.tolerations) return;', '{ tolerations: [] }', 'truthy'],
   ['if (!pod.spec.priority) return;', '{ priority: 0 }', 'treats 0'],
-  ['total = 0;', 'total is not defined', 'let total'],
+  ['total += 1;', 'total is not defined', 'let total'],
   ['map.get(1).push(1);', "undefined (reading 'push')", '?? []'],
 ])('explains %s only if the failure says %s', (code, message, expected) => {
   expect(explain(code, message)).toContain(expected);
@@ -188,6 +188,13 @@ it("prints the trap, the type error and the output before a failure's values", (
   expect(formatTextReport(addTraps(record, functions[0]!, ''), fakeExercise)).toMatch(
     /works\n {2}Check line 1: .*course\/typescript.*Type error on line 3.*hello.*expected/s,
   );
+});
+
+it('points at an undeclared variable whose error was caught', () => {
+  expect(explain('try { for (x of xs) use(x); } catch {}')).toContain('`let x`');
+  expect(explain('try { total = 1; } catch {}')).toContain('`let total`');
+  expect(explain('let { total } = counts; total = 1; key = "a";')).toBeUndefined();
+  expect(explain('{ var total; } total = 1;')).toBeUndefined();
 });
 
 it('flags no stub, and at most 1% of the correct solutions', () => {

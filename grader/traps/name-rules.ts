@@ -10,6 +10,10 @@ import {
   splitCall,
 } from './syntax-tree.ts';
 
+const undeclaredMessage = msg(
+  'A variable must be declared, and exists only inside its braces. Write `let {name}` in a block that contains all of its uses.',
+);
+
 /** Traps in using the names of another language. */
 export const nameRules: readonly Rule[] = [
   {
@@ -33,11 +37,18 @@ export const nameRules: readonly Rule[] = [
     test: (node, failure) =>
       failure.includes(` ${node.text} is not defined`) &&
       !resolveVariable(node) &&
+      // For a plain assignment, the failure's own message has the fix.
+      !isAssigned(node) &&
       (listDefinitions(node).some(({ parent }) => parent?.name === 'VariableDeclaration') ||
-        (/^(Assignment|For)/.test(node.parent?.name ?? '') && node.parent?.children[0] === node)),
-    message: msg(
-      'A variable must be declared, and exists only inside its braces. Write `let {name}` in a block that contains all of its uses.',
-    ),
+        (node.parent?.name === 'AssignmentExpression' && node.parent.children[0] === node)),
+    message: undeclaredMessage,
+  },
+  {
+    // Controllers catch errors and retry, so the failure may not mention the variable at all.
+    on: /^VariableName/,
+    test: (node, failure) =>
+      isAssigned(node) && !failure.includes('ReferenceError') && !mayBeDeclared(node),
+    message: undeclaredMessage,
   },
   {
     on: /^VariableName/,
@@ -105,6 +116,23 @@ export const nameRules: readonly Rule[] = [
     message: msg('`{name}` is a property, not a method. Remove the parentheses.'),
   },
 ];
+
+/** Returns whether a name is the target of `=`, or a loop's variable. */
+function isAssigned(node: Node): boolean {
+  const [target, operator] = node.parent?.children ?? [];
+  return (
+    target === node &&
+    /^(AssignmentExpression|For(Of|In)Spec)$/.test(node.parent!.name) &&
+    /^(=|of|in)$/.test(operator?.text ?? '')
+  );
+}
+
+/** Also allows for what `resolveVariable` misses: `var`, destructuring and code that Lezer misread. */
+function mayBeDeclared(node: Node): boolean {
+  const mayDeclare = ({ name, parent }: Node) =>
+    /^(var|PatternProperty|⚠)$/.test(name) && parent?.text.includes(node.text);
+  return !!resolveVariable(node) || node.file.nodes.some(mayDeclare);
+}
 
 /** Maps foreign names, separated by spaces, to their JavaScript equivalent. */
 type Equivalents = Readonly<Record<string, string>>;

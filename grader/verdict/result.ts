@@ -1,11 +1,13 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { resolveGroups } from '../../exercises/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
+import { maxOutputChars } from '../boundary/wire.ts';
 import { courseVersion } from '../course-version.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';
 import type { Difference, ResultRecord, SourceLocation, TestResult } from './record.ts';
 import { computeGroupPoints } from './rules/group-points.ts';
+import { withSuggestedFix } from './suggest-fix.ts';
 
 /** The inputs of a grading that go into its record, whatever the outcome. */
 export interface GradingInfo {
@@ -51,7 +53,7 @@ const limits = {
   call: 2000,
   value: 3500,
   message: 8000,
-  output: 8192,
+  output: maxOutputChars,
   steps: 1000,
 } as const;
 
@@ -133,7 +135,7 @@ function sanitizeProblem({
 }: NonNullable<ResultRecord['problem']>) {
   return {
     kind,
-    message: escapeControlChars(message, limits.message),
+    message: withSuggestedFix(escapeControlChars(message, limits.message), code),
     at: at && sanitizeLocation(at),
     ...(code && { code }),
     ...(output && { output: escapeControlChars(output, limits.output) }),
@@ -146,6 +148,7 @@ function sanitizeLocation(location: SourceLocation): SourceLocation {
 
 function toTestResult(test: RawTest, submission: LocatableSubmission, seed: number): TestResult {
   const at = submission.locate(test.stack);
+  const quoted = quoteAt(at, submission);
   return {
     id: test.id,
     group: test.group,
@@ -155,9 +158,9 @@ function toTestResult(test: RawTest, submission: LocatableSubmission, seed: numb
     expected: test.expected && escapeControlChars(test.expected, limits.value),
     received: test.received && escapeControlChars(test.received, limits.value),
     ...(test.differences && { differences: test.differences.map(sanitizeDifference) }),
-    message: escapeControlChars(test.message, limits.message),
+    message: withSuggestedFix(escapeControlChars(test.message, limits.message), quoted.code),
     at: at && sanitizeLocation(at),
-    ...quoteAt(at, submission),
+    ...quoted,
     ...findCallers(test, submission),
     output: escapeControlChars(test.output, limits.output),
     seed: test.random ? seed : null,
