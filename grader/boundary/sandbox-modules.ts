@@ -1,12 +1,15 @@
 import * as kitModule from 'course/kit';
 import { narrowExports } from './declared/narrow-exports.ts';
 import type { ModuleFile, ModuleResponse, SandboxQuery } from './protocol.ts';
-import type { RealmHost } from './realm/realm-host.ts';
+import type { CompiledFunction, RealmHost } from './realm/realm-host.ts';
 
 type Exports = Record<string, unknown>;
 
-/** A plain copy is faster than the module namespace, which has a getter for each export. */
-const kit = Object.freeze({ ...kitModule });
+/**
+ * A plain copy is faster than the module namespace, which has a getter for each export. Without
+ * `__esModule`, compiled code would give the kit a default export.
+ */
+const kit = Object.freeze(Object.defineProperty({ ...kitModule }, '__esModule', { value: true }));
 
 type Compile = RealmHost['compile'];
 
@@ -37,14 +40,18 @@ export function createModuleLoader(
     if (cached) return cached.exports;
     const module = { exports: {} as Exports };
     loaded.set(file, module);
-    const body = compile(code, file, ['exports', 'require', 'module']);
-    body.call(
-      module.exports,
-      module.exports,
-      (specifier: unknown) => requireFrom(file, String(specifier)),
-      module,
-    );
+    const body = compileModule(code, file);
+    body(module.exports, (specifier: unknown) => requireFrom(file, String(specifier)), module);
     return module.exports;
+  }
+
+  function compileModule(code: string, file: string): CompiledFunction {
+    try {
+      return compile(code, file, ['exports', 'require', 'module']);
+    } catch {
+      // esbuild renames a file's own `require` and `module`, but not its own `exports`.
+      return compile(code, file, ['__exports', 'require', 'module']);
+    }
   }
 
   function requireFrom(from: string, specifier: string): unknown {

@@ -7,7 +7,7 @@ const compile = (body: string) =>
 
 it.each([
   ['return f(g());', 'return [f(g())][0];'],
-  ['return a?.b.c() /* done */', 'return [a?.b.c()][0] /* done */'],
+  ['return a?.b.c() /* done */', 'return [a?.b.c()][0]; /* done */'],
   ['return f() ? g() : (h(), i`x`);', 'return f() ? [g()][0] : (h(), [i`x`][0]);'],
   ['return f() ?? g();', 'return f() ?? [g()][0];'],
   ['return f(async (a = g()) => h(a));', 'return [f(async (a = g()) => [h(a)][0])][0];'],
@@ -16,12 +16,16 @@ it.each([
   expect((await compile(body)).code).toContain(expected);
 });
 
-it.each(['return 1 + f();', 'return f().x;', 'return new F();', 'return\nf();'])(
+it.each(['return 1 + f();', 'return f().x;', 'return new F();'])(
   'leaves %j alone',
   async (body) => {
     expect((await compile(body)).code).toContain(body);
   },
 );
+
+it('leaves a call on the line after `return` alone', async () => {
+  expect((await compile('return\nf();')).code).toContain('return;\nf();');
+});
 
 it('maps columns back to the source', async () => {
   const body = 'for (;;) return f(() => g(), last);';

@@ -1,16 +1,10 @@
-import { decodedMap, encodedMap, type SourceMapSegment, TraceMap } from '@jridgewell/trace-mapping';
 import { parser } from '@lezer/javascript';
 import { findLoopBodies } from '../../cluster/browser.ts';
 import type { MappedCode } from '../../grader/browser.ts';
 import { loopGuard } from '../worker/protocol.ts';
+import { type Insertion, insertText } from './insert-text.ts';
 
 type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
-
-/** Text to insert into the code. It must not contain line breaks. */
-interface Insertion {
-  readonly offset: number;
-  readonly text: string;
-}
 
 /** Rewrites compiled learner code so that any browser can report where it hung or failed. */
 export function instrument(compiled: MappedCode): MappedCode {
@@ -18,7 +12,7 @@ export function instrument(compiled: MappedCode): MappedCode {
   const nodes: SyntaxNode[] = [];
   for (const cursor = root.cursor(); cursor.next(); ) nodes.push(cursor.node);
   if (nodes.some(({ type }) => type.isError)) return compiled;
-  return insert(compiled, [
+  return insertText(compiled, [
     ...guardLoops(root),
     ...preventTailCalls(nodes),
     ...markConstAssignments(nodes, compiled.code),
@@ -84,21 +78,4 @@ function markConstAssignments(nodes: readonly SyntaxNode[], code: string): Inser
   return nodes
     .filter((node) => node.name === 'ExpressionStatement' && isConstAssignment(node.firstChild!))
     .map(({ from }) => ({ offset: from, text: ' if([][0]);else ' }));
-}
-
-function insert({ code, map }: MappedCode, insertions: readonly Insertion[]): MappedCode {
-  const decoded = decodedMap(new TraceMap(map));
-  const mappings = [...decoded.mappings];
-  let result = code;
-  for (const { offset, text } of insertions.toSorted((a, b) => b.offset - a.offset)) {
-    const lines = code.slice(0, offset).split('\n');
-    const column = lines.at(-1)!.length;
-    const shiftSegment = (segment: SourceMapSegment) =>
-      segment[0] <= column
-        ? segment
-        : (segment.with(0, segment[0] + text.length) as typeof segment);
-    mappings[lines.length - 1] = (mappings[lines.length - 1] ?? []).map(shiftSegment);
-    result = result.slice(0, offset) + text + result.slice(offset);
-  }
-  return { code: result, map: JSON.stringify(encodedMap(new TraceMap({ ...decoded, mappings }))) };
 }

@@ -1,7 +1,7 @@
 import type { ModuleFile, ModuleResponse, SandboxFiles } from '../../grader/browser.ts';
 import type { Imports } from '../worker/protocol.ts';
 
-const requireCall = /\brequire\((['"])([^'"\n]*)\1\)/g;
+const requireCall = /\brequire\((['"])(.*?)\1\)/g;
 
 /**
  * Resolves a file's transitive imports in advance. A rejected import only becomes an error if the

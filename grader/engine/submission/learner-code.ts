@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { Location, TransformFailure, TransformOptions } from 'esbuild';
@@ -29,6 +30,8 @@ export class LearnerSyntaxError extends Error {
   }
 }
 
+const useStrict = '"use strict";';
+
 /**
  * Options for normal grading. The output is the body of a function of `exports`, `require` and
  * `module`.
@@ -57,7 +60,7 @@ export async function transformForDebugger(
     sourcesContent: true,
     // This keeps line breaks out of strings.
     supported: { 'template-literal': false },
-    banner: moduleWrapperPrefix,
+    banner: `${moduleWrapperPrefix}${useStrict}`,
   });
   const { code, map } = alignToSourceLines(compiled, text);
   const mapUrl = `data:application/json;base64,${Buffer.from(map).toString('base64')}`;
@@ -84,14 +87,19 @@ async function transform(
   options: TransformOptions,
 ): Promise<MappedCode> {
   rejectExportAssignment(text);
+  // A shebang is only valid at the very start of a script, and this code ends up in a function.
+  const source = text.replace(/^(\uFEFF?)#!/, '$1//');
   try {
-    return await stripTypes(text, {
+    return await stripTypes(source, {
       loader: 'ts',
       format: 'cjs',
       target: 'node20',
       sourcefile: file,
-      // The output is CommonJS, but it must behave like the ES module that the learner wrote.
-      tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
+      tsconfigRaw: '{}',
+      // The output is CommonJS, but it must behave like the ES module that the learner wrote. With
+      // `alwaysStrict` instead of a banner, esbuild would parse nested scopes as sloppy code.
+      banner: useStrict,
+      define: { this: 'undefined', 'import.meta': JSON.stringify(createImportMeta(file)) },
       logLevel: 'silent',
       ...options,
     });
@@ -101,6 +109,16 @@ async function transform(
     const message = /^Top-level await/.test(first.text) ? topLevelAwaitMessage : first.text;
     throw new LearnerSyntaxError(message, first.location?.line ?? 1, getColumn(first.location));
   }
+}
+
+/**
+ * The workspace's real path is left out, so that it can't affect a verdict. A graded file is never
+ * the main module, so code under `if (import.meta.main)` only runs with `node <file>`.
+ */
+function createImportMeta(file: string): object {
+  const filename = `/workspace/${file}`;
+  const url = `file://${encodeURI(filename)}`;
+  return { url, filename, dirname: posix.dirname(filename), main: false, env: {} };
 }
 
 const topLevelAwaitMessage =
