@@ -14,11 +14,11 @@ export {
   SandboxUnavailableError,
 } from './boundary/loss-errors.ts';
 export type { ModuleFile, ModuleResponse, Reply, SandboxQuery } from './boundary/protocol.ts';
-export { timers } from './boundary/realm/inside/timers.ts';
-export { installPolyfills } from './boundary/realm/polyfills/install.ts';
+export { installGlobals } from './boundary/realm/globals.ts';
+export type { HostFunctions } from './boundary/realm/host-functions.ts';
 export type { CompiledFunction } from './boundary/realm/realm-host.ts';
 export { createRemoteModule } from './boundary/remote-module.ts';
-export { captureOutput, outputStream } from './boundary/sandbox-console.ts';
+export { captureOutput } from './boundary/sandbox-console.ts';
 export { createModuleLoader } from './boundary/sandbox-modules.ts';
 export { createRequestHandler, type ParsedFrame } from './boundary/sandbox-requests.ts';
 export { type EntryFile, type SandboxProvider, Session } from './boundary/session.ts';

@@ -1,8 +1,9 @@
 import { compileFunction } from 'node:vm';
+import type { CompiledFunction } from '../../grader/browser.ts';
 
-declare function importScripts(url: string): void;
-
-type Compiled = ReturnType<typeof compileFunction>;
+// Captured before the worker's globals are replaced with a sandbox's.
+const { Blob } = globalThis;
+const importScripts: (url: string) => void = Reflect.get(globalThis, 'importScripts');
 
 /** The global through which a script hands over its function. */
 const resultName = '__compiled';
@@ -22,14 +23,15 @@ export function restoreFileNames(text: string): string {
 
 /**
  * Like Node's `compileFunction`, but stack traces have line numbers in every browser. In WebKit,
- * that takes a script with a URL.
+ * that takes a script with a URL, and so does a file name that isn't valid as a `sourceURL`.
  */
 export function compileScript(
   code: string,
-  parameters: readonly string[],
   filename: string,
-): Compiled {
-  if (hasEvalLocations) return compileFunction(code, parameters, { filename });
+  parameters: readonly string[],
+): CompiledFunction {
+  if (hasEvalLocations && /^[\w./-]+$/.test(filename))
+    return compileFunction(code, parameters, { filename }) as CompiledFunction;
   const source = `${resultName} = function (${parameters}) {${code}\n}`;
   const url = URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
   fileNames.set(url, filename);

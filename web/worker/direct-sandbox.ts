@@ -1,9 +1,4 @@
-import type {
-  CompiledFunction,
-  Reply,
-  SandboxProvider,
-  SandboxQuery,
-} from '../../grader/browser.ts';
+import type { Reply, SandboxProvider, SandboxQuery } from '../../grader/browser.ts';
 import {
   ChannelClosed,
   captureOutput,
@@ -11,6 +6,7 @@ import {
   escapedTagMarker,
   handleQuery,
   type ParsedFrame,
+  printValue,
   type QueryHost,
   type ReceivedFrame,
   SandboxUnavailableError,
@@ -18,7 +14,6 @@ import {
 } from '../../grader/browser.ts';
 import { withBuiltinMethods } from './builtin-methods.ts';
 import { compileScript, restoreFileNames } from './compile-script.ts';
-import { formatConsoleOutput, learnerGlobals } from './learner-globals.ts';
 import { charge, type LearnerTime } from './learner-time.ts';
 import type { Imports } from './protocol.ts';
 
@@ -53,7 +48,7 @@ class DirectSandbox implements SessionChannel {
    * swallow it.
    */
   private failure: unknown;
-  private readonly serve = createRequestHandler((query) => this.sendQuery(query), compile);
+  private readonly serve = createRequestHandler((query) => this.sendQuery(query), compileScript);
   private readonly takePrinted = captureOutput(formatConsoleOutput, (text) =>
     this.host?.onOutput(text),
   );
@@ -97,12 +92,10 @@ class DirectSandbox implements SessionChannel {
   }
 }
 
-/**
- * Compiles a learner's file with the sandbox globals as parameters of an outer function. The suite
- * keeps the real globals, and the file can still declare the same names.
- */
-export function compile(code: string, file: string, names: readonly string[]): CompiledFunction {
-  const body = `return function (${names}) {${code}\n}`;
-  const wrapper = compileScript(body, Object.keys(learnerGlobals), file);
-  return wrapper(...Object.values(learnerGlobals));
+/** Formats the output of a `console` method. */
+function formatConsoleOutput(method: string, items: readonly unknown[]): string {
+  if (method === 'groupEnd' || (method === 'assert' && items[0])) return '';
+  const print = (item: unknown) =>
+    typeof item === 'string' ? item : printValue(item, { limit: 2000 });
+  return `${items.map(print).join(' ')}\n`;
 }

@@ -1,7 +1,7 @@
 import type { Stage } from '../../cluster/browser.ts';
 import { captureOutput, createModuleLoader } from '../../grader/browser.ts';
-import { restoreFileNames } from './compile-script.ts';
-import { compile, createDirectSandboxProvider } from './direct-sandbox.ts';
+import { compileScript, restoreFileNames } from './compile-script.ts';
+import { createDirectSandboxProvider } from './direct-sandbox.ts';
 import { charge, LearnerTime } from './learner-time.ts';
 import type { CoreCommand, WorkerResult } from './protocol.ts';
 
@@ -35,7 +35,7 @@ function loadCore({ entry, imports }: NonNullable<CoreCommand['load']>): Stage {
   const provider = createDirectSandboxProvider(imports, time);
   const modules = createModuleLoader(
     (query) => query.queryType === 'module' && provider.module(query.from, query.specifier),
-    compile,
+    compileScript,
   );
   return modules.load(entry) as unknown as Stage;
 }

@@ -1,23 +1,73 @@
-import { outputStream, printValue, timers } from '../../grader/browser.ts';
+import { randomUUID } from 'node:crypto';
+import { type HostFunctions, installGlobals } from '../../grader/browser.ts';
+
+/** The globals of the language itself, which a sandbox's realm starts with. */
+const languageGlobals = `
+  globalThis console eval isFinite isNaN parseFloat parseInt escape unescape
+  decodeURI decodeURIComponent encodeURI encodeURIComponent
+  Object Function Boolean Symbol Number BigInt String Date RegExp Promise Proxy Iterator
+  Array Map Set WeakMap WeakSet WeakRef FinalizationRegistry DisposableStack AsyncDisposableStack
+  Error AggregateError EvalError RangeError ReferenceError SuppressedError SyntaxError TypeError URIError
+  ArrayBuffer SharedArrayBuffer DataView Int8Array Int16Array Int32Array BigInt64Array
+  Uint8Array Uint8ClampedArray Uint16Array Uint32Array BigUint64Array
+  Float16Array Float32Array Float64Array Atomics JSON Math Reflect Intl Temporal WebAssembly`;
+
+/** The worker inherits these from EventTarget, and chai has an EventTarget of its own. */
+const inheritedMethods = 'addEventListener dispatchEvent';
 
 /**
- * Overrides for the worker's globals, so that learner code sees the same ones as in a real sandbox.
+ * Replaces the worker's globals with those of a real sandbox. Otherwise, assigning to an undeclared
+ * `name` would succeed. Code that needs a browser's global must capture it before this runs.
  */
-export const learnerGlobals: Readonly<Record<string, unknown>> = {
-  ...timers,
-  global: globalThis,
-  process: { env: {}, stdout: outputStream, stderr: outputStream },
-  // These are common variable names, so an undeclared use must not reach the worker's own
-  // functions.
-  close: undefined,
-  postMessage: undefined,
-  fetch: undefined,
-};
+export function installLearnerGlobals(): void {
+  const hostFunctions = createHostFunctions(performance, crypto);
+  // A sandbox imitates these, and the site already has them.
+  const own = {
+    structuredClone,
+    atob,
+    btoa,
+    TextEncoder,
+    TextDecoder,
+    URL,
+    URLSearchParams,
+    Buffer,
+  };
+  removeBrowserGlobals();
+  installGlobals(hostFunctions as HostFunctions);
+  Object.assign(globalThis, own);
+}
 
-/** Formats the output of a `console` method. */
-export function formatConsoleOutput(method: string, items: readonly unknown[]): string {
-  if (method === 'groupEnd' || (method === 'assert' && items[0])) return '';
-  const print = (item: unknown) =>
-    typeof item === 'string' ? item : printValue(item, { limit: 2000 });
-  return `${items.map(print).join(' ')}\n`;
+function removeBrowserGlobals(): void {
+  const kept = new Set(`${languageGlobals} ${inheritedMethods}`.split(/\s+/));
+  for (
+    let owner: object = globalThis;
+    owner !== Object.prototype;
+    owner = Object.getPrototypeOf(owner)
+  )
+    for (const name of Object.getOwnPropertyNames(owner))
+      if (!kept.has(name)) Reflect.deleteProperty(owner, name);
+}
+
+/** Creates the functions behind the sandbox's `process`, `performance` and `crypto`. */
+function createHostFunctions(performance: Performance, crypto: Crypto): Partial<HostFunctions> {
+  const unsupported = (name: string) => (): never => {
+    throw new TypeError(
+      `process.${name} doesn't work on the site: remove the call, or use the installed course`,
+    );
+  };
+  return {
+    describeProcess: () =>
+      JSON.stringify({ argv: ['node'], version: '', versions: {}, platform: 'browser', pid: 1 }),
+    memoryUsage: unsupported('memoryUsage'),
+    cpuUsage: unsupported('cpuUsage'),
+    exit: unsupported('exit'),
+    abort: unsupported('abort'),
+    cwd: () => '/',
+    uptime: () => performance.now() / 1000,
+    nanoseconds: () => BigInt(Math.round(performance.now() * 1e6)),
+    now: () => performance.now(),
+    timeOrigin: () => performance.timeOrigin,
+    randomUUID,
+    fillRandom: (bytes) => void crypto.getRandomValues(bytes as Uint8Array<ArrayBuffer>),
+  };
 }

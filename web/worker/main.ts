@@ -2,20 +2,19 @@
 // (`grade`), runs a simulation (`play`), hosts the Kubernetes components of the cluster behind a
 // lesson's interactive scene (`driveCore`), or times a worker that has gone silent (`spin`). The
 // page then terminates it, discarding any changes that learner code made to globals.
-import { installPolyfills } from '../../grader/browser.ts';
 import { restoreFileNames } from './compile-script.ts';
 import { driveCore } from './drive-core.ts';
 import { grade } from './grade.ts';
+import { installLearnerGlobals } from './learner-globals.ts';
 import { guardLoop, spin } from './learner-time.ts';
 import { play } from './play.ts';
 import { postToPage } from './post-to-page.ts';
 import { loopGuard, type WorkerCommand } from './protocol.ts';
 
-installPolyfills();
-// Suites and learners' files are loaded as strings, so the build can't inject globals into them.
+installLearnerGlobals();
 // `loopGuard` is the name of the global that every loop in learner code calls to enforce the time
 // limit.
-Object.assign(globalThis, { Buffer, [loopGuard]: guardLoop });
+Object.assign(globalThis, { [loopGuard]: guardLoop });
 
 addEventListener('message', async ({ data: request }: MessageEvent<WorkerCommand>) => {
   try {

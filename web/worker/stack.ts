@@ -3,5 +3,5 @@
  * `at put (store.ts:3:7)`.
  */
 export function asNodeStack(stack: string): string {
-  return stack.replace(/^(\S[^@\n]*)?@(\S+:\d+:\d+)$/gm, '    at $1 ($2)');
+  return stack.replace(/^(\S[^@\n]*)?@(.+:\d+:\d+)$/gm, '    at $1 ($2)');
 }

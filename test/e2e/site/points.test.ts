@@ -220,6 +220,11 @@ for (const [kind, options, ids] of [
       ],
       ['an assignment to a constant', warmUpWith('const n = nodes.length;', 'n++;'), 3],
       ['a stack overflow', warmUpWith('const f = (): never => f();', 'return f();'), 2],
+      ['an undeclared `name`', warmUpWith('', 'name = 1;'), 3],
+      ['an undeclared `when`', warmUpWith('', 'when = 1;'), 3],
+      ["a read of the browser's `location`", warmUpWith('', 'return location.href;'), 3],
+      ['a global that a sandbox lacks', warmUpWith('', 'new EventTarget();'), 3],
+      ['a duplicate declaration', warmUpWith('let a;', 'let a;'), 3],
       ['a syntax error', warmUpWith('', '', 'return (;'), 4],
       ['a missing file', warmUpWith('return x;', "} import { x } from './x.ts'; {"), 3],
     ])('reports the line of %s', async (_, files, line) => {
@@ -239,6 +244,36 @@ for (const [kind, options, ids] of [
         warmUpWith('', code, importKit),
       )) as SceneEvent[];
       expect(Object(events.at(-1)).text).toContain(`line 3 of ${warmUp.file}`);
+    });
+
+    it('has the same globals as a sandbox', async () => {
+      const names = Object.getOwnPropertyNames(globalThis).filter(
+        // These depend on the engine's version, or on a page's headers.
+        (name) => !/Stack$|^(Shared|Suppressed|Float16|Temporal)/.test(name),
+      );
+      const { tests } = await gradeInBoth(
+        warmUp.id,
+        warmUpWith(
+          `console.log(${JSON.stringify([...names, 'self', 'close'])}.filter((name) => name in globalThis).join());`,
+          'console.log(process.hrtime().length, typeof process.hrtime.bigint(), typeof performance.now());',
+          "console.log(crypto.randomUUID().length, Buffer.from('a').toString('hex'), global.process === process);",
+        ),
+      );
+      expect(tests[0]!.output).toContain('2 bigint number\n36 61 true');
+    });
+
+    it.each([
+      ['for (node of nodes);', 'for (const node of ...)'],
+      ['(Object.freeze({ a: 1 }) as any).a = 2;', 'Change a copy'],
+      ['new AbortController();', 'Keep a boolean'],
+    ])('suggests a fix for `%s`', async (code, fix) => {
+      expect((await grade(warmUp.id, warmUpWith(code))).tests[0]!.message).toContain(fix);
+    });
+
+    it('reports the line in an imported file, whatever its name', async () => {
+      const file = "start/zoë's copy (1).ts";
+      const files = { [warmUp.file]: `import "../${file}";`, [file]: '\n\n(null as any).x;' };
+      expect((await gradeInBoth(warmUp.id, files)).problem?.at).toMatchObject({ file, line: 3 });
     });
 
     it.each([
