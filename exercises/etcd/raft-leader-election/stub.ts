@@ -31,9 +31,11 @@ export class Election implements ElectionHalf {
   leader = 0;
   /** Provided: `this.#random.intn(n)` returns a random number from 0 to n-1. */
   readonly #random: Random;
+  private readonly config: ElectionConfig;
 
   /** `config.hardState` is what the node had on disk when it stopped. A new node has none. */
-  constructor(private readonly config: ElectionConfig) {
+  constructor(config: ElectionConfig) {
+    this.config = config;
     this.#random = seededRandom(config.seed);
     // TODO step 1, Waiting for a leader (rules 1 and 3).
   }

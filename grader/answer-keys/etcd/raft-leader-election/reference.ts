@@ -29,6 +29,7 @@ export class Election implements ElectionHalf {
   leader = 0;
   /** Provided: `this.#random.intn(n)` returns a random number from 0 to n-1. */
   readonly #random: Random;
+  private readonly config: ElectionConfig;
   /** Ticks since the timer was reset, or for a leader, since its last heartbeats. */
   #elapsed = 0;
   /** The election timeout, in ticks. */
@@ -37,7 +38,8 @@ export class Election implements ElectionHalf {
   #votes = new Set<number>();
 
   /** `config.hardState` is what the node had on disk when it stopped. A new node has none. */
-  constructor(private readonly config: ElectionConfig) {
+  constructor(config: ElectionConfig) {
+    this.config = config;
     this.#random = seededRandom(config.seed);
     this.term = config.hardState?.term ?? 0;
     this.vote = config.hardState?.vote ?? 0;
