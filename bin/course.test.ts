@@ -332,6 +332,29 @@ describe('bad input', () => {
     );
   });
 
+  it.each([
+    ['test', 'grade'],
+    ['check', 'grade'],
+    ['run', 'grade'],
+    ['submit', 'hand-in'],
+  ])('points from %s to %s', async (guess, command) => {
+    const { code, err } = await runInProcess(guess, 'warm-up');
+    expect([code, err]).toEqual([2, expect.stringContaining(`npx course ${command}`)]);
+  });
+
+  it("accepts any path to an exercise's file, but not to a copy of it", async () => {
+    createWorkspace();
+    const run = (...args: string[]) => runCourseInProcess(join(workspace, 'start'), args);
+    expect((await run('grade', './warm-up.ts')).out).toContain('start/warm-up ');
+    for (const command of ['brief', 'types', 'diff'])
+      for (const path of ['warm-up.ts', `../${store.file}`, join(workspace, store.file)])
+        expect(await run(command, path)).toMatchObject({ code: 0 });
+    for (const command of ['grade', 'reset'])
+      expect((await run(command, `../.course/stubs/${store.file}`)).err).toContain(
+        "isn't the file for etcd/mvcc-store",
+      );
+  });
+
   it('suggests the closest match for an unknown command', () =>
     expectExit(2, /Did you mean grade\?/, 'grad'));
 

@@ -6,6 +6,7 @@ import { UsageError } from '../platform/index.ts';
 import { describeSystemError } from './describe-system-error.ts';
 import { type ExitCode, exitCode } from './exit-code.ts';
 import { createProgram } from './program.ts';
+import { suggestCommand } from './suggest-command.ts';
 import { hasMentionedNpxCourse, printText } from './terminal.ts';
 
 /** Runs a command line and returns its exit code. Never throws. */
@@ -20,6 +21,8 @@ export async function run(args: readonly string[]): Promise<ExitCode> {
 }
 
 async function runCommand(args: readonly string[]): Promise<ExitCode> {
+  const suggestion = suggestCommand(args[0] ?? '');
+  if (suggestion) return fail(`error: unknown command '${args[0]}'\n${suggestion}`, exitCode.usage);
   let code: ExitCode = exitCode.success;
   try {
     await createProgram((commandCode) => {

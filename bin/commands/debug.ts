@@ -36,7 +36,9 @@ interface DebugOptions {
 export async function debug(id: string | undefined, options: DebugOptions): Promise<ExitCode> {
   activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
-  const exercise = id ? findExercise(session.catalog, id) : await findDefaultExercise(session);
+  const exercise = id
+    ? findExercise(session.catalog, id, session.workspace)
+    : await findDefaultExercise(session);
   const debugPort = await openDebugPort(options.port, `My ${exercise.file}`).catch(
     rethrowPortError(options.port),
   );

@@ -26,7 +26,7 @@ const tones = { added: 'good', removed: 'bad', 'hunk-header': 'link', same: null
 export async function diff(id: string, options: DiffOptions): Promise<void> {
   activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace, catalog, progress } = await openSession(options.workspace);
-  const exercise = findExercise(catalog, id);
+  const exercise = findExercise(catalog, id, workspace);
   const { file } = exercise;
   const changes = formatUnifiedDiff(
     diffWithStub(workspace, exercise),

@@ -65,7 +65,9 @@ async function chooseExercises(
     );
   const exercises = all
     ? [...session.catalog]
-    : (assigned ? listAssignedIds(session) : ids).map((id) => findExercise(session.catalog, id));
+    : (assigned ? listAssignedIds(session) : ids).map((id) =>
+        findExercise(session.catalog, id, session.workspace),
+      );
   if (exercises.length === 0) exercises.push(await findDefaultExercise(session, grader));
   if (watch && reporter === 'lines') return exercises;
   if (watch && exercises.length > 1)

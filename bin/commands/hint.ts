@@ -36,7 +36,7 @@ export async function hint(
 ): Promise<void> {
   const preferredLanguage = activateLanguage(getCurrentLanguage(options.workspace));
   const session = await openSession(options.workspace);
-  const exercise = findExercise(session.catalog, id);
+  const exercise = findExercise(session.catalog, id, session.workspace);
   const file = readTextFile(exercise, 'hints', preferredLanguage);
   if (options.group === undefined) await readCurrentProgress({ ...session, catalog: [exercise] });
   const groupHints = chooseGroupHints(session, exercise, file.language, options.group);

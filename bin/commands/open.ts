@@ -28,7 +28,7 @@ interface OpenOptions {
 export async function open(id: string, options: OpenOptions): Promise<void> {
   activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace, catalog, progress } = await openSession(options.workspace);
-  const exercise = findExercise(catalog, id);
+  const exercise = findExercise(catalog, id, workspace);
   installIfNew(workspace, exercise);
   checkLearnerFile(workspace, exercise);
   const path = learnerFile(workspace, exercise);

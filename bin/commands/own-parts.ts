@@ -44,8 +44,11 @@ export async function chooseOwnParts(
       t('Use one or the other.'),
     );
   if (references) return { own: [], root: null };
+  const existingWorkspace = tryFindWorkspace(search);
   if (requested) {
-    const own = requested.map((name) => findExercise(catalog, name).id);
+    const own = requested.map(
+      (name) => findExercise(catalog, name, existingWorkspace ?? undefined).id,
+    );
     const unusedId = own.find((id) => !parts.includes(id));
     if (unusedId !== undefined)
       throw new UsageError(
@@ -54,7 +57,6 @@ export async function chooseOwnParts(
       );
     return { own: [...new Set(own)], root: findWorkspace(search).dir };
   }
-  const existingWorkspace = tryFindWorkspace(search);
   const exercises = catalog.filter(({ id }) => parts.includes(id));
   const progress = await readWorkspaceProgress(existingWorkspace, exercises);
   const own = parts.filter((id) => isPassing(progress, id));

@@ -23,7 +23,7 @@ interface ResetOptions {
 export async function reset(id: string, { to, yes, workspace: flag }: ResetOptions): Promise<void> {
   activateLanguage(getCurrentLanguage(flag));
   const { workspace, catalog } = await openSession(flag);
-  const exercise = findExercise(catalog, id);
+  const exercise = findExercise(catalog, id, workspace);
   if (to !== undefined) {
     printText(`${resetToVersion(workspace, exercise, parseVersion(to))}\n`);
     return;

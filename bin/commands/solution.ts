@@ -14,7 +14,7 @@ interface SolutionOptions {
 export async function solution(id: string, { unlock, workspace }: SolutionOptions): Promise<void> {
   activateLanguage(getCurrentLanguage(workspace));
   const session = await openSession(workspace);
-  const exercise = findExercise(session.catalog, id);
+  const exercise = findExercise(session.catalog, id, session.workspace);
   const { progress } = session;
   if (!unlock) await readCurrentProgress({ ...session, catalog: [exercise] });
   if (!unlock && !hasPassed(progress.read(), exercise.id))

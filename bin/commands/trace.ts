@@ -29,7 +29,7 @@ interface TraceOptions {
 export async function trace(id: string, options: TraceOptions): Promise<ExitCode> {
   if (!options.json) activateLanguage(getCurrentLanguage(options.workspace));
   const { workspace, catalog } = await openSession(options.workspace);
-  const exercise = findExercise(catalog, id);
+  const exercise = findExercise(catalog, id, workspace);
   const { test, seed } = options;
   const grader = await openGrader();
   try {

@@ -40,7 +40,7 @@ export async function types(name: string | undefined, options: TypesOptions): Pr
 
 function findExerciseOrSuggestType(name: string, kit: KitTypes): Exercise {
   const catalog = readCatalog(courseRoot);
-  if (name.includes('/') || catalog.some(({ id }) => id.endsWith(`/${name}`)))
+  if (/[\\/]|\.ts$/.test(name) || catalog.some(({ id }) => id.endsWith(`/${name}`)))
     return findExercise(catalog, name);
   const matches = searchKit(kit, name).slice(0, 5);
   const suggestion = matches.length > 0 ? matches.join(', ') : closest(name, [...kit.keys()]);

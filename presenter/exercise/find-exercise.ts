@@ -1,17 +1,25 @@
+import { existsSync, realpathSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import type { Workspace } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { closestId } from '../../text/index.ts';
 
 /**
- * Finds an exercise by id, by file path, or by its bare name if that's unique. Throws a UsageError
- * that suggests the closest match.
+ * Finds an exercise by id, by its bare name if that's unique, or by the path of its file. Throws a
+ * UsageError that suggests the closest match. A command that uses the learner's file must pass the
+ * `workspace`, so that a path to another copy is rejected.
  */
-export function findExercise(catalog: readonly Exercise[], id: string): Exercise {
+export function findExercise(
+  catalog: readonly Exercise[],
+  id: string,
+  workspace?: Workspace,
+): Exercise {
   const query = id.replace(/\.ts$/, '');
   const byName = catalog.filter((exercise) => exercise.id.endsWith(`/${query}`));
   const match =
     catalog.find((exercise) => exercise.id === query) ??
-    (byName.length === 1 ? byName[0] : undefined);
+    (byName.length === 1 ? byName[0] : findByPath(catalog, `${query}.ts`, workspace));
   if (match) return match;
   const closest = closestId(
     query,
@@ -21,5 +29,21 @@ export function findExercise(catalog: readonly Exercise[], id: string): Exercise
   throw new UsageError(
     `There's no exercise named "${id}".`,
     `${suggestion}Run "npx course list" to see the exercises.`,
+  );
+}
+
+function findByPath(
+  catalog: readonly Exercise[],
+  path: string,
+  workspace?: Workspace,
+): Exercise | undefined {
+  const absolute = resolve(path);
+  const exercise = catalog.find(({ id }) => absolute.endsWith(join(sep, `${id}.ts`)));
+  if (!exercise || !workspace) return exercise;
+  const root = absolute.slice(0, -exercise.file.length);
+  if (existsSync(root) && realpathSync(root) === realpathSync(workspace.dir)) return exercise;
+  throw new UsageError(
+    `${path} isn't the file for ${exercise.id} in the workspace ${workspace.dir}.`,
+    `Specify ${exercise.id} to use this workspace's file, or choose another one with --workspace DIR.`,
   );
 }

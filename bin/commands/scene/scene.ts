@@ -90,9 +90,9 @@ function drawPicture(picture: NonNullable<SceneEvent['picture']>, columns: numbe
   return lines.filter((row) => plainText(row).trim() !== '');
 }
 
-function findScene({ catalog }: LearnerSession, name: string): string {
+function findScene({ catalog, workspace }: LearnerSession, name: string): string {
   if (name === finaleId) return name;
-  const { id, hasScene } = findExercise(catalog, name);
+  const { id, hasScene } = findExercise(catalog, name, workspace);
   if (hasScene) return id;
   const scenes = [...catalog.filter((each) => each.hasScene).map((each) => each.id), finaleId];
   throw new UsageError(
