@@ -61,8 +61,8 @@ describe('a workspace in git', () => {
     git(second.dir, 'pull', mode);
     expect(refreshWorkspace(second, newer)).toEqual({ created: [] });
     expect(planUpdate(second, newer)).toEqual([]);
-    expect(readFileSync(join(second.dir, 'package.json'), 'utf8')).toBe(
-      editedPackageJson.replace('.course/run', '.course-bin/course'),
+    expect(JSON.parse(readFileSync(join(second.dir, 'package.json'), 'utf8'))).toMatchObject(
+      JSON.parse(editedPackageJson.replace('.course/run', '.course-bin/course')),
     );
   });
 

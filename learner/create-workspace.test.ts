@@ -23,6 +23,7 @@ describe('creating a workspace', () => {
       'README.md',
       'etcd',
       'examples',
+      'node_modules',
       'package.json',
       'proxy',
       'tsconfig.json',
@@ -61,6 +62,7 @@ describe('creating a workspace', () => {
       'etcd/mvcc-store.ts',
       'proxy/proxy-rules.ts',
       'package.json',
+      '.vscode/settings.json',
       '.vscode/tasks.json',
       '.vscode/launch.json',
       'tsconfig.json',
@@ -70,6 +72,8 @@ describe('creating a workspace', () => {
       'examples/gateway-route.yaml',
       'examples/gpu-pair.yaml',
       '.course-bin/.gitattributes',
+      '.course-bin/package.json',
+      '.course-bin/kit.d.mts',
       '.course-bin/course.mjs',
     ]);
     expect(unchanged).toEqual([]);
@@ -79,10 +83,12 @@ describe('creating a workspace', () => {
     const dir = createTempDir();
     write(join(dir, 'c/etcd/mvcc-store.ts'), 'my work');
     write(join(dir, 'c/package.json'), '{}');
-    const { unchanged } = createWorkspace(join(dir, 'c'), createTestCourse(dir));
-    expect(unchanged).toEqual(['etcd/mvcc-store.ts', 'package.json']);
+    write(join(dir, 'c/tsconfig.json'), '{}');
+    const { unchanged, upgraded } = createWorkspace(join(dir, 'c'), createTestCourse(dir));
+    expect(unchanged).toEqual(['etcd/mvcc-store.ts', 'tsconfig.json']);
+    expect(upgraded).toEqual(['package.json']);
     expect(readFileSync(join(dir, 'c/etcd/mvcc-store.ts'), 'utf8')).toBe('my work');
-    expect(readFileSync(join(dir, 'c/package.json'), 'utf8')).toBe('{}');
+    expect(readFileSync(join(dir, 'c/tsconfig.json'), 'utf8')).toBe('{}');
   });
 
   it('restores deleted files and keeps the workspace id when run again', () => {

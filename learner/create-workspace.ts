@@ -10,6 +10,8 @@ import { withLock } from './disk/lock.ts';
 import { chownRecursive, ensureOwnedDir, getOwnerForNewFile } from './disk/owner.ts';
 import { replaceManagedFile } from './disk/replace-file.ts';
 import { listTrackedFiles } from './git.ts';
+import { kitFile } from './launcher-script.ts';
+import { linkLocalPackage } from './link-local-package.ts';
 import {
   type CourseFile,
   findNewFiles,
@@ -20,18 +22,21 @@ import {
 } from './new-files.ts';
 import { readIfExists } from './saved-stub.ts';
 import { restoreFromMirror } from './state-mirror.ts';
-import { listOutdatedScaffoldFiles, upgradeScaffoldFiles } from './upgrade-scaffold-files.ts';
+import {
+  type KitSource,
+  listOutdatedScaffoldFiles,
+  upgradeScaffoldFiles,
+} from './upgrade-scaffold-files.ts';
 import { enclosingWorkspace, infoPath, statePath, type Workspace } from './workspace.ts';
 import { filesAddedLater, workspaceFiles } from './workspace-files.ts';
 import { checkVersion, readWorkspaceInfo, serializeWorkspaceInfo } from './workspace-info.ts';
 import { isProgramRecorded, prepareNpx, recordProgram } from './workspace-launcher.ts';
 
 /** Everything that the course installs in a workspace. */
-export interface CourseContents {
+export interface CourseContents extends KitSource {
   readonly exercises: readonly WorkspaceExercise[];
   /** The directory with the type declarations for `course/kit`, including index.d.ts. */
   readonly kitTypesDir: string;
-  readonly courseVersion: string;
   /** Identifies the build, because `git pull` can change the types without changing the version. */
   readonly buildId?: string | undefined;
   /** The absolute path of the course's entry script, which `npx course` runs in the workspace. */
@@ -55,6 +60,8 @@ export interface CreatedWorkspace {
   readonly created: readonly string[];
   /** Files that already existed and were left unchanged. */
   readonly unchanged: readonly string[];
+  /** Files that already existed and were brought up to date, keeping the learner's edits. */
+  readonly upgraded: readonly string[];
   /** The directory that lost progress was restored from, if any. */
   readonly progressFrom: string | null;
 }
@@ -107,7 +114,7 @@ export function refreshWorkspace(
   const { dir } = workspace;
   const unmarked = listUnmarkedFiles(workspace, contents);
   const added = findNewFiles(workspace, unmarked);
-  const isBehind = added.length > 0 || listOutdatedScaffoldFiles(workspace).length > 0;
+  const isBehind = added.length > 0 || listOutdatedScaffoldFiles(workspace, contents).length > 0;
   const isStateCurrent =
     isProgramRecorded(statePath(dir), contents.program) &&
     workspace.courseVersion === contents.courseVersion &&
@@ -119,7 +126,7 @@ export function refreshWorkspace(
     assertCourseFilesExist(contents);
     withWorkspaceLock(dir, () => {
       if (writesFiles) {
-        upgradeScaffoldFiles(workspace);
+        upgradeScaffoldFiles(workspace, contents);
         for (const file of added) installFile(workspace, file);
       }
       writeState(workspace, contents);
@@ -127,6 +134,7 @@ export function refreshWorkspace(
     });
   }
   prepareNpx(dir, contents.program);
+  linkLocalPackage(dir);
   if (isBehind && !writesFiles) return { created: [], needsUpdate: true };
   return { created: created.map(({ file }) => file) };
 }
@@ -191,21 +199,24 @@ function populateWorkspace(
     courseVersion: contents.courseVersion,
   };
   const isNew: Record<string, boolean> = {};
+  let upgraded: string[] = [];
   if (requested || !isTracked(dir)) {
     const scaffold = Object.keys(workspaceFiles).map((file) => ({ file }));
     for (const each of [...contents.exercises, ...scaffold])
       isNew[each.file] = installFile(workspace, each);
-    upgradeScaffoldFiles(workspace);
+    upgraded = upgradeScaffoldFiles(workspace, contents).filter((file) => file !== kitFile);
   }
   writeState(workspace, contents);
   rmSync(statePath(dir, 'tmp'), { recursive: true, force: true });
   writeWorkspaceInfo(dir, contents.courseVersion, workspace.id);
   prepareNpx(dir, contents.program);
+  linkLocalPackage(dir);
   const files = Object.keys(isNew);
   return {
     workspace,
     created: files.filter((file) => isNew[file]),
-    unchanged: files.filter((file) => !isNew[file]),
+    unchanged: files.filter((file) => !isNew[file] && !upgraded.includes(file)),
+    upgraded,
   };
 }
 

@@ -131,6 +131,7 @@ export {
   setPosition,
   setShowsAll,
 } from './progress/progress-state.ts';
+export { findProjectProblems } from './project-problems.ts';
 export { findCourseStub, hasNewerStub, isUntouched } from './saved-stub.ts';
 export {
   completeClone,

@@ -1,3 +1,9 @@
+/** The workspace's own package named `course`, which has the launcher and the kit. */
+export const localPackageDir = '.course-bin';
+
+/** The code of `course/kit`, relative to the workspace. */
+export const kitFile = '.course-bin/kit.mjs';
+
 /**
  * The launcher, relative to the workspace. package.json lists it as a bin, so `npx course` runs
  * this course and not the npm package of the same name.
@@ -5,12 +11,20 @@
 export const launcherFile = '.course-bin/course.mjs';
 
 /**
- * The launcher's files, by path. Learners commit them, so never change their text: two computers
- * with different course versions must be able to add them without a conflict.
+ * The local package's files other than the kit, by path. Learners commit them, so never change their
+ * text: two computers with different course versions must be able to add them without a conflict.
  */
 export const launcherFiles: Readonly<Record<string, string>> = {
   // A CRLF checkout would break the first line, and npm's fix for that shows up as a change.
   '.course-bin/.gitattributes': '* text eol=lf\n',
+  '.course-bin/package.json': `{
+  "name": "course",
+  "private": true,
+  "bin": { "course": "course.mjs" },
+  "exports": { "./kit": "./kit.mjs" }
+}
+`,
+  '.course-bin/kit.d.mts': "export * from '../.course/types/index.js';\n",
   [launcherFile]: String.raw`#!/usr/bin/env node
 // "npx course" runs this file, which finds the course on this computer. Keep it in git.
 import { existsSync, readFileSync, realpathSync } from 'node:fs';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
-import { courseRoot, courseVersion, kitTypes } from '../grader/index.ts';
+import { courseRoot, courseVersion, kitModule, kitTypes } from '../grader/index.ts';
 import { readBuildStamp, UsageError } from '../platform/index.ts';
 import { joinSentences, t } from '../text/messages.ts';
 import { describeLostFiles, listLostFiles, listMissingFiles } from './backups/lost-files.ts';
@@ -36,7 +36,7 @@ export interface SessionNotices {
 export function courseContents(exercises: readonly Exercise[]): CourseContents {
   const program = join(courseRoot, 'bin', 'start.mjs');
   const buildId = readBuildStamp(courseRoot)?.id;
-  return { exercises, kitTypesDir: kitTypes, courseVersion, buildId, program };
+  return { exercises, kitTypesDir: kitTypes, kitModule, courseVersion, buildId, program };
 }
 
 /** A cloned workspace whose missing `.course/` has been recreated. */

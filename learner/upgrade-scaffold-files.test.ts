@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -9,6 +8,7 @@ import {
   createTestWorkspace,
   write,
 } from './testing/temporary-course.ts';
+import { workspaceFiles } from './workspace-files.ts';
 
 /** The package.json that the first course versions generated. */
 const oldPackageJson = `${JSON.stringify(
@@ -22,7 +22,7 @@ const oldPackageJson = `${JSON.stringify(
   2,
 )}\n`;
 
-it('adds the `npx course` bin to an old package.json, unless the learner has edited it', () => {
+it('adds the `npx course` bin to an old package.json', () => {
   const { workspace } = createTestWorkspace();
   const path = join(workspace.dir, 'package.json');
   const refresh = () => refreshWorkspace(workspace, createTestCourse(createTempDir()));
@@ -32,11 +32,7 @@ it('adds the `npx course` bin to an old package.json, unless the learner has edi
     course: './.course-bin/course.mjs',
   });
   expect(statSync(join(workspace.dir, '.course-bin/course.mjs')).mode & 0o100).toBeTruthy();
-  const edited = oldPackageJson.replace('my-cluster', 'our-cluster');
-  write(path, edited);
-  refresh();
-  expect(readFileSync(path, 'utf8')).toBe(edited);
-  expect(createHash('sha256').update(oldPackageJson).digest('hex')).toMatch(/^4b049aad/);
+  expect(readFileSync(path, 'utf8')).toBe(workspaceFiles['package.json']);
 });
 
 it("adds launch.json to an old workspace only once, and keeps the learner's own", () => {
@@ -56,4 +52,15 @@ it("adds launch.json to an old workspace only once, and keeps the learner's own"
   rmSync(savedCopy);
   refresh();
   expect(readFileSync(path, 'utf8')).toBe('{}');
+});
+
+it.each([
+  ['0.9.0', '1.0.0'],
+  ['1.1.0', '1.1.0'],
+])('course 1.0.0 finds kit %s and leaves kit %s', (before, after) => {
+  const { workspace, contents } = createTestWorkspace();
+  const path = join(workspace.dir, '.course-bin/kit.mjs');
+  write(path, `// course/kit ${before}\n`);
+  refreshWorkspace(workspace, contents);
+  expect(readFileSync(path, 'utf8')).toContain(after);
 });

@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto';
 import { chmodSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { replaceManagedFile } from './disk/replace-file.ts';
-import { launcherFile, launcherFiles } from './launcher-script.ts';
+import { isNewerVersion } from '../platform/index.ts';
+import { replaceFile, replaceManagedFile } from './disk/replace-file.ts';
+import { kitFile, launcherFile, launcherFiles } from './launcher-script.ts';
 import { findNewFiles, installFile } from './new-files.ts';
+import { upgradePackageJson, upgradePackageLock } from './package-json.ts';
 import { readIfExists } from './saved-stub.ts';
 import type { Workspace } from './workspace.ts';
 import { filesAddedLater, workspaceFiles } from './workspace-files.ts';
@@ -13,49 +15,78 @@ import { filesAddedLater, workspaceFiles } from './workspace-files.ts';
  * no learner edits and is safe to replace.
  */
 const outdatedHashes: Readonly<Record<string, readonly string[]>> = {
-  'package.json': ['4b049aad5addfe3e8888decd17a6013fd532b54305f02f9a8162a8a4033abc69'],
   'README.md': [
     '1abb27d6ce8a26f57f8004f07358fa45584a440d14660ce4aadb912364d8074e',
     'fb900662872e5a7cd67bd9b33570b949574a885ff67e1552e6c6e1a027295cb7',
     '0d30513f5134b5d9716e402ad17204bafe78ae43d8e2acb320568f350df73971',
     '8e3a3380286889661efb8a0b120c9087bc833628e96e50d35f4bf58ad2b17c05',
     '0a476df359d12d1c49d05773febbc9ae1796e9f190b1a66d0932ef0f0f5e3dce',
+    'abc4a018209d176fc3f6a98996315435be3be408c08dd3ae4c269b041062d7f2',
   ],
   '.gitignore': ['da5185673d2688a5c75163a67d60d33c9d906823d3f5b7a3ef4a124502a9f802'],
 };
 
-const oldBinPattern = /("course"\s*:\s*")(?:\.\/)?\.course\/run\.mjs"/;
+/** The files that are upgraded in place, even if the learner has edited them. */
+const upgrades: Readonly<Record<string, (text: string, dir: string) => string>> = {
+  'package.json': upgradePackageJson,
+  'package-lock.json': upgradePackageLock,
+};
+
+/** Where the kit's code comes from. */
+export interface KitSource {
+  /** The path of the bundled `course/kit`. The site lacks it, and adds it to downloads instead. */
+  readonly kitModule: string;
+  readonly courseVersion: string;
+}
 
 /** Lists the files other than exercises that an update would add or change. */
-export function planScaffoldUpdate(workspace: Workspace): string[] {
+export function planScaffoldUpdate(workspace: Workspace, source: KitSource): string[] {
   const added = findNewFiles(workspace, filesAddedLater).map(({ file }) => file);
-  return [...listOutdatedScaffoldFiles(workspace), ...added];
+  return [...listOutdatedScaffoldFiles(workspace, source), ...added];
 }
 
 /** Lists the files that `upgradeScaffoldFiles` would write. */
-export function listOutdatedScaffoldFiles({ dir }: Workspace): string[] {
+export function listOutdatedScaffoldFiles({ dir }: Workspace, source: KitSource): string[] {
   return [
-    ...Object.keys(outdatedHashes).filter((file) => getUpgradedText(dir, file) !== null),
+    ...planUpgrades(dir, source).keys(),
     ...Object.keys(launcherFiles).filter((file) => !existsSync(join(dir, file))),
   ];
 }
 
-/** Adds the launcher and upgrades the files of earlier course versions, keeping the learner's edits. */
-export function upgradeScaffoldFiles(workspace: Workspace): void {
+/**
+ * Adds the launcher and the kit, and upgrades the files of earlier course versions, keeping the
+ * learner's edits. Returns the upgraded files.
+ */
+export function upgradeScaffoldFiles(workspace: Workspace, source: KitSource): string[] {
   for (const file of Object.keys(launcherFiles)) installFile(workspace, { file });
   // Otherwise npm would set this mode after the file is committed, which git sees as a change.
   chmodSync(join(workspace.dir, launcherFile), 0o755);
-  for (const file of Object.keys(outdatedHashes)) {
-    const text = getUpgradedText(workspace.dir, file);
-    if (text !== null) replaceManagedFile(join(workspace.dir, file), text);
-  }
+  const texts = planUpgrades(workspace.dir, source);
+  for (const [file, text] of texts)
+    (file === kitFile ? replaceManagedFile : replaceFile)(join(workspace.dir, file), text);
+  return [...texts.keys()];
 }
 
-function getUpgradedText(dir: string, file: string): string | null {
-  const text = readIfExists(join(dir, file));
-  if (text === null || text === workspaceFiles[file]) return null;
-  if (file === 'package.json' && oldBinPattern.test(text))
-    return text.replace(oldBinPattern, `$1./${launcherFile}"`);
+/** Returns the new text of each file that needs one. */
+function planUpgrades(dir: string, source: KitSource): Map<string, string> {
+  const texts = new Map<string, string>();
+  for (const file of [...Object.keys(upgrades), ...Object.keys(outdatedHashes), kitFile]) {
+    const text = readIfExists(join(dir, file));
+    const next = file === kitFile ? upgradeKit(text, source) : text && upgradeText(dir, file, text);
+    if (next !== null && next !== text) texts.set(file, next);
+  }
+  return texts;
+}
+
+function upgradeText(dir: string, file: string, text: string): string {
+  const upgrade = upgrades[file];
+  if (upgrade) return upgrade(text, dir);
   const hash = createHash('sha256').update(text.replaceAll('\r\n', '\n')).digest('hex');
-  return outdatedHashes[file]!.includes(hash) ? workspaceFiles[file]! : null;
+  return outdatedHashes[file]!.includes(hash) ? workspaceFiles[file]! : text;
+}
+
+/** Keeps a newer kit, which git may have brought from another computer. */
+function upgradeKit(text: string | null, { kitModule, courseVersion }: KitSource): string | null {
+  const version = text && /^\/\/ course\/kit (\S+)/.exec(text)?.[1];
+  return version && isNewerVersion(version, courseVersion) ? text : readIfExists(kitModule);
 }

@@ -2,6 +2,7 @@ import { learnerCompilerOptions } from '../grader/index.ts';
 import { gatewayExamples } from './gateway-examples.ts';
 import { gpuExample } from './gpu-example.ts';
 import { launcherFile, launcherFiles } from './launcher-script.ts';
+import { withCourseFields } from './package-json.ts';
 import { vscodeLaunchConfig } from './vscode-launch-config.ts';
 import { vscodeTasksConfig } from './vscode-tasks-config.ts';
 
@@ -16,6 +17,7 @@ export const packageDescription = 'My own small Kubernetes, built part by part';
  */
 export const filesAddedLater: readonly { readonly file: string }[] = [
   '.vscode/launch.json',
+  '.vscode/settings.json',
   ...Object.keys(gatewayExamples),
   ...Object.keys(gpuExample),
 ].map((file) => ({ file }));
@@ -25,13 +27,18 @@ export const filesAddedLater: readonly { readonly file: string }[] = [
  * any of them.
  */
 export const workspaceFiles: Readonly<Record<string, string>> = {
-  'package.json': json({
-    name: 'my-cluster',
-    private: true,
-    description: packageDescription,
-    type: 'module',
-    // Makes `npx course` run this file instead of the unrelated npm package named `course`.
-    bin: { course: `./${launcherFile}` },
+  'package.json': json(
+    withCourseFields({
+      name: 'course',
+      private: true,
+      description: packageDescription,
+      type: 'module',
+    }),
+  ),
+  // Makes auto-imports write `import type` and `.ts`, which Node needs.
+  '.vscode/settings.json': json({
+    'typescript.preferences.preferTypeOnlyAutoImports': true,
+    'typescript.preferences.importModuleSpecifierEnding': 'js',
   }),
   '.vscode/tasks.json': json(vscodeTasksConfig),
   '.vscode/launch.json': json(vscodeLaunchConfig),
@@ -56,12 +63,38 @@ A small Kubernetes in TypeScript. Each file in this directory is one exercise fo
     npx course hint NAME     get a hint when you're stuck
     npx course doctor        diagnose problems with your setup
 
-Open this directory in your editor. The types for \`course/kit\` are included, so there's nothing to install. VS Code and
+Open this directory in your editor. \`course/kit\` and its types are included, so there's nothing to install. VS Code and
 Cursor can also show failures inline: run the task "Grade on each save" once. In those editors, press F5 to debug the
 first failing test with your breakpoints.
 
 You can change any file and move this directory, but leave \`.course/\`, \`.course-bin/\` and \`.course-progress/\` to
 the course.
+
+## Running and testing your code
+
+On Node 24 or later, you can run any file: \`node etcd/mvcc-store.ts\`. Add a \`console.log\` at the bottom to try something
+out. Its output also appears when the file is graded.
+
+To write your own tests, run \`npm install -D vitest\` in this directory. Save this example as \`start/warm-up.test.ts\`,
+then run \`npx vitest\` or use your editor's Vitest extension. Your tests don't affect your grade.
+
+\`\`\`ts
+import { seededRandom } from 'course/kit';
+import { expect, test } from 'vitest';
+import { chooseNode } from './warm-up.ts';
+
+test('picks the only node, however busy it is', () => {
+  const pods = seededRandom(1).intn(100);
+  const nodes = [{ name: 'node-1', pods, ready: true }];
+
+  expect(chooseNode(nodes)).toBe('node-1');
+});
+\`\`\`
+
+Node only strips types, so it's stricter than vitest and the grader. Import types with \`import type\`, end relative
+imports in \`.ts\`, and avoid enums, namespaces and parameter properties.
+
+If \`course/kit\` isn't found, run \`npx course doctor\`. The package named \`course\` on npm is unrelated, so don't install it.
 
 ## Working on two computers
 

@@ -6,14 +6,15 @@ import { buildKitTypes } from '../exercises/kit/declarations.ts';
 import { buildBundles } from '../grader/author/build-bundles.ts';
 import { courseRoot, kitTypes } from '../grader/index.ts';
 import { buildClusterBundles } from './build-cluster-bundles.ts';
+import { buildKit } from './build-kit.ts';
 
 /**
- * Builds the content artifacts in dist/: the kit's types for workspaces, the lesson index, the
+ * Builds the content artifacts in dist/: the kit and its types for workspaces, the lesson index, the
  * fingerprints (hashes) of known solutions, and the compiled suites and simulations.
  */
 export async function buildContent(): Promise<void> {
   buildKitTypes(kitTypes, join(courseRoot, 'exercises', 'kit'));
   buildLessonIndex(courseRoot);
   buildFingerprints(readCatalog(courseRoot));
-  await Promise.all([buildBundles(), buildClusterBundles()]);
+  await Promise.all([buildKit(), buildBundles(), buildClusterBundles()]);
 }

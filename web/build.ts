@@ -13,7 +13,7 @@ import {
 import { dirname, join } from 'node:path';
 import { build, type Metafile } from 'esbuild';
 import { listLanguages } from '../exercises/index.ts';
-import { courseRoot } from '../grader/index.ts';
+import { courseRoot, kitModule } from '../grader/index.ts';
 import { writeLicenses } from '../scripts/licenses.mjs';
 import { setMessages, withMessages } from '../text/messages.ts';
 import { bundleLanguageScript, listBundles } from './bundles.ts';
@@ -74,6 +74,10 @@ async function writeAssets(): Promise<string> {
   writeGradingFiles(outdir);
   for (const simulation of original.simulations.values()) await writeSimulation(simulation, outdir);
   writeFileSync(join(outdir, declarationsName), JSON.stringify(readDeclarations()));
+  writeFileSync(
+    join(outdir, 'workspace-kit.json'),
+    JSON.stringify(readFileSync(kitModule, 'utf8')),
+  );
   const metafiles = bundles.map(({ metafile }) => metafile);
   for (const course of courses) writeLanguageAssets(course, metafiles, outdir);
   writeLicenses(metafiles, join(site, 'THIRD-PARTY-LICENSES.txt'));

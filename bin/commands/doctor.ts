@@ -13,11 +13,15 @@ import {
 } from '../../grader/index.ts';
 import {
   chooseEditor,
+  courseContents,
+  findProjectProblems,
   findUnwritable,
   findWorkspace,
   getPermissionFixCommand,
+  planScaffoldUpdate,
   restoreEditor,
   statePath,
+  type Workspace,
 } from '../../learner/index.ts';
 import {
   isWindows,
@@ -54,7 +58,7 @@ export async function doctor({ json, workspace }: DoctorOptions): Promise<void> 
     checkTempDirectory(),
     checkEditor(),
     await checkTypeScript(),
-    checkWorkspace(workspace),
+    ...checkWorkspace(workspace),
     ...(isWindows
       ? [windowsClusterFinding]
       : await checkCluster(gradingFinding.state === 'good' && !runtimeProblem)),
@@ -203,18 +207,35 @@ async function checkTypeScript(): Promise<DoctorFinding> {
       };
 }
 
-function checkWorkspace(flag?: string): DoctorFinding {
+function checkWorkspace(flag?: string): DoctorFinding[] {
   const name = 'workspace';
   try {
-    const { dir } = findWorkspace({ from: process.cwd(), flag });
+    const workspace = findWorkspace({ from: process.cwd(), flag });
+    const { dir } = workspace;
     const unwritable = findUnwritable(statePath(dir));
-    if (!unwritable) return { name, state: 'good', found: dir, advice: null };
+    if (!unwritable)
+      return [{ name, state: 'good', found: dir, advice: null }, ...checkProject(workspace)];
     const found = `${unwritable} isn't writable, so your progress won't be saved`;
-    return { name, state: 'bad', found, advice: getPermissionFixCommand(unwritable, dir) };
+    return [{ name, state: 'bad', found, advice: getPermissionFixCommand(unwritable, dir) }];
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return { name, state: 'note', found: error.message, advice: error.fix };
+    return [{ name, state: 'note', found: error.message, advice: error.fix }];
   }
+}
+
+/** Finds what keeps the learner from running their files with Node and vitest. */
+function checkProject(workspace: Workspace): DoctorFinding[] {
+  const outdated = planScaffoldUpdate(workspace, courseContents([]));
+  const problems =
+    outdated.length > 0
+      ? [{ message: `missing or out of date: ${outdated.join(', ')}`, fix: 'npx course update' }]
+      : findProjectProblems(workspace.dir);
+  return problems.map(({ message, fix }) => ({
+    name: 'project',
+    state: 'note',
+    found: message,
+    advice: fix,
+  }));
 }
 
 async function checkTool(name: string, args: string[], advice: string): Promise<DoctorFinding> {

@@ -23,6 +23,7 @@ import { joinItems, plural, t } from '../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { printText } from '../terminal.ts';
 import { confirm } from './confirm.ts';
+import { printProjectProblems } from './print-project-problems.ts';
 
 interface InitOptions {
   readonly restore?: boolean;
@@ -103,7 +104,7 @@ function printRestored(dir: string, heading: readonly string[], files: readonly 
 }
 
 function create(dir: string, notes: readonly string[]): void {
-  const { workspace, created, unchanged, progressFrom } = startWorkspace(
+  const { workspace, created, unchanged, upgraded, progressFrom } = startWorkspace(
     dir,
     courseContents(readCatalog(courseRoot)),
   );
@@ -120,6 +121,9 @@ function create(dir: string, notes: readonly string[]): void {
     ...(unchanged.length > 0
       ? [t('Left unchanged: {files}', { files: joinItems(unchanged) })]
       : []),
+    ...(upgraded.length > 0
+      ? [t('Updated, keeping your settings: {files}', { files: joinItems(upgraded) })]
+      : []),
     ...(progressFrom
       ? [t('Restored your progress from the copy in {path}.', { path: progressFrom })]
       : []),
@@ -128,6 +132,7 @@ function create(dir: string, notes: readonly string[]): void {
     t('Next: {command}', { command: `npx course launch${formatWorkspaceFlag(workspace.dir)}` }),
   ];
   printText(`${lines.join('\n')}\n`);
+  printProjectProblems(workspace.dir);
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   updateWorkspace,
 } from '../../learner/index.ts';
 import { printText } from '../terminal.ts';
+import { printProjectProblems } from './print-project-problems.ts';
 
 interface UpdateOptions {
   readonly dryRun?: boolean;
@@ -21,8 +22,9 @@ export async function update({ dryRun, workspace: flag }: UpdateOptions): Promis
   const { catalog } = await readCourseOutline(courseRoot);
   const workspace = findWorkspace({ from: process.cwd(), flag, courseVersion });
   const runUpdate = dryRun ? planUpdate : updateWorkspace;
-  const scaffold = planScaffoldUpdate(workspace);
-  const updates = runUpdate(workspace, courseContents(catalog));
+  const contents = courseContents(catalog);
+  const scaffold = planScaffoldUpdate(workspace, contents);
+  const updates = runUpdate(workspace, contents);
   const lines = [
     ...summarize(updates),
     ...formatGroup('setup', scaffold, "The workspace's supporting files. Your edits are kept."),
@@ -33,6 +35,7 @@ export async function update({ dryRun, workspace: flag }: UpdateOptions): Promis
       ? `Your workspace is up to date with course ${courseVersion}.\n`
       : `${[...lines, '', formatFooter(updates, Boolean(dryRun))].join('\n')}\n`,
   );
+  if (!dryRun) printProjectProblems(workspace.dir);
 }
 
 const groups: readonly (readonly [kind: UpdateStep['kind'], word: string, note: string])[] = [

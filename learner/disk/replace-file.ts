@@ -9,6 +9,11 @@ import { getOwnerForNewFile } from './owner.ts';
  */
 export function replaceManagedFile(path: string, text: string): void {
   for (const tempFile of findStaleTempFiles(path)) rmSync(tempFile, { force: true });
+  replaceFile(path, text);
+}
+
+/** Atomically writes a file. It leaves `<file>.<number>` alone, which may be a learner's backup. */
+export function replaceFile(path: string, text: string): void {
   writeFileAtomic.sync(path, text, { chown: getOwnerForNewFile(path) });
 }
 

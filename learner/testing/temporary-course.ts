@@ -27,7 +27,7 @@ export function createTempDir(): string {
   return dir;
 }
 
-/** Creates a minimal course in `dir`, with kit types and the given exercises. */
+/** Creates a minimal course in `dir`, with a kit and the given exercises. */
 export function createTestCourse(
   dir: string,
   courseVersion = '1.0.0',
@@ -35,9 +35,12 @@ export function createTestCourse(
 ): CourseContents {
   const kitTypesDir = join(dir, 'course', 'kit-types');
   write(join(kitTypesDir, 'index.d.ts'), `export declare const version: '${courseVersion}';\n`);
+  const kitModule = join(dir, 'course', `kit-${courseVersion}.mjs`);
+  write(kitModule, `// course/kit ${courseVersion}\nexport const version = '${courseVersion}';\n`);
   return {
     exercises: ids.map((id) => createTestExercise(dir, id)),
     kitTypesDir,
+    kitModule,
     courseVersion,
     program: '/course.js',
   };

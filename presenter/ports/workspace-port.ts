@@ -60,7 +60,7 @@ export function createWorkspacePort(context: LearnerContext): WorkspacePort {
       context.hasWorkspace
         ? planUpdate(workspace(), courseContents(context.course.catalog))
             .map(({ exercise }) => exercise.file)
-            .concat(planScaffoldUpdate(workspace()))
+            .concat(planScaffoldUpdate(workspace(), courseContents(context.course.catalog)))
         : [],
   };
 }

@@ -12,7 +12,7 @@ const patterns: readonly RegExp[] = [
   /^cluster\/charts\/[^/]+\/.+\.(yaml|tpl|txt)$/,
   /^cluster\/goals\/[^/]+\/(goal\.json|goal(\.[\w-]+)?\.md|objects\.yaml)$/,
   /^(grader\/)?classroom\/pipelines\/(github-workflow\.yml|(gradescope|workers)\/[^/]+(?<!\.ts))$/,
-  /^dist\/(THIRD-PARTY-LICENSES\.txt|[^/]+\.json|(chunks\/)?[^/]+\.c?js|.+\.json\.gz|kit-types\/.+\.\w+)$/,
+  /^dist\/(THIRD-PARTY-LICENSES\.txt|[^/]+\.json|(chunks\/)?[^/]+\.[cm]?js|.+\.json\.gz|kit-types\/.+\.\w+)$/,
 ];
 
 /** Returns whether a file belongs in the package. `path` is relative to the repository's root. */

@@ -44,7 +44,7 @@ const maxListedFiles = 5;
 export function connectWorkspaceDialog(): void {
   document.addEventListener('click', ({ target }) => {
     if ((target as Element).closest('[data-open-workspace]')) void openDialog();
-    if ((target as Element).closest('[data-download]')) downloadWorkspace();
+    if ((target as Element).closest('[data-download]')) void downloadWorkspace();
   });
   connectPicker('zip', async ([zip]) =>
     confirmLoad(zip!.name, await loadWorkspace(await listZip(zip!))),

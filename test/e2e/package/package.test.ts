@@ -22,6 +22,7 @@ it('the package contains exactly the files that belong in it', () => {
   const required = [
     'LICENSE',
     'dist/THIRD-PARTY-LICENSES.txt',
+    'dist/kit.mjs',
     'dist/lesson-index.json',
     'dist/answer-keys/fingerprints.json.gz',
     ...['declared-types', 'suite-hashes'].map((name) => `dist/${name}.json.gz`),

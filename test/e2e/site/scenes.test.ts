@@ -33,7 +33,8 @@ function finishCorePath(): [string, string][] {
     course(workspace, ['grade', exercise.id]);
   }
   return readdirSync(workspace, { recursive: true, encoding: 'utf8' })
-    .filter((path) => !path.startsWith('.course/types') && statSync(join(workspace, path)).isFile())
+    .filter((path) => !/^(\.course\/types|\.course-bin\/kit\.mjs|node_modules)/.test(path))
+    .filter((path) => statSync(join(workspace, path)).isFile())
     .map((path) => [path, readFileSync(join(workspace, path), 'utf8')]);
 }
 

@@ -41,7 +41,8 @@ function createSavedWorkspace(): Record<string, string> {
   const { workspace } = createWorkspace(dir, courseContents(exercises));
   openProgress(workspace).update((progress) => markLessonRead(progress, 'a/b', 1));
   writeFileSync(join(dir, warmUp), code);
-  rmSync(join(dir, '.course/types'), { recursive: true });
+  for (const path of ['.course/types', '.course-bin/kit.mjs', 'node_modules'])
+    rmSync(join(dir, path), { recursive: true });
   return Object.fromEntries(
     readdirSync(dir, { recursive: true, encoding: 'utf8' })
       .filter((path) => statSync(join(dir, path)).isFile())
@@ -113,7 +114,13 @@ it.each<[string, Entries]>([
   ],
   [
     'with git and cluster data',
-    { ...saved, '.git/HEAD': '', '.course/cluster/ca.key': '', '.course/types/index.d.ts': '' },
+    {
+      ...saved,
+      '.git/HEAD': '',
+      '.course/cluster/ca.key': '',
+      '.course/types/index.d.ts': '',
+      '.course-bin/kit.mjs': '',
+    },
   ],
   ['with CRLF and a BOM', { ...saved, [warmUp]: `\uFEFF${code.replaceAll('\n', '\r\n')}` }],
   ['with UTF-16', { ...saved, [warmUp]: Buffer.from(`\uFEFF${code}`, 'utf16le') }],

@@ -5,7 +5,8 @@ const clutter =
   /(^|\/)(node_modules|\.git|__MACOSX|\.DS_Store|\._[^/]*|Thumbs\.db|desktop\.ini)(\/|$)/;
 
 /** Matches state that the course regenerates, or that's only useful on the original computer. */
-const localState = /^\.course\/(types|tmp|cluster[^/]*|throwaway[^/]*|log\.txt|[^/]*\.lock)(\/|$)/;
+const localState =
+  /^\.course\/(types|tmp|cluster[^/]*|throwaway[^/]*|log\.txt|[^/]*\.lock)(\/|$)|^\.course-bin\/kit\.mjs$/;
 
 /** Matches a file that identifies a workspace, and captures the workspace's directory. */
 const landmark = /^(|.*\/)(?:\.course\/workspace\.json|start\/warm-up\.ts)$/;

@@ -1,0 +1,81 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { kitFile, launcherFile } from './launcher-script.ts';
+import {
+  dependsOnLocalPackage,
+  getCourseSpec,
+  isSelfReferencing,
+  type Manifest,
+  readManifest,
+} from './package-json.ts';
+import { readIfExists } from './saved-stub.ts';
+
+/** Something that keeps Node or vitest from running a workspace's files as the grader does. */
+export interface ProjectProblem {
+  readonly message: string;
+  readonly fix: string;
+}
+
+/** Lists the problems that remain after an update, because only the learner can fix them. */
+export function findProjectProblems(dir: string): ProjectProblem[] {
+  const manifest = readManifest(dir);
+  const problems = manifest
+    ? [checkModuleType(manifest), checkKit(dir, manifest)]
+    : [describeUnusableManifest(dir)];
+  return [...problems, checkTsconfig(dir)].filter((problem) => problem !== null);
+}
+
+/** The advice avoids `npx course`, which depends on package.json. */
+function describeUnusableManifest(dir: string): ProjectProblem {
+  const exists = existsSync(join(dir, 'package.json'));
+  return {
+    message: `package.json is ${exists ? 'invalid' : 'missing'}, so Node and vitest can't find course/kit.`,
+    fix: `${exists ? 'Fix its JSON or delete it, then run' : 'Run'} this in your workspace: node ${launcherFile} init .`,
+  };
+}
+
+function checkModuleType({ type }: Manifest): ProjectProblem | null {
+  if (type === 'module') return null;
+  return {
+    message:
+      type === undefined
+        ? 'package.json has no "type", so Node prints a warning when it runs your files.'
+        : `package.json has "type": ${JSON.stringify(type)}, so Node can't run your files.`,
+    fix: 'Run "npm pkg set type=module", and rename any CommonJS files from .js to .cjs.',
+  };
+}
+
+function checkKit(dir: string, manifest: Manifest): ProjectProblem | null {
+  const spec = getCourseSpec(manifest);
+  if (spec !== undefined && !dependsOnLocalPackage(manifest))
+    return {
+      message: `package.json depends on course@${spec}, which isn't the package that provides course/kit.`,
+      fix: 'Run "npm uninstall course", then "npx course update".',
+    };
+  const kit = isSelfReferencing(manifest) ? kitFile : 'node_modules/course/kit.mjs';
+  if (existsSync(join(dir, kit))) return null;
+  return {
+    message: `${kit} is missing, so Node and vitest can't find course/kit.`,
+    fix: 'Run "npm install" in your workspace.',
+  };
+}
+
+/** Matches the options that change a file's behavior under vitest. The grader ignores them. */
+const behaviorOptionPattern =
+  /"(?:verbatimModuleSyntax|experimentalDecorators)"\s*:\s*true|"useDefineForClassFields"\s*:\s*false/;
+const stringOrCommentPattern = /("(?:[^"\\]|\\.)*")|\/\/.*|\/\*[\s\S]*?\*\//g;
+
+function checkTsconfig(dir: string): ProjectProblem | null {
+  const text =
+    readIfExists(join(dir, 'tsconfig.json'))?.replace(stringOrCommentPattern, '$1') ?? '';
+  const option = behaviorOptionPattern.exec(text)?.[0];
+  // An older target turns off useDefineForClassFields.
+  const target =
+    !text.includes('"useDefineForClassFields"') &&
+    /"target"\s*:\s*"es(?:\d|201\d|202[01])"/i.exec(text)?.[0];
+  if (!option && !target) return null;
+  return {
+    message: `tsconfig.json has ${option ?? target}, so vitest may run your files differently than the grader does.`,
+    fix: option ? 'Remove that option.' : 'Set it to "es2023".',
+  };
+}
