@@ -74,7 +74,10 @@ export async function buildCoreBundle(
       // A file that several parts import is a single shared module, owned by the first part to read
       // it.
       if ('file' in response && !readers.has(response.file)) readers.set(response.file, reader);
-      return response;
+      // An import of another part gets the version that passed that part's tests.
+      const part =
+        'file' in response && [...parts.values()].find(({ file }) => file === response.file);
+      return part ? { file: part.file, code: part.code } : response;
     },
     locate: (stack) => locateInSubmissions(stack, new Set(readers.values())),
   };

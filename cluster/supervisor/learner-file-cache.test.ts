@@ -61,3 +61,15 @@ it("resolves each part's imports relative to its own file", async () => {
       file: file.replace(/[^/]+$/, 'more.ts'),
     });
 });
+
+it('gives a part that imports another one the version that the cluster runs', async () => {
+  await readPart(first!.id);
+  const specifier = `../${first!.file}`;
+  save(first!.file, `export const from = 'the second text';`);
+  save(second!.file, `export * from '${specifier}';`);
+  await files.reload([second!], async () => {});
+  const { importModule } = await buildCoreBundle('', { exercises, learnerIds, files });
+  expect(await importModule(second!.file, specifier)).toMatchObject({
+    code: expect.stringContaining('the first text'),
+  });
+});
