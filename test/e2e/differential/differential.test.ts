@@ -102,8 +102,16 @@ for (const { title, exercises, seed, tier } of runs)
         const failure = problem ?? tests.find(({ status }) => status !== 'passed');
         if (isRejectedEverywhere(variant)) expectRejection(variant, getRecord(variant));
         else if (variant.isCorrect) expectOf(variant, failure).toBeUndefined();
+        // A rewrite that broke the syntax would fail everywhere too, and prove nothing.
+        else if (problem) expectOf(variant, problem.message).toMatch(/^(Reference|Type)Error/);
         else expectOf(variant, failure).toBeDefined();
       }
+    });
+
+    it('the terminal reports top-level output once', () => {
+      for (const variant of variants)
+        if (variant.rewrites.includes('top-level logging') && !getRecord(variant).problem)
+          expectOf(variant, summarize(getRecord(variant))).toMatchObject({ timesLogged: 1 });
     });
 
     it('plain vitest agrees with the terminal', async () => {

@@ -49,7 +49,7 @@ export const formats: Readonly<Record<string, Rewrite>> = {
 
 /** Rewrites that throw in an ES module, but not in a sloppy script or with a browser's globals. */
 export const mistakes: Readonly<Record<string, Rewrite>> = {
-  'an undeclared variable': (source) => source.prependToBodies(() => 'for (counter of [1]);'),
+  'an undeclared variable': (source) => source.prependToBodies(() => 'for (counter of [1]) {}'),
   'an undeclared `name`': (source) =>
     `function remember() { name = 'web'; }\n${source.prependToBodies(() => 'remember();')}`,
   'a write to a frozen object': (source) =>
@@ -79,7 +79,7 @@ export const limitations: Readonly<Record<string, Limitation>> = {
     rewrite: ({ text }) => `${text}\nnew EventTarget().dispatchEvent(new Event('load'));`,
     rejected: 'everywhere',
     line: 'new EventTarget',
-    advice: /EventTarget/,
+    advice: /keep their listeners in an array/,
   },
 };
 
@@ -89,6 +89,8 @@ function detachMethods(source: Source): string {
     if (!ts.isPropertyAccessExpression(node) || ts.isOptionalChain(node)) return;
     if (!ts.isCallExpression(node.parent) || node.parent.expression !== node) return;
     if (/^(this|super)$/.test(node.expression.getText())) return;
+    // Event handlers and controllers are the caller's own objects, and may need `this`.
+    if (/^(onAdd|onUpdate|onDelete|sync)$/.test(node.name.text)) return;
     const method = source.findDeclaration(node.name);
     if (!method || method.getSourceFile().isDeclarationFile) return;
     if (method.getSourceFile() === source.file && !ts.isTypeElement(method)) return;
