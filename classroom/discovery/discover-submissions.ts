@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
-import { openSourceTree } from '../../grader/index.ts';
+import { SourceTree } from '../../grader/index.ts';
 import { decodeText } from '../../text/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
@@ -228,8 +228,9 @@ export async function readUploads(
     (name) => !isIgnored(toExtensionPattern(name), answers),
   );
   const contents = { ...ingested, ungradable };
-  const readText = (path: string) => decodeText(readFileSync(join(trees, contents.tree, path)));
-  const tree = openSourceTree(join(trees, contents.tree));
+  const read = (path: string) => readFileSync(join(trees, contents.tree, path));
+  const readText = (path: string) => decodeText(read(path));
+  const tree = SourceTree.fromPaths([...contents.files.keys()], read);
   const find = (paths: readonly string[]) => matchExerciseFiles(catalog, paths, readText, tree);
   const matches = find([...contents.files.keys()]);
   const { path, late, serial, zone, parts, notes = [] } = attempt;
