@@ -172,6 +172,11 @@ describe('the wrong kind of error', () => {
     ],
     [
       'etcd/mvcc-store',
+      /^`range` threw an error that is only named `EtcdError`/,
+      [futureRev, "throw Object.assign(new Error('FutureRev'), { name: 'EtcdError' })"],
+    ],
+    [
+      'etcd/mvcc-store',
       /^`range` threw the string "FutureRev", .* `EtcdError`/,
       [futureRev, "throw 'FutureRev'"],
     ],

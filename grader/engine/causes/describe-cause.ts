@@ -88,6 +88,8 @@ function describeWrongError(actual: CallError, expected: CallError): string {
   const expectedText = `${withArticle(`${expected.name}`)}${code}`;
   if (actual.how === 'returned')
     return `\`${actual.callee}\` returned an error, but here it must throw ${expectedText}. Use \`throw\` instead of \`return\`.`;
+  if (actual.name === expected.name)
+    return `\`${actual.callee}\` threw an error that is only named \`${actual.name}\`, but here it must throw the one from \`course/kit\`. Callers check the error's class.`;
   const detail = actual.message && ` (${actual.message})`;
   const actualText = actual.name === null ? actual.message : `${withArticle(actual.name)}${detail}`;
   return `\`${actual.callee}\` threw ${actualText}, but here it must throw ${expectedText}. Callers check the error's class.`;

@@ -55,7 +55,7 @@ async function findWrongError(
       ({ call, callee }) => call === actual.call && callee === actual.callee,
     );
     if (expected?.how !== 'threw' || !expected.isOfKit) continue;
-    if (actual.how === 'returned' || actual.name !== expected.name)
+    if (isSuspicious(actual) || actual.name !== expected.name)
       return { kind: 'error', actual, expected };
   }
   return null;
