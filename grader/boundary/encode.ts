@@ -6,6 +6,7 @@ import { encodeBytes } from './bytes.ts';
 import { getErrorClassName } from './errors.ts';
 import { mayBeCallable } from './may-be-callable.ts';
 import { isPlainData } from './plain-data.ts';
+import { SeenObjects } from './seen-objects.ts';
 import { getProxyShape, getShape, isRemoteProxy, type Shape } from './shape.ts';
 import { markSharedObjects } from './shared-objects.ts';
 import {
@@ -43,13 +44,18 @@ const arrayPrototype = Array.prototype;
  * circular.
  */
 export function encode(value: unknown, hooks: EncodeHooks): Wire {
-  const wire = isPlainData(value) ? (value as Wire) : new Encoder(hooks).encodeValue(value, 0);
-  return markSharedObjects(wire);
+  const seen = new SeenObjects();
+  if (isPlainData(value, seen))
+    return seen.hasRepeats ? markSharedObjects(value as Wire) : (value as Wire);
+  const encoder = new Encoder(hooks);
+  const wire = encoder.encodeValue(value, 0);
+  return encoder.seen.hasRepeats ? markSharedObjects(wire) : wire;
 }
 
 class Encoder {
   private nodes = 0;
-  private encoded: WeakMap<object, Wire> | undefined;
+  readonly seen = new SeenObjects();
+  private readonly encoded: Wire[] = [];
   constructor(private readonly hooks: EncodeHooks) {}
 
   encodeValue(value: unknown, depth: number): Wire {
@@ -82,11 +88,9 @@ class Encoder {
    */
   private encodeShared(value: object, depth: number): Wire {
     const wire = this.encodeObject(value, depth);
-    if (wire === value || depth === 1) return wire;
-    this.encoded ??= new WeakMap();
-    const earlier = this.encoded.get(value);
-    if (!earlier) this.encoded.set(value, wire);
-    return earlier ?? wire;
+    const original = this.seen.visit(value);
+    this.encoded[this.encoded.length] = wire;
+    return this.encoded[original]!;
   }
 
   private encodeObject(value: object, depth: number): Wire {

@@ -44,6 +44,11 @@ describe('an object that appears twice in a value', () => {
     expect(third).toBe(first.labels);
   });
 
+  it('is found among many others', () => {
+    const pods = Array.from({ length: 1000 }, () => ({}));
+    expect(new Set(toSandbox([...pods, ...pods]) as object[]).size).toBe(1000);
+  });
+
   it('stays one object in copyBack under plain vitest', () => {
     const node = {};
     expect(copyBack(Object.is, node, node).value).toBe(true);

@@ -3,50 +3,46 @@
 //
 // Repeats are still sent in full, and must equal their originals. That way a hostile sender can't
 // create a cycle, or a value that's larger than the frame it came in.
+import { SeenObjects } from './seen-objects.ts';
 import { getTag, Tag, tagged, type Wire, WireError, wireLimits } from './wire.ts';
 
 type Container = Record<string, Wire>;
 
 // Suites measure the learner's work by patching the methods of maps, objects and arrays, so this
-// file only uses indexed loops and the functions that it captures here.
+// file only uses plain loops and the functions that it captures here.
 const { keys, values } = Object;
 const { isArray } = Array;
-const NativeMap = Map;
-const { get, set } = Map.prototype;
 
 /**
- * Wraps a value in `Tag.shared` if it contains an object or array more than once. Positions count
+ * Wraps a value in `Tag.shared`, with the objects and arrays that it repeats. Positions count
  * the objects and arrays in the order of the JSON text, skipping the contents of repeats.
  */
 export function markSharedObjects(wire: Wire): Wire {
   if (!isContainer(wire)) return wire;
-  const search: Search = { positions: new NativeMap(), repeats: [], count: 1 };
-  findRepeats(wire, search, 0);
-  return search.repeats.length === 0 ? wire : tagged(Tag.shared, wire, search.repeats);
+  const seen = new SeenObjects();
+  const repeats: number[] = [];
+  findRepeats(wire, seen, repeats, 0);
+  return tagged(Tag.shared, wire, repeats);
 }
 
-interface Search {
-  readonly positions: Map<object, number>;
-  readonly repeats: number[];
-  count: number;
-}
-
-function findRepeats(container: Container, search: Search, depth: number): void {
+function findRepeats(
+  container: Container,
+  seen: SeenObjects,
+  repeats: number[],
+  depth: number,
+): void {
   checkDepth(depth);
-  const { positions, repeats } = search;
+  const position = seen.count;
+  const original = seen.visit(container);
+  if (original !== position) {
+    repeats[repeats.length] = position;
+    repeats[repeats.length] = original;
+    return;
+  }
   const items = isArray(container) ? container : values(container);
   for (let i = 0; i < items.length; i++) {
     const item = items[i];
-    if (typeof item !== 'object' || item === null) continue;
-    const position = search.count++;
-    const original = get.call(positions, item);
-    if (original === undefined) {
-      set.call(positions, item, position);
-      findRepeats(item, search, depth + 1);
-    } else {
-      repeats[repeats.length] = position;
-      repeats[repeats.length] = original;
-    }
+    if (isContainer(item)) findRepeats(item, seen, repeats, depth + 1);
   }
 }
 
