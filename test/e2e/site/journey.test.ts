@@ -53,7 +53,7 @@ describeInBrowsers((context) => {
     expect(await second.readText()).not.toContain('another tab');
 
     const workspace = await download(second);
-    const useKit = "import { hex, utf8 } from 'course/kit'; console.log(hex(utf8('k8s')));";
+    const useKit = "import { hex } from 'course/kit'; console.log(hex(Buffer.from('k8s')));";
     expect(runNode(workspace, '--input-type=module', '-e', useKit)).toContain('6b3873');
     const steps = runNode(join(workspace, '..'), join(root, 'dist/course.js'), 'launch');
     expect(steps).toContain('✓ Schedule your first Pod');
