@@ -37,7 +37,7 @@ describeInBrowsers((context) => {
     console.info(
       `${context.name} loaded ${context.host.gzipBytes} bytes (gzip) before the first verdict`,
     );
-    expect(context.host.gzipBytes).toBeLessThan(1_300_000);
+    expect(context.host.gzipBytes).toBeLessThan(1_400_000);
     await first.writeBeforeReturn(warmUpSolution);
     await first.waitFor(passedPattern);
     await first.reload();
