@@ -177,8 +177,7 @@ export const mutants: Mutant[] = [
   {
     name: 'the-new-pod-owns-the-terms-of-others',
     find: 'matchesTerm(term, owner.pod, other.pod, namespaceLabels)',
-    replace:
-      'matchesTerm(term, owner.node === other.node ? owner.pod : other.pod, other.pod, namespaceLabels)',
+    replace: 'matchesTerm(term, other.pod, other.pod, namespaceLabels)',
     fails: [ownerOfTerm],
   },
   {

@@ -111,7 +111,7 @@ export function testUpgrades(): void {
 
   it('handles a release with many objects', () => {
     const pods = Array.from({ length: 12 }, (_, i) => createObject('Pod', `web-${i}`));
-    const { created, changed, deleted } = planUpgrade(pods, pods);
+    const { created, changed, deleted } = planUpgrade(pods, structuredClone(pods));
     expect(
       { created: created.length, changed: changed.length, deleted: deleted.length },
       'rule 13',
