@@ -46,9 +46,10 @@ it('reports the function or method that contains an error', async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-it("declares console even in a file that doesn't import the kit", async () => {
+it("declares console and import.meta even in a file that doesn't import the kit", async () => {
   const root = mkdtempSync(join(tmpdir(), 'course types '));
-  const text = 'console.log(1); console.dir({}, { depth: null }); console.table([]);';
+  const text =
+    'console.log(import.meta.main); console.dir({}, { depth: null }); console.table([]);';
   writeFileSync(join(root, 'a.ts'), text);
   expect(await findTypeErrors(root, ['a.ts'])).toEqual(new Map([['a.ts', []]]));
   rmSync(root, { recursive: true, force: true });

@@ -30,6 +30,14 @@ interface Console {
 }
 declare var console: Console;
 
+interface ImportMeta {
+  /** True if you ran this file with Node, and false while it's being graded. */
+  main: boolean;
+  url: string;
+  filename: string;
+  dirname: string;
+}
+
 /** Returns a deep copy that shares nothing with the original. */
 declare function structuredClone<T>(value: T): T;
 
