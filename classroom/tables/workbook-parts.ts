@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { type Entry, fromBufferPromise, type ZipFile } from 'yauzl';
+import { decodeText } from '../../text/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { attribute, escapeXml, listElements, unescapeXml } from './sheet-xml.ts';
 
@@ -99,10 +100,8 @@ export function tooLargeError(path: string, problem: string, limit: string): Cla
  */
 export function readPart(parts: Parts, path: string): string {
   const bytes = (isXml(path) && parts.get(path)) || new Uint8Array();
-  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
   // The text is written back as UTF-8.
-  return new TextDecoder(encoding)
-    .decode(bytes)
+  return decodeText(bytes)
     .replace(/^(<\?xml[^>]*)UTF-16(?:LE|BE)?/i, '$1UTF-8')
     .replace(/<!\[CDATA\[(.*?)(?:\]\]>|$)/gs, (_, text) => escapeXml(text));
 }

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { version as courseVersion } from '../../../package.json';
 import { isNewerVersion } from '../../../platform/index.ts';
+import { decodeText } from '../../../text/index.ts';
 import { hiddenFilesPath, parseHiddenFiles } from '../hidden-files.ts';
 import type { WorkspaceSnapshot } from '../workspace-files.ts';
 import { LoadError } from './load-error.ts';
@@ -61,7 +62,7 @@ async function readTextFiles({
   if (paths.length > maxFiles || totalBytes > maxTotalBytes) throw new LoadError('tooLarge');
   const files: Files = new Map();
   for (const [path, bytes] of await read(new Set(smallPaths))) {
-    const text = decodeText(bytes);
+    const text = decodeForEditor(bytes);
     if (!text.includes('\0')) files.set(path.slice(root.length), text);
   }
   const skipped = paths.map((path) => path.slice(root.length)).filter((path) => !files.has(path));
@@ -69,10 +70,8 @@ async function readTextFiles({
 }
 
 /** Decodes UTF-8 or UTF-16 to what the editor would save: no byte order mark, and LF line endings. */
-function decodeText(bytes: Uint8Array): string {
-  const bom = (bytes[0]! << 8) | bytes[1]!;
-  const encoding = bom === 0xfffe ? 'utf-16le' : bom === 0xfeff ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n');
+function decodeForEditor(bytes: Uint8Array): string {
+  return decodeText(bytes).replace(/\r\n?/g, '\n');
 }
 
 function checkVersions(files: Files): void {
