@@ -22,12 +22,12 @@ export function createProgram(setExitCode: SetExitCode): Command {
       '\nExit codes: 0 success, 1 not passed, 2 usage error, 70 internal error.\nTo get started:  npx course launch',
     );
 
-  // Git ignores .course/, so a cloned workspace lacks it. Recreate it before any command needs it.
+  // A clone lacks .course/, and an old backup has an outdated one. Fix that before any command.
   program.hook('preAction', async (_, action) => {
     const usesWorkspace = action.options.some(({ long }) => long === '--workspace');
     // The terminal UI reports this on its own screen.
     if (usesWorkspace && action.name() !== 'launch')
-      (await import('./session.ts')).repairClonedWorkspace(action.opts().workspace);
+      (await import('./session.ts')).recoverWorkspace(action.opts().workspace);
   });
 
   const command = (words: string, description: string, example: string) =>
@@ -45,11 +45,18 @@ export function createProgram(setExitCode: SetExitCode): Command {
 
   command(
     'init [dir]',
-    'create a workspace (default: my-cluster/); never overwrites files',
+    'create a workspace (default: my-cluster/), or add the files that it lacks',
     'npx course init my-cluster',
   )
     .helpGroup(helpGroups.start)
-    .option('--restore', 'bring back a deleted workspace or its lost files, as last graded')
+    .option('--restore', 'bring back a deleted workspace, or saved work that your files lack')
+    .addOption(
+      new Option(
+        '--fresh',
+        'start over with stubs and no progress, for example in a fork',
+      ).conflicts('restore'),
+    )
+    .option('--yes', 'with --restore or --fresh, answer yes to every question')
     .action(async (dir, options) => (await import('./commands/init.ts')).init(dir, options));
 
   command(
@@ -327,15 +334,20 @@ export function createProgram(setExitCode: SetExitCode): Command {
 
   command(
     'reset <exercise>',
-    'back up your file and restore the stub or an earlier version',
+    "list your file's versions, or back it up and restore one of them or the stub",
     'npx course reset etcd/mvcc-store',
   )
     .helpGroup(helpGroups.workspace)
     .addOption(workspaceOption())
-    .option('--yes', 'skip the confirmation prompt')
+    .option('--yes', 'answer yes to every question')
+    .addOption(
+      new Option('--list', 'list the saved versions, with their ids, times and scores').conflicts(
+        'to',
+      ),
+    )
     .option(
       '--to <version>',
-      'restore your last "passing" or last "graded" version, or go back this many graded versions',
+      'restore the version with this id, your last "passing" or "graded" one, or go back this many graded versions',
     )
     .action(async (exercise, options) =>
       (await import('./commands/reset.ts')).reset(exercise, options),
@@ -345,7 +357,10 @@ export function createProgram(setExitCode: SetExitCode): Command {
     .helpGroup(helpGroups.workspace)
     .addOption(workspaceOption())
     .option('--redo', 'reverse the last undo')
-    .action(async (options) => (await import('./commands/undo.ts')).undo(options));
+    .option('--yes', "go ahead even if that replaces work that you've done since")
+    .action(async (options) =>
+      setExitCode(await (await import('./commands/undo.ts')).undo(options)),
+    );
 
   command(
     'update',

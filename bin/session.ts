@@ -2,12 +2,14 @@ import { readCatalog } from '../exercises/index.ts';
 import { courseRoot, courseVersion } from '../grader/index.ts';
 import {
   type CourseOutline,
+  catchUpWithMirror,
   completeClone,
   createLearnerSession,
   findWorkspace,
   followAssignment,
   type LearnerSession,
   readCourseOutline,
+  tryFindWorkspace,
   type Workspace,
 } from '../learner/index.ts';
 import { UsageError } from '../platform/index.ts';
@@ -42,19 +44,31 @@ export async function startSession(
   return session;
 }
 
-/** Recreates .course/ if the current workspace is a fresh git clone, and reports it on stderr. */
-export function repairClonedWorkspace(flag: string | undefined): void {
+/**
+ * Recreates .course/ if the current workspace is a fresh git clone, and merges it with its copy in
+ * the data directory. Reports what happened on stderr.
+ */
+export function recoverWorkspace(flag: string | undefined): void {
   const search = { from: process.cwd(), flag, courseVersion };
-  try {
-    const completed = completeClone(search, () => readCatalog(courseRoot));
-    if (!completed) return;
-    const { workspace, progressNotice } = completed;
+  const readExercises = () => readCatalog(courseRoot);
+  // A command that needs the workspace says itself why it's unusable. Others work without one.
+  const cloned = unlessUsageError(() => completeClone(search, readExercises), printNotice);
+  const workspace = cloned ?? unlessUsageError(() => tryFindWorkspace(search));
+  if (!workspace) return;
+  if (cloned)
     printNotice(`${workspace.dir} was missing .course/, which git ignores. It has been recreated.`);
-    printNotice(progressNotice);
+  const options = { from: search.from, isClone: cloned !== null };
+  const notice = unlessUsageError(() => catchUpWithMirror(workspace, readExercises, options));
+  if (notice) printNotice(notice);
+}
+
+function unlessUsageError<T>(action: () => T, report?: (message: string) => void): T | null {
+  try {
+    return action();
   } catch (error) {
-    // Not fatal, because some commands work without .course/, for example in a read-only workspace.
     if (!(error instanceof UsageError)) throw error;
-    printNotice(error.message);
+    report?.(error.message);
+    return null;
   }
 }
 

@@ -2,11 +2,17 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { canUndo, redo, undo } from './backups/backups.ts';
 import { type CourseContents, createWorkspace, refreshWorkspace } from './create-workspace.ts';
 import { exerciseProgress, recordGrading, revealHint } from './progress/exercise-progress.ts';
 import { openProgress } from './progress/progress.ts';
-import { edit, readAllVersions, readExerciseFile, reset } from './testing/learner-texts.ts';
+import {
+  edit,
+  readAllVersions,
+  readExerciseFile,
+  redo,
+  reset,
+  undo,
+} from './testing/learner-texts.ts';
 import { prepareWorker, runWorker } from './testing/run-worker.ts';
 import { crashBeforeWrite } from './testing/simulate-crash.ts';
 import {
@@ -15,6 +21,7 @@ import {
   createTestWorkspace,
   stub,
 } from './testing/temporary-course.ts';
+import { planUndo } from './versions/undo.ts';
 import { findWorkspace, type Workspace } from './workspace.ts';
 
 prepareWorker();
@@ -67,7 +74,7 @@ function expectRepairable({ dir, contents }: ReturnType<typeof prepareEmptyDir>)
   expect(JSON.parse(read(dir, 'package.json')).type).toBe('module');
   expect(read(dir, '.course/types/index.d.ts')).toContain('1.0.0');
   expect(findWorkspace({ from: dir })).toEqual(workspace);
-  expect(stateFiles(dir)).toEqual(['run.mjs', 'stubs', 'types', 'workspace.json']);
+  expect(stateFiles(dir)).toEqual(['mirror.json', 'run.mjs', 'stubs', 'types', 'workspace.json']);
 }
 
 describe('a crash before any disk write', () => {
@@ -138,7 +145,7 @@ describe('a crash before any disk write', () => {
       expect(readAllVersions(workspace)).toEqual(expect.arrayContaining(['one', 'two', 'three']));
       if (readExerciseFile(workspace) === 'two') undo(workspace);
       expect(readExerciseFile(workspace)).toBe('three');
-      expect(canUndo(workspace)).toBe(false);
+      expect(planUndo(workspace)).toBeNull();
     });
   });
 });

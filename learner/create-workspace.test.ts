@@ -37,6 +37,7 @@ describe('creating a workspace', () => {
   it('leaves no temporary files behind', () => {
     const { workspace } = createTestWorkspace();
     expect(readdirSync(join(workspace.dir, '.course')).sort()).toEqual([
+      'mirror.json',
       'run.mjs',
       'stubs',
       'types',

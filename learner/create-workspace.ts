@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { publicFiles } from '../exercises/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { t } from '../text/messages.ts';
-import { findClonedWorkspace } from './cloned-workspace.ts';
+import { hasWorkspaceFiles } from './cloned-workspace.ts';
 import { withDiskErrors } from './disk/disk-errors.ts';
 import { withLock } from './disk/lock.ts';
 import { chownRecursive, ensureOwnedDir, getOwnerForNewFile } from './disk/owner.ts';
@@ -12,6 +12,8 @@ import { replaceManagedFile } from './disk/replace-file.ts';
 import { listTrackedFiles } from './git.ts';
 import { kitFile } from './launcher-script.ts';
 import { linkLocalPackage } from './link-local-package.ts';
+import { readLabel } from './mirror/mirror-store.ts';
+import { detachMirror } from './mirror/sync-mirror.ts';
 import {
   type CourseFile,
   findNewFiles,
@@ -21,13 +23,18 @@ import {
   selectPermanent,
 } from './new-files.ts';
 import { readIfExists } from './saved-stub.ts';
-import { restoreFromMirror } from './state-mirror.ts';
 import {
   type KitSource,
   listOutdatedScaffoldFiles,
   upgradeScaffoldFiles,
 } from './upgrade-scaffold-files.ts';
-import { enclosingWorkspace, infoPath, statePath, type Workspace } from './workspace.ts';
+import {
+  enclosingWorkspace,
+  infoPath,
+  isWorkspace,
+  statePath,
+  type Workspace,
+} from './workspace.ts';
 import { filesAddedLater, workspaceFiles } from './workspace-files.ts';
 import { checkVersion, readWorkspaceInfo, serializeWorkspaceInfo } from './workspace-info.ts';
 import { isProgramRecorded, prepareNpx, recordProgram } from './workspace-launcher.ts';
@@ -62,8 +69,6 @@ export interface CreatedWorkspace {
   readonly unchanged: readonly string[];
   /** Files that already existed and were brought up to date, keeping the learner's edits. */
   readonly upgraded: readonly string[];
-  /** The directory that lost progress was restored from, if any. */
-  readonly progressFrom: string | null;
 }
 
 interface WriteOptions {
@@ -93,11 +98,11 @@ export function createWorkspace(
   assertCourseFilesExist(contents);
   validateLocation(path);
   return withDiskErrors(path, () => {
-    const isClone = findClonedWorkspace({ from: path, flag: path }) !== null;
+    const isNew = !isWorkspace(path) && !hasWorkspaceFiles(path) && !readLabel(statePath(path));
     ensureOwnedDir(statePath(path));
     return withLock(statePath(path, 'workspace.lock'), () => {
-      const progressFrom = isClone ? restoreFromMirror(path) : null;
-      return { ...populateWorkspace(path, contents, requested), progressFrom };
+      if (isNew) detachMirror(path);
+      return populateWorkspace(path, contents, requested);
     });
   });
 }
@@ -190,7 +195,7 @@ function populateWorkspace(
   dir: string,
   contents: CourseContents,
   requested: boolean,
-): Omit<CreatedWorkspace, 'progressFrom'> {
+): CreatedWorkspace {
   const existing = readWorkspaceInfo(infoPath(dir));
   if (existing) checkVersion(dir, existing, contents.courseVersion);
   const workspace = {

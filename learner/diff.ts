@@ -2,9 +2,11 @@ import { readFileSync, statSync } from 'node:fs';
 import { structuredPatch } from 'diff';
 import { maxFileBytes } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
-import { removeSourceLinks } from '../text/index.ts';
+import { decodeText, removeSourceLinks } from '../text/index.ts';
 import { t } from '../text/messages.ts';
 import { readSavedStub } from './saved-stub.ts';
+import { type Replacement, readLearnerFiles, selectChanges } from './versions/replace-files.ts';
+import type { ExerciseRef } from './versions/versions.ts';
 import { checkLearnerFile, learnerFile, type Workspace } from './workspace.ts';
 
 /** One line of a diff. A hunk header looks like `@@ -1,4 +1,6 @@`. */
@@ -12,12 +14,6 @@ export interface DiffLine {
   readonly kind: 'same' | 'added' | 'removed' | 'hunk-header';
   /** The line without its leading `+`, `-` or space. */
   readonly text: string;
-}
-
-interface ExerciseRef {
-  readonly id: string;
-  readonly file: string;
-  readonly dir?: string;
 }
 
 /** Diffs the learner's file against its stub. Throws UsageError if either is missing. */
@@ -43,6 +39,17 @@ export function diffWithText(
     removeSourceLinks(text),
     removeSourceLinks(readLearnerFile(workspace, exercise)),
   );
+}
+
+/** Returns what a replacement would change. Each file starts with a header that names it. */
+export function diffReplacement(workspace: Workspace, { files }: Replacement): DiffLine[] {
+  const current = readLearnerFiles(workspace, [...files.keys()]);
+  return [...selectChanges(workspace, files)].flatMap(([file, after]) => {
+    const before = current.get(file) ?? Buffer.alloc(0);
+    const isTooLarge = Math.max(before.length, after.length) > maxFileBytes;
+    const lines = isTooLarge ? [] : diffTexts(decodeText(before), decodeText(after));
+    return [{ kind: 'hunk-header' as const, text: file }, ...lines];
+  });
 }
 
 /** Returns the changed lines with three lines of context. Ignores differences in line endings. */

@@ -8,8 +8,7 @@ import { listAncestorDirs } from './workspace.ts';
  * Returns null if git can't tell, for example because it isn't installed.
  */
 export function listTrackedFiles(dir: string): string[] | null {
-  if (!listAncestorDirs(dir).some((each) => existsSync(join(each, '.git')))) return [];
-  return listFiles(dir, ['ls-files', '-z']);
+  return isInRepository(dir) ? listFiles(dir, ['ls-files', '-z']) : [];
 }
 
 /** Lists the files that a commit deleted from `dir` or renamed, relative to `dir`. */
@@ -18,9 +17,35 @@ export function listDeletedFiles(dir: string): string[] {
   return listFiles(dir, ['log', '--diff-filter=D', '--no-renames', ...format, '--', '.']) ?? [];
 }
 
+/** What all clones of a repository have in common. */
+export interface RepositoryId {
+  /** The first commit. */
+  readonly root: string;
+  /** The end of the remote's URL, such as `ada/my-cluster`, which is the same for SSH and HTTPS. */
+  readonly origin?: string | undefined;
+}
+
+/** Identifies the repository that `dir` is in. Returns null if there is none, or it has no commits. */
+export function identifyRepository(dir: string): RepositoryId | null {
+  if (!isInRepository(dir)) return null;
+  const root = runGit(dir, ['rev-list', '--max-parents=0', '--first-parent', 'HEAD', '--'])?.trim();
+  if (!root) return null;
+  const url = runGit(dir, ['config', 'remote.origin.url'])?.trim();
+  const names = url?.replace(/(\.git)?\/?$/, '').split(/[/\\:@]/);
+  return names ? { root, origin: names.slice(-2).join('/') } : { root };
+}
+
+function isInRepository(dir: string): boolean {
+  return listAncestorDirs(dir).some((each) => existsSync(join(each, '.git')));
+}
+
 function listFiles(dir: string, command: readonly string[]): string[] | null {
+  return runGit(dir, command)?.split('\0').filter(Boolean) ?? null;
+}
+
+function runGit(dir: string, command: readonly string[]): string | null {
   // The workspace may be someone else's, and `core.fsmonitor` names a program for git to run.
   const args = ['-c', 'core.fsmonitor=', '-C', dir, ...command];
   const { status, stdout } = spawnSync('git', args, { encoding: 'utf8', windowsHide: true });
-  return status === 0 ? stdout.split('\0').filter(Boolean) : null;
+  return status === 0 ? stdout : null;
 }

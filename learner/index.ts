@@ -1,17 +1,14 @@
 // The public API for a learner's workspace, progress and position in the course.
 
-export { canUndo, redo, resetExercise, undo } from './backups/backups.ts';
-export { readVersion, restoreVersion, type VersionSelector } from './backups/history.ts';
-export { restoreLostFiles } from './backups/lost-files.ts';
-export {
-  describeLostWorkspace,
-  findLostWorkspace,
-  type LostWorkspace,
-  listLostWorkspaces,
-} from './backups/lost-workspaces.ts';
-export { restoreWorkspace, startWorkspace } from './backups/restore-workspace.ts';
+export { findWorkspaceDir } from './cloned-workspace.ts';
 export { createWorkspace, installIfNew } from './create-workspace.ts';
-export { type DiffLine, diffWithStub, diffWithText, formatUnifiedDiff } from './diff.ts';
+export {
+  type DiffLine,
+  diffReplacement,
+  diffWithStub,
+  diffWithText,
+  formatUnifiedDiff,
+} from './diff.ts';
 export { createFile } from './disk/create-file.ts';
 export { unlessMissing, withDiskErrors } from './disk/disk-errors.ts';
 export { findUnwritable, getPermissionFixCommand, isInUserOwnedDir } from './disk/permissions.ts';
@@ -19,7 +16,12 @@ export { chooseEditor, type Editor, getEditorCommand, openInEditor } from './edi
 export { findLineToEdit, hasStepTodo } from './find-line-to-edit.ts';
 export { chooseFailingTest, chooseTest } from './grading/choose-test.ts';
 export { type RegradeListener, refreshStatus, type StatusScope } from './grading/refresh-status.ts';
-export { type GradingTrigger, gradeFiles, isStarted, saveGrading } from './grading/save-grading.ts';
+export {
+  type GradingTrigger,
+  gradeFiles,
+  recallVerdict,
+  saveGrading,
+} from './grading/save-grading.ts';
 export { type Trace, traceTest } from './grading/trace-test.ts';
 export { readVerdict } from './grading/verdicts.ts';
 export { watchFile } from './grading/watch-file.ts';
@@ -30,6 +32,17 @@ export { keepBetterArchive } from './hand-in/keep-better-archive.ts';
 export { resolveSubmitterName } from './hand-in/submitter-name.ts';
 export { writeZip } from './hand-in/write-zip.ts';
 export { importWatcher } from './lazy.ts';
+export { catchUpWithMirror } from './mirror/catch-up.ts';
+export {
+  describeLostWorkspace,
+  findLostWorkspace,
+  type LostWorkspace,
+  listLostWorkspaces,
+} from './mirror/lost-workspaces.ts';
+export { countGradedExercises } from './mirror/mirror-store.ts';
+export { restoreWorkspace } from './mirror/restore-workspace.ts';
+export { startFresh } from './mirror/start-fresh.ts';
+export { syncMirror } from './mirror/sync-mirror.ts';
 export { restoreEditor } from './npm-editor.ts';
 export { formatCd, npxResolvesCourse } from './npx-directory.ts';
 export {
@@ -132,7 +145,7 @@ export {
   setShowsAll,
 } from './progress/progress-state.ts';
 export { findProjectProblems } from './project-problems.ts';
-export { findCourseStub, hasNewerStub, isUntouched } from './saved-stub.ts';
+export { findCourseStub, hasNewerStub, isStarted, isUntouched } from './saved-stub.ts';
 export {
   completeClone,
   courseContents,
@@ -144,6 +157,17 @@ export type { LineRange } from './update/three-way-merge.ts';
 export type { UpdateStep } from './update/update-plan.ts';
 export { type ExerciseUpdate, planUpdate, updateWorkspace } from './update/update-workspace.ts';
 export { planScaffoldUpdate } from './upgrade-scaffold-files.ts';
+export { findRisks, type Risk } from './versions/find-risks.ts';
+export { formatVersions, shortenId } from './versions/format-version.ts';
+export { planRestore } from './versions/lost-files.ts';
+export {
+  planReset,
+  type ReplacedFile,
+  type Replacement,
+  replaceFiles,
+} from './versions/replace-files.ts';
+export { planRedo, planUndo } from './versions/undo.ts';
+export { findVersion, getCurrentId, requireVersion } from './versions/versions.ts';
 export { clusterDebugPort, exerciseDebugPort } from './vscode-launch-config.ts';
 export {
   checkLearnerFile,
@@ -154,6 +178,7 @@ export {
   enclosingWorkspace,
   findEarlierWork,
   findWorkspace,
+  isWorkspace,
   learnerFile,
   quotePath,
   statePath,

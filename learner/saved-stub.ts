@@ -56,7 +56,16 @@ export function readSavedStub(
 /** Returns whether the learner's file equals any version of its stub, ignoring formatting. */
 export function isUntouched(workspace: Workspace, exercise: ExerciseFile): boolean {
   const text = readIfExists(learnerFile(workspace, exercise));
-  if (text === null) return false;
+  return text !== null && isStub(workspace, exercise, text);
+}
+
+/** Returns whether the exercise's file exists and is more than the stub. */
+export function isStarted(workspace: Workspace, exercise: ExerciseFile): boolean {
+  return existsSync(learnerFile(workspace, exercise)) && !isUntouched(workspace, exercise);
+}
+
+/** Returns whether `text` equals any version of the exercise's stub, ignoring formatting. */
+export function isStub(workspace: Workspace, exercise: ExerciseFile, text: string): boolean {
   if (text === readCurrentStub(exercise)) return true;
   return findEqualStub(text, listKnownStubs(workspace, exercise)) !== undefined;
 }

@@ -2,14 +2,14 @@ import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import { courseRoot, courseVersion, kitModule, kitTypes } from '../grader/index.ts';
 import { readBuildStamp, UsageError } from '../platform/index.ts';
-import { joinSentences, t } from '../text/messages.ts';
-import { describeLostFiles, listLostFiles, listMissingFiles } from './backups/lost-files.ts';
+import { t } from '../text/messages.ts';
 import { findClonedWorkspace } from './cloned-workspace.ts';
 import { type CourseContents, createWorkspace, refreshWorkspace } from './create-workspace.ts';
 import type { CourseOutline } from './outline/course-outline.ts';
 import { currentExercise, type Outline } from './outline/outline.ts';
 import { openProgress, type ProgressFile } from './progress/progress.ts';
-import { tryFindWorkspace, type Workspace, type WorkspaceSearch } from './workspace.ts';
+import { describeLostFiles, listMissingFiles } from './versions/lost-files.ts';
+import type { Workspace, WorkspaceSearch } from './workspace.ts';
 
 /** An open workspace with the learner's progress and the course content. */
 export interface LearnerSession {
@@ -39,13 +39,6 @@ export function courseContents(exercises: readonly Exercise[]): CourseContents {
   return { exercises, kitTypesDir: kitTypes, kitModule, courseVersion, buildId, program };
 }
 
-/** A cloned workspace whose missing `.course/` has been recreated. */
-export interface CompletedClone {
-  readonly workspace: Workspace;
-  /** Tells the learner what happened to their progress. */
-  readonly progressNotice: string;
-}
-
 /**
  * Recreates what's missing in a workspace that came from `git clone`, without overwriting the
  * learner's files. Returns null if there is nothing to complete.
@@ -53,26 +46,10 @@ export interface CompletedClone {
 export function completeClone(
   search: WorkspaceSearch,
   readExercises: () => readonly Exercise[],
-): CompletedClone | null {
+): Workspace | null {
   const dir = findClonedWorkspace(search);
-  if (dir === null || (search.flag === undefined && tryFindWorkspace(search))) return null;
-  const exercises = readExercises();
-  const { workspace, progressFrom } = createWorkspace(dir, courseContents(exercises), {
-    requested: false,
-  });
-  if (!progressFrom) return { workspace, progressNotice: describeClonedProgress(workspace) };
-  // A new clone in the place of a deleted workspace lacks any work that wasn't pushed.
-  const progressNotice = joinSentences([
-    describeLostFiles(workspace, listLostFiles(workspace, exercises), search.from) ?? '',
-    t('Restored your progress from the copy in {path}.', { path: progressFrom }),
-  ]);
-  return { workspace, progressNotice };
-}
-
-function describeClonedProgress(workspace: Workspace): string {
-  return openProgress(workspace).read().sharedFiles
-    ? t('Your progress came along with git.')
-    : t('To bring your lessons and goals, commit .course-progress/ where you worked before.');
+  if (dir === null) return null;
+  return createWorkspace(dir, courseContents(readExercises()), { requested: false }).workspace;
 }
 
 /**

@@ -2,15 +2,15 @@ import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { quoteShellArg, UsageError } from '../platform/index.ts';
 import { t } from '../text/messages.ts';
+import { withDiskErrors } from './disk/disk-errors.ts';
 import {
   describeLostWorkspace,
   findLostWorkspace,
   type LostWorkspace,
   listLostWorkspaces,
   listNearbyWorkspaces,
-} from './backups/lost-workspaces.ts';
-import { withDiskErrors } from './disk/disk-errors.ts';
-import { stateFolder, statePath } from './state-path.ts';
+} from './mirror/lost-workspaces.ts';
+import { infoPath, isWorkspace, stateFolder, statePath } from './state-path.ts';
 import { checkVersion, readWorkspaceInfo } from './workspace-info.ts';
 
 /**
@@ -35,7 +35,7 @@ export interface WorkspaceSearch {
   readonly courseVersion?: string;
 }
 
-export { stateFolder, statePath };
+export { infoPath, isWorkspace, stateFolder, statePath };
 
 /** The default directory name for `course init`. */
 export const defaultWorkspace = 'my-cluster';
@@ -150,19 +150,14 @@ export function tryFindWorkspace(search: WorkspaceSearch): Workspace | null {
   );
   // An unrelated `.course` directory, in the home directory for example, must not hide a real
   // workspace.
-  const complete = candidates.find((dir) => existsSync(infoPath(dir)));
+  const complete = candidates.find(isWorkspace);
   const dir = complete ?? candidates[0];
   return dir === undefined ? null : openWorkspace(dir, search);
 }
 
 /** Returns the nearest complete workspace at or above `from`. */
 export function enclosingWorkspace(from: string): string | undefined {
-  return listAncestorDirs(from).find((dir) => existsSync(infoPath(dir)));
-}
-
-/** Returns the path of workspace.json, the last file written when a workspace is created. */
-export function infoPath(dir: string): string {
-  return statePath(dir, 'workspace.json');
+  return listAncestorDirs(from).find(isWorkspace);
 }
 
 function openNamedWorkspace(dir: string, search: WorkspaceSearch): Workspace {
@@ -204,9 +199,13 @@ function openWorkspace(dir: string, { from, courseVersion }: WorkspaceSearch): W
         '{dir} is an incomplete workspace: {stateFolder}/workspace.json is missing or unreadable.',
         { dir, stateFolder },
       ),
-      t("Run `npx course init {dir}` to repair it. It won't overwrite your files.", {
-        dir: quotePath(dir, from),
-      }),
+      withEarlierWork(
+        t("Run `npx course init {dir}` to repair it. It won't overwrite your files.", {
+          dir: quotePath(dir, from),
+        }),
+        from,
+        dir,
+      ),
     );
   if (courseVersion !== undefined) checkVersion(dir, info, courseVersion);
   withDiskErrors(dir, () => accessSync(statePath(dir), constants.W_OK));

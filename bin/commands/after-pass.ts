@@ -1,21 +1,16 @@
-import { isDeepStrictEqual } from 'node:util';
 import { type Exercise, readGuide, storyId } from '../../exercises/index.ts';
-import {
-  type Grader,
-  listSimulationParts,
-  type ResultRecord,
-  readSources,
-} from '../../grader/index.ts';
+import { type Grader, listSimulationParts, type ResultRecord } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import {
   announceMilestone,
   assignmentMessages,
+  findVersion,
   formatAssignmentLines,
   formatEarnedPoints,
+  getCurrentId,
   isReadyToHandIn,
   nextItem,
   readVerdict,
-  readVersion,
   scoreAssignment,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
@@ -57,10 +52,9 @@ function formatSuggestions(
   options: { readonly workspace?: string },
 ): string {
   if (status !== 'passed') {
-    const passing = readVersion(session.workspace, exercise, 'passing');
+    const passing = findVersion(session.workspace, exercise, 'passing');
     // After an upgrade, the very code that once passed may fail.
-    if (!passing || isDeepStrictEqual(passing, readSources(session.workspace.dir, exercise.file)))
-      return '';
+    if (!passing || passing.id === getCurrentId(session.workspace, exercise)) return '';
     const advice = t('To get your last passing version back: npx course reset {id} --to passing', {
       id: exercise.id,
     });

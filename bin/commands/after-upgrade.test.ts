@@ -2,10 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { courseRoot, readSources } from '../../grader/index.ts';
-import { saveToHistory } from '../../learner/backups/history.ts';
+import { courseRoot } from '../../grader/index.ts';
 import { findWorkspace, openProgress } from '../../learner/index.ts';
 import { hasPassed } from '../../learner/progress/exercise-progress.ts';
+import { saveAsGraded } from '../../learner/testing/learner-texts.ts';
 import { createTempDir } from '../../learner/testing/temporary-course.ts';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
@@ -25,8 +25,7 @@ it('shows the fix for a file that only passed in sloppy mode, and keeps the earl
 
   // An older version would have recorded this very code as passing.
   const workspace = findWorkspace({ from: dir });
-  const outcome = { passed: true, now: Date.now() };
-  saveToHistory(workspace, exercise, readSources(dir, exercise.file), outcome);
+  saveAsGraded(workspace, exercise);
   const out = await grade(sloppy);
   expect(out).toMatch(/for \(const n of \.\.\.\).*warm-up\.ts:1:/s);
   expect(out).not.toContain('--to passing');

@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { execa } from 'execa';
 import { readCatalog, secretFiles } from '../../exercises/index.ts';
 import {
@@ -27,7 +24,6 @@ import {
   isWindows,
   quoteShellArg,
   UsageError,
-  windowsAdvice,
   windowsClusterFinding,
 } from '../../platform/index.ts';
 import { describeSystemError } from '../describe-system-error.ts';
@@ -37,6 +33,7 @@ import { getTerminalInfo, printJson, printText } from '../terminal.ts';
 import { getKubectlInstallHint } from './cluster/installed-programs.ts';
 import { getInstallCommand } from './cluster/lesson-tools.ts';
 import { checkNftables, checkPods, checkRunningCluster, checkServices } from './doctor-cluster.ts';
+import { checkMirror, checkTempDirectory } from './doctor-disk.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
 
 interface DoctorOptions {
@@ -157,29 +154,6 @@ async function gradeSampleExercise(): Promise<ResultRecord> {
   }
 }
 
-/**
- * Checks for a writable temporary directory, which type checking, the live cluster and class
- * grading all need.
- */
-function checkTempDirectory(): DoctorFinding {
-  const name = 'temporary files';
-  try {
-    const folder = mkdtempSync(join(tmpdir(), 'course-doctor-'));
-    try {
-      writeFileSync(join(folder, 'probe'), 'x'.repeat(100_000));
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
-    return { name, state: 'good', found: tmpdir(), advice: null };
-  } catch (error) {
-    const found = `can't write to ${tmpdir()} (${(error as Error).message})`;
-    const advice = isWindows
-      ? windowsAdvice.temporaryFolder
-      : 'use another directory: mkdir -p ~/tmp && export TMPDIR=~/tmp';
-    return { name, state: 'bad', found, advice };
-  }
-}
-
 function checkEditor(): DoctorFinding {
   try {
     const { command, reason } = chooseEditor(restoreEditor(process.env));
@@ -214,7 +188,11 @@ function checkWorkspace(flag?: string): DoctorFinding[] {
     const { dir } = workspace;
     const unwritable = findUnwritable(statePath(dir));
     if (!unwritable)
-      return [{ name, state: 'good', found: dir, advice: null }, ...checkProject(workspace)];
+      return [
+        { name, state: 'good', found: dir, advice: null },
+        checkMirror(workspace),
+        ...checkProject(workspace),
+      ];
     const found = `${unwritable} isn't writable, so your progress won't be saved`;
     return [{ name, state: 'bad', found, advice: getPermissionFixCommand(unwritable, dir) }];
   } catch (error) {

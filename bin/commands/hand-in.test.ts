@@ -13,9 +13,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { courseRoot, readSources } from '../../grader/index.ts';
-import { saveToHistory } from '../../learner/backups/history.ts';
+import { courseRoot } from '../../grader/index.ts';
 import { findWorkspace, markGoalReached, openProgress } from '../../learner/index.ts';
+import { saveAsGraded } from '../../learner/testing/learner-texts.ts';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
 const [store, taints] = ['etcd/mvcc-store', 'scheduler/taints-tolerations'].map(
@@ -159,11 +159,7 @@ it.each([
 it('keeps the previous archive when an exercise is lost, until `reset --to` brings it back', async () => {
   const run = (command: string) => runCourseInProcess(workspace, command.split(' '));
   const complete = readFileSync(join(workspace, name));
-  const sources = readSources(workspace, taints.file);
-  saveToHistory(findWorkspace({ from: workspace }), taints, sources, {
-    passed: true,
-    now: Date.now(),
-  });
+  saveAsGraded(findWorkspace({ from: workspace }), taints);
   rmSync(join(workspace, taints.file));
   expect((await run('hand-in')).out).toContain(`${taints.file}  5 of 5 points -> missing`);
   expect(readFileSync(join(workspace, name.replace('.zip', '-previous-1.zip')))).toEqual(complete);

@@ -14,7 +14,7 @@ import {
 import { t } from '../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
-import { repairClonedWorkspace } from '../session.ts';
+import { recoverWorkspace } from '../session.ts';
 import { readWorkspaceProgress } from '../status.ts';
 import { printText } from '../terminal.ts';
 
@@ -32,7 +32,7 @@ export async function launch({ workspace }: LaunchOptions): Promise<ExitCode> {
     const { launchUi } = await import('./launch/launch-ui.ts');
     return launchUi(workspace);
   }
-  repairClonedWorkspace(workspace);
+  recoverWorkspace(workspace);
   const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
   const language = activateLanguage(getCurrentLanguage(workspace));
   const course = await readCourseOutline(courseRoot, language);

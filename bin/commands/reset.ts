@@ -1,86 +1,122 @@
 import type { Exercise } from '../../exercises/index.ts';
 import {
-  resetExercise,
-  restoreVersion,
-  type VersionSelector,
-  type Workspace,
+  formatVersions,
+  type LearnerSession,
+  planReset,
+  type ReplacedFile,
+  recallVerdict,
+  replaceFiles,
+  requireVersion,
+  shortenId,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
+import { padToWidth, widthOf } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
+import { applyReplacement, describeApplied, listRisks } from './apply-replacement.ts';
+import { addWorkspaceFlag } from './cluster/current-cluster.ts';
 import { confirm } from './confirm.ts';
 
 interface ResetOptions {
+  readonly list?: boolean;
   readonly to?: string;
   readonly yes?: boolean;
   readonly workspace?: string;
 }
 
-/** Backs up the learner's file, and restores an earlier version or, once confirmed, the stub. */
-export async function reset(id: string, { to, yes, workspace: flag }: ResetOptions): Promise<void> {
-  activateLanguage(getCurrentLanguage(flag));
-  const { workspace, catalog } = await openSession(flag);
-  const exercise = findExercise(catalog, id, workspace);
-  if (to !== undefined) {
-    printText(`${resetToVersion(workspace, exercise, parseVersion(to))}\n`);
-    return;
-  }
-  if (!yes && !(await confirmReset(exercise.file))) {
-    printText(`${t('Nothing was changed.')}\n`);
-    return;
-  }
-  printText(`${describeReset(exercise.file, resetExercise(workspace, exercise))}\n`);
+/** Lists an exercise's versions, or saves its files and restores one of them or the stub. */
+export async function reset(id: string, options: ResetOptions): Promise<void> {
+  activateLanguage(getCurrentLanguage(options.workspace));
+  const session = await openSession(options.workspace);
+  const exercise = findExercise(session.catalog, id, session.workspace);
+  recallVerdict(session.workspace, exercise);
+  const run = options.list ? listVersions : options.to === undefined ? resetToStub : resetToVersion;
+  const lines = await run(session, exercise, options);
+  printText(addWorkspaceFlag(`${lines.join('\n')}\n`, options));
 }
 
-function parseVersion(value: string): VersionSelector {
-  if (value === 'passing' || value === 'graded') return value;
-  if (/^[1-9]\d*$/.test(value)) return Number(value);
+function listVersions({ workspace }: LearnerSession, exercise: Exercise): string[] {
+  const { id, file } = exercise;
+  const versions = formatVersions(workspace, exercise);
+  if (versions.length === 0)
+    return [t('{file} has no saved versions yet. One is saved whenever it is graded.', { file })];
+  const [timeWidth, scoreWidth] = (['time', 'score'] as const).map((column) =>
+    Math.max(...versions.map((version) => widthOf(version[column]))),
+  );
+  // The newest comes last, so that it's still on the screen after a long list.
+  const rows = versions.toReversed().map((version) => {
+    const cells = [padToWidth(version.time, timeWidth!), padToWidth(version.score, scoreWidth!)];
+    const note = version.isCurrent ? t('version::your file now') : '';
+    return ['', version.id, ...cells, note].join('  ').trimEnd();
+  });
+  return [
+    t('Saved versions of {file}, oldest first:', { file }),
+    ...rows,
+    '',
+    t('To restore one, run: npx course reset {id} --to ID', { id }),
+  ];
+}
+
+async function resetToVersion(
+  session: LearnerSession,
+  exercise: Exercise,
+  options: ResetOptions,
+): Promise<string[]> {
+  const { file } = exercise;
+  const selector = parseVersion(options.to!);
+  const { id, sources } = requireVersion(session.workspace, exercise, selector);
+  const replacement = planReset(session.workspace, exercise, sources);
+  const applied = await applyReplacement(session, replacement, options);
+  const retry = `npx course reset ${exercise.id} --to ${shortenId(id)} --yes`;
+  const lines = describeApplied(applied, retry);
+  if (applied.replaced.some(({ backupPath }) => backupPath))
+    lines.push(t('To reverse this, run "npx course undo".'));
+  if (lines.length > 0) return lines;
+  return selector === 'passing'
+    ? [t('{file} is already your last passing version.', { file })]
+    : [t('{file} is already that version.', { file })];
+}
+
+function parseVersion(value: string): string {
+  if (/^(passing|graded|[1-9]\d*|[0-9a-f]{4,})$/.test(value)) return value;
   throw new UsageError(
     t('"{value}" is not a valid version for --to.', { value }),
-    t('Use "passing", "graded", or the number of graded versions to go back, such as 2.'),
+    t(
+      'Use "passing", "graded", or the id of a version. To see the ids, use --list instead of --to.',
+    ),
   );
 }
 
-function resetToVersion(
-  workspace: Workspace,
+async function resetToStub(
+  session: LearnerSession,
   exercise: Exercise,
-  version: VersionSelector,
-): string {
+  { yes }: ResetOptions,
+): Promise<string[]> {
   const { file } = exercise;
-  const changed = restoreVersion(workspace, exercise, version);
-  if (!changed)
-    throw new UsageError(
-      t('No earlier version of {file} matches --to {version}.', { file, version }),
-      t(
-        'The history only has recent versions that were graded on this computer. If you use git, look there too.',
-      ),
-    );
-  if (changed.length === 0) return t('{file} is already your last passing version.', { file });
-  const lines = changed.map((backup) => t('Restored {file}.', { file: backup.file }));
-  if (changed.some(({ backupPath }) => backupPath))
-    lines.push(t('To reverse this, run "npx course undo".'));
-  return lines.join('\n');
-}
-
-function describeReset(file: string, backup: ReturnType<typeof resetExercise>): string {
-  if (!backup) return t('{file} is already identical to the stub.', { file });
-  if (!backup.backupPath)
-    return t('{file} was missing, so it was recreated from the stub.', { file });
-  const summary = t(
-    'Reset {file} to the stub. Your version is backed up; run "npx course undo" to restore it.',
-    { file },
-  );
-  return `${summary}\n  ${backup.backupPath}`;
-}
-
-async function confirmReset(file: string): Promise<boolean> {
-  if (!process.stdin.isTTY)
+  if (!yes && !process.stdin.isTTY)
     throw new UsageError(
       `Resetting ${file} needs your confirmation, but there's no terminal to prompt in.`,
       'Add --yes to confirm.',
     );
-  return confirm(t('Reset {file} to the stub? Your version will be backed up.', { file }));
+  const replacement = planReset(session.workspace, exercise);
+  const warnings = (await listRisks(session, replacement)).map(({ message }) => message);
+  const question = t('Reset {file} to the stub? Your version will be backed up.', { file });
+  if (!yes && !(await confirm([...warnings, question].join('\n'))))
+    return [t('Nothing was changed.')];
+  const [replaced] = replaceFiles(session.workspace, replacement);
+  return [...(yes ? warnings : []), ...describeReset(file, replaced)];
+}
+
+function describeReset(file: string, replaced: ReplacedFile | undefined): string[] {
+  if (!replaced) return [t('{file} is already identical to the stub.', { file })];
+  if (!replaced.backupPath)
+    return [t('{file} was missing, so it was recreated from the stub.', { file })];
+  const summary = t(
+    'Reset {file} to the stub. Your version is backed up; run "npx course undo" to restore it.',
+    { file },
+  );
+  return [summary, `  ${replaced.backupPath}`];
 }

@@ -32,16 +32,7 @@ export class SourceTree {
 
   /** Creates a tree of files that needn't be on disk, such as those in an archive. */
   static fromPaths(paths: readonly string[], read: FileSource['read']): SourceTree {
-    const list = (dir: string): DirectoryEntry[] => {
-      const inside = paths.filter((path) => path.startsWith(dir));
-      const names = new Set(inside.map((path) => path.slice(dir.length).replace(/\/.*/s, '/')));
-      return Array.from(names, (name) =>
-        name.endsWith('/')
-          ? { name: name.slice(0, -1), kind: 'directory' }
-          : { name, kind: 'file' },
-      );
-    };
-    return new SourceTree({ list, read });
+    return new SourceTree({ list: (dir) => listEntries(paths, dir), read });
   }
 
   /**
@@ -85,4 +76,13 @@ export class SourceTree {
     this.directories.set(dir, entries);
     return entries.get(foldName(name)) ?? [];
   }
+}
+
+/** Lists the directory `dir` of a tree that consists of the files in `paths`. */
+export function listEntries(paths: readonly string[], dir: string): DirectoryEntry[] {
+  const inside = paths.filter((path) => path.startsWith(dir));
+  const names = new Set(inside.map((path) => path.slice(dir.length).replace(/\/.*/s, '/')));
+  return Array.from(names, (name) =>
+    name.endsWith('/') ? { name: name.slice(0, -1), kind: 'directory' } : { name, kind: 'file' },
+  );
 }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import { SourceTree } from './source-tree.ts';
+import { listEntries, SourceTree } from './source-tree.ts';
 import { SubmissionFolder } from './submission-folder.ts';
 
 /** The contents of learner files, by their path in the workspace, with forward slashes. */
@@ -14,10 +14,18 @@ export function openSourceTree(dir: string): SourceTree {
   return new SourceTree(new SubmissionFolder(dir, maxKeptBytes));
 }
 
-/** Returns the contents of a solution's files, starting with `file`. Omits unreadable ones. */
-export function readSources(dir: string, file: string): Sources {
+/**
+ * Returns the contents of a solution's files, starting with `file`. Omits unreadable ones. With
+ * `overrides`, it returns what the solution would be if those files were written.
+ */
+export function readSources(dir: string, file: string, overrides: Sources = new Map()): Sources {
+  const disk = new SubmissionFolder(dir, maxKeptBytes);
+  const tree = new SourceTree({
+    list: (folder) => [...disk.list(folder), ...listEntries([...overrides.keys()], folder)],
+    read: (path) => overrides.get(path) ?? disk.read(path),
+  });
   const sources = new Map<string, Buffer>();
-  for (const [path, { content }] of openSourceTree(dir).readSolution(file))
+  for (const [path, { content }] of tree.readSolution(file))
     if (!(content instanceof Error)) sources.set(path, content);
   return sources;
 }

@@ -13,7 +13,7 @@ export function replaceManagedFile(path: string, text: string): void {
 }
 
 /** Atomically writes a file. It leaves `<file>.<number>` alone, which may be a learner's backup. */
-export function replaceFile(path: string, text: string): void {
+export function replaceFile(path: string, text: string | Uint8Array): void {
   writeFileAtomic.sync(path, text, { chown: getOwnerForNewFile(path) });
 }
 

@@ -1,6 +1,8 @@
 declare module 'write-file-atomic' {
   interface Options {
     readonly mode?: number;
+    /** True by default. */
+    readonly fsync?: boolean;
     /** If omitted, an existing file keeps its owner. */
     readonly chown?: { readonly uid: number; readonly gid: number } | undefined;
   }

@@ -7,9 +7,9 @@ import { t } from '../../text/messages.ts';
 import { maxPoints } from '../outline/outline.ts';
 import { clearStatus, exerciseProgress, recordStatus } from '../progress/exercise-progress.ts';
 import type { Progress } from '../progress/progress-state.ts';
+import { isStarted } from '../saved-stub.ts';
 import type { LearnerSession } from '../session.ts';
-import { gradeFiles, isStarted, saveGrading, toVerdict } from './save-grading.ts';
-import { readVerdict } from './verdicts.ts';
+import { gradeFiles, recallVerdict, saveGrading, toVerdict } from './save-grading.ts';
 
 /** A workspace, its progress, and the exercises whose status is needed. */
 export type StatusScope = Pick<LearnerSession, 'workspace' | 'progress' | 'catalog'>;
@@ -64,7 +64,7 @@ function applySavedVerdicts({ workspace, progress, catalog }: StatusScope): Exer
   const fixes: ((before: Progress) => Progress)[] = [];
   for (const exercise of catalog) {
     const { status, points } = exerciseProgress(saved, exercise.id);
-    const record = readVerdict(workspace, exercise);
+    const record = recallVerdict(workspace, exercise);
     if (record) {
       if (record.status !== status || record.points !== points)
         fixes.push((before) => recordStatus(before, toVerdict(exercise, record), Date.now()));

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import type { Exercise } from '../../exercises/index.ts';
 import {
   evaluateSteps,
@@ -7,8 +6,9 @@ import {
   getExerciseSteps,
   type ResultRecord,
   readSources,
+  type Sources,
 } from '../../grader/index.ts';
-import { saveToHistory } from '../backups/history.ts';
+import { UsageError } from '../../platform/index.ts';
 import {
   clearStatus,
   exerciseProgress,
@@ -18,10 +18,12 @@ import {
   type Verdict,
 } from '../progress/exercise-progress.ts';
 import { setCurrent } from '../progress/progress-state.ts';
-import { isUntouched } from '../saved-stub.ts';
+import { isStarted } from '../saved-stub.ts';
 import type { LearnerSession } from '../session.ts';
-import { learnerFile, type Workspace } from '../workspace.ts';
-import { hashInputs, saveVerdict, type WorkspaceRecord } from './verdicts.ts';
+import type { Score } from '../versions/log.ts';
+import { isScoreSaved, saveVersion, toScore } from '../versions/versions.ts';
+import type { Workspace } from '../workspace.ts';
+import { hashInputs, readVerdict, saveVerdict, type WorkspaceRecord } from './verdicts.ts';
 
 /**
  * Why an exercise was graded, which decides whether it becomes the learner's current one.
@@ -32,7 +34,7 @@ import { hashInputs, saveVerdict, type WorkspaceRecord } from './verdicts.ts';
  */
 export type GradingTrigger = 'request' | 'watch' | 'refresh';
 
-/** Grades the learner's files for an exercise, and adds them to the history of graded work. */
+/** Grades the learner's files for an exercise, and saves them as a version. */
 export async function gradeFiles(
   grader: Pick<Grader, 'grade'>,
   workspace: Workspace,
@@ -44,9 +46,10 @@ export async function gradeFiles(
   const record = await grader.grade({ ...request, root: workspace.dir });
   // If a file was saved meanwhile, there's no telling which version the grader read.
   if (inputHash !== hashInputs(exercise, readSources(workspace.dir, exercise.file))) return record;
-  const outcome = { passed: record.status === 'passed' && seed === undefined, now: Date.now() };
-  if (isStarted(workspace, exercise)) saveToHistory(workspace, exercise, sources, outcome);
-  return seed !== undefined || isGraderFailure(record) ? record : { ...record, inputHash };
+  const isRepeatable = seed === undefined && !isGraderFailure(record);
+  if (isStarted(workspace, exercise))
+    trySaveVersion(workspace, exercise, sources, isRepeatable ? toScore(record) : undefined);
+  return isRepeatable ? { ...record, inputHash } : record;
 }
 
 /**
@@ -73,9 +76,30 @@ export function saveGrading(
   });
 }
 
-/** Returns whether the exercise's file exists and is more than the stub. */
-export function isStarted(workspace: Workspace, exercise: Exercise): boolean {
-  return existsSync(learnerFile(workspace, exercise)) && !isUntouched(workspace, exercise);
+/**
+ * Like `readVerdict`, but also saves the files as a version if that didn't happen when they were
+ * graded, because the disk was full or an earlier release of the site graded them.
+ */
+export function recallVerdict(workspace: Workspace, exercise: Exercise): ResultRecord | null {
+  const sources = readSources(workspace.dir, exercise.file);
+  const record = readVerdict(workspace, exercise, sources);
+  if (record && !isScoreSaved(workspace, exercise, sources, toScore(record)))
+    trySaveVersion(workspace, exercise, sources, toScore(record));
+  return record;
+}
+
+/** A full or read-only disk must not cost the learner their verdict. `doctor` reports both. */
+function trySaveVersion(
+  workspace: Workspace,
+  exercise: Exercise,
+  sources: Sources,
+  score: Score | undefined,
+): void {
+  try {
+    saveVersion(workspace, exercise, sources, { event: 'graded', score });
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+  }
 }
 
 /** Reduces a record to what the learner's progress keeps of it. */

@@ -40,10 +40,14 @@ export function saveVerdict(workspace: Workspace, record: WorkspaceRecord): void
 }
 
 /** Returns the verdict on an exercise's files as they are now, or null if they haven't been graded. */
-export function readVerdict(workspace: Workspace, exercise: Exercise): ResultRecord | null {
+export function readVerdict(
+  workspace: Workspace,
+  exercise: Exercise,
+  sources?: Sources,
+): ResultRecord | null {
   const record = readSavedRecord(verdictPath(workspace, exercise.id));
   if (record?.format !== 'course/result/v1') return null;
-  const inputHash = hashInputs(exercise, readSources(workspace.dir, exercise.file));
+  const inputHash = hashInputs(exercise, sources ?? readSources(workspace.dir, exercise.file));
   return record.inputHash === inputHash ? record : null;
 }
 

@@ -5,7 +5,7 @@ import { UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
 import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
-import { mirrorState } from '../state-mirror.ts';
+import { syncMirror } from '../mirror/sync-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 
 /**
@@ -31,7 +31,7 @@ export async function resolveSubmitterName(
       t('Pass only your name and student ID to --from.'),
     );
   if (from !== savedName) withDiskErrors(dir, () => replaceManagedFile(path, from));
-  mirrorState(dir, 'hand-in-from.txt');
+  syncMirror(dir, { logs: [] });
   return from;
 }
 

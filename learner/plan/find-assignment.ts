@@ -6,7 +6,7 @@ import {
   readAssignmentFile,
 } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
-import { tryList, tryRead } from '../backups/mirror-store.ts';
+import { tryList, tryRead } from '../disk/try-read.ts';
 
 interface AssignmentFile {
   readonly name: string;

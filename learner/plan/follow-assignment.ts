@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import type { Assignment } from '../../classroom/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
+import { mirrorAssignments } from '../mirror/sync-mirror.ts';
 import { listAssignedItems } from '../outline/assigned-items.ts';
 import type { CourseOutline } from '../outline/course-outline.ts';
 import type { Outline } from '../outline/outline.ts';
-import { mirrorAssignments } from '../state-mirror.ts';
 import { findAssignments } from './find-assignment.ts';
 
 /** How long an assignment stays active after its deadline if it doesn't set `closesAfterDays`. */

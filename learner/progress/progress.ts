@@ -1,10 +1,10 @@
 import { copyFileSync, readFileSync, renameSync } from 'node:fs';
 import { t } from '../../text/messages.ts';
 import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
-import { withLock } from '../disk/lock.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
-import { mirrorState } from '../state-mirror.ts';
+import { withStateLock } from '../disk/state-lock.ts';
+import { syncMirror } from '../mirror/sync-mirror.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 import { dateChoices } from './merge-progress.ts';
 import { parseProgress, serializeProgress } from './progress-format.ts';
@@ -43,7 +43,6 @@ export function openProgress(workspace: Workspace): ProgressFile {
     dir: workspace.dir,
     path: statePath(workspace.dir, 'progress.json'),
     backup: statePath(workspace.dir, 'progress.json.bak'),
-    lock: statePath(workspace.dir, 'progress.lock'),
   };
   let notice: string | null = null;
   const notify = (text: string) => {
@@ -51,8 +50,7 @@ export function openProgress(workspace: Workspace): ProgressFile {
   };
   return {
     read: () => withDiskErrors(paths.dir, () => readProgress(paths, notify)),
-    update: (change) =>
-      withDiskErrors(paths.dir, () => withLock(paths.lock, () => update(paths, change, notify))),
+    update: (change) => withStateLock(paths.dir, () => update(paths, change, notify)),
     takeNotice: () => {
       const taken = notice;
       notice = null;
@@ -74,7 +72,6 @@ interface ProgressPaths {
   readonly dir: string;
   readonly path: string;
   readonly backup: string;
-  readonly lock: string;
 }
 
 type Notify = (text: string) => void;
@@ -84,7 +81,7 @@ function readProgress(paths: ProgressPaths, notify: Notify): Progress {
   const saved = readState(paths.path);
   const state = saved === 'missing' && readState(paths.backup) === 'missing' ? noProgress : saved;
   if (state !== 'missing' && !('broken' in state) && isInSync(paths.dir, state)) return state;
-  return withLock(paths.lock, () => update(paths, (progress) => progress, notify));
+  return withStateLock(paths.dir, () => update(paths, (progress) => progress, notify));
 }
 
 function update(
@@ -99,7 +96,7 @@ function update(
   const after = hasNews(before, changed) ? syncProgress(paths.dir, changed) : changed;
   writeBackup(paths);
   replaceManagedFile(paths.path, serializeProgress(after));
-  mirrorState(paths.dir, 'progress.json');
+  syncMirror(paths.dir, { logs: [] });
   return after;
 }
 

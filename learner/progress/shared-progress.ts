@@ -21,7 +21,7 @@ export const sharedProgressFolder = '.course-progress';
 
 /** Returns whether `progress` has been synchronized with the files that are there now. */
 export function isInSync(dir: string, progress: Progress): boolean {
-  const names = listNames(dir);
+  const names = listSharedFiles(dir);
   if (progress.sharedFiles) return names.join() === progress.sharedFiles.join();
   return names.length === 0 && !hasNews(noProgress, progress);
 }
@@ -33,11 +33,11 @@ export function hasNews(before: Progress, after: Progress): boolean {
 
 /**
  * Merges the shared files into `progress`, shares what they lack, and returns the result. The
- * caller must hold the progress lock.
+ * caller must hold the state lock.
  */
 export function syncProgress(dir: string, progress: Progress): Progress {
   const folder = join(dir, sharedProgressFolder);
-  const names = listNames(dir);
+  const names = listSharedFiles(dir);
   const files = names.flatMap((name) => readSharedFile(folder, name) ?? []);
   const merged = mergeFiles(progress, files);
   if (!hasNews(mergeFiles(noProgress, files), merged)) return { ...merged, sharedFiles: names };
@@ -62,7 +62,8 @@ function mergeFiles(start: Progress, files: readonly SharedFile[]): Progress {
   return files.reduce((merged, file) => mergeProgress(merged, file.progress), start);
 }
 
-function listNames(dir: string): string[] {
+/** Lists the names of the files in `.course-progress/`. */
+export function listSharedFiles(dir: string): string[] {
   const names = unlessMissing(() => readdirSync(join(dir, sharedProgressFolder)), []);
   return names.filter((name) => name.endsWith('.json')).sort();
 }

@@ -1,11 +1,11 @@
 // A child process for the crash and concurrency tests. Its arguments are the action, the workspace
 // directory, the course contents as JSON and the number of iterations.
 import { writeFileSync } from 'node:fs';
-import { resetExercise, undo } from '../backups/backups.ts';
 import { type CourseContents, createWorkspace } from '../create-workspace.ts';
 import { recordGrading } from '../progress/exercise-progress.ts';
 import { openProgress } from '../progress/progress.ts';
 import { findWorkspace, learnerFile } from '../workspace.ts';
+import { reset, undo } from './learner-texts.ts';
 
 const [action = '', dir = '', course = '', iterations = '1'] = process.argv.slice(2);
 const contents = JSON.parse(course) as CourseContents;
@@ -21,7 +21,7 @@ const actions: Readonly<Record<string, (iteration: number) => unknown>> = {
   },
   'edit, reset, undo': (iteration) => {
     writeFileSync(learnerFile(open(), exercise), `work ${iteration}`);
-    resetExercise(open(), exercise);
+    reset(open(), exercise);
     if (iteration % 2 === 0) undo(open());
   },
   find: () => process.stdout.write(catchMessage(open)),

@@ -2,9 +2,9 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { undo } from '../backups/backups.ts';
 import { type CourseContents, createWorkspace } from '../create-workspace.ts';
 import { isUntouched, readSavedStub } from '../saved-stub.ts';
+import { undo } from '../testing/learner-texts.ts';
 import { crashBeforeWrite } from '../testing/simulate-crash.ts';
 import { createTempDir, createTestCourse, write } from '../testing/temporary-course.ts';
 import type { Workspace } from '../workspace.ts';

@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { replaceLearnerFile } from '../backups/backups.ts';
 import {
   type CourseContents,
   refreshWorkspace,
@@ -15,6 +14,7 @@ import {
   readIfExists,
   saveCurrentStubs,
 } from '../saved-stub.ts';
+import { replaceFiles } from '../versions/replace-files.ts';
 import { learnerFile, statePath, type Workspace } from '../workspace.ts';
 import { findOrigin } from './find-origin.ts';
 import { chooseUpdateStep, type UpdateStep } from './update-plan.ts';
@@ -64,9 +64,12 @@ function planExercise(workspace: Workspace, exercise: WorkspaceExercise): Exerci
 
 function applyUpdate(workspace: Workspace, { exercise, step, oldStub }: ExerciseUpdate): void {
   const { dir } = workspace;
-  if (step.kind === 'merged') replaceLearnerFile(workspace, exercise, step.text, 'update');
-  if (step.kind === 'updated')
-    replaceLearnerFile(workspace, exercise, readCurrentStub(exercise)!, 'update');
+  if (step.kind === 'merged' || step.kind === 'updated') {
+    const text = step.kind === 'merged' ? step.text : readCurrentStub(exercise)!;
+    // There's nothing to ask, because a merge keeps the learner's edits and the stub's signatures.
+    const files = new Map([[exercise.file, Buffer.from(text)]]);
+    replaceFiles(workspace, { exercise, files, reason: 'update', expected: [exercise.file] });
+  }
   if (step.kind === 'left')
     withWorkspaceLock(dir, () =>
       createFile(conflictPath(workspace, exercise, oldStub!), exercise.file, statePath(dir, 'tmp')),

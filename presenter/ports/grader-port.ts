@@ -1,16 +1,21 @@
 import { type Grader, openGrader, type ResultRecord } from '../../grader/index.ts';
 import {
+  findRisks,
   gradeFiles,
   importWatcher,
   installIfNew,
+  isWorkspace,
   learnerFile,
   refreshStatus,
   type StatusScope,
   traceTest,
   watchWorkspace,
 } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import { withDiagnostics } from '../exercise/diagnostics.ts';
 import type { LearnerContext } from './learner-context.ts';
+import { planTarget } from './plan-target.ts';
 import type { EarlyFailureCallback, GraderPort } from './ports.ts';
 
 /** A grader port that must be closed when the UI exits. */
@@ -60,7 +65,17 @@ export function createGraderPort(context: LearnerContext): ClosableGraderPort {
     },
     refreshStatus: async (onRegrade) => {
       const scope = getUnwatched();
+      if (scope && !isWorkspace(context.path))
+        throw new UsageError(
+          t('Your workspace was moved or deleted. Press q, then launch again.'),
+          t('Run `npx course doctor` to see why.'),
+        );
       if (scope) await refreshStatus(scope, grader, onRegrade);
+    },
+    reviewReset: async (id, target) => {
+      const replacement = planTarget(context, id, target);
+      const scope = { ...context.requiredSession, getGrader: grader };
+      return replacement ? (await findRisks(scope, replacement)).map(({ message }) => message) : [];
     },
     watchWorkspace: (onChange) => watchWorkspace(getUnwatched, onChange),
     trace: async (exercise, test) => {

@@ -3,18 +3,22 @@ import type { Exercise } from '../../exercises/index.ts';
 import { courseVersion } from '../../grader/index.ts';
 import type { CourseOutline } from '../../learner/index.ts';
 import {
+  catchUpWithMirror,
   completeClone,
   courseContents,
   createLearnerSession,
+  createWorkspace,
   defaultWorkspace,
   followAssignment,
+  isWorkspace,
   type LearnerSession,
   type LostWorkspace,
   restoreWorkspace,
-  startWorkspace,
+  syncMirror,
   tryFindWorkspace,
   type Workspace,
 } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../exercise/find-exercise.ts';
 
 /**
@@ -30,9 +34,9 @@ export class LearnerContext {
     private readonly flag: string | undefined,
   ) {
     const search = { from: process.cwd(), flag, courseVersion };
-    const completed = completeClone(search, () => course.catalog);
-    const workspace = completed?.workspace ?? tryFindWorkspace(search);
-    if (workspace) this.open(workspace, completed?.progressNotice);
+    const cloned = completeClone(search, () => course.catalog);
+    const workspace = cloned ?? tryFindWorkspace(search);
+    if (workspace) this.open(workspace, cloned !== null);
   }
 
   /** The absolute path of the workspace, or of where it would be created. */
@@ -46,6 +50,7 @@ export class LearnerContext {
 
   /** Null until a workspace exists. */
   get session(): LearnerSession | null {
+    if (this.currentSession) this.repair();
     return this.currentSession ?? null;
   }
 
@@ -53,8 +58,9 @@ export class LearnerContext {
    * The session, for features that are only available with a workspace. Throws if there is none.
    */
   get requiredSession(): LearnerSession {
-    if (!this.currentSession) throw new Error('there is no workspace yet');
-    return this.currentSession;
+    const { session } = this;
+    if (!session) throw new Error('there is no workspace yet');
+    return session;
   }
 
   /** Loads the workspace's assignment, if it has one. Call this before opening the UI. */
@@ -65,7 +71,10 @@ export class LearnerContext {
   }
 
   create(): void {
-    this.open(startWorkspace(this.path, courseContents(this.course.catalog)).workspace);
+    const { workspace } = createWorkspace(this.path, courseContents(this.course.catalog));
+    // The learner chose a new workspace, so opening it shouldn't point to an earlier one.
+    syncMirror(workspace.dir);
+    this.open(workspace);
   }
 
   async restore(lost: LostWorkspace): Promise<void> {
@@ -77,7 +86,21 @@ export class LearnerContext {
     return findExercise(this.course.catalog, id);
   }
 
-  private open(workspace: Workspace, notice?: string): void {
+  private open(workspace: Workspace, isClone = false): void {
+    const options = { from: process.cwd(), isClone };
+    const notice = catchUpWithMirror(workspace, () => this.course.catalog, options);
     this.currentSession = createLearnerSession(this.course, workspace, notice);
+  }
+
+  /** Brings `.course/` back if `git clean -x` or a new clone removed it while the UI was open. */
+  private repair(): void {
+    if (isWorkspace(this.path)) return;
+    try {
+      const search = { from: this.path, flag: this.path, courseVersion };
+      if (completeClone(search, () => this.course.catalog)) syncMirror(this.path);
+    } catch (error) {
+      // Whatever needed the session runs into the same problem, and reports it.
+      if (!(error instanceof UsageError)) throw error;
+    }
   }
 }

@@ -1,23 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
-  canUndo,
   courseContents,
+  diffReplacement,
   diffWithStub,
   diffWithText,
   findEarlierWork,
   findLineToEdit,
   formatCd,
+  formatVersions,
   isUntouched,
   learnerFile,
   planScaffoldUpdate,
+  planUndo,
   planUpdate,
-  resetExercise,
-  undo,
+  replaceFiles,
 } from '../../learner/index.ts';
 import { measureBuilt, renderBuiltPage, saveBuiltPage } from '../built/built-page.ts';
 import { readReferenceSolution } from '../exercise/reference-solution.ts';
 import type { LearnerContext } from './learner-context.ts';
+import { planTarget } from './plan-target.ts';
 import type { WorkspacePort } from './ports.ts';
 
 /** Gives a front end access to the learner's workspace. */
@@ -49,9 +51,14 @@ export function createWorkspacePort(context: LearnerContext): WorkspacePort {
         : diffWithText(workspace(), exercise, readReferenceSolution(exercise));
     },
     solution: (id) => readReferenceSolution(context.exercise(id)),
-    reset: (id) => void resetExercise(workspace(), context.exercise(id)),
-    undo: (id) => undo(workspace(), id) !== null,
-    canUndo: (id) => canUndo(workspace(), id),
+    versions: (id) => formatVersions(workspace(), context.exercise(id)),
+    diffVersion: (id, version) =>
+      diffReplacement(workspace(), planTarget(context, id, { version })!),
+    reset: (id, target) => {
+      const replacement = planTarget(context, id, target);
+      return replacement ? replaceFiles(workspace(), replacement).map(({ file }) => file) : [];
+    },
+    canUndo: (id) => planUndo(workspace(), id) !== null,
     measureBuilt: () => measureBuilt(context.requiredSession),
     saveBuilt: () => saveBuiltPage(workspace(), renderBuiltPage(context.requiredSession)),
     added: () => context.session?.notices.created ?? [],

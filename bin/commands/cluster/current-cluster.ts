@@ -24,13 +24,16 @@ export function findWorkspaceRoot({ workspace }: ClusterOptions): string {
 
 /**
  * Appends `--workspace` to the commands suggested in `text` if the user passed it, because they
- * would otherwise reach a different cluster.
+ * would otherwise reach a different workspace and its cluster.
  */
 export function addWorkspaceFlag(text: string, { workspace }: ClusterOptions): string {
   if (workspace === undefined) return text;
   const cwd = process.cwd();
   const flag = ` --workspace ${quotePath(resolve(cwd, workspace), cwd)}`;
-  return text.replace(/npx course (cluster [a-z]+|scene|built)/g, (command) => command + flag);
+  return text.replace(
+    /npx course (cluster [a-z]+|reset [\w/-]+|undo|scene|built)/g,
+    (command) => command + flag,
+  );
 }
 
 /**

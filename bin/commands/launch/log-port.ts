@@ -1,14 +1,16 @@
-import { appendFileSync, mkdirSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { statePath } from '../../../learner/index.ts';
+import { join } from 'node:path';
+import { isWorkspace, statePath } from '../../../learner/index.ts';
 import type { LearnerContext, LogPort } from '../../../presenter/index.ts';
 import { explainError } from '../../tui/session/explain-error.ts';
 
-/** Writes a debug log to the workspace, or to the temporary directory until a workspace exists. */
+/** Writes a debug log to the workspace, or to the temporary directory while there is none. */
 export function createLogPort(context: LearnerContext): LogPort {
   const path = () =>
-    context.hasWorkspace ? statePath(context.path, 'log.txt') : join(tmpdir(), 'course-log.txt');
+    isWorkspace(context.path)
+      ? statePath(context.path, 'log.txt')
+      : join(tmpdir(), 'course-log.txt');
   return {
     get path() {
       return path();
@@ -16,7 +18,6 @@ export function createLogPort(context: LearnerContext): LogPort {
     explain: explainError,
     write: (text) => {
       try {
-        mkdirSync(dirname(path()), { recursive: true });
         appendFileSync(path(), `${new Date().toISOString()} ${text}\n`);
       } catch {
         // A failure to log must not crash the course.

@@ -2,8 +2,20 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../platform/usage-error.ts';
+import { getMirrorDir } from '../mirror/mirror-store.ts';
+import { readAllVersions, redo, reset as resetExercise, undo } from '../testing/learner-texts.ts';
 import { createTestWorkspace, stub } from '../testing/temporary-course.ts';
-import { canUndo, redo, replaceLearnerFile, resetExercise, undo } from './backups.ts';
+import type { Workspace } from '../workspace.ts';
+import { replaceFiles } from './replace-files.ts';
+import { planUndo } from './undo.ts';
+import type { ExerciseRef } from './versions.ts';
+
+const canUndo = (workspace: Workspace, id?: string) => planUndo(workspace, id) !== null;
+
+function update(workspace: Workspace, exercise: ExerciseRef, text: string) {
+  const files = new Map([[exercise.file, Buffer.from(text)]]);
+  replaceFiles(workspace, { exercise, files, reason: 'update', expected: [] });
+}
 
 function prepareWorkspace() {
   const { workspace, exercise, contents } = createTestWorkspace();
@@ -14,7 +26,7 @@ function prepareWorkspace() {
     exercise,
     other,
     path,
-    backups: join(workspace.dir, '.course/backups'),
+    backups: join(workspace.dir, '.course/versions'),
     text: (target = exercise) => readFileSync(join(workspace.dir, target.file), 'utf8'),
     edit: (text: string | Uint8Array, target = exercise) =>
       writeFileSync(join(workspace.dir, target.file), text),
@@ -33,7 +45,7 @@ describe('reset', () => {
 
   it('does nothing if the file equals the stub', () => {
     const { reset, backups, workspace } = prepareWorkspace();
-    expect(reset()).toBeNull();
+    expect(reset()).toBeUndefined();
     expect(existsSync(backups)).toBe(false);
     expect(canUndo(workspace)).toBe(false);
   });
@@ -55,14 +67,13 @@ describe('reset', () => {
     expect(new Uint8Array(readFileSync(path))).toEqual(bytes);
   });
 
-  it('numbers backups and stores identical content only once', () => {
-    const { edit, reset, backups } = prepareWorkspace();
+  it('saves identical content as one version', () => {
+    const { edit, reset, workspace } = prepareWorkspace();
     for (const text of ['one', 'two', 'one']) {
       edit(text);
       reset();
     }
-    const names = readdirSync(join(backups, 'etcd/mvcc-store'));
-    expect(names.map((name) => name.slice(0, 5))).toEqual(['0001-', '0002-']);
+    expect(readAllVersions(workspace)).toEqual([stub, 'one', 'two']);
   });
 
   it('throws if there is no saved stub', () => {
@@ -78,7 +89,7 @@ describe('reset', () => {
   it('does not recreate a workspace that was moved', () => {
     const { workspace, exercise } = prepareWorkspace();
     renameSync(workspace.dir, `${workspace.dir} moved`);
-    expect(() => replaceLearnerFile(workspace, exercise, 'x', 'update')).toThrow(UsageError);
+    expect(() => update(workspace, exercise, 'x')).toThrow(UsageError);
     expect(existsSync(workspace.dir)).toBe(false);
   });
 });
@@ -162,48 +173,53 @@ describe('undo and redo', () => {
     edit('rules', other);
     reset();
     reset(other);
-    expect(undo(workspace, exercise.id)).toMatchObject({
-      exercise: exercise.id,
-      file: exercise.file,
-    });
+    expect(undo(workspace, exercise.id)).toMatchObject({ file: exercise.file });
     expect([text(), text(other)]).toEqual(['store', stub]);
     expect([canUndo(workspace, exercise.id), canUndo(workspace, other.id)]).toEqual([false, true]);
     undo(workspace);
     expect(text(other)).toBe('rules');
   });
 
-  it('skip a backup that was deleted', () => {
+  it('skip a backup that was deleted, and has no copy', () => {
     const { workspace, edit, reset, backups, text } = prepareWorkspace();
     edit('one');
     reset();
     edit('two');
     rmSync(reset()!.backupPath!);
+    rmSync(getMirrorDir(workspace.dir)!, { recursive: true });
     undo(workspace);
     expect(text()).toBe('one');
     rmSync(backups, { recursive: true });
     expect(undo(workspace)).toBeNull();
   });
 
+  it('pass over a reset that git has already reversed, for good', () => {
+    const { workspace, edit, reset, text } = prepareWorkspace();
+    for (const work of ['one', 'two']) {
+      edit(work);
+      reset();
+    }
+    edit('two');
+    undo(workspace);
+    expect([text(), canUndo(workspace)]).toEqual(['one', false]);
+  });
+
   it('restore what an update replaced', () => {
     const { workspace, exercise, text, edit } = prepareWorkspace();
     edit('mine');
-    replaceLearnerFile(workspace, exercise, 'merged', 'update');
+    update(workspace, exercise, 'merged');
     expect(text()).toBe('merged');
     undo(workspace);
     expect(text()).toBe('mine');
   });
 
-  it('set aside a corrupt journal and start a new one', () => {
+  it("read the mirror's copy of what is damaged", () => {
     const { workspace, edit, reset, backups, text } = prepareWorkspace();
     edit('one');
     reset();
-    writeFileSync(join(backups, 'journal.json'), '{"format":');
-    expect(undo(workspace)).toBeNull();
-    edit('two');
-    reset();
-    expect(readFileSync(join(backups, 'journal.broken-1.json'), 'utf8')).toBe('{"format":');
-    expect(readdirSync(join(backups, 'etcd/mvcc-store'))).toHaveLength(2);
+    for (const name of readdirSync(join(backups, 'journal')))
+      writeFileSync(join(backups, 'journal', name), '{"format":');
     undo(workspace);
-    expect(text()).toBe('two');
+    expect(text()).toBe('one');
   });
 });

@@ -1,16 +1,16 @@
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { getMessages, plural, t } from '../../text/messages.ts';
-import { ownsMirror } from '../state-mirror.ts';
-import { statePath } from '../state-path.ts';
+import { tryList } from '../disk/try-read.ts';
+import { isWorkspace } from '../state-path.ts';
 import {
+  countGradedExercises,
   getSavedAt,
   hasSameProgress,
   listLabels,
   listMirrors,
+  ownsMirror,
   readLabel,
   toRealPath,
-  tryList,
 } from './mirror-store.ts';
 
 /** A workspace that no longer exists, but whose mirror does. */
@@ -30,8 +30,7 @@ export function findLostWorkspace(dir: string): LostWorkspace | null {
       getSavedAt(candidate) > 0 && !ownsMirror(dir, candidate) && !wasMoved(candidate, dir),
   );
   if (!mirror) return null;
-  const histories = tryList(join(mirror, 'history')).filter((path) => path.endsWith('.json'));
-  return { dir, mirror, savedAt: getSavedAt(mirror), exercises: histories.length };
+  return { dir, mirror, savedAt: getSavedAt(mirror), exercises: countGradedExercises(mirror) };
 }
 
 /** Lists the lost workspaces that haven't been replaced, newest first, optionally in `parent` only. */
@@ -68,8 +67,4 @@ export function describeLostWorkspace({ savedAt, exercises }: LostWorkspace): st
 function wasMoved(mirror: string, dir: string): boolean {
   if (readLabel(mirror)?.movedTo) return true;
   return listNearbyWorkspaces(dir).some((other) => hasSameProgress(mirror, other));
-}
-
-function isWorkspace(dir: string): boolean {
-  return existsSync(statePath(dir, 'workspace.json'));
 }

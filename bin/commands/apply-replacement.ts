@@ -1,0 +1,90 @@
+// How the commands that bring work back ask about it. `findRisks` decides when they do.
+import { type Grader, openGrader } from '../../grader/index.ts';
+import {
+  findRisks,
+  type LearnerSession,
+  type ReplacedFile,
+  type Replacement,
+  type Risk,
+  replaceFiles,
+} from '../../learner/index.ts';
+import { joinItems, t } from '../../text/messages.ts';
+import { askIfAttended } from './confirm.ts';
+
+type Scope = Pick<LearnerSession, 'workspace' | 'catalog'>;
+
+/** What became of a replacement. */
+export interface AppliedReplacement {
+  readonly replaced: readonly ReplacedFile[];
+  readonly skipped: readonly string[];
+  /** The risks that nobody has seen yet, whether or not their files were replaced. */
+  readonly warnings: readonly string[];
+  /** Whether the learner answered a question about it. */
+  readonly wasAsked: boolean;
+}
+
+/**
+ * Replaces files, after asking about any risks. If nobody answers, `reset` and `undo` go ahead as
+ * scripts expect, unless a risk is severe. `init --restore` takes no risk, because it names no file.
+ */
+export async function applyReplacement(
+  scope: Scope,
+  replacement: Replacement,
+  { yes }: { readonly yes?: boolean | undefined },
+): Promise<AppliedReplacement> {
+  const risks = await listRisks(scope, replacement);
+  const messages = risks.map(({ message }) => message);
+  const question = t('Replace {files} anyway? A copy will be saved.', {
+    files: joinItems(listFiles(risks)),
+  });
+  const answer =
+    yes || risks.length === 0 ? 'given' : await askIfAttended([...messages, question].join('\n'));
+  const declined = risks.filter(
+    ({ isSevere }) =>
+      answer === 'no' ||
+      (answer === 'unanswered' && (isSevere || replacement.reason === 'restore')),
+  );
+  // Half an undo could neither be completed nor redone.
+  const skipsAll = answer === 'cancelled' || (declined.length > 0 && replacement.reverts);
+  const skipped = skipsAll ? [...replacement.files.keys()] : listFiles(declined);
+  const files = new Map([...replacement.files].filter(([file]) => !skipped.includes(file)));
+  const wasAsked = answer !== 'given' && answer !== 'unanswered';
+  const replaced = replaceFiles(scope.workspace, { ...replacement, files });
+  return { replaced, skipped, warnings: wasAsked ? [] : messages, wasAsked };
+}
+
+/** Like `findRisks`, with a grader that only starts if it's needed. */
+export async function listRisks(
+  { workspace, catalog }: Scope,
+  replacement: Replacement,
+): Promise<Risk[]> {
+  let grader: Grader | undefined;
+  const getGrader = async (): Promise<Grader> => {
+    grader ??= await openGrader();
+    return grader;
+  };
+  try {
+    return await findRisks({ workspace, catalog, getGrader }, replacement);
+  } finally {
+    await grader?.close();
+  }
+}
+
+/** Says which files were restored or skipped, and why. `retry` is the command that skips none. */
+export function describeApplied(
+  { replaced, skipped, warnings }: AppliedReplacement,
+  retry: string,
+): string[] {
+  const values = { files: joinItems(skipped), command: retry };
+  return [
+    ...replaced.map(({ file }) => t('Restored {file}.', { file })),
+    ...warnings,
+    ...(skipped.length > 0
+      ? [t('Skipped {files}. To go ahead anyway, run: {command}', values)]
+      : []),
+  ];
+}
+
+function listFiles(risks: readonly Risk[]): string[] {
+  return [...new Set(risks.flatMap(({ files }) => files))];
+}

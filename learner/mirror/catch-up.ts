@@ -1,0 +1,47 @@
+import { joinSentences, t } from '../../text/messages.ts';
+import { openProgress } from '../progress/progress.ts';
+import { describeLostFiles, planRestore } from '../versions/lost-files.ts';
+import type { ExerciseRef } from '../versions/versions.ts';
+import { quotePath, type Workspace } from '../workspace.ts';
+import { findLostWorkspace } from './lost-workspaces.ts';
+import { syncMirror } from './sync-mirror.ts';
+
+/**
+ * Merges a workspace's state with its mirror, as every command does first. Returns what the learner
+ * in the directory `from` should know about it, or null. The notice starts with any command to run,
+ * because the UI may cut it off.
+ */
+export function catchUpWithMirror(
+  workspace: Workspace,
+  readExercises: () => readonly ExerciseRef[],
+  { from, isClone = false }: { readonly from: string; readonly isClone?: boolean },
+): string | null {
+  const { dir } = workspace;
+  const { mirror = '', isNewlyAttached, hasNews, error } = syncMirror(dir);
+  const lostFiles = hasNews
+    ? planRestore(workspace, readExercises()).flatMap(({ files }) => [...files.keys()])
+    : [];
+  const notices = [
+    describeLostFiles(workspace, lostFiles, from),
+    error &&
+      t("Couldn't update the copy of your work outside this workspace. Run npx course doctor."),
+    hasNews && t('Restored your progress from the copy in {path}.', { path: mirror }),
+    isNewlyAttached &&
+      !hasNews &&
+      findLostWorkspace(dir) &&
+      t(
+        'Run `npx course init {dir} --restore` if you want the work from your earlier workspace here.',
+        {
+          dir: quotePath(dir, from),
+        },
+      ),
+    isClone && !hasNews && describeClonedProgress(workspace),
+  ];
+  return joinSentences(notices.map((notice) => notice || '')) || null;
+}
+
+function describeClonedProgress(workspace: Workspace): string {
+  return openProgress(workspace).read().sharedFiles
+    ? t("Your progress came along with git. If it's someone else's, run npx course init --fresh.")
+    : t('To bring your lessons and goals, commit .course-progress/ where you worked before.');
+}

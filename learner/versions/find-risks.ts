@@ -1,0 +1,129 @@
+// The rule for every write to a learner's code. A missing file or an untouched stub may be filled
+// in. Anything else is saved first (see replace-files.ts), and the learner is asked if an exercise
+// would lose points, or if work would be replaced that they don't expect to lose.
+import { randomUUID } from 'node:crypto';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Exercise } from '../../exercises/index.ts';
+import { type Grader, readSources, type Sources } from '../../grader/index.ts';
+import { joinItems, t } from '../../text/messages.ts';
+import { withDiskErrors } from '../disk/disk-errors.ts';
+import { ensureOwnedDir } from '../disk/owner.ts';
+import { gradeFiles, recallVerdict } from '../grading/save-grading.ts';
+import { isGraderFailure } from '../progress/exercise-progress.ts';
+import { isStarted, isUntouched } from '../saved-stub.ts';
+import { learnerFile, statePath, type Workspace } from '../workspace.ts';
+import { formatScore, rankScore } from './format-version.ts';
+import { getVersionId, hashFiles, type Score } from './log.ts';
+import { type Replacement, selectChanges } from './replace-files.ts';
+import { listVersions, toScore } from './versions.ts';
+
+/** A reason to ask before a replacement. */
+export interface Risk {
+  readonly files: readonly string[];
+  /** A sentence that's true both before and after the replacement. */
+  readonly message: string;
+  /** Set if both apply: points are lost, in work that the learner doesn't expect to lose. */
+  readonly isSevere: boolean;
+}
+
+/** What it takes to find out how a replacement affects each exercise. */
+export interface RiskScope {
+  readonly workspace: Workspace;
+  readonly catalog: readonly Exercise[];
+  /** Only called for code whose score isn't known yet. */
+  readonly getGrader: () => Promise<Pick<Grader, 'grade'>>;
+}
+
+/** Returns the reasons to ask the learner before a replacement, at most one for each exercise. */
+export async function findRisks(scope: RiskScope, replacement: Replacement): Promise<Risk[]> {
+  const { workspace, catalog } = scope;
+  const overwritten = [...selectChanges(workspace, replacement.files).keys()].filter((file) =>
+    holdsWork(scope, file),
+  );
+  if (overwritten.length === 0) return [];
+  const risks: Risk[] = [];
+  for (const exercise of catalog) {
+    const isTarget = exercise.id === replacement.exercise.id;
+    // Whoever resets an exercise has chosen what it will be, including its own imports.
+    if (isTarget && replacement.reason === 'reset') continue;
+    const sources = readSources(workspace.dir, exercise.file);
+    const files = overwritten.filter((file) => isTarget || sources.has(file));
+    const risk = files.length > 0 && (await findRisk(scope, replacement, exercise, files));
+    if (risk) risks.push(risk);
+  }
+  return risks;
+}
+
+function holdsWork({ workspace, catalog }: RiskScope, file: string): boolean {
+  const exercise = catalog.find((each) => each.file === file);
+  if (exercise && isUntouched(workspace, exercise)) return false;
+  return existsSync(learnerFile(workspace, { file }));
+}
+
+async function findRisk(
+  scope: RiskScope,
+  replacement: Replacement,
+  exercise: Exercise,
+  files: readonly string[],
+): Promise<Risk | null> {
+  const unexpected = files.filter((file) => !replacement.expected.includes(file));
+  const loss = await findLoss(scope, exercise, replacement.files);
+  const { id } = exercise;
+  if (loss) {
+    const values = { files: joinItems(files), id, ...loss };
+    const message = t('Replacing {files} takes {id} from {before} to {after}.', values);
+    return { files, message, isSevere: unexpected.length > 0 };
+  }
+  if (unexpected.length === 0) return null;
+  const values = { files: joinItems(unexpected), id };
+  const message =
+    id === replacement.exercise.id
+      ? t("The restored version doesn't have your changes to {files}.", values)
+      : t('Replacing {files} also changes {id}, without lowering its score.', values);
+  return { files, message, isSevere: false };
+}
+
+/** Returns the exercise's scores, formatted, if writing `files` would lower it. */
+async function findLoss(
+  scope: RiskScope,
+  exercise: Exercise,
+  files: Sources,
+): Promise<{ before: string; after: string } | null> {
+  const { workspace, getGrader } = scope;
+  if (!isStarted(workspace, exercise)) return null;
+  const record =
+    recallVerdict(workspace, exercise) ??
+    (await gradeFiles(await getGrader(), workspace, { exercise, owner: workspace.id }));
+  const before = toScore(record);
+  if (rankScore(before) === 0) return null;
+  const after = await findScore(scope, exercise, readSources(workspace.dir, exercise.file, files));
+  if (rankScore(after) >= rankScore(before)) return null;
+  return { before: formatScore(before), after: formatScore(after) };
+}
+
+/** Looks up the score of files that aren't in the workspace, or else grades a temporary copy. */
+async function findScore(
+  { workspace, getGrader }: RiskScope,
+  exercise: Exercise,
+  sources: Sources,
+): Promise<Score | undefined> {
+  const id = getVersionId(hashFiles(sources));
+  const saved = listVersions(workspace, exercise).find((version) => version.id === id)?.score;
+  if (saved?.points !== undefined) return saved;
+  const root = statePath(workspace.dir, 'tmp', randomUUID());
+  try {
+    withDiskErrors(workspace.dir, () => writeSources(root, sources));
+    const record = await (await getGrader()).grade({ exercise, root, owner: workspace.id });
+    return isGraderFailure(record) ? undefined : toScore(record);
+  } finally {
+    rmSync(root, { recursive: true, force: true });
+  }
+}
+
+function writeSources(root: string, sources: Sources): void {
+  for (const [file, content] of sources) {
+    ensureOwnedDir(dirname(join(root, file)));
+    writeFileSync(join(root, file), content);
+  }
+}

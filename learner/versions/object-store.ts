@@ -1,0 +1,90 @@
+// Everything under `versions/`, in `.course/` and in its mirror, is an object: a file that's named
+// after a hash of its contents and never changes, as in git. Two copies of the store therefore merge
+// by copying the names that one of them lacks, and unpacking an old backup can't undo anything.
+//
+// An object is either the bytes of a learner's file or, if its name has a label, a log entry in
+// JSON. Names have no extension, so that formatters leave the files alone.
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import writeFileAtomic from 'write-file-atomic';
+import { unlessMissing } from '../disk/disk-errors.ts';
+import { ensureOwnedDir, getOwnerForNewFile } from '../disk/owner.ts';
+
+export const storeFolder = 'versions';
+
+const hashLength = 32;
+const objectName = new RegExp(`^([\\w.]+\\.)?[0-9a-f]{${hashLength}}$`);
+
+export function hashContent(content: Uint8Array | string): string {
+  return createHash('sha256').update(content).digest('hex').slice(0, hashLength);
+}
+
+export function isEntry(name: string): boolean {
+  return name.includes('.');
+}
+
+/** Lists the store's directories in a `.course/` or a mirror: one per exercise, and the journal. */
+export function listLogs(root: string): string[] {
+  const entries = unlessMissing(
+    () => readdirSync(join(root, storeFolder), { withFileTypes: true }),
+    [],
+  );
+  return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+}
+
+/** One directory of objects. */
+export class ObjectStore {
+  private readonly dir: string;
+
+  /** `root` is a `.course/` or a mirror. */
+  constructor(root: string, log: string) {
+    this.dir = join(root, storeFolder, log);
+  }
+
+  list(): string[] {
+    return unlessMissing(() => readdirSync(this.dir), []).filter((name) => objectName.test(name));
+  }
+
+  pathOf(name: string): string {
+    return join(this.dir, name);
+  }
+
+  /** Returns null if the object is missing or damaged. */
+  read(name: string): Buffer | null {
+    const content = unlessMissing(() => readFileSync(this.pathOf(name)), null);
+    return content && name.endsWith(hashContent(content)) ? content : null;
+  }
+
+  /** Returns the object's name. `fsync` is slow, so it's only for what must survive a power cut. */
+  add(content: Buffer, { label, fsync }: { label?: string; fsync: boolean }): string {
+    const name = label ? `${label}.${hashContent(content)}` : hashContent(content);
+    if (!this.read(name)) this.write(name, content, fsync);
+    return name;
+  }
+
+  /** Copies the objects that this store lacks. With `verify`, it also replaces damaged ones. */
+  copyFrom(source: ObjectStore, verify = false): number {
+    const present = new Set(this.list().filter((name) => !verify || this.read(name)));
+    const missing = source.list().filter((name) => !present.has(name));
+    let count = 0;
+    // Entries go last, so that a full disk leaves none without its files.
+    for (const name of missing.sort((a, b) => Number(isEntry(a)) - Number(isEntry(b)))) {
+      const content = source.read(name);
+      if (!content) continue;
+      this.write(name, content, false);
+      count += 1;
+    }
+    return count;
+  }
+
+  remove(names: readonly string[]): void {
+    for (const name of names) rmSync(this.pathOf(name), { force: true });
+  }
+
+  private write(name: string, content: Buffer, fsync: boolean): void {
+    const path = this.pathOf(name);
+    ensureOwnedDir(dirname(path));
+    writeFileAtomic.sync(path, content, { fsync, chown: getOwnerForNewFile(path) });
+  }
+}

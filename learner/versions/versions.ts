@@ -1,0 +1,176 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type ResultRecord, readSources, type Sources } from '../../grader/index.ts';
+import { groupBy, UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
+import { withStateLock } from '../disk/state-lock.ts';
+import { findLostWorkspace } from '../mirror/lost-workspaces.ts';
+import { syncMirror } from '../mirror/sync-mirror.ts';
+import { isStub } from '../saved-stub.ts';
+import { describeEarlierWork, type Workspace } from '../workspace.ts';
+import {
+  appendVersion,
+  type FileHashes,
+  getNextTime,
+  getVersionId,
+  getVersionLabel,
+  hashFiles,
+  type Named,
+  openVersionLog,
+  type Score,
+  type VersionEntry,
+} from './log.ts';
+import { ObjectStore } from './object-store.ts';
+import { listPrunable } from './prune.ts';
+
+/** The fields of an exercise that its versions need. */
+export interface ExerciseRef {
+  readonly id: string;
+  readonly file: string;
+  /** The exercise's public directory. Without it, only the workspace's own stubs are known. */
+  readonly dir?: string;
+}
+
+/** An exercise's file and its imports as they once were. Times are in epoch ms. */
+export interface Version {
+  readonly id: string;
+  readonly files: FileHashes;
+  /** When the course first saw it. */
+  readonly createdAt: number;
+  /** When the course last saw it in the workspace. */
+  readonly seenAt: number;
+  readonly gradedAt: number | undefined;
+  readonly passedAt: number | undefined;
+  readonly restoredAt: number | undefined;
+  /** The result of its latest grading. */
+  readonly score: Score | undefined;
+}
+
+/** Lists an exercise's versions, the most recently seen first. */
+export function listVersions(workspace: Workspace, exercise: ExerciseRef): Version[] {
+  const log = openVersionLog(workspace.dir, exercise.id);
+  // Earlier releases backed up stubs too.
+  const isWork = ({ score, files }: Version): boolean =>
+    score !== undefined ||
+    !isStub(workspace, exercise, log.readFiles(files)?.get(exercise.file)?.toString() ?? '');
+  return [...groupBy(log.read(), ({ files }) => getVersionId(files))]
+    .map(([id, entries]) => toVersion(id, entries))
+    .filter(isWork)
+    .sort((a, b) => b.seenAt - a.seenAt);
+}
+
+/** Returns a version's files, or null if they're damaged in both the workspace and its mirror. */
+export function readVersion(
+  { dir }: Workspace,
+  exercise: ExerciseRef,
+  { files }: Version,
+): Sources | null {
+  return openVersionLog(dir, exercise.id).readFiles(files);
+}
+
+/** Returns the id that the exercise's files have now, whether or not they've been saved. */
+export function getCurrentId({ dir }: Workspace, exercise: ExerciseRef): string {
+  return getVersionId(hashFiles(readSources(dir, exercise.file)));
+}
+
+/**
+ * Finds a version by the start of its id, or the last one that passed. A number selects the nth most
+ * recently graded one that differs from the files, and `graded` is 1. Skipping the current one
+ * matters because an accidental overwrite is graded too.
+ */
+export function findVersion(
+  workspace: Workspace,
+  exercise: ExerciseRef,
+  selector: string,
+): Version | undefined {
+  const versions = listVersions(workspace, exercise);
+  if (selector === 'passing') return sortByTime(versions, 'passedAt')[0];
+  if (selector !== 'graded' && !/^\d{1,3}$/.test(selector))
+    return versions.find(({ id }) => id.startsWith(selector));
+  const currentId = getCurrentId(workspace, exercise);
+  const others = sortByTime(versions, 'gradedAt').filter(({ id }) => id !== currentId);
+  return others[selector === 'graded' ? 0 : Number(selector) - 1];
+}
+
+/** Like `findVersion`, but also reads its files. Throws UsageError if either isn't possible. */
+export function requireVersion(
+  workspace: Workspace,
+  exercise: ExerciseRef,
+  selector: string,
+): { id: string; sources: Sources } {
+  const version = findVersion(workspace, exercise, selector);
+  const sources = version && readVersion(workspace, exercise, version);
+  if (sources) return { id: version.id, sources };
+  const values = { file: exercise.file, version: selector };
+  const advice = t(
+    'Run `npx course reset {id} --list` to see the saved versions. If you use git, look there too.',
+    { id: exercise.id },
+  );
+  throw new UsageError(
+    version
+      ? t('The version of {file} that matches --to {version} is damaged.', values)
+      : t('No earlier version of {file} matches --to {version}.', values),
+    [
+      ...describeEarlierWork({ lost: findLostWorkspace(workspace.dir), nearby: [] }, process.cwd()),
+      advice,
+    ].join('\n'),
+  );
+}
+
+/** Saves an exercise's files as a version, and mirrors it. Throws UsageError for a disk error. */
+export function saveVersion(
+  { dir }: Workspace,
+  exercise: ExerciseRef,
+  sources: Sources,
+  { event, score }: Pick<VersionEntry, 'event' | 'score'>,
+): void {
+  if (!sources.has(exercise.file)) return;
+  const log = openVersionLog(dir, exercise.id);
+  withStateLock(dir, () => {
+    const entries = log.read();
+    const last = entries.at(-1);
+    const isRepeat =
+      last?.event === event &&
+      isDeepStrictEqual([last.files, last.score], [hashFiles(sources), score]);
+    // A repeat gets the same name, so it only repairs what's damaged.
+    appendVersion(log, sources, { at: isRepeat ? last.at : getNextTime(entries), event, score });
+    const { mirror, error } = syncMirror(dir, { logs: [log.name] });
+    // The mirror is only pruned once it's merged, so an older copy never decides what it keeps.
+    const prunable = listPrunable(log);
+    log.store.remove(prunable);
+    if (mirror !== undefined && !error) new ObjectStore(mirror, log.name).remove(prunable);
+  });
+}
+
+/** Returns whether these files have been saved as passing or failing, as `score` says. */
+export function isScoreSaved(
+  { dir }: Workspace,
+  exercise: ExerciseRef,
+  sources: Sources,
+  score: Score,
+): boolean {
+  const label = getVersionLabel(hashFiles(sources), score);
+  const names = openVersionLog(dir, exercise.id).store.list();
+  return names.some((name) => name.startsWith(label));
+}
+
+export function toScore({ status, points, maxPoints }: ResultRecord): Score {
+  return { passed: status === 'passed', points, maxPoints };
+}
+
+function toVersion(id: string, entries: readonly Named<VersionEntry>[]): Version {
+  return {
+    id,
+    files: entries[0]!.files,
+    createdAt: entries[0]!.at,
+    seenAt: entries.at(-1)!.at,
+    gradedAt: entries.findLast(({ event }) => event === 'graded')?.at,
+    passedAt: entries.findLast(({ score }) => score?.passed)?.at,
+    restoredAt: entries.findLast(({ event }) => event === 'restored')?.at,
+    score: entries.findLast(({ score }) => score)?.score,
+  };
+}
+
+/** Returns the versions that have this time, the latest first. */
+function sortByTime(versions: readonly Version[], time: 'gradedAt' | 'passedAt'): Version[] {
+  return versions.filter((each) => each[time] !== undefined).sort((a, b) => b[time]! - a[time]!);
+}
