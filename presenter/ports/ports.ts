@@ -100,6 +100,11 @@ export interface GraderPort {
   watchWorkspace(onChange: () => Promise<void>): () => void;
   /** Replays the failing test with the given id. Resolves to null if it no longer fails. */
   trace(exercise: string, test: string): Promise<TestTrace | null>;
+  /**
+   * Returns the reasons to ask before a reset, as translated sentences. It may have to grade, which
+   * can take seconds.
+   */
+  reviewReset(exercise: string, target: ResetTarget): Promise<readonly string[]>;
 }
 
 /** The replay of a failing test. */
@@ -148,6 +153,22 @@ export interface DiffLine {
   readonly text: string;
 }
 
+/** What an exercise's files can go back to. `undo` means what its last reset or update replaced. */
+export type ResetTarget = 'stub' | 'undo' | { readonly version: string };
+
+/** A saved version of an exercise's files. `time` and `score` are formatted for display. */
+export interface VersionSummary {
+  /** Seven hex digits that never change. `course reset X --to ID` takes them. */
+  readonly id: string;
+  /** Such as "31 Dec 2026, 14:02". */
+  readonly time: string;
+  /** Such as "100 of 100", "30 of 100" or "not graded". */
+  readonly score: string;
+  readonly passed: boolean;
+  /** Whether the files in the workspace are this version. */
+  readonly isCurrent: boolean;
+}
+
 /** Access to the learner's workspace directory. */
 export interface WorkspacePort {
   /** The absolute path of the workspace, or of where it would be created. */
@@ -174,10 +195,15 @@ export interface WorkspacePort {
   diff(exercise: string, against: 'stub' | 'reference'): readonly DiffLine[];
   /** Returns the source of the reference solution. Only called after the exercise has passed. */
   solution(exercise: string): string;
-  /** Backs up the learner's file and restores the stub. */
-  reset(exercise: string): void;
-  /** Restores the backup from this exercise's last reset. Returns false if there is none. */
-  undo(exercise: string): boolean;
+  /** Lists the exercise's saved versions, newest first. */
+  versions(exercise: string): readonly VersionSummary[];
+  /** Returns what restoring a version would change. A `hunk-header` line names each file. */
+  diffVersion(exercise: string, version: string): readonly DiffLine[];
+  /**
+   * Saves the files and replaces them. Call `GraderPort.reviewReset` first. Returns those that
+   * changed.
+   */
+  reset(exercise: string, target: ResetTarget): readonly string[];
   canUndo(exercise: string): boolean;
   /** Counts the lines and tests of every exercise that has passed. */
   measureBuilt(): StatsByExercise;
