@@ -98,7 +98,18 @@ it('ignores clicks while a confirmation is open', async () => {
   openExercise();
   app.press('tab', 'R');
   expect(await click('▾ ✗')).toContain('expected');
-  expect(front()).toMatchObject({ isConfirmingReset: true });
+  expect(front()).toMatchObject({ reset: { isAccepted: false } });
+});
+
+it('a click selects a saved version, and the wheel moves the list or the diff', async () => {
+  openExercise();
+  app.press('v');
+  expect(await click('abc0002')).toContain('What restoring abc0002 would change');
+  expect(await turnWheel(1)).toContain('What restoring abc0005 would change');
+  app.session.gesture({ type: 'wheel', at: await find('line 2 of'), by: 1 });
+  expect(await app.lastFrame()).toMatch(/abc0005 would change ─+ ▲ 3 lines above/);
+  await click('Enter restore');
+  expect(await click('abc0004')).toContain('What restoring abc0005 would change');
 });
 
 it('the wheel scrolls the pane under the pointer by three lines', async () => {

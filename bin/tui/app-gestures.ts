@@ -69,7 +69,10 @@ function click(state: AppState, gesture: Extract<Gesture, { type: 'click' }>): T
 
 /** Returns false while the help or a confirmation covers the screen, which then ignores clicks. */
 function acceptsClicks(state: AppState): boolean {
-  return activeScreen(state) === frontScreen(state) && getActiveMode(state) !== 'confirm';
+  return (
+    activeScreen(state) === frontScreen(state) &&
+    !['confirm', 'review'].includes(getActiveMode(state))
+  );
 }
 
 function scroll(state: AppState, at: Cell, by: 1 | -1): Transition {

@@ -25,6 +25,8 @@ export interface AppState {
   readonly help: Pick<HelpState, 'top'> | null;
   /** A one-line message, shown until the next key press. */
   readonly message: string | null;
+  /** The last reset's message, which stays even if the restored files pass. */
+  readonly resetMessage: string | null;
   /**
    * The last key pressed, if it's disabled. The reason is looked up again for each frame, so it's
    * never stale.
@@ -52,6 +54,7 @@ export function createInitialState(context: ScreenContext, hasWorkspace: boolean
     screens: restored.screens,
     help: null,
     message: null,
+    resetMessage: null,
     disabledKey: null,
     lastVerdict: null,
   };

@@ -4,6 +4,7 @@ import { type AppState, frontScreen, getActiveMode, getKeyContext, pressKey } fr
 import { createFixtureCluster } from './fixture/cluster.ts';
 import { type FixtureOptions, partialProgress } from './fixture/ports.ts';
 import { brokenRecord, failedRecord, firstStepRecord, passedRecord } from './fixture/records.ts';
+import { fixtureWarnings } from './fixture/versions.ts';
 import type { Mode } from './input/key-context.ts';
 import { footerBindings } from './input/key-help.ts';
 import { stripStyles } from './testing/recording-frame-buffer.ts';
@@ -32,6 +33,15 @@ type Input = string | (() => void);
 const saveAndGrade = (record: typeof failedRecord) => () => {
   app.ports.save();
   app.ports.finishGrading(record);
+};
+
+const finishReview =
+  (warnings: readonly string[] = []) =>
+  () =>
+    app.ports.finishReview(warnings);
+const runTimers = () => app.ports.runTimers();
+const removeVersions = () => {
+  app.ports.versions = [];
 };
 
 const reachGoal = () => {
@@ -68,7 +78,9 @@ const scenarios: readonly (readonly [FixtureOptions, ...Input[]])[] = [
     'tab',
   ],
   [lesson, 'p', 'space', 'r', 'r', 'left', 'j', 'enter', 'esc', 'n', 'g', 'esc'],
-  [exercise(), 'h', 'h', 'h', 'esc', 'd', 'esc', 'R', 'y', 'u', 'tab', '?', 'esc', '/', 'a'],
+  [exercise(), 'h', 'h', 'h', 'esc', 'd', 'esc', 'tab', '?', 'esc', '/', 'a'],
+  [exercise(), 'R', finishReview(), 'y', 'u', finishReview(fixtureWarnings), runTimers, 'y'],
+  [exercise(), 'v', 'j', 'tab', 'enter', finishReview(), removeVersions, 'v'],
   [
     exercise(),
     saveAndGrade(firstStepRecord),
@@ -114,7 +126,7 @@ const scenarios: readonly (readonly [FixtureOptions, ...Input[]])[] = [
     'enter',
     'w',
   ],
-  [exercise(true), 'w', ...Array(3).fill(() => app.ports.runTimers()), 'r', 'esc'],
+  [exercise(true), 'w', ...Array(3).fill(runTimers), 'r', 'esc'],
   [startAt('exercise', 'addons/cluster-dns'), 'tab', 'esc', 'esc'],
   [{ ...exercise(), editor: null }, 'tab'],
   [{ progress: partialProgress }, 'K', 'enter', 'esc'],
@@ -186,11 +198,13 @@ it.each([
     'no-cluster',
     'part',
     'quiz',
+    'review',
     'scene',
     'search',
     'sheet',
     'simulation',
     'terms',
+    'versions',
   ]);
 });
 
@@ -245,7 +259,7 @@ it('no letter stops a machine or deletes objects without asking', async () => {
   const letters = [...'abcdefghijklmnopqrstuvwxyz'].flatMap((key) => [key, key.toUpperCase()]);
   for (const scenario of scenarios)
     for (const state of await collectStates(scenario, small)) {
-      if (getActiveMode(state) === 'confirm') continue;
+      if (['confirm', 'review'].includes(getActiveMode(state))) continue;
       for (const key of letters)
         expect(
           JSON.stringify(pressKey(state, key).effects),

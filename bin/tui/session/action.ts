@@ -2,11 +2,14 @@ import type { TypesetOptions } from '../../../content/index.ts';
 import type {
   DiffLine,
   ExerciseText,
+  ResetTarget,
   RunnerAction,
   StatsByExercise,
   TestTrace,
+  VersionSummary,
 } from '../../../presenter/index.ts';
 import type { ClusterView, Goal, Lesson, Outline, ResultRecord } from '../ports.ts';
+import type { ResetRequest } from '../screens/exercise/exercise-state.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import type { Size } from './screen-context.ts';
 
@@ -26,7 +29,32 @@ export type Action =
   | { readonly type: 'outline-read'; readonly outline: Outline }
   /** The exercise's text was reloaded in another language. */
   | { readonly type: 'text-read'; readonly exercise: string; readonly text: ExerciseText }
-  | { readonly type: 'undo-changed'; readonly exercise: string; readonly canUndo: boolean }
+  | {
+      readonly type: 'versions-read';
+      readonly exercise: string;
+      readonly versions: readonly VersionSummary[];
+      readonly selected: number;
+    }
+  | {
+      readonly type: 'version-diff-ready';
+      readonly exercise: string;
+      readonly lines: readonly DiffLine[];
+    }
+  | {
+      readonly type: 'reset-reviewed';
+      readonly exercise: string;
+      readonly warnings: readonly string[];
+    }
+  | { readonly type: 'review-failed'; readonly exercise: string }
+  /** The warnings have been on screen long enough for a `y` to be an answer to them. */
+  | { readonly type: 'warnings-seen'; readonly exercise: string; readonly request: ResetRequest }
+  | {
+      readonly type: 'reset-done';
+      readonly exercise: string;
+      readonly target: ResetTarget;
+      readonly files: readonly string[];
+      readonly canUndo: boolean;
+    }
   | {
       readonly type: 'diff-ready';
       readonly exercise: string;

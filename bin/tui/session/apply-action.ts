@@ -1,5 +1,6 @@
 import { joinSentences } from '../../../text/messages.ts';
 import type { AppState } from '../app-state.ts';
+import { describeReset } from '../screens/exercise/wording.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { getScreen } from '../screens.ts';
 import type { Action } from './action.ts';
@@ -13,10 +14,24 @@ export function applyAction(state: AppState, action: Action): AppState {
     ...state,
     context,
     screens: state.screens.map((screen) => applyActionToScreen(screen, action, context)),
-    message: isPass(action) ? null : (getMessage(action) ?? state.message),
+    ...messageReducer(state, action),
     disabledKey: action.type === 'graded' ? null : state.disabledKey,
     lastVerdict: action.type === 'graded' ? action.record : state.lastVerdict,
   };
+}
+
+function messageReducer(
+  { message, resetMessage, context }: AppState,
+  action: Action,
+): Pick<AppState, 'message' | 'resetMessage'> {
+  if (action.type === 'reset-done') {
+    const text = describeReset(action.target, action.files, context.size.columns - 2);
+    return { message: text, resetMessage: text };
+  }
+  if (isPass(action)) return { message: message === resetMessage ? message : null, resetMessage };
+  // Once the restored files have failed, a pass is the learner's own work.
+  const hasFailed = action.type === 'graded' || action.type === 'stub-graded';
+  return { message: getMessage(action) ?? message, resetMessage: hasFailed ? null : resetMessage };
 }
 
 function contextReducer(context: ScreenContext, action: Action): ScreenContext {

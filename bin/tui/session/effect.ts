@@ -1,7 +1,8 @@
 import type { LostWorkspace } from '../../../learner/index.ts';
-import type { SimulationEffect } from '../../../presenter/index.ts';
+import type { ResetTarget, SimulationEffect } from '../../../presenter/index.ts';
 import type { Goal, MachineAction, Place, Position } from '../ports.ts';
 import type { EditTarget } from '../screens/exercise/edit-target.ts';
+import type { ResetRequest } from '../screens/exercise/exercise-state.ts';
 
 /**
  * A side effect that the pure state requests, such as writing to disk or starting a process. The
@@ -25,8 +26,17 @@ export type Effect =
   | { readonly effect: 'solution'; readonly exercise: string }
   | { readonly effect: 'trace'; readonly exercise: string; readonly test: string }
   | { readonly effect: 'debug'; readonly exercise: string; readonly test: string }
-  | { readonly effect: 'reset'; readonly exercise: string }
-  | { readonly effect: 'undo'; readonly exercise: string }
+  /** Lists the saved versions and selects `version`, which defaults to the current one. */
+  | {
+      readonly effect: 'read-versions';
+      readonly exercise: string;
+      readonly version?: string | undefined;
+    }
+  /** Lists the saved versions again if they're showing, and keeps the selection. */
+  | { readonly effect: 'refresh-versions'; readonly exercise: string }
+  | { readonly effect: 'diff-version'; readonly exercise: string; readonly version: string }
+  | { readonly effect: 'review-reset'; readonly exercise: string; readonly request: ResetRequest }
+  | { readonly effect: 'reset'; readonly exercise: string; readonly target: ResetTarget }
   | {
       readonly effect: 'save-brief-position';
       readonly exercise: string;

@@ -6,6 +6,13 @@ import { messages } from '../screens/exercise/wording.ts';
 import { messages as goalMessages } from '../screens/goal/wording.ts';
 import type { Effect } from './effect.ts';
 import { openInEditor } from './open-in-editor.ts';
+import {
+  diffVersion,
+  readVersions,
+  refreshVersions,
+  resetFiles,
+  reviewReset,
+} from './reset-effects.ts';
 import type { SessionServices } from './session-services.ts';
 import { getWorkspaceNotices } from './workspace-notices.ts';
 
@@ -72,19 +79,11 @@ const effectHandlers: EffectHandlers = {
   trace: (effect, services) => void replayTest(effect, services),
   debug: ({ exercise, test }, { ports, terminal }) =>
     terminal.handOver(() => ports.debugger.run(exercise, test)),
-  reset: ({ exercise }, { ports, dispatch }) => {
-    ports.workspace.reset(exercise);
-    dispatch({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
-    dispatch({ type: 'show-message', message: t(messages.wasReset) });
-  },
-  undo: ({ exercise }, { ports, dispatch }) => {
-    const undone = ports.workspace.undo(exercise);
-    dispatch({ type: 'undo-changed', exercise, canUndo: ports.workspace.canUndo(exercise) });
-    dispatch({
-      type: 'show-message',
-      message: t(undone ? messages.wasUndone : messages.nothingToUndo),
-    });
-  },
+  'read-versions': readVersions,
+  'refresh-versions': refreshVersions,
+  'diff-version': diffVersion,
+  'review-reset': reviewReset,
+  reset: resetFiles,
   'save-brief-position': ({ exercise, position }, { saver }) =>
     saver.saveDebounced((progress) => progress.saveBriefPosition(exercise, position)),
   'save-hint': ({ exercise, group, revealed }, { saver }) =>
@@ -161,6 +160,7 @@ async function switchLanguage(services: SessionServices): Promise<void> {
     if (id && kind === 'exercise') {
       dispatch({ type: 'text-read', exercise: id, text: ports.content.exercise(id) });
       void previews.render(id);
+      runEffect({ effect: 'refresh-versions', exercise: id }, services);
     }
   }
   dispatch({ type: 'show-message', message });

@@ -48,8 +48,10 @@ export class Session {
     const previews = new PreviewRenderer(ports, dispatch);
     const dispatchGradingAction = (action: Action) => {
       dispatch(action);
-      if (action.type === 'graded' || action.type === 'stub-graded')
+      if (action.type === 'graded' || action.type === 'stub-graded') {
         void previews.render(action.exercise);
+        runEffect({ effect: 'refresh-versions', exercise: action.exercise }, this.services);
+      }
       this.services.scenes.handleAction(action);
     };
     const saver = new ProgressSaver(ports, dispatch);

@@ -1,5 +1,10 @@
 import { isFailure } from '../../../../grader/index.ts';
-import { findItem, getGroupHints, lookUpExercise } from '../../../../presenter/index.ts';
+import {
+  findItem,
+  getGroupHints,
+  lookUpExercise,
+  type VersionSummary,
+} from '../../../../presenter/index.ts';
 import type {
   MoveKeyContext,
   PlayKeyContext,
@@ -12,7 +17,12 @@ import { scrollEdges, topLineAt } from '../../text/page.ts';
 import { findMatchingLines } from '../../text/search.ts';
 import { getWatchMode, type WatchKeyContext } from '../scene/watch-key.ts';
 import { exercisePages } from './exercise-pages.ts';
-import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
+import {
+  type ExercisePages,
+  type ExerciseState,
+  getSelectedVersion,
+  type Overlay,
+} from './exercise-state.ts';
 import { findGroupWithoutHints } from './show-next-hint.ts';
 import type { FoldState } from './verdict/fold-page.ts';
 import { isSelected, moveSelection } from './verdict/fold-page.ts';
@@ -35,6 +45,11 @@ export interface ExerciseKeyContext
   readonly isStuck: boolean;
   readonly hasPanes: boolean;
   readonly canUndo: boolean;
+  /** Whether a reset's warnings have been showing for long enough to be accepted. */
+  readonly canAccept: boolean;
+  /** The selection in the list of saved versions, if it's open and not empty. */
+  readonly version: VersionSummary | undefined;
+  readonly isDiffFocused: boolean;
   readonly hasEditor: boolean;
   readonly hasLesson: boolean;
   /** The focused pane, whether its selection can be expanded, and whether it already is. */
@@ -77,6 +92,9 @@ export function getExerciseKeyContext(
     isStuck: testToReplay(state) !== undefined || Boolean(record?.problem),
     hasPanes: context.hasPanes,
     canUndo: state.canUndo,
+    canAccept: overlay?.kind === 'warnings' && overlay.canAccept,
+    version: getSelectedVersion(state),
+    isDiffFocused: overlay?.kind === 'versions' && overlay.isDiffFocused,
     hasEditor: context.editor() !== null,
     hasLesson: lesson !== undefined,
     pane,
@@ -95,9 +113,15 @@ export function getExerciseKeyContext(
 
 /** Returns whether the visible text, or the selection in the verdict, is at its top or its end. */
 function getScrollEdges(
-  { overlay, overlayTop, pane, reading, folds }: ExerciseState,
+  { overlay, overlayTop, pane, reading, folds, reset }: ExerciseState,
   pages: ExercisePages,
 ): MoveKeyContext {
+  if (reset) return { atTop: true, atEnd: true };
+  if (overlay?.kind === 'versions' && !overlay.isDiffFocused)
+    return {
+      atTop: overlay.selected === 0,
+      atEnd: overlay.selected >= overlay.versions.length - 1,
+    };
   if (overlay) return scrollEdges(pages.overlay, overlayTop);
   if (pane === 'brief') return scrollEdges(pages.brief, topLineAt(reading.position, pages.brief));
   const canMove = (to: 'up' | 'down') =>

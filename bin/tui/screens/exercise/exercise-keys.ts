@@ -7,7 +7,6 @@ import { translateStepTitle } from '../../../../grader/index.ts';
 import { lookUpExercise } from '../../../../presenter/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { backKey, helpKey, languageKey, quitKey, suspendKey } from '../../input/app-keys.ts';
-import { confirmKeymap } from '../../input/confirm-keymap.ts';
 import type { DisabledReason, KeyBinding } from '../../input/key-binding.ts';
 import { listKeys, pagerKeys } from '../../input/move-keys.ts';
 import {
@@ -31,8 +30,9 @@ import { type ExerciseKeyContext, nextDiffTarget, testToReplay } from './exercis
 import { exercisePages } from './exercise-pages.ts';
 import { type ExerciseState, exerciseReducer, showGradingIndicator } from './exercise-state.ts';
 import { answerKey, guideKey } from './guide-keys.ts';
+import { resetKeys } from './reset-keys.ts';
 import { showNextHint } from './show-next-hint.ts';
-import { messages } from './wording.ts';
+import { versionListKeys, versionsKey } from './version-keys.ts';
 
 type ExerciseKey = KeyBinding<ExerciseState, ExerciseKeyContext>;
 
@@ -172,21 +172,8 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     footer: ({ done }) => ({ rank: done ? 9 : 7, label: msg('key::grade') }),
     press: gradeNow,
   },
-  {
-    keys: ['R'],
-    description: msg('Reset to the stub (your file is backed up first)'),
-    press: (state) => ({
-      state: { ...state, isConfirmingReset: true },
-      message: t(messages.confirmReset),
-    }),
-  },
-  {
-    keys: ['u'],
-    description: msg('Undo the last reset'),
-    disabledReason: ({ canUndo }) =>
-      !canUndo && msg("Nothing to undo: this exercise hasn't been reset."),
-    press: (state) => ({ state, effects: [{ effect: 'undo', exercise: state.id }] }),
-  },
+  ...resetKeys,
+  versionsKey,
   {
     keys: ['L'],
     description: msg("Open the exercise's lesson"),
@@ -210,6 +197,11 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   ...commonKeys,
 ];
 
+const closeOverlayKey: ExerciseKey = {
+  ...backKey,
+  press: (state) => ({ state: { ...state, overlay: null, hasUnseenVerdict: false } }),
+};
+
 /** The bindings while an overlay covers the brief and the verdict. */
 export const overlayKeys: readonly ExerciseKey[] = [
   ...pagerKeys(move),
@@ -218,18 +210,16 @@ export const overlayKeys: readonly ExerciseKey[] = [
   answerKey,
   solutionKey,
   diffKey,
-  {
-    ...backKey,
-    press: (state) => ({ state: { ...state, overlay: null, hasUnseenVerdict: false } }),
-  },
+  closeOverlayKey,
   ...commonKeys,
 ];
 
-/** The bindings for confirming a reset to the stub. */
-export const confirmResetKeymap = confirmKeymap<ExerciseState>(
-  (state) => ({ state, effects: [{ effect: 'reset', exercise: state.id }] }),
-  (state) => ({ ...state, isConfirmingReset: false }),
-);
+/** The bindings for the list of saved versions. */
+export const versionsOverlayKeys: readonly ExerciseKey[] = [
+  ...versionListKeys,
+  closeOverlayKey,
+  ...commonKeys,
+];
 
 /** Changes a shared key's footer rank while the verdict shows something to fix. */
 function withRankWhenStuck(rank: number, key: ExerciseKey): ExerciseKey {

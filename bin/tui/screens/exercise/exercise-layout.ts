@@ -25,6 +25,11 @@ export function exerciseLayout({
   return { sideBySide: true, brief, verdict: columns - 1 - brief, overlay: columns, height };
 }
 
+/** Returns the outer height of the list of saved versions, which leaves most rows to the diff. */
+export function versionListHeight({ height }: ExerciseLayout, count: number): number {
+  return count === 0 ? 0 : Math.min(count, Math.floor(height / 3)) + panelBorder.rows;
+}
+
 /** Returns the usable width inside a panel. */
 export function panelInnerWidth(width: number): number {
   return width - panelBorder.columns;

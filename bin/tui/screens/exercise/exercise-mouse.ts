@@ -4,15 +4,18 @@ import { clampTop, positionAt, topLineAt } from '../../text/page.ts';
 import type { MouseHandlers } from '../screen.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
+import { focusDiff, selectVersion } from './version-keys.ts';
 
 /** Mouse handlers for the exercise screen. Clicking a tab or a verdict entry closes any overlay. */
 export const exerciseMouse: MouseHandlers<ExerciseState> = {
-  focus: (state, pane) => (state.overlay ? state : showPane(state, pane)),
+  focus: (state, pane) =>
+    state.overlay ? focusDiff(state, pane === 'diff') : showPane(state, pane),
   onClick: {
     tab: (state, _, pane) => ({ state: showPane(state, pane) }),
     term: (state, _, term) => ({
       state: { ...state, overlay: { kind: 'term', term }, overlayTop: 0 },
     }),
+    version: (state, _, index) => selectVersion(state, Number(index)),
     remark: (state, _, selected) => ({
       state: { ...showPane(state, 'verdict'), folds: { ...state.folds, selected } },
     }),
@@ -37,6 +40,8 @@ function scroll(
 ): Outcome<ExerciseState> {
   const { brief, verdict, overlay } = exercisePages(state, context);
   const { folds, reading, overlayTop } = state;
+  if (state.overlay?.kind === 'versions' && !state.overlay.isDiffFocused)
+    return selectVersion(state, state.overlay.selected + lines);
   if (state.overlay)
     return { state: { ...state, overlayTop: clampTop(overlayTop + lines, overlay) } };
   if (state.pane === 'verdict') {

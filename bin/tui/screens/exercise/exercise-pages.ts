@@ -13,7 +13,12 @@ import type { ExerciseItem, ResultRecord } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createPage, type Page } from '../../text/page.ts';
 import { getWatchMode, type WatchMode } from '../scene/watch-key.ts';
-import { cursorWidth, exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
+import {
+  cursorWidth,
+  exerciseLayout,
+  panelInnerWidth,
+  versionListHeight,
+} from './exercise-layout.ts';
 import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
 import { overlayBlocks } from './overlay-blocks.ts';
 import type { FoldState } from './verdict/fold-page.ts';
@@ -144,7 +149,9 @@ const layOutOverlay = memoizeLast(
     const blocks = overlay
       ? overlayBlocks(overlay, text, panelInnerWidth(layout.overlay), context)
       : [];
-    const page = createPage(blocks, layout.height - 2);
+    const listHeight =
+      overlay?.kind === 'versions' ? versionListHeight(layout, overlay.versions.length) : 0;
+    const page = createPage(blocks, layout.height - listHeight - 2);
     if ((overlay?.kind !== 'hints' && overlay?.kind !== 'term') || context.screenReader)
       return page;
     // Limit the height, so that the text that the hint or term refers to stays visible above it.

@@ -47,7 +47,30 @@ export const exerciseReducers: Reducers<ExerciseState> = {
   },
   'text-read': (state, { text }) => ({ ...state, text }),
   'preview-ready': (state, { moment }) => ({ ...state, preview: moment }),
-  'undo-changed': (state, { canUndo }) => ({ ...state, canUndo }),
+  'versions-read': (state, { versions, selected }) =>
+    state.overlay?.kind === 'versions'
+      ? { ...state, overlay: { ...state.overlay, versions, selected, lines: null } }
+      : openOverlay(state, {
+          kind: 'versions',
+          versions,
+          selected,
+          lines: null,
+          isDiffFocused: false,
+        }),
+  'version-diff-ready': (state, { lines }) =>
+    state.overlay?.kind === 'versions' ? { ...state, overlay: { ...state.overlay, lines } } : state,
+  'reset-reviewed': (state, { warnings }) => applyReview(state, warnings),
+  'review-failed': (state) => ({ ...state, reset: null }),
+  'warnings-seen': (state, { request }) =>
+    state.overlay?.kind === 'warnings' && state.overlay.request === request
+      ? { ...state, overlay: { ...state.overlay, canAccept: true } }
+      : state,
+  'reset-done': (state, { canUndo }) => ({
+    ...state,
+    canUndo,
+    overlay: null,
+    hasUnseenVerdict: false,
+  }),
   'grading-started': (state) => ({ ...state, grading: 'started' }),
   'grading-slow': showGradingIndicator,
   graded: (state, { record, focusVerdict }, context) =>
@@ -69,6 +92,18 @@ export const exerciseReducers: Reducers<ExerciseState> = {
 
 function openOverlay(state: ExerciseState, overlay: Overlay): ExerciseState {
   return { ...state, overlay, overlayTop: 0 };
+}
+
+/** Shows the warnings. Without any, the reset stays pending only if it still needs a yes. */
+function applyReview(state: ExerciseState, warnings: readonly string[]): ExerciseState {
+  if (!state.reset) return state;
+  const { request, isAccepted } = state.reset;
+  if (warnings.length > 0)
+    return openOverlay(
+      { ...state, reset: null },
+      { kind: 'warnings', request, warnings, canAccept: false },
+    );
+  return { ...state, reset: isAccepted ? null : { ...state.reset, isReviewed: true } };
 }
 
 /** Stores a new verdict, and focuses the verdict pane if `focusVerdict` is set. */

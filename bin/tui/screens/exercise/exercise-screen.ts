@@ -4,13 +4,14 @@ import { exerciseProgress } from '../../session/screen-context.ts';
 import type { Screen } from '../screen.ts';
 import { applyPendingSearch, searchBrief } from './brief-reading.ts';
 import { type ExerciseKeyContext, getExerciseKeyContext } from './exercise-key-context.ts';
-import { confirmResetKeymap, exerciseKeys, overlayKeys } from './exercise-keys.ts';
+import { exerciseKeys, overlayKeys, versionsOverlayKeys } from './exercise-keys.ts';
 import { exerciseMouse } from './exercise-mouse.ts';
 import { exerciseReducers } from './exercise-reducers.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
 import { exerciseView } from './exercise-view.ts';
+import { confirmResetKeymap, reviewKeymap } from './reset-keys.ts';
 
-type ExerciseMode = 'exercise' | 'sheet' | 'confirm' | 'search';
+type ExerciseMode = 'exercise' | 'sheet' | 'versions' | 'review' | 'confirm' | 'search';
 
 /**
  * Shows an exercise's brief and verdict, with overlays for hints, diffs, the solution and so on.
@@ -20,11 +21,15 @@ export const exerciseScreen: Screen<ExerciseState, ExerciseKeyContext, ExerciseM
   modes: {
     exercise: { title: msg('Exercise'), keys: exerciseKeys },
     sheet: { title: msg('Hints, changes, solution, guide'), keys: overlayKeys },
+    versions: { title: msg('Saved versions'), keys: versionsOverlayKeys },
+    review: reviewKeymap,
     confirm: confirmResetKeymap,
     search: searchKeymap(searchBrief, ({ reading }) => reading.search?.query),
   },
-  mode: ({ isConfirmingReset, reading, overlay }) => {
-    if (isConfirmingReset) return 'confirm';
+  mode: ({ reset, reading, overlay }) => {
+    if (reset) return reset.isAccepted ? 'review' : 'confirm';
+    if (overlay?.kind === 'warnings') return 'review';
+    if (overlay?.kind === 'versions') return 'versions';
     if (reading.search?.typing) return 'search';
     return overlay ? 'sheet' : 'exercise';
   },

@@ -3,7 +3,9 @@ import {
   type DiffLine,
   type ExerciseText,
   firstFailure,
+  type ResetTarget,
   type TestTrace,
+  type VersionSummary,
 } from '../../../../presenter/index.ts';
 import type { Position, ResultRecord, SimulationMoment } from '../../ports.ts';
 import { type Movement, moveTop, type Page, positionAt, topLineAt } from '../../text/page.ts';
@@ -58,10 +60,36 @@ export interface ExerciseState {
   readonly overlayTop: number;
   /** Whether a verdict arrived while an overlay was open. */
   readonly hasUnseenVerdict: boolean;
-  /** Whether the prompt to reset the file to the stub is showing. */
-  readonly isConfirmingReset: boolean;
+  readonly reset: PendingReset | null;
   /** Whether there is a reset to undo. */
   readonly canUndo: boolean;
+}
+
+/** One request to replace the files. Compared by identity, so a canceled one's review is ignored. */
+export interface ResetRequest {
+  readonly target: ResetTarget;
+}
+
+/**
+ * A reset that goes ahead once it's both accepted and reviewed. If the review has warnings, they
+ * replace it as an overlay, which needs a new answer.
+ */
+export interface PendingReset {
+  readonly request: ResetRequest;
+  /** Only a reset to the stub starts out as a question. */
+  readonly isAccepted: boolean;
+  readonly isReviewed: boolean;
+}
+
+/** The list of saved versions, above the diff of the selected one. */
+export interface VersionsOverlay {
+  readonly kind: 'versions';
+  readonly versions: readonly VersionSummary[];
+  /** An index into `versions`. */
+  readonly selected: number;
+  /** Null until the diff has loaded. */
+  readonly lines: readonly DiffLine[] | null;
+  readonly isDiffFocused: boolean;
 }
 
 /** A moment from the exercise's simulation, run with the learner's file. */
@@ -77,6 +105,14 @@ export type Overlay =
       readonly kind: 'diff';
       readonly against: 'stub' | 'reference';
       readonly lines: readonly DiffLine[];
+    }
+  | VersionsOverlay
+  | {
+      readonly kind: 'warnings';
+      readonly request: ResetRequest;
+      readonly warnings: readonly string[];
+      /** False at first, so that a `y` that was typed ahead can't accept the warnings. */
+      readonly canAccept: boolean;
     }
   | { readonly kind: 'term'; readonly term: string }
   | { readonly kind: 'solution'; readonly text: string }
@@ -118,7 +154,7 @@ export function createExerciseState(
     overlay: null,
     overlayTop: 0,
     hasUnseenVerdict: false,
-    isConfirmingReset: false,
+    reset: null,
     canUndo: false,
   };
 }
@@ -139,6 +175,11 @@ export function exerciseReducer(
     case 'show-selected':
       return { ...state, folds: scrollToSelected(state.folds, pages.verdict) };
   }
+}
+
+/** Returns the selected version, if the list of saved versions is open and not empty. */
+export function getSelectedVersion({ overlay }: ExerciseState): VersionSummary | undefined {
+  return overlay?.kind === 'versions' ? overlay.versions[overlay.selected] : undefined;
 }
 
 /** Shows the grading indicator, if grading is still running. */

@@ -48,9 +48,15 @@ import type { ScreenView } from '../screen.ts';
 import { completionNotice } from '../summary/completion.ts';
 import { exerciseLayout, panelInnerWidth } from './exercise-layout.ts';
 import { exercisePages } from './exercise-pages.ts';
-import type { ExercisePages, ExerciseState, Overlay } from './exercise-state.ts';
+import {
+  type ExercisePages,
+  type ExerciseState,
+  getSelectedVersion,
+  type Overlay,
+} from './exercise-state.ts';
 import { toFileUrl } from './file-url.ts';
 import { countFailuresBelow, type FoldPage } from './verdict/fold-page.ts';
+import { versionListPanel } from './version-list.ts';
 import { warmUpLines } from './warm-up-lines.ts';
 import { messages } from './wording.ts';
 
@@ -61,7 +67,8 @@ import { messages } from './wording.ts';
  */
 export const exerciseView: ScreenView<ExerciseState> = {
   header: drawHeader,
-  status: (state, context) => completionNotice(context) ?? drawStatus(state, context),
+  status: (state, context) =>
+    resetStatus(state) ?? completionNotice(context) ?? drawStatus(state, context),
   body: drawBody,
 };
 
@@ -88,14 +95,21 @@ function fileSpan(file: string, context: ScreenContext): Span {
   return { text: file, as: ['link'], href: toFileUrl(context.pathOf(file)) };
 }
 
+/** Renders a reset's question, or says that its review is still running. */
+function resetStatus({ reset, overlay }: ExerciseState): Line | null {
+  if (reset?.isAccepted) return [span(t(messages.reviewing), 'accent')];
+  if (reset) return [span(t(messages.confirmReset), 'warning')];
+  return overlay?.kind === 'warnings' ? [span(t(messages.confirmWarnings), 'warning')] : null;
+}
+
 /**
- * Renders the most urgent status: a prompt, an internal error, an unseen verdict, the search, or
- * what to do next.
+ * Renders the most urgent status: an internal error, an unseen verdict, the search, or what to do
+ * next.
  */
 function drawStatus(state: ExerciseState, context: ScreenContext): Line {
-  if (state.isConfirmingReset) return [span(t(messages.confirmReset), 'warning')];
   if (state.error) return [span(state.error, 'warning')];
   if (state.hasUnseenVerdict && state.record) return unseenVerdictLine(state.record, context);
+  if (getSelectedVersion(state)) return [span(t(messages.savedFirst), 'muted')];
   const { search } = state.reading;
   if (search && (search.typing || state.record?.status !== 'passed'))
     return searchLine(
@@ -141,6 +155,11 @@ function drawBody(state: ExerciseState, context: ScreenContext): Line[] {
   const layout = exerciseLayout(context);
   const pages = exercisePages(state, context);
   const overlay = state.overlay ? overlayPanel(state, state.overlay, pages, context) : [];
+  if (state.overlay?.kind === 'versions' && state.overlay.versions.length > 0)
+    return [
+      ...inPane(versionListPanel(state.overlay, context), 'list'),
+      ...inPane(overlay, 'diff'),
+    ];
   if (overlay.length >= layout.height || (state.overlay && context.screenReader)) return overlay;
   const brief = () => inPane(briefPanel(state, pages, context), 'brief');
   const verdict = () => inPane(verdictPanel(state, pages, context), 'verdict');
@@ -245,9 +264,7 @@ function scoreBadge(
 function ungradedLines(state: ExerciseState, context: ScreenContext, width: number): Line[] {
   const exercise = lookUpExercise(context.outline, state.id);
   const instructions = messages.howToStart(exercise?.file ?? t('your file'), context.editor());
-  const advice = t('To get your last passing version back: npx course reset {id} --to passing', {
-    id: state.id,
-  });
+  const advice = t('To get your passing code back, press v and choose a version.');
   const assignment = findAssignmentOf(context.outline, state.id);
   const preview = state.preview ? warmUpLines(state.preview, width) : [];
   return [
@@ -362,7 +379,7 @@ function overlayPanel(
     lines: visibleLines(page, top),
     width: layout.overlay,
     height: page.height + panelBorder.rows,
-    focused: true,
+    focused: overlay.kind !== 'versions' || overlay.isDiffFocused,
   });
 }
 
@@ -374,6 +391,14 @@ function overlayTitle(overlay: Overlay, { text }: ExerciseState): string {
         revealed: overlay.revealed,
         total: getGroupHints(text, overlay.group).length,
       });
+    case 'versions': {
+      const version = overlay.versions[overlay.selected];
+      return version
+        ? t('What restoring {id} would change', { id: version.id })
+        : t('Saved versions');
+    }
+    case 'warnings':
+      return messages.beforeReset(overlay.request.target);
     case 'term':
       return overlay.term;
     case 'diff':

@@ -387,41 +387,6 @@ it('only shows the solution after a pass', async () => {
   expect(await app.lastFrame()).toContain('Reference solution');
 });
 
-it("doesn't reset the file when pasted text contains the reset keys", async () => {
-  app = renderApp(inExercise, small);
-  await app.lastFrame();
-  app.type('Registry');
-  expect(await app.lastFrame()).toContain('Reset to the stub?');
-  expect(app.ports.calls).not.toContain('reset');
-});
-
-it('asks for confirmation before a reset, and Esc cancels it', async () => {
-  app = renderApp(inExercise, small);
-  app.press('R', 'Z');
-  expect(await app.lastFrame()).toContain(
-    'Reset to the stub? Your file is backed up; u restores it.',
-  );
-  app.press('esc');
-  expect(app.ports.calls).not.toContain('reset');
-  app.press('R', 'y');
-  expect(app.ports.calls).toContain('reset');
-  expect(await app.lastFrame()).toContain('Reset to the stub. Your file was backed up');
-});
-
-it('has nothing to undo without a reset', async () => {
-  app = renderApp(inExercise, small);
-  app.press('u');
-  expect(await app.lastFrame()).toContain("Nothing to undo: this exercise hasn't been reset.");
-});
-
-it('undoes a reset only once', async () => {
-  app = renderApp(inExercise, small);
-  app.press('R', 'y', 'u');
-  expect(await app.lastFrame()).toContain('Your file has been restored.');
-  app.press('u');
-  expect(await app.lastFrame()).toContain('Nothing to undo');
-});
-
 it('adds late type errors to the verdict without switching panes', async () => {
   app = renderApp(inExercise, small);
   app.ports.save();
@@ -514,5 +479,5 @@ it('renders the verdict without borders for screen readers', async () => {
 it('says how to get back an exercise that passed and is a stub again', async () => {
   const id = 'etcd/mvcc-store';
   app = renderApp({ progress: clearStatus(createPassedProgress([id], id), id) }, large);
-  expect(await app.lastFrame()).toContain('To get your last passing version back');
+  expect(await app.lastFrame()).toContain('To get your passing code back, press v');
 });

@@ -18,7 +18,7 @@ import { messages } from './wording.ts';
 
 /**
  * Renders an overlay's content: the revealed hints, a glossary term, a diff, the solution, the
- * guide or a test replay.
+ * guide, a test replay or a reset's warnings.
  */
 export function overlayBlocks(
   overlay: Overlay,
@@ -32,7 +32,23 @@ export function overlayBlocks(
     case 'term':
       return [wrapLine([span(explainTerm(overlay.term, context))], width)];
     case 'diff':
-      return [diffLines(overlay)];
+      return [
+        diffLines(
+          overlay.lines,
+          overlay.against === 'stub'
+            ? t("You haven't changed the stub yet.")
+            : t('Your file is identical to the solution.'),
+        ),
+      ];
+    case 'versions':
+      if (overlay.versions.length === 0) return [wrapLine(line(t(messages.noVersions)), width)];
+      return overlay.lines ? [diffLines(overlay.lines, t(messages.isCurrentVersion))] : [];
+    case 'warnings':
+      return [
+        overlay.warnings.flatMap((warning) =>
+          indentLines(wrapLine(line(warning), width - 2), line('! ', 'warning')),
+        ),
+      ];
     case 'solution':
       return [solutionLines(overlay.text, context)];
     case 'guide':
@@ -95,16 +111,8 @@ const diffPrefixes: Readonly<Record<DiffLine['kind'], readonly [string, ...TextS
   'hunk-header': ['', 'muted'],
 };
 
-function diffLines({ lines, against }: Extract<Overlay, { kind: 'diff' }>): Line[] {
-  if (lines.every(({ kind }) => kind === 'same'))
-    return [
-      line(
-        against === 'stub'
-          ? t("You haven't changed the stub yet.")
-          : t('Your file is identical to the solution.'),
-        'muted',
-      ),
-    ];
+function diffLines(lines: readonly DiffLine[], ifIdentical: string): Line[] {
+  if (lines.every(({ kind }) => kind === 'same')) return [line(ifIdentical, 'muted')];
   return lines.map(({ kind, text }) => {
     const [prefix, ...as] = diffPrefixes[kind];
     return [span(`${prefix}${text.replaceAll('\t', '  ')}`, ...as)];

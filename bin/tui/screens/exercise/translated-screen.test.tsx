@@ -43,6 +43,7 @@ it.each<[string, ResultRecord[], string[]]>([
   ['a hint', [failedRecord], ['h']],
   ['a replay', [failedRecord], ['t']],
   ['the reset prompt', [failedRecord], ['R']],
+  ['the review of a reset', [failedRecord], ['R', 'y']],
 ])('translates %s', async (_, records, keys) => {
   for (const record of records) saveAndGrade(record);
   app.press(...keys);

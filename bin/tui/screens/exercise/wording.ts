@@ -4,7 +4,12 @@ import {
   translateStepTitle,
   withIssuesUrl,
 } from '../../../../grader/index.ts';
-import { classifyVerdict, type VerdictKind } from '../../../../presenter/index.ts';
+import {
+  classifyVerdict,
+  type ResetTarget,
+  type VerdictKind,
+} from '../../../../presenter/index.ts';
+import { widthOf } from '../../../../text/index.ts';
 import { joinItems, msg, plural, t } from '../../../../text/messages.ts';
 import type { ResultRecord } from '../../ports.ts';
 
@@ -121,14 +126,42 @@ export const messages = {
     }),
   notRun: (count: number) => plural('{count} test not run', '{count} tests not run', count),
   confirmReset: msg('Reset to the stub? Your file is backed up; u restores it.'),
-  wasReset: msg('Reset to the stub. Your file was backed up; press u to restore it.'),
-  wasUndone: msg('Your file has been restored.'),
-  nothingToUndo: msg('There was nothing to restore.'),
+  reviewing: msg('Checking what this would change …'),
+  beforeReset: (target: ResetTarget) => {
+    if (target === 'stub') return t('Before you reset to the stub');
+    if (target === 'undo') return t('Before you undo the last reset');
+    return t('Before you restore {id}', { id: target.version });
+  },
+  confirmWarnings: msg('Continue anyway? Your current files are saved first.'),
+  savedFirst: msg('Restoring a version saves your current files first.'),
+  noVersions: msg(
+    'This exercise has no saved versions yet. A version is saved whenever your changes are graded, and before every reset.',
+  ),
+  isCurrentVersion: msg('Your files already match this version.'),
   advice: (text: string) => t('Tip (no points lost): {text}', { text }),
   guideUrlHint: (id: string) =>
     t("If a link doesn't open, run npx course guide {id} to print its URL.", { id }),
   next: (title: string) => t('Next: {title} (press ])', { title }),
 } as const;
+
+/** Says which files a reset changed and how to get them back, in as much detail as fits `width`. */
+export function describeReset(
+  target: ResetTarget,
+  paths: readonly string[],
+  width: number,
+): string {
+  if (paths.length === 0) return t('Nothing was changed: your files already match.');
+  const texts = [
+    joinItems(paths),
+    joinItems(paths.map((path) => path.split('/').at(-1)!)),
+    plural('{count} file', '{count} files', paths.length),
+  ].map((files) =>
+    target === 'undo'
+      ? t('Restored {files}. Press v for the replaced code.', { files })
+      : t('Replaced {files}. Press u to undo.', { files }),
+  );
+  return texts.find((text) => widthOf(text) <= width) ?? texts.at(-1)!;
+}
 
 const headlines: Readonly<Record<VerdictKind, string>> = {
   passed: msg('Passed'),
@@ -152,9 +185,7 @@ export function problemAdvice(kind: string): string {
     case 'syntax':
       return t('Your file has a syntax error, so no tests ran.');
     case 'missing':
-      return t(
-        'No tests ran. Press R to restore the stub. To get your own code back: npx course reset EXERCISE --to graded',
-      );
+      return t('No tests ran. Press v to restore a saved version of your code, or R for the stub.');
     case 'load':
       return t('Your file failed to load, so no tests ran.');
     case 'timed-out':
