@@ -77,6 +77,25 @@ describeInBrowsers((context) => {
     await visitor.expectText('.cm-lintRange-error').toContain('null.x;');
   });
 
+  it('resetting a passing file shows the warning and asks again', async () => {
+    const visitor = await visit('warning');
+    await visitor.openWarmUp();
+    await visitor.writeBeforeReturn(warmUpSolution);
+    await visitor.waitFor(passedPattern);
+    const askToReset = async () => {
+      await visitor.click('.tools button', 'Reset');
+      await visitor.click('dialog button', 'Reset to the stub');
+      await visitor.expectText('#dialog [role=alert]').toMatch(/100 of 100.*saved first/s);
+    };
+    await askToReset();
+    await visitor.expectText('#dialog :focus').toBe('Cancel');
+    await visitor.click('#dialog button', 'Cancel');
+    await visitor.expectText('#headline').toMatch(/Passed/);
+    await askToReset();
+    await visitor.click('#dialog button', 'Reset to the stub');
+    await visitor.expectText('#headline').toBe('Not started');
+  });
+
   it('unfinished typing is neither shown as a failure nor counted as an attempt', async () => {
     const visitor = await visit('pause');
     await visitor.openWarmUp();

@@ -125,8 +125,8 @@ export class Editor {
     if (path) this.typesTimer = setTimeout(() => markTypeErrors(view, path), typeCheckDelayMs);
   }
 
-  /** Returns false if there was nothing to save. */
-  private save(kind: SaveKind = 'auto'): boolean {
+  /** Writes any unsaved text. Returns false if there was none. */
+  save(kind: SaveKind = 'auto'): boolean {
     clearTimeout(this.timer);
     element('file-state').textContent = t('Saved');
     if (!this.path || !this.isChanged()) return false;

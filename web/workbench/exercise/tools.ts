@@ -1,9 +1,10 @@
 import type { Exercise } from '../../../exercises/index.ts';
-import type { DiffLine } from '../../../presenter/index.ts';
+import type { DiffLine, ResetTarget } from '../../../presenter/index.ts';
 import { Markup, markup } from '../../../text/index.ts';
-import { t } from '../../../text/messages.ts';
+import { msg, t } from '../../../text/messages.ts';
+import { element } from '../../frame/element.ts';
 import { highlightCode } from '../code-markup.ts';
-import { showDialog } from '../dom.ts';
+import { actionButton, showDialog } from '../dom.ts';
 import { valuesMarkup } from '../verdict/values-markup.ts';
 import type { Workbench } from '../workbench.ts';
 import type { ExerciseHtml } from './exercise-text.ts';
@@ -13,9 +14,10 @@ import { showKitTypes } from './kit-types-dialog.ts';
 export function createTools(
   exercise: Exercise,
   text: ExerciseHtml,
-  { workspace, progress, grader }: Workbench,
+  workbench: Workbench,
 ): Record<string, (value: string) => unknown> {
   const { id } = exercise;
+  const { workspace, progress, grader } = workbench;
   return {
     types: () => showKitTypes(exercise),
     changes: () =>
@@ -31,8 +33,8 @@ export function createTools(
       showDialog(t('Reference solution'), highlightCode(workspace.solution(id)));
     },
     reset: () => showDialog(t('Start this exercise over?'), resetMarkup(workspace.canUndo(id))),
-    confirmReset: () => workspace.reset(id),
-    undoReset: () => workspace.undo(id),
+    confirmReset: () => reviewAndReset(id, 'stub', workbench),
+    undoReset: () => reviewAndReset(id, 'undo', workbench),
     async trace(test) {
       const body = showDialog(
         t('The test, step by step'),
@@ -50,8 +52,63 @@ export function createTools(
 
 function resetMarkup(canUndo: boolean): Markup {
   return markup`<p>${t('This replaces your file with the stub. Your version is backed up first, and you can restore it from this dialog.')}</p>
-<form method="dialog" class="actions"><button class="primary" data-action="confirmReset">${t('Reset to the stub')}</button>
-${canUndo && markup`<button data-action="undoReset">${t('Undo the last reset')}</button>`}</form>`;
+<div class="actions"><button type="button" class="primary" data-action="confirmReset">${t('Reset to the stub')}</button>
+${canUndo && actionButton('undoReset', msg('Undo the last reset'))}</div>`;
+}
+
+/** Replaces the files, but asks first if the review has warnings. Closing the dialog cancels. */
+async function reviewAndReset(
+  id: string,
+  target: Extract<ResetTarget, string>,
+  { editor, grader, workspace }: Workbench,
+): Promise<void> {
+  const dialog = element<HTMLDialogElement>('dialog');
+  const title = target === 'stub' ? t('Reset to the stub') : t('Undo the last reset');
+  editor.save();
+  const form = showCancelableDialog(
+    title,
+    markup`<p role="status">${t('Checking what this would change …')}</p>`,
+  );
+  // The learner may have closed the dialog, and even opened another one.
+  const isWanted = () => dialog.open && form.isConnected;
+  const warnings = await grader.reviewReset(id, target).catch((error: Error) => {
+    if (isWanted()) dialog.close();
+    throw error;
+  });
+  if (!isWanted()) return;
+  if (warnings.length > 0 && !(await confirmWarnings(title, warnings))) return;
+  dialog.close();
+  workspace.reset(id, target);
+}
+
+/** Resolves to whether the learner accepted the warnings. */
+function confirmWarnings(title: string, warnings: readonly string[]): Promise<boolean> {
+  const form = showCancelableDialog(
+    title,
+    markup`<div role="alert"><ul>${warnings.map((warning) => markup`<li>${warning}</li>`)}</ul>
+<p>${t('Continue anyway? Your current files are saved first.')}</p></div>`,
+    markup`<button type="button" name="accept">${title}</button>`,
+  );
+  return new Promise((resolve) => {
+    // The second click of a double click was aimed at the previous dialog.
+    form.querySelector<HTMLElement>('[name=accept]')!.onclick = ({ detail }) =>
+      detail < 2 && resolve(true);
+    element('dialog').addEventListener('close', () => resolve(false), { once: true });
+  });
+}
+
+/** Shows a dialog with the focus on Cancel, so that Enter is never a yes. Returns its form. */
+function showCancelableDialog(
+  title: string,
+  content: Markup,
+  button: Markup | null = null,
+): HTMLFormElement {
+  const form = showDialog(
+    title,
+    markup`${content}<form method="dialog" class="actions"><button class="primary">${t('Cancel')}</button>${button}</form>`,
+  ).querySelector('form')!;
+  form.querySelector('button')!.focus();
+  return form;
 }
 
 const diffPrefixes = { same: '  ', added: '+ ', removed: '- ', 'hunk-header': '' } as const;
