@@ -1,14 +1,20 @@
 // A model-based test of a learner's months on two computers. After each random step, every view
-// must agree with grading the files from scratch, and graded work must be recoverable.
+// must agree with grading the files from scratch, everything that ever passed must be recoverable,
+// and no command may have replaced work without saving it and saying so.
 // STATUS_SEEDS selects other seeds, such as `7` or `1-100`.
-import { readFileSync, renameSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, expect, it, onTestFailed, vi } from 'vitest';
 import { type Exercise, readCatalog } from '../exercises/index.ts';
 import { seededRandom } from '../exercises/kit/random.ts';
 import { Grader } from '../grader/engine/grader.ts';
-import { courseRoot, type GradeRequest, type ResultRecord } from '../grader/index.ts';
-import { readVersion } from '../learner/backups/history.ts';
+import {
+  courseRoot,
+  type GradeRequest,
+  type ResultRecord,
+  readSources,
+  type Sources,
+} from '../grader/index.ts';
 import {
   findWorkspace,
   hasPassed,
@@ -23,9 +29,12 @@ import {
   readStubHistory,
   stubHistoryFile,
 } from '../learner/update/stub-history.ts';
+import { openJournal } from '../learner/versions/log.ts';
+import { findVersion, listVersions, readVersion } from '../learner/versions/versions.ts';
 import { sum } from '../platform/index.ts';
 import { listSeeds } from '../test/support/seeds.ts';
 import { chooseOwnParts, clusterTarget } from './commands/own-parts.ts';
+import { type OpenUi, openUi } from './testing/open-ui.ts';
 import { Computer, createTwoComputers } from './testing/two-computers.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -33,6 +42,7 @@ const ids = ['scheduler/taints-tolerations', 'scheduler/node-resources-fit'];
 const exercises = ids.map((id) => catalog.find((each) => each.id === id)!);
 const lessons = [...new Set(catalog.filter(({ heart }) => heart).map(({ lesson }) => lesson))];
 const helper = 'scheduler/helper.ts';
+const files = [...exercises.map(({ file }) => file), helper];
 const stepsPerSeed = 30;
 
 // The commands share one real grader, which remembers each verdict by the contents of the files.
@@ -44,7 +54,17 @@ async function grade({ exercise, root }: GradeRequest) {
   if (!records.has(key)) records.set(key, await realGrader.grade({ exercise, root }));
   return records.get(key)!;
 }
-vi.spyOn(Grader, 'open').mockReturnValue({ grade, warmUp() {}, close: async () => {} } as never);
+async function gradeForCommand(request: GradeRequest) {
+  const record = await grade(request);
+  const pc = [...models.keys()].find(({ dir }) => dir === request.root);
+  if (pc && isStarted(pc, request.exercise)) models.get(pc)!.see(pc, record);
+  return record;
+}
+vi.spyOn(Grader, 'open').mockReturnValue({
+  grade: gradeForCommand,
+  warmUp() {},
+  close: async () => {},
+} as never);
 vi.mock('../grader/type-check.ts', () => ({ findTypeErrors: async () => null }));
 afterAll(() => realGrader.close());
 
@@ -60,21 +80,34 @@ function listEdits(exercise: Exercise) {
     solution,
     solution.replaceAll('\n', '\r\n'),
     `import './helper.ts';\n${solution}`,
+    `import * as helper from './helper.ts';\nif (!helper.isNew) throw new Error();\n${solution}`,
     solution.replace(' === ', ' !== '),
     `${solution}\nfunction (`,
     `${listStubs(exercise).at(-1)}\nexport const mine = 1;\n`,
   ];
 }
 
+const helpers = ['export {};', 'export const isNew = true;', 'throw new Error();'];
+
 /** What one computer must never forget. */
 class Model {
   readonly lessons = new Set<string>();
-  readonly graded = new Map<Exercise, string>();
-  readonly passing = new Map<Exercise, string>();
+  /** By exercise: the file that was graded last, and every solution that passed. */
+  readonly graded = new Map<string, string>();
+  readonly passing = new Map<string, Sources[]>(ids.map((id) => [id, []]));
+  ui: OpenUi | undefined;
+
+  see(pc: Computer, { exercise: id, status }: Pick<ResultRecord, 'exercise' | 'status'>) {
+    this.graded.set(id, pc.read(`${id}.ts`)!);
+    if (status === 'passed') this.passing.get(id)!.push(readSources(pc.dir, `${id}.ts`));
+  }
 }
+
+const models = new Map<Computer, Model>();
 
 interface Turn {
   pc: Computer;
+  model: Model;
   exercise: Exercise;
   check(): Promise<void>;
   pick<T>(items: readonly T[]): T;
@@ -83,9 +116,38 @@ interface Turn {
 const getWorkspace = (pc: Computer) => findWorkspace({ from: pc.dir });
 const ownFiles = ['.', ':!.course-progress'];
 
+/** Asserts that `act` only replaces work that it saves, and names in what it returns. */
+async function expectNoSilentLoss(pc: Computer, act: () => Promise<string>) {
+  const stubs = exercises.flatMap(listStubs);
+  const before = files.map((file) => [file, pc.read(file)] as const);
+  const output = await act();
+  for (const [file, text] of before) {
+    if (text === null || text === pc.read(file) || stubs.includes(text)) continue;
+    expect(output).toContain(file);
+    const journal = openJournal(pc.dir);
+    const saved = journal.read().map((entry) => journal.readFiles(entry.before)?.get(file));
+    expect(saved.map(String)).toContain(text);
+  }
+}
+
+async function expectNoLowerScore(pc: Computer, guarded: Exercise[], act: () => Promise<unknown>) {
+  const getScores = () => Promise.all(guarded.map((each) => gradeFromScratch(pc, each)));
+  const before = await getScores();
+  await act();
+  for (const [index, { points }] of (await getScores()).entries())
+    expect(points).toBeGreaterThanOrEqual(before[index]!.points);
+}
+
 async function run(pc: Computer, ...args: string[]) {
-  const result = await pc.course(...args);
+  // An open UI gets to every change first.
+  await models.get(pc)?.ui?.tick();
+  let result!: Awaited<ReturnType<Computer['course']>>;
+  await expectNoSilentLoss(pc, async () => {
+    result = await pc.course(...args);
+    return result.out;
+  });
   expect(result.code, result.err).not.toBe(70);
+  expect(result.err).not.toContain('incomplete workspace');
   return result;
 }
 
@@ -111,6 +173,30 @@ function push(pc: Computer) {
 
 const edit = ({ pc, exercise, pick }: Turn) => pc.write(exercise.file, pick(listEdits(exercise)));
 
+function resetTo(pc: Computer, exercise: Exercise, version: string) {
+  const others = exercises.filter((each) => each !== exercise);
+  return expectNoLowerScore(pc, others, () => run(pc, 'reset', exercise.id, '--to', version));
+}
+
+const restore = (pc: Computer) =>
+  expectNoLowerScore(pc, exercises, () => run(pc, 'init', '--restore'));
+
+/** Restores after `lose`. A file comes back as it was, or as the later work that a backup lacked. */
+async function loseAndRestore({ pc, model }: Turn, lose: () => void) {
+  const started = exercises.filter((each) => isStarted(pc, each));
+  if (started.length === 0) return;
+  const before = started.map(({ id, file }) => [pc.read(file), model.graded.get(id)]);
+  lose();
+  await run(pc, 'init', '--restore');
+  for (const [index, { file }] of started.entries()) expect(before[index]).toContain(pc.read(file));
+}
+
+/** Passes an exercise with code that this computer has never seen. */
+function solveAnew(pc: Computer, exercise: Exercise) {
+  pc.write(exercise.file, `${listEdits(exercise)[0]}// ${records.size}\n`);
+  return run(pc, 'grade', exercise.id);
+}
+
 const steps: Record<string, (turn: Turn) => unknown> = {
   edit,
   'edit and grade': (turn) => {
@@ -121,7 +207,18 @@ const steps: Record<string, (turn: Turn) => unknown> = {
   'use a helper, and edit it': async ({ pc, exercise, pick, check }) => {
     pc.write(exercise.file, `import './helper.ts';\n${listEdits(exercise)[0]}`);
     await check();
-    pc.write(helper, pick(['export {};', 'throw new Error();']));
+    pc.write(helper, pick(helpers));
+  },
+  'change the helper for the other exercise': async ({ pc, exercise, check }) => {
+    pc.write(helper, helpers[0]!);
+    pc.write(exercise.file, listEdits(exercise)[2]!);
+    await check();
+    const other = exercises.find((each) => each !== exercise)!;
+    pc.write(exercise.file, listEdits(exercise)[4]!);
+    pc.write(helper, helpers[1]!);
+    pc.write(other.file, listEdits(other)[3]!);
+    await check();
+    await resetTo(pc, exercise, 'passing');
   },
   'go back to a stub': ({ pc, exercise, pick }) =>
     pc.write(exercise.file, pick(listStubs(exercise))),
@@ -132,8 +229,65 @@ const steps: Record<string, (turn: Turn) => unknown> = {
     expect((await list(pc)).next).toBe(next);
   },
   reset: ({ pc, exercise }) => run(pc, 'reset', exercise.id, '--yes'),
-  'reset to passing': ({ pc, exercise }) => run(pc, 'reset', exercise.id, '--to', 'passing'),
-  undo: ({ pc }) => run(pc, 'undo'),
+  'reset to passing': ({ pc, exercise }) => resetTo(pc, exercise, 'passing'),
+  'reset to a listed version': async ({ pc, exercise, pick }) => {
+    const { out } = await run(pc, 'reset', exercise.id, '--list');
+    await resetTo(pc, exercise, pick(out.match(/\b[0-9a-f]{7}\b/g) ?? ['graded']));
+  },
+  undo: ({ pc, pick }) => run(pc, 'undo', ...pick([[], ['--redo'], ['--yes']])),
+  'undo late': async (turn) => {
+    const { pc, exercise } = turn;
+    pc.write(exercise.file, listEdits(exercise)[5]!);
+    await run(pc, 'reset', exercise.id, '--yes');
+    pc.write(exercise.file, listEdits(exercise)[0]!);
+    await expectNoLowerScore(pc, exercises, () => run(pc, 'undo'));
+  },
+  restore: ({ pc }) => restore(pc),
+  'open or close the UI': async ({ pc, model }) => {
+    model.ui = model.ui ? undefined : await openUi(pc.dir);
+  },
+  'undo in the UI, unless it warns': async ({ pc, model, exercise }) => {
+    const ui = model.ui ?? (await openUi(pc.dir));
+    if ((await ui.review(exercise.id, 'undo')).length > 0) return;
+    await expectNoLowerScore(pc, exercises, () =>
+      expectNoSilentLoss(pc, async () => ui.reset(exercise.id, 'undo').join()),
+    );
+  },
+  'back up': ({ pc }) => pc.backUp(),
+  'unpack the backup': async ({ pc, exercise, pick, check }) => {
+    await solveAnew(pc, exercise);
+    pc.remove('.');
+    pc.unpack();
+    if (pick([true, false])) await check();
+    if (pick([true, false])) await restore(pc);
+  },
+  'unpack a download from the site': async ({ pc, model, exercise, pick }) => {
+    // The site runs the same code, and its own tests cover the download.
+    const site = new Computer(createTempDir(), '');
+    await site.course('init');
+    await solveAnew(site, exercise);
+    // Earlier releases of the site saved no versions.
+    if (pick([true, false])) site.remove('.course/versions');
+    pc.unpack(site.dir);
+    model.see(pc, { exercise: exercise.id, status: 'passed' });
+  },
+  'lose the data directory for a while': async ({ pc, exercise, pick, check }) => {
+    const aside = `${pc.dataDir} aside`;
+    renameSync(pc.dataDir, aside);
+    if (pick([true, false])) writeFileSync(pc.dataDir, 'Nothing can be saved here.');
+    await solveAnew(pc, exercise);
+    await check();
+    rmSync(pc.dataDir, { recursive: true });
+    renameSync(aside, pc.dataDir);
+    await list(pc);
+    pc.clone();
+  },
+  'move the workspace and back': async ({ pc, model }) => {
+    renameSync(pc.dir, `${pc.dir} moved`);
+    await model.ui?.tick();
+    await pc.course('list', '--workspace', `${pc.dir} moved`);
+    renameSync(`${pc.dir} moved`, pc.dir);
+  },
   update: async ({ pc, exercise }) => {
     const stubs = listStubs(exercise);
     const wasStub = stubs.includes(pc.read(exercise.file)!);
@@ -175,15 +329,11 @@ const steps: Record<string, (turn: Turn) => unknown> = {
     merge(pc, 'pull', pick(['--rebase', '--no-rebase']), '-Xtheirs');
   },
   'clone again': ({ pc }) => pc.clone(),
-  'lose the exercises': async ({ pc }) => {
-    const before = exercises
-      .filter((each) => isStarted(pc, each))
-      .map(({ file }) => [file, pc.read(file)] as const);
-    if (before.length === 0) return;
-    pc.remove('scheduler');
-    await run(pc, 'init', '--restore');
-    for (const [file, text] of before) expect(pc.read(file)).toBe(text);
+  'clone again and restore': ({ pc }) => {
+    pc.clone();
+    return restore(pc);
   },
+  'lose the exercises': (turn) => loseAndRestore(turn, () => turn.pc.remove('scheduler')),
   'hand in from the workspace': ({ pc }) => run(pc, 'hand-in', '--out', pc.dir),
   'work on a branch and merge it': async (turn) => {
     const { pc, check } = turn;
@@ -196,15 +346,10 @@ const steps: Record<string, (turn: Turn) => unknown> = {
     await check();
     pc.git('merge', '--no-edit', 'idea');
   },
-  'lose the workspace': async ({ pc }) => {
-    if (!exercises.some((each) => isStarted(pc, each))) return;
+  'lose the workspace': async (turn) => {
+    const { pc } = turn;
     renameSync(join(pc.dir, '.git'), join(pc.home, 'git'));
-    const before = exercises
-      .filter((each) => isStarted(pc, each))
-      .map(({ file }) => [file, pc.read(file)] as const);
-    pc.remove('.');
-    await run(pc, 'init', '--restore');
-    for (const [file, text] of before) expect(pc.read(file)).toBe(text);
+    await loseAndRestore(turn, () => pc.remove('.'));
     renameSync(join(pc.home, 'git'), join(pc.dir, '.git'));
     pc.commit();
   },
@@ -270,20 +415,29 @@ const views: ((pc: Computer, truth: Truth) => Promise<void>)[] = [
   },
 ];
 
+const formatSources = (sources: Sources | null | undefined) => sources && [...sources].join();
+
 function checkHistory(pc: Computer, model: Model, truth: Truth) {
   const workspace = getWorkspace(pc);
   const progress = openProgress(workspace).read();
   for (const id of Object.keys(progress.lessons)) model.lessons.add(id);
   expect(Object.keys(progress.lessons).sort()).toEqual([...model.lessons].sort());
   for (const [index, exercise] of exercises.entries()) {
-    const { status } = truth[index]!;
-    const recover = (version: 'passing' | 'graded') =>
-      readVersion(workspace, exercise, version)?.get(exercise.file)?.toString();
-    if (status === 'passed') model.passing.set(exercise, pc.read(exercise.file)!);
-    if (status === 'none') expect(recover('graded')).toBe(model.graded.get(exercise));
-    else model.graded.set(exercise, pc.read(exercise.file)!);
-    expect(recover('passing')).toBe(model.passing.get(exercise));
-    if (model.passing.has(exercise)) expect(hasPassed(progress, exercise.id)).toBe(true);
+    const { id, file } = exercise;
+    const recover = (selector: string) => {
+      const version = findVersion(workspace, exercise, selector);
+      return version && readVersion(workspace, exercise, version);
+    };
+    if (truth[index]!.status === 'none')
+      expect(recover('graded')?.get(file)?.toString()).toBe(model.graded.get(id));
+    const passing = model.passing.get(id)!;
+    expect(formatSources(recover('passing'))).toBe(formatSources(passing.at(-1)));
+    const saved = listVersions(workspace, exercise).filter(({ passedAt }) => passedAt);
+    const recovered = saved.map((version) =>
+      formatSources(readVersion(workspace, exercise, version)),
+    );
+    expect(new Set(recovered)).toEqual(new Set(passing.map(formatSources)));
+    if (passing.length > 0) expect(hasPassed(progress, id)).toBe(true);
   }
 }
 
@@ -293,7 +447,8 @@ it.each(listSeeds('STATUS_SEEDS', '1-2'))(
     const random = seededRandom(seed);
     const pick: Turn['pick'] = (items) => items[random.intn(items.length)]!;
     const computers = await createTwoComputers(createTempDir());
-    const models = new Map(computers.map((pc) => [pc, new Model()]));
+    models.clear();
+    for (const pc of computers) models.set(pc, new Model());
     const log: string[] = [];
     onTestFailed(() => console.log(log.join('\n')));
     const check = async (pc: Computer) => {
@@ -302,15 +457,21 @@ it.each(listSeeds('STATUS_SEEDS', '1-2'))(
       for (const view of new Set([pick(views), ...views])) await view(pc, truth);
       checkHistory(pc, models.get(pc)!, truth);
     };
-    await list(computers[1]);
+    for (const pc of computers) {
+      await list(pc);
+      pc.backUp();
+    }
+    vi.stubEnv('XDG_DATA_HOME', computers[0].dataDir);
+    models.get(computers[0])!.ui = await openUi(computers[0].dir);
     for (let count = 0; count < stepsPerSeed; count++) {
       const [pc, name, exercise] = [pick(computers), pick(Object.keys(steps)), pick(exercises)];
       log.push(`${basename(pc.home)}: ${name} (${exercise.id})`);
       vi.stubEnv('XDG_DATA_HOME', pc.dataDir);
-      await steps[name]!({ pc, exercise, pick, check: () => check(pc) });
+      await steps[name]!({ pc, model: models.get(pc)!, exercise, pick, check: () => check(pc) });
       await check(pc);
     }
 
+    for (const model of models.values()) model.ui = undefined;
     const [laptop, desktop] = computers;
     for (const pc of [laptop, desktop, laptop]) {
       await list(pc);

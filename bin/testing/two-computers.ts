@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { unlessMissing } from '../../learner/index.ts';
 import { write } from '../../learner/testing/temporary-course.ts';
@@ -41,6 +41,17 @@ export class Computer {
     this.remove('.');
     mkdirSync(this.dir);
     this.git('clone', this.remote, '.');
+  }
+
+  /** Copies the workspace, with its repository, to a directory in `home`. */
+  backUp(name = 'backup'): void {
+    rmSync(join(this.home, name), { recursive: true, force: true });
+    cpSync(this.dir, join(this.home, name), { recursive: true, verbatimSymlinks: true });
+  }
+
+  /** Copies a workspace over this one, as unpacking an archive would. */
+  unpack(dir = join(this.home, 'backup')): void {
+    cpSync(dir, this.dir, { recursive: true, filter: (path) => !path.endsWith('node_modules') });
   }
 
   read(file: string): string | null {

@@ -15,7 +15,11 @@ const importer = "import '../help.ts';";
 let workspace: MirroredWorkspace;
 
 const inHome = (name: string) => join(workspace.home, name);
-const copy = (from: string, to: string) => cpSync(inHome(from), inHome(to), { recursive: true, filter: (path) => !path.endsWith('node_modules') });
+const copy = (from: string, to: string) =>
+  cpSync(inHome(from), inHome(to), {
+    recursive: true,
+    filter: (path) => !path.endsWith('node_modules'),
+  });
 
 function moveTo(name: string) {
   renameSync(workspace.dir, inHome(name));

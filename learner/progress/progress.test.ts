@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../platform/usage-error.ts';
+import { getMirrorDir } from '../mirror/mirror-store.ts';
 import { createTestWorkspace } from '../testing/temporary-course.ts';
 import { whileReadOnly } from '../testing/unprivileged-user.ts';
 import type { Workspace } from '../workspace.ts';
@@ -86,7 +87,8 @@ describe('an unreadable progress file', () => {
     file.update((p) => revealHint(p, 'a/b', 'G', 1));
     file.update((p) => revealHint(p, 'a/b', 'G', 2));
     writeFileSync(stateFile(workspace), broken);
-    rmSync(join(workspace.dir, '.course-progress'), { recursive: true });
+    for (const copy of [join(workspace.dir, '.course-progress'), getMirrorDir(workspace.dir)!])
+      rmSync(copy, { recursive: true });
     expect(exerciseProgress(file.read(), 'a/b').hints).toEqual({ G: 1 });
     expect(readStateFile(workspace, 'progress.broken-1.json')).toBe(broken);
     expect(file.takeNotice()).toMatch(

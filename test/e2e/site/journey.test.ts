@@ -77,23 +77,28 @@ describeInBrowsers((context) => {
     await visitor.expectText('.cm-lintRange-error').toContain('null.x;');
   });
 
-  it('resetting a passing file shows the warning and asks again', async () => {
+  it('a late undo asks before it replaces a passing file', async () => {
     const visitor = await visit('warning');
     await visitor.openWarmUp();
+    await visitor.writeBeforeReturn('throw new Error("draft");');
+    await visitor.expectText('#headline').not.toBe('Not started');
+    await visitor.click('.tools button', 'Reset');
+    await visitor.click('dialog button', 'Reset to the stub');
+    await visitor.expectText('#headline').toBe('Not started');
     await visitor.writeBeforeReturn(warmUpSolution);
     await visitor.waitFor(passedPattern);
-    const askToReset = async () => {
+    const askToUndo = async () => {
       await visitor.click('.tools button', 'Reset');
-      await visitor.click('dialog button', 'Reset to the stub');
-      await visitor.expectText('#dialog [role=alert]').toMatch(/100 of 100.*saved first/s);
+      await visitor.click('dialog button', 'Undo the last reset');
+      await visitor.expectText('#dialog [role=alert]').toMatch(/from 100 of 100.*saved first/s);
     };
-    await askToReset();
+    await askToUndo();
     await visitor.expectText('#dialog :focus').toBe('Cancel');
     await visitor.click('#dialog button', 'Cancel');
     await visitor.expectText('#headline').toMatch(/Passed/);
-    await askToReset();
-    await visitor.click('#dialog button', 'Reset to the stub');
-    await visitor.expectText('#headline').toBe('Not started');
+    await askToUndo();
+    await visitor.click('#dialog button', 'Undo the last reset');
+    await visitor.expectText('#headline').not.toMatch(/Passed/);
   });
 
   it('unfinished typing is neither shown as a failure nor counted as an attempt', async () => {
