@@ -376,10 +376,10 @@ describe('bad input', () => {
     expect((await runInProcess('grade', '--workspace', 'elsewhere')).code).toBe(1);
   });
 
-  it('reports a half-deleted workspace, which init repairs', async () => {
+  it('reports a damaged workspace, which init repairs', async () => {
     createWorkspace();
     writeExercise('// mine');
-    rmSync(join(workspace, '.course', 'workspace.json'));
+    writeFileSync(join(workspace, '.course', 'workspace.json'), '{');
     await expectExit(2, /an incomplete workspace[\s\S]*npx course init/, 'grade');
     expect((await runInProcess('init')).code).toBe(0);
     expect(readFileSync(join(workspace, store.file), 'utf8')).toBe('// mine');

@@ -42,7 +42,7 @@ function listVersions({ workspace }: LearnerSession, exercise: Exercise): string
   const { id, file } = exercise;
   const versions = formatVersions(workspace, exercise);
   if (versions.length === 0)
-    return [t('{file} has no saved versions yet. One is saved whenever it is graded.', { file })];
+    return [t("{file} has no saved versions yet. One is saved whenever it's graded.", { file })];
   const [timeWidth, scoreWidth] = (['time', 'score'] as const).map((column) =>
     Math.max(...versions.map((version) => widthOf(version[column]))),
   );

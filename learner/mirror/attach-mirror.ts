@@ -32,7 +32,7 @@ export function isAttached(dir: string, mirror: string): boolean {
  * anything.
  */
 export function attachMirror(dir: string, mirror: string): boolean {
-  const ownId = readLabel(statePath(dir))?.id;
+  const ownId = readOwnId(dir);
   if (!isSameWork(dir, mirror)) retireMirror(mirror);
   const id = readLabel(mirror)?.id ?? ownId ?? randomUUID();
   let hasNews = false;
@@ -56,6 +56,13 @@ export function labelMirror(dir: string, mirror: string, { withGit }: { withGit:
   if (isDeepStrictEqual(label, before)) return;
   mkdirSync(mirror, { recursive: true, mode: 0o700 });
   writeLabel(mirror, label);
+}
+
+/** A copy of a workspace that still exists goes its own way, so it doesn't keep the id. */
+function readOwnId(dir: string): string | undefined {
+  const label = readLabel(statePath(dir));
+  if (!label || label.dir === toRealPath(dir)) return label?.id;
+  return readLabel(statePath(label.dir))?.id === label.id ? undefined : label.id;
 }
 
 /**

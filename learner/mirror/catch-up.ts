@@ -42,6 +42,6 @@ export function catchUpWithMirror(
 
 function describeClonedProgress(workspace: Workspace): string {
   return openProgress(workspace).read().sharedFiles
-    ? t("Your progress came along with git. If it's someone else's, run npx course init --fresh.")
+    ? t('Your progress came along with git. Not yours? Run npx course init --fresh.')
     : t('To bring your lessons and goals, commit .course-progress/ where you worked before.');
 }

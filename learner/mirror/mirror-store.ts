@@ -12,7 +12,7 @@ import { hashContent, listLogs, ObjectStore, storeFolder } from '../versions/obj
 // a deleted workspace. The mirrors of earlier workspaces at the same path have a suffix.
 
 const LabelSchema = v.object({
-  /** Stays the same when a workspace is moved, copied or restored. */
+  /** Stays the same when a workspace is moved or restored. */
   id: v.string(),
   dir: v.string(),
   /** Set once the work continues in a workspace with a mirror of its own. */

@@ -112,6 +112,16 @@ describe('an older backup', () => {
   });
 });
 
+it("doesn't take in the work of a copy that was an experiment, even after a move", () => {
+  copy('my-cluster', 'experiment');
+  workspace.dir = inHome('experiment');
+  workspace.grade('experiment', 100);
+  workspace.remove();
+  workspace.dir = inHome('my-cluster');
+  moveTo('moved');
+  expect([workspace.open(), workspace.peek('passing')]).toEqual([null, 'good']);
+});
+
 describe('a copy that failed', () => {
   it.each([
     ['the next command', () => workspace.open()],

@@ -1,7 +1,11 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { type CourseContents, createWorkspace } from '../create-workspace.ts';
+import {
+  type CourseContents,
+  createWorkspace,
+  type WorkspaceExercise,
+} from '../create-workspace.ts';
 import { catchUpWithMirror } from '../mirror/catch-up.ts';
 import { findLostWorkspace } from '../mirror/lost-workspaces.ts';
 import { restoreWorkspace } from '../mirror/restore-workspace.ts';
@@ -23,11 +27,12 @@ export class MirroredWorkspace implements Workspace {
   readonly id = '';
   readonly courseVersion = '1.0.0';
   readonly home = createTempDir();
-  readonly contents: CourseContents = createTestCourse(this.home);
+  readonly contents: CourseContents;
   readonly dataDir = join(this.home, 'data');
   dir = join(this.home, 'my-cluster');
 
-  constructor() {
+  constructor(exercises?: readonly WorkspaceExercise[]) {
+    this.contents = { ...createTestCourse(this.home), ...(exercises && { exercises }) };
     vi.stubEnv('XDG_DATA_HOME', this.dataDir);
     onTestFinished(() => void vi.unstubAllEnvs());
     this.open();

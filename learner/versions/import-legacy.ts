@@ -97,7 +97,7 @@ function importHistory(path: string, dir: string): void {
   }
 }
 
-/** Makes a version of each backup of an exercise's own file, even if the journal has lost it. */
+/** Makes a version of each ungraded backup of an exercise's file, even if the journal has lost it. */
 function importBackups(backups: string, journal: readonly Replacement[], dir: string): void {
   const ofImports = journal
     .filter(({ exercise, file }) => file !== `${exercise}.ts`)
@@ -105,14 +105,17 @@ function importBackups(backups: string, journal: readonly Replacement[], dir: st
   for (const folder of tryList(backups).flatMap(tryList)) {
     const exercise = folder.split(/[\\/]/).slice(-2).join('/');
     const log = openVersionLog(dir, exercise);
+    const entries = log.read();
+    const known = entries.flatMap(({ files }) => Object.values(files));
     // A copy of a backup has the time of the copying, which must not make it the latest work.
-    const lastGradedAt = log.read().findLast(({ event }) => event === 'graded')?.at ?? Infinity;
+    const lastGradedAt = entries.findLast(({ event }) => event === 'graded')?.at ?? Infinity;
     for (const path of tryList(folder).sort()) {
       const name = path.split(/[\\/]/).slice(-3).join('/');
       if (!v.is(BackupNameSchema, name) || ofImports.includes(name)) continue;
+      const content = readFileSync(path);
+      if (known.includes(hashContent(content))) continue;
       const at = Math.min(statSync(path).mtimeMs, lastGradedAt - 1);
-      const sources = new Map([[`${exercise}.ts`, readFileSync(path)]]);
-      appendVersion(log, sources, { at, event: 'replaced' });
+      appendVersion(log, new Map([[`${exercise}.ts`, content]]), { at, event: 'replaced' });
     }
   }
 }
