@@ -112,7 +112,7 @@ const programs = await build({
     'play-thread': 'grader/simulation/play-thread.ts',
     'call-thread': 'grader/calls/call-thread.ts',
     'nftables-namespace': 'cluster/nftables/namespace/main.ts',
-    'cluster-program': 'cluster/daemon/main.ts',
+    'cluster-program': 'bin/cluster-program.ts',
     'lane-process': 'classroom/grading/grading-process-main.ts',
     'build-content': 'scripts/build-content.ts',
   },

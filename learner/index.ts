@@ -18,6 +18,7 @@ export { chooseFailingTest, chooseTest } from './grading/choose-test.ts';
 export { type RegradeListener, refreshStatus, type StatusScope } from './grading/refresh-status.ts';
 export {
   type GradingTrigger,
+  gradeAndSaveVersion,
   gradeFiles,
   recallVerdict,
   saveGrading,

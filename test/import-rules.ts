@@ -45,6 +45,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
 /** Entry points other than a layer's `index.ts`, and the layers that may use them. */
 const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
   'cluster/browser.ts': ['web'],
+  'cluster/daemon/main.ts': ['bin'],
   'grader/browser.ts': ['web'],
   'grader/hosting.ts': ['classroom', 'cluster'],
   // These are imported by bundles that can't resolve Node's modules, which the layer's index

@@ -1,4 +1,4 @@
-// The entry point of the daemon that runs a cluster in the background. The parent sends it the
+// The daemon that runs a cluster in the background. The parent sends it the
 // start options, waits for the result and then detaches. A nonzero exit code counts as a crash and
 // restarts the daemon.
 import { rmSync } from 'node:fs';
@@ -35,7 +35,8 @@ export type DaemonStartResult =
   | { readonly running: RunningRecord; readonly remarks: readonly string[] }
   | SerializedStartError;
 
-type StartOptions = DaemonOptions & Pick<OpenClusterOptions, 'candidates'>;
+type Hooks = Pick<OpenClusterOptions, 'grade'>;
+type StartOptions = DaemonOptions & Hooks & Pick<OpenClusterOptions, 'candidates'>;
 
 async function start(options: StartOptions): Promise<DaemonStartResult> {
   await checkLoopback();
@@ -129,31 +130,35 @@ async function serveUntilShutdown(
     process.on(signal, () => void shutDown());
 }
 
-// Files written by the daemon and its Pods are private to this user.
-process.umask(0o077);
+/** Runs the daemon in this process. */
+export function runDaemon(hooks: Hooks): void {
+  // Files written by the daemon and its Pods are private to this user.
+  process.umask(0o077);
 
-// A system error for one client or one file shouldn't take the cluster down. Any other error does,
-// which is safe because the objects are on disk.
-process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
-  console.error(error);
-  if (error.code === undefined) process.exit(1);
-});
-
-if (process.send)
-  process.once('message', async (options: DaemonOptions) => {
-    const result = await start(options).catch(serializeStartError);
-    process.send!(result, () => {
-      // The parent may have been killed. The cluster keeps running regardless.
-      if (process.connected) process.disconnect();
-      if ('problem' in result) process.exit(0);
-    });
+  // A system error for one client or one file shouldn't take the cluster down. Any other error does,
+  // which is safe because the objects are on disk.
+  process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
+    console.error(error);
+    if (error.code === undefined) process.exit(1);
   });
-else void restartAfterCrash();
+
+  if (process.send)
+    process.once('message', async (options: DaemonOptions) => {
+      const result = await start({ ...options, ...hooks }).catch(serializeStartError);
+      process.send!(result, () => {
+        // The parent may have been killed. The cluster keeps running regardless.
+        if (process.connected) process.disconnect();
+        if ('problem' in result) process.exit(0);
+      });
+    });
+  else void restartAfterCrash(hooks);
+}
 
 /** Restarts after a crash, when there's no parent to send the options. */
-async function restartAfterCrash(): Promise<void> {
+async function restartAfterCrash(hooks: Hooks): Promise<void> {
   const [, , root = '', debugPortArg, ...pinned] = process.argv;
   const result = await start({
+    ...hooks,
     root,
     own: pinned,
     pinned,

@@ -22,7 +22,7 @@ import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreSupervisor } from '../supervisor/core-supervisor.ts';
 import { LearnerFileCache } from '../supervisor/learner-file-cache.ts';
 import { queryComponent } from '../supervisor/query-component.ts';
-import type { PartsWatcher } from '../supervisor/saves/watch-parts.ts';
+import type { PartsWatcher, WatchPartsOptions } from '../supervisor/saves/watch-parts.ts';
 import { clusterNow, resumeClockFrom } from '../supervisor/steady-clock.ts';
 import { findLastWrite } from '../supervisor/store/generations.ts';
 import { RuntimeStateFile } from '../supervisor/store/runtime-state-file.ts';
@@ -60,6 +60,7 @@ export interface OpenClusterOptions {
   readonly pinned?: readonly string[];
   /** The exercises to grade once the cluster is up, and to use if they pass. */
   readonly candidates?: readonly string[];
+  readonly grade?: WatchPartsOptions['grade'];
   /** The directory for sockets and Pod files. */
   readonly runFolder: string;
   /** The server that debuggers attach to, if debugging is enabled. */

@@ -3,7 +3,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { getSandboxReport } from '../../grader/hosting.ts';
 import { component } from '../kubernetes/components/scheduler/component.ts';
 import { LearnerFileCache } from '../supervisor/learner-file-cache.ts';
-import { watchParts } from '../supervisor/saves/watch-parts.ts';
+import { type WatchPartsOptions, watchParts } from '../supervisor/saves/watch-parts.ts';
 import { backOffMs, sleepUnlessAborted } from './back-off.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { FilteredClient } from './filtered-client.ts';
@@ -28,6 +28,7 @@ export interface JoinOptions {
   readonly pinned?: readonly string[];
   /** The workspace to watch for saved files, or null to use only reference solutions. */
   readonly root: string | null;
+  readonly grade?: WatchPartsOptions['grade'];
   readonly print: (text: string) => void;
   /** Stops the scheduler when aborted. */
   readonly signal: AbortSignal;
@@ -145,6 +146,7 @@ function openScheduler({ catalog, root, print, ...options }: JoinOptions, dispat
         files,
         core: scheduler,
         pinned: options.pinned,
+        grade: options.grade,
         report,
         reportDropped: report,
       })

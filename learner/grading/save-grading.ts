@@ -22,7 +22,8 @@ import { isStarted } from '../saved-stub.ts';
 import type { LearnerSession } from '../session.ts';
 import type { Score } from '../versions/log.ts';
 import { isScoreSaved, saveVersion, toScore } from '../versions/versions.ts';
-import type { Workspace } from '../workspace.ts';
+import { infoPath, type Workspace } from '../workspace.ts';
+import { readWorkspaceInfo } from '../workspace-info.ts';
 import { hashInputs, readVerdict, saveVerdict, type WorkspaceRecord } from './verdicts.ts';
 
 /**
@@ -50,6 +51,15 @@ export async function gradeFiles(
   if (isStarted(workspace, exercise))
     trySaveVersion(workspace, exercise, sources, isRepeatable ? toScore(record) : undefined);
   return isRepeatable ? { ...record, inputHash } : record;
+}
+
+/** Like `gradeFiles`, for the live cluster, whose files may or may not be in a workspace. */
+export function gradeAndSaveVersion(
+  grader: Pick<Grader, 'grade'>,
+  request: GradeRequest,
+): Promise<ResultRecord> {
+  const info = readWorkspaceInfo(infoPath(request.root));
+  return info ? gradeFiles(grader, { ...info, dir: request.root }, request) : grader.grade(request);
 }
 
 /**

@@ -1,6 +1,7 @@
 import { joinCluster } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { gradeAndSaveVersion } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { getPageStyle, printText } from '../../terminal.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
@@ -27,6 +28,7 @@ export async function join({ kubeconfig, context, namespace, ...options }: JoinO
   for (const signal of signals) process.once(signal, () => controller.abort());
   const problem = await joinCluster({
     ...{ kubeconfig, context, namespace, catalog, ...parts },
+    grade: gradeAndSaveVersion,
     pinned: options.with ? parts.own : [],
     print: (text) => printText(`${wrap(text, '  ')}\n`),
     signal: controller.signal,

@@ -1,7 +1,11 @@
 import { join } from 'node:path';
 import type { Exercise } from '../../../exercises/index.ts';
 import { Grader } from '../../../grader/hosting.ts';
-import { fingerprintWithImports } from '../../../grader/index.ts';
+import {
+  fingerprintWithImports,
+  type GradeRequest,
+  type ResultRecord,
+} from '../../../grader/index.ts';
 import type { CoreSupervisor } from '../core-supervisor.ts';
 import type { LearnerFileCache } from '../learner-file-cache.ts';
 import { watchSaves } from './watch-saves.ts';
@@ -17,6 +21,8 @@ export interface WatchPartsOptions {
   readonly pinned?: readonly string[] | undefined;
   /** The exercises to grade right away, as if they had just been saved. */
   readonly candidates?: readonly string[];
+  /** Grades a saved file, for a caller that keeps track of gradings. */
+  readonly grade?: ((grader: Grader, request: GradeRequest) => Promise<ResultRecord>) | undefined;
   /** Reports the outcome of a save. `problem` is absent if the cluster switched to the new file. */
   readonly report: (exercise: Exercise, problem?: string) => void;
   /** Reports that the cluster went back to the reference solution. */
@@ -92,8 +98,9 @@ class GradingWatcher implements PartsWatcher {
   /** Returns why the file doesn't pass, or undefined if it does. */
   async #grade(exercise: Exercise): Promise<string | undefined> {
     try {
-      const request = { exercise, root: this.#options.root, pointsOnly: true };
-      const { status, points, maxPoints } = await this.#grader.grade(request);
+      const { root, grade = (grader, request) => grader.grade(request) } = this.#options;
+      const request = { exercise, root, pointsOnly: true };
+      const { status, points, maxPoints } = await grade(this.#grader, request);
       return status === 'passed' ? undefined : `it scored ${points} of ${maxPoints} points`;
     } catch (error) {
       return `it couldn't be graded (${(error as Error).message})`;
