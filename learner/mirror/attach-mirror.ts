@@ -9,7 +9,7 @@ import { identifyRepository } from '../git.ts';
 import { parseProgress } from '../progress/progress-format.ts';
 import { listSharedFiles } from '../progress/shared-progress.ts';
 import { statePath } from '../state-path.ts';
-import { pullState } from './merge-state.ts';
+import { pullState } from './pull-and-push.ts';
 import {
   hasSameProgress,
   listLabels,

@@ -10,7 +10,7 @@ import { planRestore } from '../versions/lost-files.ts';
 import { replaceFiles } from '../versions/replace-files.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 import type { LostWorkspace } from './lost-workspaces.ts';
-import { pullState } from './merge-state.ts';
+import { pullState } from './pull-and-push.ts';
 import { readLabel, toRealPath, writeLabel } from './mirror-store.ts';
 import { mirrorAssignments, syncMirror } from './sync-mirror.ts';
 

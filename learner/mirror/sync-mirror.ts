@@ -10,7 +10,7 @@ import { tryList, tryRead } from '../disk/try-read.ts';
 import { statePath } from '../state-path.ts';
 import { importLegacy } from '../versions/import-legacy.ts';
 import { attachMirror, isAttached, labelMirror } from './attach-mirror.ts';
-import { type MergeOptions, pullState, pushState } from './merge-state.ts';
+import { type MergeOptions, pullState, pushState } from './pull-and-push.ts';
 import { getMirrorDir, retireMirror, toRealPath, writeLabel } from './mirror-store.ts';
 
 /** The outcome of `syncMirror`. */
