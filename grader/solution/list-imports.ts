@@ -16,7 +16,7 @@ export function isRelativeSpecifier(specifier: string): boolean {
  */
 export function listRelativeImports(code: string): RelativeImport[] {
   if (!/['"`]\.\.?[/'"`]/.test(code)) return [];
-  const tokens = scanTokens(code);
+  const { tokens } = scanTokens(code);
   const imports: RelativeImport[] = [];
   let isTypeClause = false;
   for (const [index, token] of tokens.entries()) {
@@ -44,9 +44,10 @@ const operandEnd = /[\p{ID_Continue}$'"`\]]$|^(?:\+\+|--|\/.+)$/u;
 const keywordBeforeOperand =
   /^(?:await|case|default|delete|do|else|in|instanceof|new|of|return|throw|typeof|void|yield)$/;
 
-/** Splits code into tokens, without whitespace and comments. */
-function scanTokens(code: string): string[] {
+/** Splits code into tokens, without whitespace and comments. `offsets` says where each one starts. */
+export function scanTokens(code: string): { tokens: string[]; offsets: number[] } {
   const tokens: string[] = [];
+  const offsets: number[] = [];
   const openBraces: ('block' | 'template')[] = [];
   const tokensBeforeParens: string[] = [];
   // A slash after an operand divides it. Anywhere else, it starts a regular expression.
@@ -60,6 +61,7 @@ function scanTokens(code: string): string[] {
   };
   while (position < code.length) {
     if (take(spaceOrComment)) continue;
+    offsets.push(position);
     const [char, previous = ''] = [code[position], tokens.at(-1)];
     const isTemplate = char === '`' || (char === '}' && openBraces.pop() === 'template');
     const isRegex: boolean = char === '/' && !isAfterOperand;
@@ -72,7 +74,7 @@ function scanTokens(code: string): string[] {
     else if (token !== '!') isAfterOperand = operandEnd.test(token);
     tokens.push(token);
   }
-  return tokens;
+  return { tokens, offsets };
 }
 
 const escapeSequence = /\\(?:(x[\da-f]{2}|u[\da-f]{4}|u\{[\da-f]{1,5}\})|(.))/gi;

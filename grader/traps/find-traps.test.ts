@@ -209,3 +209,9 @@ it('flags no stub, and at most 1% of the correct solutions', () => {
   expect(flagged.length / solutions.length, flagged.join('\n')).toBeLessThanOrEqual(0.01);
   expect(catalog.map(({ dir }) => join(dir, 'stub.ts')).filter(isFlagged)).toEqual([]);
 });
+
+it("doesn't take the commit subject in a git conflict marker for another language", () => {
+  const at = { file: 'etcd/watch.ts', line: 1, column: 1 };
+  const record = createFakeRecord({ problem: { kind: 'syntax', message: '', at } });
+  expect(addTraps(record, '>>>>>>> 1a2b3c4 (Sort and filter)', '')).toEqual(record);
+});

@@ -1,4 +1,5 @@
 import { escapeControlChars } from '../../text/index.ts';
+import { findConflictMarker } from '../solution/find-conflict.ts';
 import type { ResultRecord, TestResult, Trap } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/test-state.ts';
 import { callRules } from './call-rules.ts';
@@ -51,7 +52,8 @@ export function addTraps(record: ResultRecord, source: string, stub: string): Re
 
 function findSyntaxTrap(source: string, line: number): Trap | undefined {
   const code = source.split('\n')[line - 1]?.slice(0, maxLineLength) ?? '';
-  const fix = findSyntaxFix(code);
+  // A conflict marker may quote a commit's subject, which isn't code in any language.
+  const fix = !findConflictMarker(code) && findSyntaxFix(code);
   return fix
     ? { line, code: quote(code), message: foreignSyntaxMessage, values: { fix } }
     : undefined;

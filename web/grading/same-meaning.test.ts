@@ -10,7 +10,12 @@ import {
 } from '../../grader/browser.ts';
 import { stripTypes } from '../../grader/engine/submission/type-stripper.ts';
 import { loopGuard } from '../worker/protocol.ts';
-import { programs, syntaxErrors, unsupportedOnSite } from './testing/language-cases.ts';
+import {
+  gitConflicts,
+  programs,
+  syntaxErrors,
+  unsupportedOnSite,
+} from './testing/language-cases.ts';
 import { stripTypes as stripTypesOnSite } from './type-stripper.ts';
 
 vi.mock('../../grader/engine/submission/type-stripper.ts', { spy: true });
@@ -62,6 +67,23 @@ describe.each([
 
   it.each(syntaxErrors)('rejects `%s` with its line', async (code) => {
     await expect(transform('main.ts', `export {};\n${code}`)).rejects.toMatchObject({ line: 2 });
+  });
+
+  it.each(Object.entries(gitConflicts))('reports a git conflict %s', async (_, code) => {
+    await expect(transform('main.ts', code)).rejects.toMatchObject({
+      line: 2,
+      message: expect.stringContaining('unresolved git conflict'),
+    });
+  });
+
+  it("doesn't mistake a comment or a template string for a git conflict", async () => {
+    const markers = '\n<<<<<<< HEAD\n=======\n>>>>>>> main\n';
+    const code = `/*${markers}*/ export const result = \`${markers}\`;`;
+    expect((await load([code], transform)).result).toBe(markers);
+    await expect(transform('main.ts', `${code}\nconst a;`)).rejects.toMatchObject({
+      line: 10,
+      message: expect.not.stringContaining('git'),
+    });
   });
 });
 

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { Location, TransformFailure, TransformOptions } from 'esbuild';
 import { moduleWrapperPrefix } from '../../boundary/debug/module-wrapper.ts';
+import { findConflictMarker } from '../../solution/find-conflict.ts';
 import { alignToSourceLines, type MappedCode } from './align-to-source-lines.ts';
 import { stripTypes } from './type-stripper.ts';
 
@@ -106,6 +107,8 @@ async function transform(
   } catch (error) {
     const [first] = (error as TransformFailure).errors ?? [];
     if (!first) throw error;
+    const marker = findConflictMarker(text);
+    if (marker) throw new LearnerSyntaxError(conflictMessage, marker.line, marker.column);
     const message = /^Top-level await/.test(first.text) ? topLevelAwaitMessage : first.text;
     throw new LearnerSyntaxError(message, first.location?.line ?? 1, getColumn(first.location));
   }
@@ -120,6 +123,9 @@ function createImportMeta(file: string): object {
   const url = `file://${encodeURI(filename)}`;
   return { url, filename, dirname: posix.dirname(filename), main: false, env: {} };
 }
+
+const conflictMessage =
+  'unresolved git conflict: keep the version that you want, and delete the other one and the marker lines (<<<<<<<, =======, >>>>>>>)';
 
 const topLevelAwaitMessage =
   '`await` only works inside an async function, and everything here is synchronous';

@@ -114,6 +114,16 @@ describe('the graded file', () => {
     });
   });
 
+  it('has a git conflict in an imported file reported there, even if it starts in a comment', async () => {
+    write('etcd/store.ts', "import './keys.ts';");
+    write('etcd/keys.ts', '/**\n<<<<<<< HEAD\n */\n=======\n */\n>>>>>>> main\n');
+    const submission = new Submission(root, 'etcd/store.ts');
+    await submission.readEntry();
+    expect(await submission.importModule('etcd/store.ts', './keys.ts')).toEqual({
+      rejected: expect.stringMatching(/^etcd\/keys.ts:4:1: unresolved git conflict: .* delete/),
+    });
+  });
+
   it('has its columns counted in characters, not bytes', async () => {
     write('etcd/store.ts', "const a = 'é集'; function (");
     expect(await getReadError('etcd/store.ts')).toMatchObject({ at: { column: 26 } });

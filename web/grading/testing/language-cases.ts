@@ -141,3 +141,15 @@ export const unsupportedOnSite: readonly string[] = [
   'class A { @((f) => f) f() {} }',
   'class A { accessor n = 1; }',
 ];
+
+/** Files whose first conflict marker is on line 2. */
+export const gitConflicts: Readonly<Record<string, string>> = {
+  'from a pull': 'let a;\n<<<<<<< HEAD\na = 1;\n=======\na = 2;\n>>>>>>> 1a2b3c4\n',
+  'with CRLF': 'let a;\r\n<<<<<<< Updated upstream\r\n=======\r\n>>>>>>> Stashed changes\r\n',
+  'in diff3 style': 'let a;\n<<<<<<< ours\n||||||| base\na;\n=======\n>>>>>>> theirs\n',
+  'in a parameter list': 'const f = <T>(\n<<<<<<< HEAD\na: T\n=======\n>>>>>>> main\n) => 1;',
+  'with only the base marker left': 'let a = 1\n||||||| base\n',
+  'with only the separator left': 'let a = 1\r\n=======\r\n',
+  'with only the last marker left': "let a = 1\n>>>>>>> 1a2b3c4 (Don't retry)",
+  'that an editor has indented': 'function f() {\n  <<<<<<< HEAD\n}',
+};
