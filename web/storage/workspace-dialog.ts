@@ -85,7 +85,7 @@ function confirmLoad(name: string, { files, progress, skipped }: LoadedWorkspace
   const warnings = [
     progress === 'missing' &&
       t(
-        "Only your code will be loaded, because no progress was found. It's kept in the hidden .course folder, which some browsers skip. If you chose a folder, zip it and load the zip file instead.",
+        "Only your code will be loaded, because no progress was found. It's kept in the hidden .course and .course-progress folders, which some browsers skip. If you chose a folder, zip it and load the zip file instead.",
       ),
     progress === 'as-downloaded' &&
       t(

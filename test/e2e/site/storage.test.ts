@@ -125,6 +125,24 @@ describeInBrowsers((context) => {
     await visitor.expectText('#headline').toContain('Passed');
   });
 
+  it('loads the progress that came with git, without a warning', async () => {
+    const visitor = await openWarmUp('from-git');
+    const lessons = { 'scheduler/resources': { readAt: 1 } };
+    const zip = writeZip({
+      [`${warmUp}.ts`]: secondRelease.files[`${warmUp}.ts`],
+      '.course-progress/a.json': JSON.stringify({ format: 'course/progress/v1', lessons }),
+    });
+    await choose(visitor, zip);
+    await visitor.waitFor('Replace the work in this browser');
+    const question = await visitor.tab.evaluate(
+      "document.getElementById('load-question').innerHTML",
+    );
+    await clickAndReload(visitor, '#confirm-load');
+    await visitor.expectText('#headline').toContain('Passed');
+    await expect.poll(() => readProgress(visitor)).toMatchObject({ lessons });
+    expect(question).not.toContain('workspace-warning');
+  });
+
   it('asks for persistent storage on the first edit, and still warns in Safari', async () => {
     const visitor = await openWarmUp('persistent');
     await visitor.tab.evaluate(`void Object.defineProperty(navigator, 'storage', { value: {

@@ -19,8 +19,11 @@ import {
   findWorkspace,
   markLessonRead,
   openProgress,
+  type Workspace,
 } from '../../../learner/index.ts';
 import { zipWorkspace } from '../download.ts';
+import { serializeHiddenFiles } from '../hidden-files.ts';
+import { readWorkspace, writeWorkspace } from '../workspace-files.ts';
 import { type LoadedWorkspace, loadWorkspace } from './load-workspace.ts';
 import { listFolder, listZip } from './sources.ts';
 
@@ -50,8 +53,8 @@ function createSavedWorkspace(): Record<string, string> {
   );
 }
 
-function rename(toName: (path: string) => string): Entries {
-  return Object.fromEntries(Object.entries(saved).map(([path, text]) => [toName(path), text]));
+function rename(toName: (path: string) => string, files = saved): Entries {
+  return Object.fromEntries(Object.entries(files).map(([path, text]) => [toName(path), text]));
 }
 
 const inside = (dir: string): Entries => rename((path) => `${dir}/${path}`);
@@ -65,14 +68,27 @@ async function loadZip(bytes: Uint8Array): Promise<LoadedWorkspace> {
   return loadWorkspace(await listZip(new Blob([Buffer.from(bytes)])));
 }
 
+function unpack(files: LoadedWorkspace['files']): Workspace {
+  const from = mkdtempSync(join(scratch, 'loaded-'));
+  for (const [path, text] of files) {
+    mkdirSync(dirname(join(from, path)), { recursive: true });
+    writeFileSync(join(from, path), text);
+  }
+  return findWorkspace({ from, courseVersion });
+}
+
+function loadFolder(entries: Entries): Promise<LoadedWorkspace> {
+  const files = Object.entries(entries).map(([path, data]) =>
+    Object.assign(new File([Buffer.from(data)], path), { webkitRelativePath: path }),
+  );
+  return loadWorkspace(listFolder(files));
+}
+
 /** Safari's folder picker skips hidden files. */
 function loadFolderInSafari(entries: Entries): Promise<LoadedWorkspace> {
-  const files = Object.entries(entries)
-    .filter(([path]) => !path.includes('/.'))
-    .map(([path, data]) =>
-      Object.assign(new File([Buffer.from(data)], path), { webkitRelativePath: path }),
-    );
-  return loadWorkspace(listFolder(files));
+  return loadFolder(
+    Object.fromEntries(Object.entries(entries).filter(([path]) => !path.includes('/.'))),
+  );
 }
 
 describe('a download', () => {
@@ -95,6 +111,68 @@ describe('a download', () => {
       zip({ ...unzipSync(download), 'my-cluster/.course/progress.json': later }),
     );
     expect(files.get('.course/progress.json')).toBe(later);
+  });
+});
+
+describe('a zip from GitHub, which has no .course/', () => {
+  const tracked = Object.fromEntries(
+    Object.entries(saved).filter(([path]) => !path.startsWith('.course/')),
+  );
+  const shared = '.course-progress/later.json';
+  const later = '{ "format": "course/progress/v1", "lessons": { "a/c": { "readAt": 2 } } }';
+
+  it.each<[string, Entries]>([
+    ['on its own', {}],
+    ['with an older backup', { 'browser-backup.json': serializeHiddenFiles(intact.files) }],
+  ])('has current progress %s', async (_, backup) => {
+    const { files, progress } = await loadZip(zip({ ...tracked, ...backup, [shared]: later }));
+    expect(progress).toBe('current');
+    const { lessons } = openProgress(unpack(files)).read();
+    expect(lessons).toMatchObject({ 'a/b': { readAt: 1 }, 'a/c': { readAt: 2 } });
+  });
+
+  it('has no progress if its only progress file is damaged', async () => {
+    expect((await loadZip(zip({ [warmUp]: code, [shared]: '{' }))).progress).toBe('missing');
+  });
+
+  it('is rejected if its progress has a newer format', async () => {
+    const entries = { ...tracked, [shared]: later.replace('/v1', '/v2') };
+    await expect(loadZip(zip(entries))).rejects.toMatchObject({ code: 'newerVersion' });
+  });
+});
+
+describe('saved versions', () => {
+  const toVersions = (texts: readonly string[]): Record<string, string> =>
+    Object.fromEntries(texts.map((text, i) => [`.course/versions/files/${i}`, text]));
+  const listVersions = ({ files }: LoadedWorkspace): string[] =>
+    [...files.keys()].filter((path) => path.startsWith('.course/versions/'));
+
+  it("keep their bytes in the browser's file system, a download and its backup", async () => {
+    const versions = toVersions(['\uFEFF我\r\nb\r', 'a\0', '']);
+    const download = zipWorkspace(new Map(Object.entries({ ...saved, ...versions })));
+    for (const loading of [loadZip(download), loadFolderInSafari(unzipSync(download))]) {
+      writeWorkspace((await loading).files);
+      expect(Object.fromEntries(readWorkspace())).toEqual({ ...saved, ...versions });
+    }
+  });
+
+  it("are silently left out if they aren't UTF-8", async () => {
+    const invalid = { '.course/versions/a': Buffer.from('\uFEFFa', 'utf16le') };
+    expect(await loadZip(zip({ ...saved, ...invalid }))).toEqual(intact);
+  });
+
+  it.each([
+    ['too many', 5000, 1, 0],
+    ['too large', 5, 7e6, 0],
+    ['within the limit, not counting the backup', 3, 6e6, 3],
+  ])('never cost the progress if they are %s', async (_, count, bytes, kept) => {
+    const files = { ...saved, ...toVersions(Array(count).fill('x'.repeat(bytes))) };
+    const backup = serializeHiddenFiles(new Map(Object.entries(files)));
+    const folder = rename((path) => `a/${path}`, { ...files, 'browser-backup.json': backup });
+    for (const loaded of [await loadFolder(folder), await loadFolderInSafari(folder)]) {
+      expect(loaded.files.get('.course/progress.json')).toBe(saved['.course/progress.json']);
+      expect([listVersions(loaded).length, loaded.skipped]).toEqual([kept, []]);
+    }
   });
 });
 
@@ -136,12 +214,7 @@ it('lists the binary and oversized files that it leaves out', async () => {
 it('turns a folder without .course into a workspace that the course opens', async () => {
   const { files, progress } = await loadFolderInSafari(inside('my-cluster'));
   expect([progress, files.get(warmUp)]).toEqual(['missing', code]);
-  const from = join(scratch, 'loaded');
-  for (const [path, text] of files) {
-    mkdirSync(dirname(join(from, path)), { recursive: true });
-    writeFileSync(join(from, path), text);
-  }
-  expect(findWorkspace({ from, courseVersion }).dir).toBe(from);
+  expect(unpack(files).courseVersion).toBe(courseVersion);
 });
 
 it('restores a deleted exercise from its stub', async () => {
