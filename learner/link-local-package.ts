@@ -2,6 +2,7 @@ import { existsSync, lstatSync, realpathSync, symlinkSync, unlinkSync } from 'no
 import { dirname, join, relative } from 'node:path';
 import { isWindows } from '../platform/index.ts';
 import { chownRecursive, ensureOwnedDir, getOwnerForNewFile } from './disk/owner.ts';
+import { isExecutable, replaceLinkWithScript, restoreLauncherMode } from './launcher-mode.ts';
 import { kitFile, launcherFile, localPackageDir } from './launcher-script.ts';
 import { dependsOnLocalPackage, readManifest } from './package-json.ts';
 
@@ -15,7 +16,12 @@ export function linkLocalPackage(dir: string): void {
     if (lstatSync(modules, { throwIfNoEntry: false })?.isSymbolicLink()) return;
     link(join(dir, localPackageDir), join(modules, 'course'));
     const command = join(modules, '.bin', 'course');
-    if (!isWindows && !existsSync(command)) link(join(dir, launcherFile), command);
+    if (isWindows) return;
+    if (!existsSync(command)) link(join(dir, launcherFile), command);
+    if (!isExecutable(command)) replaceLinkWithScript(command);
+    // `npm install` changes the mode too, and some versions of npx use this command, not their cache.
+    const { npm_command, PATH = '' } = process.env;
+    if (npm_command === 'exec' && !PATH.includes('_npx')) restoreLauncherMode(dir, command);
   } catch {
     // For example, the file system has no links. `course doctor` says what to do.
   }

@@ -3,6 +3,7 @@ import { chmodSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isNewerVersion } from '../platform/index.ts';
 import { replaceFile, replaceManagedFile } from './disk/replace-file.ts';
+import { isTrackedAsNonExecutable } from './launcher-mode.ts';
 import { kitFile, launcherFile, launcherFiles } from './launcher-script.ts';
 import { findNewFiles, installFile } from './new-files.ts';
 import { upgradePackageJson, upgradePackageLock } from './package-json.ts';
@@ -60,7 +61,7 @@ export function listOutdatedScaffoldFiles({ dir }: Workspace, source: KitSource)
 export function upgradeScaffoldFiles(workspace: Workspace, source: KitSource): string[] {
   for (const file of Object.keys(launcherFiles)) installFile(workspace, { file });
   // Otherwise npm would set this mode after the file is committed, which git sees as a change.
-  chmodSync(join(workspace.dir, launcherFile), 0o755);
+  if (!isTrackedAsNonExecutable(workspace.dir)) chmodSync(join(workspace.dir, launcherFile), 0o755);
   const texts = planUpgrades(workspace.dir, source);
   for (const [file, text] of texts)
     (file === kitFile ? replaceManagedFile : replaceFile)(join(workspace.dir, file), text);

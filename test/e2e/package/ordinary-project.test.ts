@@ -73,3 +73,20 @@ it.each(['my-cluster', 'mine'])('an older project named %s gets the kit, and kee
   expect(run('git status --short', moved)).toBe('');
   run(`npm prune --omit=dev && ${importKit}`, moved);
 });
+
+it('a workspace committed without file modes stays clean, and `npx course` keeps working', () => {
+  run(`git init -q && git config core.fileMode false && ${commit} && git clone -q . ../clone`);
+  const clone = join(home, 'clone');
+  // With a node_modules of its own, a directory makes npx look in the workspace's.
+  write(join(clone, 'start/node_modules/.vite/results.json'), '{}');
+  for (const command of [
+    `${course} list && cd start && npx course list`,
+    'npm install --no-package-lock && cd start && npx course list',
+    'npx course list',
+    `${course} update`,
+    'rm .course-bin/course.mjs && git checkout -q . && git clean -xdfq && npx course list',
+  ]) {
+    run(command, clone);
+    expect(run('git status --short', clone), command).toBe('');
+  }
+});
