@@ -16,8 +16,9 @@ export { graderVersion } from './grading/grader-version.ts';
 export { formatGoalReport, type GoalReport } from './intake/goal-report.ts';
 export {
   formatGradingInputs,
+  formatScores,
+  type HandInScore,
   parseRecordedScores,
-  type RecordedScore,
 } from './intake/recorded-scores.ts';
 export { formatSignature, handInFileName, maxSignatureLength } from './intake/signature.ts';
 export * from './lazy.ts';

@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import {
   type Assignment,
   formatGradingInputs,
+  formatScores,
   type GoalReport,
   graderVersion,
   handInFileName,
@@ -76,12 +77,14 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   const files = started.flatMap(({ file }) => [file, ...readSources(workspace.dir, file).keys()]);
   const now = new Date();
   const goals = reportGoals(session, assignment?.goals ?? []);
-  const text = describeHandIn({ assignment, from, parts, goals, now, courseVersion });
-  const warning = await keepBetterArchive(path, text);
+  const { text, scores } = describeHandIn({ assignment, from, parts, goals, now, courseVersion });
+  const warning = await keepBetterArchive(path, scores);
   await writeZip(path, {
     root: workspace.dir,
     files: [...new Set(files)],
-    notes: { [handInFileName]: `${text}\n${describeInputs(records, hashes)}\n` },
+    notes: {
+      [handInFileName]: `${text}\n${describeInputs(records, hashes)}\n${formatScores(scores)}\n`,
+    },
     now,
   });
   printText(`${text}\n`);

@@ -12,5 +12,7 @@ it("stays English whatever the learner's language is", () => {
     courseVersion: '1.0.0',
   };
   const german = { language: 'de', messages: { '{earned} of {worth} points': '{earned} Punkte' } };
-  expect(withMessages(german, () => describeHandIn(details))).toContain('You have 0 of 0 points.');
+  expect(withMessages(german, () => describeHandIn(details).text)).toContain(
+    'You have 0 of 0 points.',
+  );
 });

@@ -3,11 +3,17 @@ import {
   formatGoalReport,
   formatSignature,
   type GoalReport,
+  type HandInScore,
 } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
 import { withMessages } from '../../text/messages.ts';
-import { formatEarnedPoints, type Score, scoreAssignment } from '../plan/assignment-status.ts';
+import {
+  formatEarnedPoints,
+  type Score,
+  type Scores,
+  scoreAssignment,
+} from '../plan/assignment-status.ts';
 import { assignmentMessages } from '../plan/wording.ts';
 
 /** An exercise to submit. `record` is null if the learner hasn't started it. */
@@ -27,25 +33,42 @@ export interface HandInDetails {
   readonly courseVersion: string;
 }
 
-/** Summarizes what a submission contains and lacks, for both the learner and whoever opens it. */
-export function describeHandIn(details: HandInDetails): string {
-  // The text goes into the archive, which must not depend on the learner's language.
-  return withMessages(undefined, () => formatHandIn(details));
-}
-
-function formatHandIn({
-  assignment,
-  from,
-  parts,
-  goals,
-  now,
-  courseVersion,
-}: HandInDetails): string {
-  const width = Math.max(...parts.map(({ exercise }) => exercise.file.length));
-  const due = assignment?.dueMs ?? null;
+/**
+ * Describes what a submission contains and lacks. `text` is for the learner and whoever opens the
+ * archive, and `scores` is for the course.
+ */
+export function describeHandIn(details: HandInDetails): { text: string; scores: HandInScore[] } {
+  const { assignment, parts } = details;
   const verdictOf = ({ id }: Exercise) =>
     parts.find(({ exercise }) => exercise.id === id)?.record ?? null;
   const scores = assignment && scoreAssignment(assignment, verdictOf);
+  return {
+    // The text goes into the archive, which must not depend on the learner's language.
+    text: withMessages(undefined, () => formatHandIn(details, scores)),
+    scores: parts.map((part) => scorePart(part, scores)),
+  };
+}
+
+function scorePart(
+  { exercise: { id, file }, record }: HandInPart,
+  scores: Scores | null,
+): HandInScore {
+  if (!record) return { file, outcome: 'missing', points: null };
+  if (record.problem) return { file, outcome: 'error', points: null };
+  const points = getPoints(record, scores?.exercises.get(id));
+  return { file, outcome: 'graded', points: points.worth > 0 ? points : null };
+}
+
+function getPoints(record: ResultRecord, assigned: Score | undefined): Score {
+  return assigned ?? { earned: record.points, worth: record.maxPoints };
+}
+
+function formatHandIn(
+  { assignment, from, parts, goals, now, courseVersion }: HandInDetails,
+  scores: Scores | null,
+): string {
+  const width = Math.max(...parts.map(({ exercise }) => exercise.file.length));
+  const due = assignment?.dueMs ?? null;
   return [
     assignment ? `${assignment.title}: your submission` : 'Your submission',
     ...(from ? [formatSignature(from)] : []),
@@ -55,7 +78,7 @@ function formatHandIn({
         `  ${exercise.file.padEnd(width)}  ${formatPartStatus(record, scores?.exercises.get(exercise.id))}`,
     ),
     '',
-    ...(scores
+    ...(assignment && scores
       ? [`You have ${formatEarnedPoints(scores)}. ${assignmentMessages.counts[assignment.count]}`]
       : []),
     ...formatGoalReport(goals),
@@ -70,7 +93,7 @@ function formatHandIn({
 function formatPartStatus(record: ResultRecord | null, score: Score | undefined): string {
   if (!record) return 'missing: not started';
   if (record.problem) return `included, but doesn't run: ${record.problem.message.split('\n')[0]}`;
-  return formatEarnedPoints(score ?? { earned: record.points, worth: record.maxPoints });
+  return formatEarnedPoints(getPoints(record, score));
 }
 
 function formatLateWarning(dueMs: number, now: Date): string {

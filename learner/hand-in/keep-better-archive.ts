@@ -1,27 +1,33 @@
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fromBufferPromise } from 'yauzl';
-import { handInFileName, parseRecordedScores, type RecordedScore } from '../../classroom/index.ts';
+import { type HandInScore, handInFileName, parseRecordedScores } from '../../classroom/index.ts';
 import { t } from '../../text/messages.ts';
 import { withDiskErrors } from '../disk/disk-errors.ts';
+import { formatEarnedPoints } from '../plan/assignment-status.ts';
 
 /**
- * Copies the archive at `path` to a new name, unless one with this summary is at least as good in
+ * Copies the archive at `path` to a new name, unless one with these scores is at least as good in
  * every exercise. Returns a warning if it did. Refusing to continue would break scripts, and could
  * leave a student without an archive at the deadline.
  */
-export async function keepBetterArchive(path: string, summary: string): Promise<string | null> {
+export async function keepBetterArchive(
+  path: string,
+  scores: readonly HandInScore[],
+): Promise<string | null> {
   if (!existsSync(path)) return null;
-  const before = parseRecordedScores(await readSummary(path).catch(() => ''));
+  const before = parseRecordedScores(await readNote(path).catch(() => ''));
   if (before.size === 0)
     return t(
       "Couldn't compare the new archive with the file that it replaced, which is now {path}",
       { path: keepCopy(path) },
     );
-  const after = parseRecordedScores(summary);
+  const after = new Map(scores.map((score) => [score.file, score]));
   const losses = [...before].flatMap(([file, old]) => {
-    const score = after.get(file) ?? { file, status: 'missing', points: null };
-    return getRank(score) < getRank(old) ? `  ${file}  ${old.status} -> ${score.status}` : [];
+    const score = after.get(file) ?? { file, outcome: 'missing', points: null };
+    return getRank(score) < getRank(old)
+      ? `  ${file}  ${formatScore(old)} -> ${formatScore(score)}`
+      : [];
   });
   if (losses.length === 0) return null;
   return [
@@ -32,12 +38,17 @@ export async function keepBetterArchive(path: string, summary: string): Promise<
 }
 
 /** Returns a file's share of the points, or -1 if it's missing. */
-function getRank({ status, points }: RecordedScore): number {
+function getRank({ outcome, points }: HandInScore): number {
   if (points) return points.earned / points.worth;
-  return status.startsWith('missing') ? -1 : 0;
+  return outcome === 'missing' ? -1 : 0;
 }
 
-async function readSummary(path: string): Promise<string> {
+function formatScore({ outcome, points }: HandInScore): string {
+  if (outcome === 'graded') return formatEarnedPoints(points ?? { earned: 0, worth: 0 });
+  return outcome === 'missing' ? t('archive::missing') : t("archive::doesn't run");
+}
+
+async function readNote(path: string): Promise<string> {
   const zip = await fromBufferPromise(readFileSync(path), { lazyEntries: true });
   const chunks: Buffer[] = [];
   for await (const entry of zip.eachEntry())

@@ -103,11 +103,9 @@ beforeAll(async () => {
   upload('earlier', { [entry]: sloppy, [note]: olderNote });
   const miscased = await handIn({ [entry]: forward('./pick'), 'start/Pick.ts': solution });
   upload('miscased', miscased);
-  upload('forged', { ...miscased, [note]: miscased[note] + olderNote });
-  upload('reseeded', {
-    ...miscased,
-    [note]: miscased[note]!.replace(/seed \d+/, 'seed 1') + olderNote,
-  });
+  const forged = miscased[note]!.replace(/^Scores: .*/m, /^Scores: .*/m.exec(packed[note]!)![0]);
+  upload('forged', { ...miscased, [note]: forged });
+  upload('reseeded', { ...miscased, [note]: forged.replace(/seed \d+/, 'seed 1') });
   const { out, err } = await grade();
   output = out + err;
   exported = await runClass('export', '--format', 'json');
