@@ -17,6 +17,12 @@ export function listDeletedFiles(dir: string): string[] {
   return listFiles(dir, ['log', '--diff-filter=D', '--no-renames', ...format, '--', '.']) ?? [];
 }
 
+/** Returns the mode that git has for a file, such as `100644`, or null if it doesn't track it. */
+export function readTrackedMode(dir: string, file: string): string | null {
+  if (!isInRepository(dir)) return null;
+  return runGit(dir, ['ls-files', '--stage', file])?.split(' ')[0] || null;
+}
+
 /** What all clones of a repository have in common. */
 export interface RepositoryId {
   /** The first commit. */

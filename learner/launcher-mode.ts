@@ -1,20 +1,16 @@
 // Where git ignores file modes, as on Windows, it commits the launcher as not executable. npm makes
 // a bin executable when it links it, which git on Linux and macOS then reports as a change. So the
 // course undoes that, after replacing the link with a script that doesn't need the mode.
-import { spawnSync } from 'node:child_process';
 import { chmodSync, lstatSync, readlinkSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isWindows, quoteShellArg } from '../platform/index.ts';
 import { chownRecursive, getOwnerForNewFile } from './disk/owner.ts';
-import { listTrackedFiles } from './git.ts';
+import { readTrackedMode } from './git.ts';
 import { launcherFile } from './launcher-script.ts';
 
 /** Returns whether git tracks the workspace's launcher as a file that isn't executable. */
 export function isTrackedAsNonExecutable(dir: string): boolean {
-  if (isWindows || !listTrackedFiles(dir)?.includes(launcherFile)) return false;
-  // The workspace may be someone else's, and `core.fsmonitor` names a program for git to run.
-  const args = ['-c', 'core.fsmonitor=', '-C', dir, 'ls-files', '--stage', launcherFile];
-  return spawnSync('git', args, { encoding: 'utf8' }).stdout?.startsWith('100644') ?? false;
+  return !isWindows && readTrackedMode(dir, launcherFile) === '100644';
 }
 
 /** Gives the launcher the mode that git has for it, and keeps npx's `command` for it working. */
