@@ -1,7 +1,7 @@
 // Follows a learner through the site by keyboard, from an empty browser profile to the installed
 // course.
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -55,6 +55,8 @@ describeInBrowsers((context) => {
     const workspace = await download(second);
     const useKit = "import { hex } from 'course/kit'; console.log(hex(Buffer.from('k8s')));";
     expect(runNode(workspace, '--input-type=module', '-e', useKit)).toContain('6b3873');
+    writeFileSync(join(workspace, 'start/warm-up.ts'), '// An accident');
+    runNode(workspace, join(root, 'dist/course.js'), 'reset', 'start/warm-up', '--to', 'passing');
     const steps = runNode(join(workspace, '..'), join(root, 'dist/course.js'), 'launch');
     expect(steps).toContain('✓ Schedule your first Pod');
     const grading = runNode(workspace, join(root, 'dist/course.js'), 'grade', 'start/warm-up');
