@@ -19,3 +19,8 @@ it('returns undefined for other errors, which may be our own bugs', () => {
   expect(describeSystemError(createSystemError('ENOENT'))).toBeUndefined();
   expect(describeSystemError('text')).toBeUndefined();
 });
+
+it('explains that the current directory was deleted', () => {
+  const error = Object.assign(createSystemError('ENOENT'), { syscall: 'uv_cwd' });
+  expect(describeSystemError(error)).toContain('Run `cd ..`');
+});

@@ -37,7 +37,9 @@ export function describeSystemError(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const machineError = error instanceof MachineFault ? error : toMissingPackageFault(error);
   if (machineError) return machineError.message;
-  const { code = '', path } = error as NodeJS.ErrnoException;
+  const { code = '', path, syscall } = error as NodeJS.ErrnoException;
+  if (code === 'ENOENT' && syscall === 'uv_cwd')
+    return 'The current directory has been deleted.\nRun `cd ..`, then run the same command again.';
   // SQLite's extended codes add a suffix to the primary code, as in SQLITE_IOERR_WRITE.
   const [primaryCode] = /^SQLITE_[A-Z]+/.exec(code) ?? [code];
   const explanation = systemErrors[primaryCode];

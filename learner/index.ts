@@ -12,6 +12,7 @@ export {
 export { createFile } from './disk/create-file.ts';
 export { unlessMissing, withDiskErrors } from './disk/disk-errors.ts';
 export { findUnwritable, getPermissionFixCommand, isInUserOwnedDir } from './disk/permissions.ts';
+export { checkWorkspaceExists } from './disk/state-lock.ts';
 export { chooseEditor, type Editor, getEditorCommand, openInEditor } from './editor.ts';
 export { findLineToEdit, hasStepTodo } from './find-line-to-edit.ts';
 export { chooseFailingTest, chooseTest } from './grading/choose-test.ts';
@@ -40,7 +41,7 @@ export {
   type LostWorkspace,
   listLostWorkspaces,
 } from './mirror/lost-workspaces.ts';
-export { countGradedExercises } from './mirror/mirror-store.ts';
+export { countExercises } from './mirror/mirror-store.ts';
 export { restoreWorkspace } from './mirror/restore-workspace.ts';
 export { startFresh } from './mirror/start-fresh.ts';
 export { syncMirror } from './mirror/sync-mirror.ts';
@@ -159,8 +160,8 @@ export type { UpdateStep } from './update/update-plan.ts';
 export { type ExerciseUpdate, planUpdate, updateWorkspace } from './update/update-workspace.ts';
 export { planScaffoldUpdate } from './upgrade-scaffold-files.ts';
 export { findRisks, type Risk } from './versions/find-risks.ts';
-export { formatVersions, shortenId } from './versions/format-version.ts';
-export { planRestore } from './versions/lost-files.ts';
+export { formatScore, formatVersions, shortenId } from './versions/format-version.ts';
+export { findBetterVersion, planRestore } from './versions/lost-files.ts';
 export {
   planReset,
   type ReplacedFile,
@@ -174,6 +175,7 @@ export {
   checkLearnerFile,
   defaultWorkspace,
   describeEarlierWork,
+  describeEarlierWorkspace,
   describeMissingWorkspace,
   type EarlierWork,
   enclosingWorkspace,

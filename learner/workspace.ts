@@ -119,6 +119,17 @@ export function describeEarlierWork({ lost, nearby }: EarlierWork, from: string)
   ];
 }
 
+/** Returns a line that says how to add the work of an earlier workspace at the same path, if any. */
+export function describeEarlierWorkspace({ dir }: Workspace, from: string): string[] {
+  if (!findLostWorkspace(dir)) return [];
+  return [
+    t(
+      'Run `npx course init {dir} --restore` if you want the work from your earlier workspace here.',
+      { dir: quotePath(dir, from) },
+    ),
+  ];
+}
+
 function withEarlierWork(fix: string, from: string, dir?: string): string {
   return [...describeEarlierWork(findEarlierWork(from, dir), from), fix].join('\n');
 }

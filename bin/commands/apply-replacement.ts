@@ -75,13 +75,11 @@ export function describeApplied(
   { replaced, skipped, warnings }: AppliedReplacement,
   retry: string,
 ): string[] {
-  const values = { files: joinItems(skipped), command: retry };
+  const skip = t('Skipped {files}. To go ahead anyway, run:', { files: joinItems(skipped) });
   return [
-    ...replaced.map(({ file }) => t('Restored {file}.', { file })),
     ...warnings,
-    ...(skipped.length > 0
-      ? [t('Skipped {files}. To go ahead anyway, run: {command}', values)]
-      : []),
+    ...replaced.map(({ file }) => t('Restored {file}.', { file })),
+    ...(skipped.length > 0 ? [skip, `  ${retry}`] : []),
   ];
 }
 

@@ -25,6 +25,7 @@ async function ask(question: string, signal?: AbortSignal): Promise<Answer> {
   const asked = readline.question(`${question} (y/N) `, { signal }).catch(() => null);
   const text = await Promise.race([asked, closed]);
   readline.close();
-  if (text === null) return signal?.aborted ? 'unanswered' : 'cancelled';
-  return /^y(es)?$/i.test(text.trim()) ? 'yes' : 'no';
+  if (text !== null) return /^y(es)?$/i.test(text.trim()) ? 'yes' : 'no';
+  process.stdout.write('\n');
+  return signal?.aborted ? 'unanswered' : 'cancelled';
 }

@@ -36,6 +36,9 @@ export async function initFresh(
   printWithNextStep(dir, [
     ...files.map((file) => t('Reset {file} to the stub.', { file })),
     t('Cleared the progress. If you use git, commit these changes with `git add -A`.'),
+    t(
+      'If another computer has opened this workspace, run the same command there before you start.',
+    ),
     t('To get the earlier work back, run `npx course init {dir} --restore`.', {
       dir: quotePath(dir, from),
     }),

@@ -3,31 +3,38 @@ import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot, courseVersion } from '../../grader/index.ts';
 import {
   completeClone,
-  countGradedExercises,
+  countExercises,
   courseContents,
   createWorkspace,
   defaultWorkspace,
   describeEarlierWork,
+  describeEarlierWorkspace,
   describeLostWorkspace,
+  findBetterVersion,
   findEarlierWork,
   findLostWorkspace,
   findWorkspace,
   findWorkspaceDir,
+  formatScore,
   isWorkspace,
   type LostWorkspace,
   listLostWorkspaces,
+  openProgress,
   planRestore,
   quotePath,
   restoreWorkspace,
+  shortenId,
   statePath,
   syncMirror,
   type Workspace,
 } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
-import { applyReplacement, describeApplied } from './apply-replacement.ts';
+import { readCurrentProgress } from '../status.ts';
+import { printText } from '../terminal.ts';
+import { type AppliedReplacement, applyReplacement, describeApplied } from './apply-replacement.ts';
 import { askIfAttended } from './confirm.ts';
-import { printWithNextStep } from './print-next-step.ts';
+import { formatWorkspaceFlag, printWithNextStep } from './print-next-step.ts';
 
 interface RestoreOptions {
   readonly yes?: boolean;
@@ -45,19 +52,28 @@ export async function initRestore(
       : resolve(name);
   const search = { from, flag: dir, courseVersion };
   const wasCloned = completeClone(search, () => readCatalog(courseRoot)) !== null;
-  const lines: string[] = [];
-  if (isWorkspace(dir)) {
-    const workspace = findWorkspace(search);
-    const { mirror = '', hasNews } = syncMirror(dir);
-    if (hasNews) lines.push(t('Restored your progress from the copy in {path}.', { path: mirror }));
-    lines.push(...(await restoreLostFiles(workspace, options)));
+  const existing = isWorkspace(dir) ? findWorkspace(search) : null;
+  const { mirror = '', hasNews } = existing ? syncMirror(dir) : { hasNews: false };
+  const files = existing ? await restoreLostFiles(existing, options) : null;
+  const lines = [
+    ...(hasNews ? [t('Restored your progress from the copy in {path}.', { path: mirror })] : []),
+    ...(files?.lines ?? []),
+  ];
+  const lost = hasNews || files?.hasRestored ? null : findLostWorkspace(dir);
+  if (lost) {
+    const needsAsking = !wasCloned && !options.yes && countExercises(statePath(dir)) > 0;
+    if (needsAsking && !(await confirmMerge(lost)))
+      return printText(`${t('Nothing was changed.')}\n`);
+    return restoreLostWorkspace(lost, options);
   }
-  if (lines.length > 0) return printWithNextStep(dir, lines);
-  const lost = findLostWorkspace(dir);
-  if (!lost) throw nothingToRestoreError(dir);
-  if (!wasCloned && !options.yes && countGradedExercises(statePath(dir)) > 0)
-    await confirmMerge(lost);
-  await restoreLostWorkspace(lost, options);
+  if (!existing) throw nothingToRestoreError(dir);
+  const advice = await describeOtherWork(existing);
+  if (lines.length > 0) return printWithNextStep(dir, [...lines, ...advice]);
+  throw new UsageError(
+    t('No files are missing from {dir}.', { dir }),
+    advice.join('\n') ||
+      t('To go back to an earlier version, run `npx course reset EXERCISE --list`.'),
+  );
 }
 
 /** Restores a deleted workspace, or adds its work to the one that has taken its place. */
@@ -70,37 +86,61 @@ export async function restoreLostWorkspace(
     describeLostWorkspace(lost),
     t('Restored it to {dir}.', { dir: lost.dir }),
     ...files.map((file) => `  ${file}`),
-    ...(await restoreLostFiles(workspace, options)),
+    ...(await restoreLostFiles(workspace, options)).lines,
+    ...(await describeOtherWork(workspace)),
   ]);
 }
 
 /** Returns lines that say what was restored or skipped, or none if nothing is lost. */
-async function restoreLostFiles(workspace: Workspace, options: RestoreOptions): Promise<string[]> {
+async function restoreLostFiles(
+  workspace: Workspace,
+  options: RestoreOptions,
+): Promise<{ lines: string[]; hasRestored: boolean }> {
   const catalog = readCatalog(courseRoot);
   const retry = `npx course init ${quotePath(workspace.dir, process.cwd())} --restore --yes`;
-  const lines: string[] = [];
-  let isReversible = false;
-  for (const replacement of planRestore(workspace, catalog)) {
-    const applied = await applyReplacement({ workspace, catalog }, replacement, options);
-    lines.push(...describeApplied(applied, retry));
-    isReversible ||= applied.replaced.some(({ backupPath }) => backupPath);
-  }
-  if (lines.length > 0) createWorkspace(workspace.dir, courseContents(catalog));
-  if (isReversible) lines.push(t('"npx course undo" reverses this, one exercise at a time.'));
-  return lines;
+  const results: AppliedReplacement[] = [];
+  for (const replacement of planRestore(workspace, catalog))
+    results.push(await applyReplacement({ workspace, catalog }, replacement, options));
+  const lines = results.flatMap((applied) => describeApplied(applied, retry));
+  const replaced = results.flatMap((applied) => applied.replaced);
+  // The stubs and other files that were deleted along with the work come back too.
+  if (replaced.some(({ backupPath }) => !backupPath))
+    createWorkspace(workspace.dir, courseContents(catalog));
+  if (replaced.some(({ backupPath }) => backupPath))
+    lines.push(t('"npx course undo" reverses this, one exercise at a time.'));
+  return { lines, hasRestored: replaced.length > 0 };
+}
+
+/** Points to what restoring leaves to the learner: better versions, and other earlier workspaces. */
+async function describeOtherWork(workspace: Workspace): Promise<string[]> {
+  const catalog = readCatalog(courseRoot).filter((each) => findBetterVersion(workspace, each));
+  // A file whose score isn't known yet may turn out to be just as good.
+  await readCurrentProgress({ workspace, catalog, progress: openProgress(workspace) });
+  const better = catalog.flatMap((exercise) => {
+    const version = findBetterVersion(workspace, exercise);
+    if (!version) return [];
+    const values = { file: exercise.file, score: formatScore(version.score) };
+    const command = `npx course reset ${exercise.id} --to ${shortenId(version.id)}`;
+    return [
+      t('Kept {file}. A saved version is better ({score}). To restore it:', values),
+      `  ${command}${formatWorkspaceFlag(workspace.dir)}`,
+    ];
+  });
+  return [...better, ...describeEarlierWorkspace(workspace, process.cwd())];
 }
 
 /** The earlier work may be what the learner left behind on purpose, and progress can't be unmerged. */
-async function confirmMerge(lost: LostWorkspace): Promise<void> {
-  const { dir } = lost;
+async function confirmMerge(lost: LostWorkspace): Promise<boolean> {
   const problem = [
-    t('Nothing is missing from {dir}, but there was an earlier workspace in its place.', { dir }),
+    t('{dir} has work of its own, but there was an earlier workspace in its place.', {
+      dir: lost.dir,
+    }),
     describeLostWorkspace(lost),
   ].join('\n');
   const answer = await askIfAttended(`${problem}\n${t('Add that work to this workspace?')}`);
-  if (answer === 'yes') return;
+  if (answer !== 'unanswered') return answer === 'yes';
   throw new UsageError(
-    answer === 'unanswered' ? problem : t('Nothing was changed.'),
+    problem,
     t('To add that work to this workspace, run this command again with --yes.'),
   );
 }
@@ -110,11 +150,6 @@ function nothingToRestoreError(dir: string): UsageError {
     ...findEarlierWork(process.cwd(), dir),
     lost: listLostWorkspaces()[0] ?? null,
   };
-  if (isWorkspace(dir))
-    return new UsageError(
-      t('Nothing is missing from {dir}, and no saved version is newer than your files.', { dir }),
-      t('To go back to an earlier version, run `npx course reset EXERCISE --list`.'),
-    );
   return new UsageError(
     t("There's no deleted workspace to restore in {dir}.", { dir }),
     describeEarlierWork(elsewhere, process.cwd()).join('\n') ||

@@ -5,9 +5,13 @@ import { printText } from '../terminal.ts';
 
 /** Prints what `init` did to the workspace in `dir`, followed by the command that opens it. */
 export function printWithNextStep(dir: string, lines: readonly string[]): void {
+  const next = t('Next: {command}', { command: `npx course launch${formatWorkspaceFlag(dir)}` });
+  printText(`${[...lines, '', next].join('\n')}\n`);
+}
+
+/** Returns the `--workspace` flag for `dir`, unless a command finds it by itself. */
+export function formatWorkspaceFlag(dir: string): string {
   const relativePath = relative(process.cwd(), dir);
   const isFound = relativePath === defaultWorkspace || relativePath === '';
-  const flag = isFound ? '' : ` --workspace ${JSON.stringify(relativePath)}`;
-  const next = t('Next: {command}', { command: `npx course launch${flag}` });
-  printText(`${[...lines, '', next].join('\n')}\n`);
+  return isFound ? '' : ` --workspace ${JSON.stringify(relativePath)}`;
 }

@@ -81,10 +81,42 @@ describe('init --restore', () => {
     const { out } = await pc.course('init', '--restore');
     expect([pc.read(warmUp.file), pc.read(taints.file)]).toEqual([warmUp.solution, '// draft']);
     expect(out).toContain(
-      `Skipped ${taints.file}. To go ahead anyway, run: npx course init my-cluster --restore --yes`,
+      `Skipped ${taints.file}. To go ahead anyway, run:\n  npx course init my-cluster --restore --yes`,
     );
     await pc.course('init', 'my-cluster', '--restore', '--yes');
     expect(pc.read(taints.file)).toBe('// later draft');
+  });
+
+  it("keeps code that it has never seen, and points to a saved version only if that's better", async () => {
+    await grade(warmUp);
+    await grade(taints);
+    pc.write(warmUp.file, '// a draft from an old backup');
+    pc.write(taints.file, `${taints.solution}// finished elsewhere`);
+    const { code, err } = await pc.course('init', '--restore', '--yes');
+    expect([code, pc.read(warmUp.file)]).toEqual([2, '// a draft from an old backup']);
+    expect(err).toContain(`Kept ${warmUp.file}. A saved version is better (100 of 100).`);
+    expect(err).not.toContain(taints.file);
+    await pc.course(.../npx course (.*)/.exec(err)![1]!.split(' '));
+    expect(pc.read(warmUp.file)).toBe(warmUp.solution);
+  });
+
+  it('says when there was yet another workspace at the same path', async () => {
+    await grade(warmUp);
+    pc.remove('.');
+    await pc.course('init');
+    await grade(taints, '// draft');
+    pc.remove('.');
+    expect((await pc.course('init', '--restore')).out).toContain(
+      'work from your earlier workspace',
+    );
+  });
+
+  it("doesn't upgrade the other files of a clone, which could block a pull", async () => {
+    await grade(warmUp);
+    pc.git('rm', 'README.md');
+    pc.write(warmUp.file, warmUp.stub);
+    await pc.course('init', '--restore');
+    expect([pc.read(warmUp.file), pc.read('README.md')]).toEqual([warmUp.solution, null]);
   });
 });
 
@@ -100,7 +132,8 @@ describe('undo', () => {
     expect([code, pc.read(warmUp.file)]).toEqual([2, warmUp.solution]);
     expect(out).toBe(
       `Replacing start/warm-up.ts takes start/warm-up from 100 of 100 to 0 of 100.
-Skipped start/warm-up.ts. To go ahead anyway, run: npx course undo --yes
+Skipped start/warm-up.ts. To go ahead anyway, run:
+  npx course undo --yes
 `,
     );
     await pc.course('undo', '--yes');
@@ -166,15 +199,29 @@ describe('reset', () => {
       'export const added = () => 1;',
     ]);
     expect(out).toContain(`Replacing shared.ts takes ${taints.id} from 100 of 100 to 0 of 100.`);
-    await pc.course(.../run: npx course (.*)/.exec(out)![1]!.split(' '));
+    await pc.course(.../run:\n {2}npx course (.*)/.exec(out)![1]!.split(' '));
     expect(pc.read('shared.ts')).toBe('export const old = 1;');
   });
 
-  it("restores a shared file that doesn't, and says that it's shared", async () => {
+  it("restores a shared file that doesn't, and says what that replaced", async () => {
     await shareHelper('');
     const { out } = await pc.course('reset', warmUp.id, '--to', 'passing');
     expect(pc.read('shared.ts')).toBe('export const old = 1;');
-    expect(out).toContain(`also changes ${taints.id}, without lowering its score`);
+    expect(out).toContain("doesn't have your changes to shared.ts");
+  });
+
+  it('asks before it replaces edits to a file that the exercise imports', async () => {
+    pc.write('shared.ts', 'export const old = 1;');
+    await grade(warmUp, importing('', warmUp));
+    pc.write(warmUp.file, '// broken');
+    pc.write('shared.ts', '// never graded');
+    answerWith('no');
+    await pc.course('reset', warmUp.id, '--to', 'passing');
+    expect(lastQuestion()).toContain('Replace shared.ts anyway?');
+    expect([pc.read(warmUp.file), pc.read('shared.ts')]).toEqual([
+      importing('', warmUp),
+      '// never graded',
+    ]);
   });
 
   it('says when the stub breaks an exercise that imports the file', async () => {
@@ -223,7 +270,7 @@ describe('with the UI open', () => {
   ])('a workspace that is %s leaves nothing in the way', async (_, lose, advice) => {
     const ui = await openUi(pc.dir);
     lose();
-    expect(await ui.tick()).toContain('moved or deleted');
+    expect(await ui.tick()).toContain('Your workspace is gone');
     const { err } = await pc.course('list', '--workspace', 'my-cluster');
     expect(err).toContain("doesn't exist");
     expect(err).toContain(advice);

@@ -1,5 +1,6 @@
 import type { Exercise } from '../../exercises/index.ts';
 import {
+  describeEarlierWorkspace,
   formatVersions,
   type LearnerSession,
   planReset,
@@ -42,7 +43,10 @@ function listVersions({ workspace }: LearnerSession, exercise: Exercise): string
   const { id, file } = exercise;
   const versions = formatVersions(workspace, exercise);
   if (versions.length === 0)
-    return [t("{file} has no saved versions yet. One is saved whenever it's graded.", { file })];
+    return [
+      t("{file} has no saved versions yet. One is saved whenever it's graded.", { file }),
+      ...describeEarlierWorkspace(workspace, process.cwd()),
+    ];
   const [timeWidth, scoreWidth] = (['time', 'score'] as const).map((column) =>
     Math.max(...versions.map((version) => widthOf(version[column]))),
   );

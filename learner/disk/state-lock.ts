@@ -1,3 +1,6 @@
+import { existsSync } from 'node:fs';
+import { UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import { statePath } from '../state-path.ts';
 import { withDiskErrors } from './disk-errors.ts';
 import { withLock } from './lock.ts';
@@ -11,10 +14,20 @@ const lockedDirs = new Set<string>();
  */
 export function withStateLock<T>(dir: string, action: () => T): T {
   if (lockedDirs.has(dir)) return action();
+  checkWorkspaceExists(dir);
   lockedDirs.add(dir);
   try {
     return withDiskErrors(dir, () => withLock(statePath(dir, 'progress.lock'), action));
   } finally {
     lockedDirs.delete(dir);
   }
+}
+
+/** Throws UsageError if a workspace that's open has been moved or deleted. */
+export function checkWorkspaceExists(dir: string): void {
+  if (existsSync(statePath(dir))) return;
+  throw new UsageError(
+    t('Your workspace is gone. Quit, then launch again from its parent directory.'),
+    t('If {dir} was moved or deleted, point to your workspace with --workspace DIR.', { dir }),
+  );
 }

@@ -9,7 +9,6 @@ import { identifyRepository } from '../git.ts';
 import { parseProgress } from '../progress/progress-format.ts';
 import { listSharedFiles } from '../progress/shared-progress.ts';
 import { statePath } from '../state-path.ts';
-import { pullState } from './pull-and-push.ts';
 import {
   hasSameProgress,
   listLabels,
@@ -19,6 +18,7 @@ import {
   toRealPath,
   writeLabel,
 } from './mirror-store.ts';
+import { pullState } from './pull-and-push.ts';
 
 /** Returns whether the workspace and the mirror already have matching labels. */
 export function isAttached(dir: string, mirror: string): boolean {
@@ -37,10 +37,12 @@ export function attachMirror(dir: string, mirror: string): boolean {
   const id = readLabel(mirror)?.id ?? ownId ?? randomUUID();
   let hasNews = false;
   for (const { mirror: other, ...label } of listLabels()) {
-    const isAbandoned = !ownsMirror(label.dir, other) || label.dir === toRealPath(dir);
+    const isHere = label.dir === toRealPath(dir);
+    const isAbandoned = isHere || !ownsMirror(label.dir, other);
     if (other === mirror || ![id, ownId].includes(label.id) || !isAbandoned) continue;
     // An outdated copy of a deleted workspace isn't a move, so the original can still be restored.
-    if (hasSameProgress(other, dir)) writeLabel(other, { ...label, movedTo: toRealPath(dir) });
+    if (!isHere && hasSameProgress(other, dir))
+      writeLabel(other, { ...label, movedTo: toRealPath(dir) });
     if (pullState(other, dir)) hasNews = true;
   }
   writeLabel(statePath(dir), { id, dir: toRealPath(dir) });

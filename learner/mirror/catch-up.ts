@@ -2,8 +2,7 @@ import { joinSentences, t } from '../../text/messages.ts';
 import { openProgress } from '../progress/progress.ts';
 import { describeLostFiles, planRestore } from '../versions/lost-files.ts';
 import type { ExerciseRef } from '../versions/versions.ts';
-import { quotePath, type Workspace } from '../workspace.ts';
-import { findLostWorkspace } from './lost-workspaces.ts';
+import { describeEarlierWorkspace, type Workspace } from '../workspace.ts';
 import { syncMirror } from './sync-mirror.ts';
 
 /**
@@ -16,8 +15,7 @@ export function catchUpWithMirror(
   readExercises: () => readonly ExerciseRef[],
   { from, isClone = false }: { readonly from: string; readonly isClone?: boolean },
 ): string | null {
-  const { dir } = workspace;
-  const { mirror = '', isNewlyAttached, hasNews, error } = syncMirror(dir);
+  const { mirror = '', isNewlyAttached, hasNews, error } = syncMirror(workspace.dir);
   const lostFiles = hasNews
     ? planRestore(workspace, readExercises()).flatMap(({ files }) => [...files.keys()])
     : [];
@@ -26,15 +24,7 @@ export function catchUpWithMirror(
     error &&
       t("Couldn't update the copy of your work outside this workspace. Run npx course doctor."),
     hasNews && t('Restored your progress from the copy in {path}.', { path: mirror }),
-    isNewlyAttached &&
-      !hasNews &&
-      findLostWorkspace(dir) &&
-      t(
-        'Run `npx course init {dir} --restore` if you want the work from your earlier workspace here.',
-        {
-          dir: quotePath(dir, from),
-        },
-      ),
+    ...(isNewlyAttached && !hasNews ? describeEarlierWorkspace(workspace, from) : []),
     isClone && !hasNews && describeClonedProgress(workspace),
   ];
   return joinSentences(notices.map((notice) => notice || '')) || null;

@@ -2,8 +2,9 @@ import { dirname } from 'node:path';
 import { getMessages, plural, t } from '../../text/messages.ts';
 import { tryList } from '../disk/try-read.ts';
 import { isWorkspace } from '../state-path.ts';
+import { listLogs } from '../versions/object-store.ts';
 import {
-  countGradedExercises,
+  countExercises,
   getSavedAt,
   hasSameProgress,
   listLabels,
@@ -19,7 +20,7 @@ export interface LostWorkspace {
   readonly mirror: string;
   /** In epoch ms. */
   readonly savedAt: number;
-  /** The number of exercises with a graded version. Older course versions saved none. */
+  /** The number of exercises with saved versions. Older course versions saved none. */
   readonly exercises: number;
 }
 
@@ -30,7 +31,7 @@ export function findLostWorkspace(dir: string): LostWorkspace | null {
       getSavedAt(candidate) > 0 && !ownsMirror(dir, candidate) && !wasMoved(candidate, dir),
   );
   if (!mirror) return null;
-  return { dir, mirror, savedAt: getSavedAt(mirror), exercises: countGradedExercises(mirror) };
+  return { dir, mirror, savedAt: getSavedAt(mirror), exercises: countExercises(mirror) };
 }
 
 /** Lists the lost workspaces that haven't been replaced, newest first, optionally in `parent` only. */
@@ -52,7 +53,10 @@ export function listNearbyWorkspaces(dir: string): string[] {
 /** Says what can be restored. */
 export function describeLostWorkspace({ savedAt, exercises }: LostWorkspace): string {
   const locale = getMessages()?.language ?? 'en-GB';
-  const date = new Date(savedAt).toLocaleDateString(locale, { dateStyle: 'medium' });
+  const date = new Date(savedAt).toLocaleString(locale, {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+  });
   if (exercises === 0)
     return t('A copy from {date} has your progress and any backups, but no graded code.', { date });
   return plural(
@@ -65,6 +69,8 @@ export function describeLostWorkspace({ savedAt, exercises }: LostWorkspace): st
 
 /** A move is only recorded once the course runs in the new place, so look next door as well. */
 function wasMoved(mirror: string, dir: string): boolean {
-  if (readLabel(mirror)?.movedTo) return true;
+  const movedTo = readLabel(mirror)?.movedTo;
+  // An earlier release that restores a workspace in place leaves `versions/` behind.
+  if (movedTo) return movedTo !== toRealPath(dir) || listLogs(mirror).length === 0;
   return listNearbyWorkspaces(dir).some((other) => hasSameProgress(mirror, other));
 }

@@ -6,7 +6,7 @@ import { getUserDirectory } from '../../platform/index.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { tryList, tryParseJson, tryRead } from '../disk/try-read.ts';
 import { statePath } from '../state-path.ts';
-import { hashContent, listLogs, ObjectStore, storeFolder } from '../versions/object-store.ts';
+import { hashContent, journalFolder, listLogs, storeFolder } from '../versions/object-store.ts';
 
 // A mirror is named after a hash of its workspace's path, because the path is all that we know about
 // a deleted workspace. The mirrors of earlier workspaces at the same path have a suffix.
@@ -52,9 +52,9 @@ export function ownsMirror(dir: string, mirror: string): boolean {
 export function listMirrors(dir: string): string[] {
   const current = getMirrorDir(dir);
   if (current === undefined) return [];
-  // A new start that never got as far as a grading must not hide weeks of work.
+  // A new start that never got as far as any code must not hide weeks of work.
   const rank = (mirror: string): number =>
-    readLabel(mirror)?.movedTo ? -1 : Math.min(countGradedExercises(mirror), 1);
+    readLabel(mirror)?.movedTo ? -1 : Math.min(countExercises(mirror), 1);
   return tryList(dirname(current))
     .filter((mirror) => mirror.startsWith(current))
     .sort((a, b) => rank(b) - rank(a) || getSavedAt(b) - getSavedAt(a));
@@ -83,13 +83,11 @@ export function getSavedAt(mirror: string): number {
   return Math.max(0, ...paths.map((path) => statSync(path).mtimeMs));
 }
 
-/** Counts the exercises that have a graded version in a mirror or a `.course/`, in any format. */
-export function countGradedExercises(root: string): number {
-  const graded = listLogs(root).filter((log) =>
-    new ObjectStore(root, log).list().some((name) => /\.(passed|failed)\./.test(name)),
-  );
+/** Counts the exercises that have saved versions in a mirror or a `.course/`, in any format. */
+export function countExercises(root: string): number {
+  const logs = listLogs(root).filter((log) => log !== journalFolder);
   const legacy = tryList(join(root, 'history')).filter((path) => path.endsWith('.json'));
-  return new Set([...graded, ...legacy.map((path) => basename(path, '.json'))]).size;
+  return new Set([...logs, ...legacy.map((path) => basename(path, '.json'))]).size;
 }
 
 /** Returns whether the workspace in `dir` has the mirror's progress, or is one update ahead of it. */

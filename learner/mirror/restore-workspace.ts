@@ -10,8 +10,8 @@ import { planRestore } from '../versions/lost-files.ts';
 import { replaceFiles } from '../versions/replace-files.ts';
 import { statePath, type Workspace } from '../workspace.ts';
 import type { LostWorkspace } from './lost-workspaces.ts';
-import { pullState } from './pull-and-push.ts';
 import { readLabel, toRealPath, writeLabel } from './mirror-store.ts';
+import { pullState } from './pull-and-push.ts';
 import { mirrorAssignments, syncMirror } from './sync-mirror.ts';
 
 /**
@@ -43,7 +43,7 @@ function takeOverMirror(mirror: string, dir: string): void {
   for (const path of assignments) cpSync(path, join(dir, basename(path)), { force: false });
   pullState(mirror, dir);
   writeLabel(statePath(dir), label);
-  if (theirs?.id !== id) writeLabel(mirror, label);
+  if (theirs?.id !== id || theirs.movedTo) writeLabel(mirror, label);
   syncMirror(dir);
   mirrorAssignments(
     dir,

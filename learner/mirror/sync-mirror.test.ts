@@ -7,7 +7,7 @@ import { MirroredWorkspace, proxy, store } from '../testing/mirrored-workspace.t
 import { stub, write } from '../testing/temporary-course.ts';
 import { describeMissingWorkspace } from '../workspace.ts';
 import { findLostWorkspace } from './lost-workspaces.ts';
-import { getMirrorDir } from './mirror-store.ts';
+import { getMirrorDir, writeLabel } from './mirror-store.ts';
 import { startFresh } from './start-fresh.ts';
 import { syncMirror } from './sync-mirror.ts';
 
@@ -223,6 +223,15 @@ describe('a lost workspace', () => {
     workspace.open();
     workspace.restoreWorkspace();
     expect(workspace.listLessons()).toEqual(['first']);
+  });
+
+  it('is still offered after an earlier release, which reads no versions, restored it', () => {
+    const mirror = getMirrorDir(workspace.dir)!;
+    writeLabel(mirror, { id: 'replaced', dir: workspace.dir, movedTo: workspace.dir });
+    workspace.remove();
+    workspace.open();
+    workspace.restoreWorkspace();
+    expect([workspace.read(), findLostWorkspace(workspace.dir)]).toEqual(['good', null]);
   });
 
   it('is told apart from a renamed one, whose history follows it', () => {

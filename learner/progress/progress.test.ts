@@ -151,7 +151,7 @@ describe('updating progress when something fails', () => {
   it('reports a workspace that was moved, without recreating it', () => {
     const { workspace } = createTestWorkspace();
     renameSync(workspace.dir, `${workspace.dir} moved`);
-    expect(() => update(workspace)).toThrow(/not found \(ENOENT\)/);
+    expect(() => update(workspace)).toThrow('Your workspace is gone');
     expect(existsSync(workspace.dir)).toBe(false);
   });
 

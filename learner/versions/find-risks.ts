@@ -35,7 +35,7 @@ export interface RiskScope {
   readonly getGrader: () => Promise<Pick<Grader, 'grade'>>;
 }
 
-/** Returns the reasons to ask the learner before a replacement, at most one for each exercise. */
+/** Returns the reasons to ask the learner before a replacement. */
 export async function findRisks(scope: RiskScope, replacement: Replacement): Promise<Risk[]> {
   const { workspace, catalog } = scope;
   const overwritten = [...selectChanges(workspace, replacement.files).keys()].filter((file) =>
@@ -43,16 +43,20 @@ export async function findRisks(scope: RiskScope, replacement: Replacement): Pro
   );
   if (overwritten.length === 0) return [];
   const risks: Risk[] = [];
-  for (const exercise of catalog) {
-    const isTarget = exercise.id === replacement.exercise.id;
-    // Whoever resets an exercise has chosen what it will be, including its own imports.
-    if (isTarget && replacement.reason === 'reset') continue;
+  const target = catalog.find(({ id }) => id === replacement.exercise.id);
+  for (const exercise of catalog.filter((each) => each !== target)) {
     const sources = readSources(workspace.dir, exercise.file);
-    const files = overwritten.filter((file) => isTarget || sources.has(file));
-    const risk = files.length > 0 && (await findRisk(scope, replacement, exercise, files));
-    if (risk) risks.push(risk);
+    const files = overwritten.filter((file) => sources.has(file));
+    risks.push(...(await findRisk(scope, replacement, exercise, files)));
   }
-  return risks;
+  // Whoever resets an exercise has chosen its score, but may have forgotten about its imports.
+  if (target && replacement.reason !== 'reset')
+    risks.unshift(...(await findRisk(scope, replacement, target, overwritten)));
+  else {
+    const rest = overwritten.filter((file) => !risks.some(({ files }) => files.includes(file)));
+    risks.push(...findUnexpected(replacement, rest));
+  }
+  return [...new Map(risks.map((risk) => [risk.message, risk])).values()];
 }
 
 function holdsWork({ workspace, catalog }: RiskScope, file: string): boolean {
@@ -61,27 +65,28 @@ function holdsWork({ workspace, catalog }: RiskScope, file: string): boolean {
   return existsSync(learnerFile(workspace, { file }));
 }
 
+/** Returns the risk, if any, that replacing `files` poses to one exercise. */
 async function findRisk(
   scope: RiskScope,
   replacement: Replacement,
   exercise: Exercise,
   files: readonly string[],
-): Promise<Risk | null> {
-  const unexpected = files.filter((file) => !replacement.expected.includes(file));
+): Promise<Risk[]> {
+  if (files.length === 0) return [];
+  const unexpected = findUnexpected(replacement, files);
   const loss = await findLoss(scope, exercise, replacement.files);
-  const { id } = exercise;
-  if (loss) {
-    const values = { files: joinItems(files), id, ...loss };
-    const message = t('Replacing {files} takes {id} from {before} to {after}.', values);
-    return { files, message, isSevere: unexpected.length > 0 };
-  }
-  if (unexpected.length === 0) return null;
-  const values = { files: joinItems(unexpected), id };
-  const message =
-    id === replacement.exercise.id
-      ? t("The restored version doesn't have your changes to {files}.", values)
-      : t('Replacing {files} also changes {id}, without lowering its score.', values);
-  return { files, message, isSevere: false };
+  if (!loss) return unexpected;
+  const values = { files: joinItems(files), id: exercise.id, ...loss };
+  const message = t('Replacing {files} takes {id} from {before} to {after}.', values);
+  return [{ files, message, isSevere: unexpected.length > 0 }];
+}
+
+function findUnexpected({ expected }: Replacement, overwritten: readonly string[]): Risk[] {
+  const files = overwritten.filter((file) => !expected.includes(file));
+  const message = t("The restored version doesn't have your changes to {files}.", {
+    files: joinItems(files),
+  });
+  return files.length > 0 ? [{ files, message, isSevere: false }] : [];
 }
 
 /** Returns the exercise's scores, formatted, if writing `files` would lower it. */

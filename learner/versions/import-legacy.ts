@@ -99,8 +99,9 @@ function importHistory(path: string, dir: string): void {
 
 /** Makes a version of each ungraded backup of an exercise's file, even if the journal has lost it. */
 function importBackups(backups: string, journal: readonly Replacement[], dir: string): void {
-  const ofImports = journal
-    .filter(({ exercise, file }) => file !== `${exercise}.ts`)
+  // An update mostly replaced stubs. Like those of imports, its backups are only needed for `undo`.
+  const skipped = journal
+    .filter(({ exercise, file, reason }) => reason === 'update' || file !== `${exercise}.ts`)
     .flatMap(({ saved, undone }) => [saved, undone]);
   for (const folder of tryList(backups).flatMap(tryList)) {
     const exercise = folder.split(/[\\/]/).slice(-2).join('/');
@@ -111,7 +112,7 @@ function importBackups(backups: string, journal: readonly Replacement[], dir: st
     const lastGradedAt = entries.findLast(({ event }) => event === 'graded')?.at ?? Infinity;
     for (const path of tryList(folder).sort()) {
       const name = path.split(/[\\/]/).slice(-3).join('/');
-      if (!v.is(BackupNameSchema, name) || ofImports.includes(name)) continue;
+      if (!v.is(BackupNameSchema, name) || skipped.includes(name)) continue;
       const content = readFileSync(path);
       if (known.includes(hashContent(content))) continue;
       const at = Math.min(statSync(path).mtimeMs, lastGradedAt - 1);

@@ -6,7 +6,7 @@ import { type Sources, toolFolders } from '../../grader/index.ts';
 import { tryParseJson } from '../disk/try-read.ts';
 import { getMirrorDir } from '../mirror/mirror-store.ts';
 import { statePath } from '../state-path.ts';
-import { hashContent, isEntry, ObjectStore } from './object-store.ts';
+import { hashContent, isEntry, journalFolder, ObjectStore } from './object-store.ts';
 
 /** A workspace may come from someone else, so restoring must only ever write its own code. */
 export const SourcePathSchema = v.pipe(
@@ -111,7 +111,7 @@ export function openVersionLog(dir: string, exercise: string): Log<VersionEntry>
 
 /** Opens the log of every replacement in a workspace, which is never pruned. */
 export function openJournal(dir: string): Log<JournalEntry> {
-  return new Log(dir, 'journal', JournalEntrySchema);
+  return new Log(dir, journalFolder, JournalEntrySchema);
 }
 
 /** Adds an entry for these files to an exercise's log. */

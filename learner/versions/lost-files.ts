@@ -51,6 +51,18 @@ export function planRestore(
   });
 }
 
+/** Returns the exercise's best version if it beats the files. Ungraded files count as 0 points. */
+export function findBetterVersion(
+  workspace: Workspace,
+  exercise: ExerciseRef,
+): Version | undefined {
+  const versions = listVersions(workspace, exercise);
+  const currentId = getCurrentId(workspace, exercise);
+  const currentRank = rankScore(versions.find(({ id }) => id === currentId)?.score);
+  const bestRank = Math.max(...versions.map(({ score }) => rankScore(score)));
+  return versions.find(({ score }) => bestRank > currentRank && rankScore(score) === bestRank);
+}
+
 /** Lists the exercises' files that have saved versions and no longer exist. */
 export function listMissingFiles(
   workspace: Workspace,

@@ -12,6 +12,7 @@ import { unlessMissing } from '../disk/disk-errors.ts';
 import { ensureOwnedDir, getOwnerForNewFile } from '../disk/owner.ts';
 
 export const storeFolder = 'versions';
+export const journalFolder = 'journal';
 
 const hashLength = 32;
 const objectName = new RegExp(`^([\\w.]+\\.)?[0-9a-f]{${hashLength}}$`);

@@ -3,10 +3,9 @@ import { type ResultRecord, readSources, type Sources } from '../../grader/index
 import { groupBy, UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
 import { withStateLock } from '../disk/state-lock.ts';
-import { findLostWorkspace } from '../mirror/lost-workspaces.ts';
 import { syncMirror } from '../mirror/sync-mirror.ts';
 import { isStub } from '../saved-stub.ts';
-import { describeEarlierWork, type Workspace } from '../workspace.ts';
+import { describeEarlierWorkspace, type Workspace } from '../workspace.ts';
 import {
   appendVersion,
   type FileHashes,
@@ -109,10 +108,7 @@ export function requireVersion(
     version
       ? t('The version of {file} that matches --to {version} is damaged.', values)
       : t('No earlier version of {file} matches --to {version}.', values),
-    [
-      ...describeEarlierWork({ lost: findLostWorkspace(workspace.dir), nearby: [] }, process.cwd()),
-      advice,
-    ].join('\n'),
+    [advice, ...describeEarlierWorkspace(workspace, process.cwd())].join('\n'),
   );
 }
 

@@ -1,18 +1,16 @@
 import { type Grader, openGrader, type ResultRecord } from '../../grader/index.ts';
 import {
+  checkWorkspaceExists,
   findRisks,
   gradeFiles,
   importWatcher,
   installIfNew,
-  isWorkspace,
   learnerFile,
   refreshStatus,
   type StatusScope,
   traceTest,
   watchWorkspace,
 } from '../../learner/index.ts';
-import { UsageError } from '../../platform/index.ts';
-import { t } from '../../text/messages.ts';
 import { withDiagnostics } from '../exercise/diagnostics.ts';
 import type { LearnerContext } from './learner-context.ts';
 import { planTarget } from './plan-target.ts';
@@ -65,12 +63,9 @@ export function createGraderPort(context: LearnerContext): ClosableGraderPort {
     },
     refreshStatus: async (onRegrade) => {
       const scope = getUnwatched();
-      if (scope && !isWorkspace(context.path))
-        throw new UsageError(
-          t('Your workspace was moved or deleted. Press q, then launch again.'),
-          t('Run `npx course doctor` to see why.'),
-        );
-      if (scope) await refreshStatus(scope, grader, onRegrade);
+      if (!scope) return;
+      checkWorkspaceExists(context.path);
+      await refreshStatus(scope, grader, onRegrade);
     },
     reviewReset: async (id, target) => {
       const replacement = planTarget(context, id, target);

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
+  checkWorkspaceExists,
   courseContents,
   diffReplacement,
   diffWithStub,
@@ -51,7 +52,10 @@ export function createWorkspacePort(context: LearnerContext): WorkspacePort {
         : diffWithText(workspace(), exercise, readReferenceSolution(exercise));
     },
     solution: (id) => readReferenceSolution(context.exercise(id)),
-    versions: (id) => formatVersions(workspace(), context.exercise(id)),
+    versions: (id) => {
+      checkWorkspaceExists(workspace().dir);
+      return formatVersions(workspace(), context.exercise(id));
+    },
     diffVersion: (id, version) =>
       diffReplacement(workspace(), planTarget(context, id, { version })!),
     reset: (id, target) => {

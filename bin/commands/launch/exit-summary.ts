@@ -7,6 +7,7 @@ import {
   formatEarnedPoints,
   formatPathProgress,
   isReadyToHandIn,
+  isWorkspace,
   nextFromLastScreen,
   readVerdict,
   scoreRecord,
@@ -29,7 +30,7 @@ export function printExitSummary(
   { reason, lastVerdict, logPath }: ExitSummary,
   context: LearnerContext,
 ): ExitCode {
-  if (context.session) {
+  if (context.session && isWorkspace(context.path)) {
     const { outline } = context.course;
     const progress = context.session.progress.read();
     const { workspace } = context.session;
