@@ -59,7 +59,8 @@ export async function initRestore(
     ...(hasNews ? [t('Restored your progress from the copy in {path}.', { path: mirror })] : []),
     ...(files?.lines ?? []),
   ];
-  const lost = hasNews || files?.hasRestored ? null : findLostWorkspace(dir);
+  const lost =
+    hasNews || files?.hasRestored ? null : findLostWorkspace(dir, { ignoreSiblings: true });
   if (lost) {
     const needsAsking = !wasCloned && !options.yes && countExercises(statePath(dir)) > 0;
     if (needsAsking && !(await confirmMerge(lost)))

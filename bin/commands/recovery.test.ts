@@ -100,6 +100,14 @@ describe('init --restore', () => {
     expect(pc.read(warmUp.file)).toBe(warmUp.solution);
   });
 
+  it("doesn't mistake a backup next door for the workspace", async () => {
+    await grade(warmUp);
+    pc.backUp();
+    pc.remove('.');
+    await pc.course('init', '--restore');
+    expect(pc.read(warmUp.file)).toBe(warmUp.solution);
+  });
+
   it('says when there was yet another workspace at the same path', async () => {
     await grade(warmUp);
     pc.remove('.');

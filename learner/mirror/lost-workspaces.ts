@@ -24,11 +24,21 @@ export interface LostWorkspace {
   readonly exercises: number;
 }
 
-/** Finds the workspace that used to be at `dir`, even if a new one has taken its place. */
-export function findLostWorkspace(dir: string): LostWorkspace | null {
+/**
+ * Finds the workspace that used to be at `dir`, even if a new one has taken its place. A move is only
+ * recorded once the course runs in the new place, so a sibling with the same progress counts as one.
+ * That may just be a backup, so a learner who asks to restore passes `ignoreSiblings`.
+ */
+export function findLostWorkspace(
+  dir: string,
+  { ignoreSiblings = false } = {},
+): LostWorkspace | null {
   const mirror = listMirrors(dir).find(
-    (candidate) =>
-      getSavedAt(candidate) > 0 && !ownsMirror(dir, candidate) && !wasMoved(candidate, dir),
+    (each) =>
+      getSavedAt(each) > 0 &&
+      !ownsMirror(dir, each) &&
+      !wasMoved(each, dir) &&
+      (ignoreSiblings || !listNearbyWorkspaces(dir).some((other) => hasSameProgress(each, other))),
   );
   if (!mirror) return null;
   return { dir, mirror, savedAt: getSavedAt(mirror), exercises: countExercises(mirror) };
@@ -67,10 +77,8 @@ export function describeLostWorkspace({ savedAt, exercises }: LostWorkspace): st
   );
 }
 
-/** A move is only recorded once the course runs in the new place, so look next door as well. */
 function wasMoved(mirror: string, dir: string): boolean {
   const movedTo = readLabel(mirror)?.movedTo;
   // An earlier release that restores a workspace in place leaves `versions/` behind.
-  if (movedTo) return movedTo !== toRealPath(dir) || listLogs(mirror).length === 0;
-  return listNearbyWorkspaces(dir).some((other) => hasSameProgress(mirror, other));
+  return movedTo !== undefined && (movedTo !== toRealPath(dir) || listLogs(mirror).length === 0);
 }
