@@ -55,6 +55,9 @@ export type Score = NonNullable<VersionEntry['score']>;
 /** An entry with the name of its object. */
 export type Named<Entry> = Entry & { readonly name: string };
 
+/** By path. An entry never changes, so a running UI doesn't read the whole log on every save. */
+const parsedEntries = new Map<string, unknown>();
+
 /** One of a workspace's logs, and the files that its entries refer to. Writers hold the state lock. */
 export class Log<Entry extends { readonly at: number }> {
   readonly store: ObjectStore;
@@ -72,10 +75,7 @@ export class Log<Entry extends { readonly at: number }> {
     const names = this.store.list().filter(isEntry);
     return names
       .sort()
-      .flatMap((name) => {
-        const entry = tryParseJson(this.schema, this.readObject(name)?.toString());
-        return entry ? { ...entry, name } : [];
-      })
+      .flatMap((name) => this.readEntry(name) ?? [])
       .sort((a, b) => a.at - b.at);
   }
 
@@ -94,6 +94,16 @@ export class Log<Entry extends { readonly at: number }> {
   append(entry: Entry, files: Sources, options: { label: string; fsync: boolean }): string {
     for (const content of files.values()) this.store.add(content, { fsync: options.fsync });
     return this.store.add(Buffer.from(JSON.stringify(entry)), options);
+  }
+
+  private readEntry(name: string): Named<Entry> | null {
+    const path = this.store.pathOf(name);
+    if (!parsedEntries.has(path)) {
+      const entry = tryParseJson(this.schema, this.readObject(name)?.toString());
+      if (!entry) return null;
+      parsedEntries.set(path, { ...entry, name });
+    }
+    return parsedEntries.get(path) as Named<Entry>;
   }
 
   /** The mirror has the same objects, so it can stand in for a damaged one. */

@@ -43,8 +43,9 @@ export class ObjectStore {
     this.dir = join(root, storeFolder, log);
   }
 
+  /** May include other files, such as one that a killed process was writing. `read` rejects them. */
   list(): string[] {
-    return unlessMissing(() => readdirSync(this.dir), []).filter((name) => objectName.test(name));
+    return unlessMissing(() => readdirSync(this.dir), []);
   }
 
   pathOf(name: string): string {
@@ -53,6 +54,7 @@ export class ObjectStore {
 
   /** Returns null if the object is missing or damaged. */
   read(name: string): Buffer | null {
+    if (!objectName.test(name)) return null;
     const content = unlessMissing(() => readFileSync(this.pathOf(name)), null);
     return content && name.endsWith(hashContent(content)) ? content : null;
   }

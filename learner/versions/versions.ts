@@ -145,8 +145,8 @@ export function isScoreSaved(
   score: Score,
 ): boolean {
   const label = getVersionLabel(hashFiles(sources), score);
-  const names = openVersionLog(dir, exercise.id).store.list();
-  return names.some((name) => name.startsWith(label));
+  const { store } = openVersionLog(dir, exercise.id);
+  return store.list().some((name) => name.startsWith(label) && store.read(name));
 }
 
 export function toScore({ status, points, maxPoints }: ResultRecord): Score {
