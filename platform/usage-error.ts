@@ -7,7 +7,8 @@ export class UsageError extends Error {
   constructor(
     message: string,
     readonly fix: string,
+    options?: ErrorOptions,
   ) {
-    super(message);
+    super(message, options);
   }
 }

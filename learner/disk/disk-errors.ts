@@ -44,7 +44,7 @@ export function withDiskErrors<T>(dir: string, action: () => T): T {
     const { problem, fix } = advice(dir, path ?? dir);
     // An atomic write goes through a temporary file with a numeric suffix. Report the real name.
     const file = (path ?? dir).replace(/\.\d+$/, '');
-    throw new UsageError(`${file}: ${problem} (${code}).`, fix);
+    throw new UsageError(`${file}: ${problem} (${code}).`, fix, { cause: error });
   }
 }
 

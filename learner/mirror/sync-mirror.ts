@@ -50,7 +50,8 @@ export function syncMirror(dir: string, options: MergeOptions = {}): MirrorStatu
     return status;
   } catch (error) {
     outOfDate.add(dir);
-    return { ...status, error: error as Error };
+    // A disk error's wrapper would blame the workspace.
+    return { ...status, error: ((error as Error).cause ?? error) as Error };
   }
 }
 
