@@ -178,7 +178,6 @@ export {
   describeEarlierWorkspace,
   describeMissingWorkspace,
   type EarlierWork,
-  enclosingWorkspace,
   findEarlierWork,
   findWorkspace,
   isWorkspace,

@@ -53,14 +53,14 @@ export async function initRestore(
   const search = { from, flag: dir, courseVersion };
   const wasCloned = completeClone(search, () => readCatalog(courseRoot)) !== null;
   const existing = isWorkspace(dir) ? findWorkspace(search) : null;
-  const { mirror = '', hasNews } = existing ? syncMirror(dir) : { hasNews: false };
+  const { mirror = '', hasNewWork } = existing ? syncMirror(dir) : { hasNewWork: false };
   const files = existing ? await restoreLostFiles(existing, options) : null;
   const lines = [
-    ...(hasNews ? [t('Restored your progress from the copy in {path}.', { path: mirror })] : []),
+    ...(hasNewWork ? [t('Restored your progress from the copy in {path}.', { path: mirror })] : []),
     ...(files?.lines ?? []),
   ];
   const lost =
-    hasNews || files?.hasRestored ? null : findLostWorkspace(dir, { ignoreSiblings: true });
+    hasNewWork || files?.hasRestored ? null : findLostWorkspace(dir, { ignoreSiblings: true });
   if (lost) {
     const needsAsking = !wasCloned && !options.yes && countExercises(statePath(dir)) > 0;
     if (needsAsking && !(await confirmMerge(lost)))

@@ -35,7 +35,7 @@ export function attachMirror(dir: string, mirror: string): boolean {
   const ownId = readOwnId(dir);
   if (!isSameWork(dir, mirror)) retireMirror(mirror);
   const id = readLabel(mirror)?.id ?? ownId ?? randomUUID();
-  let hasNews = false;
+  let hasNewWork = false;
   for (const { mirror: other, ...label } of listLabels()) {
     const isHere = label.dir === toRealPath(dir);
     const isAbandoned = isHere || !ownsMirror(label.dir, other);
@@ -43,10 +43,10 @@ export function attachMirror(dir: string, mirror: string): boolean {
     // An outdated copy of a deleted workspace isn't a move, so the original can still be restored.
     if (!isHere && hasSameProgress(other, dir))
       writeLabel(other, { ...label, movedTo: toRealPath(dir) });
-    if (pullState(other, dir)) hasNews = true;
+    if (pullState(other, dir)) hasNewWork = true;
   }
   writeLabel(statePath(dir), { id, dir: toRealPath(dir) });
-  return hasNews;
+  return hasNewWork;
 }
 
 /** Creates the mirror, or updates its label. `withGit` also notes the workspace's repository. */

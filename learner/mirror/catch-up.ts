@@ -15,17 +15,17 @@ export function catchUpWithMirror(
   readExercises: () => readonly ExerciseRef[],
   { from, isClone = false }: { readonly from: string; readonly isClone?: boolean },
 ): string | null {
-  const { mirror = '', isNewlyAttached, hasNews, error } = syncMirror(workspace.dir);
-  const lostFiles = hasNews
+  const { mirror = '', isNewlyAttached, hasNewWork, error } = syncMirror(workspace.dir);
+  const lostFiles = hasNewWork
     ? planRestore(workspace, readExercises()).flatMap(({ files }) => [...files.keys()])
     : [];
   const notices = [
     describeLostFiles(workspace, lostFiles, from),
     error &&
       t("Couldn't update the copy of your work outside this workspace. Run npx course doctor."),
-    hasNews && t('Restored your progress from the copy in {path}.', { path: mirror }),
-    ...(isNewlyAttached && !hasNews ? describeEarlierWorkspace(workspace, from) : []),
-    isClone && !hasNews && describeClonedProgress(workspace),
+    hasNewWork && t('Restored your progress from the copy in {path}.', { path: mirror }),
+    ...(isNewlyAttached && !hasNewWork ? describeEarlierWorkspace(workspace, from) : []),
+    isClone && !hasNewWork && describeClonedProgress(workspace),
   ];
   return joinSentences(notices.map((notice) => notice || '')) || null;
 }

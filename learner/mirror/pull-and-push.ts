@@ -62,7 +62,7 @@ function pullProgress(mirror: string, state: string): boolean {
   }
   const ours = parseProgress(ourText, to);
   if ('broken' in ours || !hasNews(ours, theirs)) return false;
-  // Without this list, the next read shares the news through `.course-progress/`.
+  // Without this list, the next read shares what was added through `.course-progress/`.
   const { sharedFiles: _, ...merged } = mergeProgress(ours, theirs);
   replaceManagedFile(to, serializeProgress(merged));
   return true;

@@ -10,8 +10,8 @@ import { tryList, tryRead } from '../disk/try-read.ts';
 import { statePath } from '../state-path.ts';
 import { importLegacy } from '../versions/import-legacy.ts';
 import { attachMirror, isAttached, labelMirror } from './attach-mirror.ts';
-import { type MergeOptions, pullState, pushState } from './pull-and-push.ts';
 import { getMirrorDir, retireMirror, toRealPath, writeLabel } from './mirror-store.ts';
+import { type MergeOptions, pullState, pushState } from './pull-and-push.ts';
 
 /** The outcome of `syncMirror`. */
 export interface MirrorStatus {
@@ -20,7 +20,7 @@ export interface MirrorStatus {
   /** Whether the workspace was new to its mirror, for example because it was just cloned. */
   readonly isNewlyAttached: boolean;
   /** Whether the mirror had work that the workspace lacked. */
-  readonly hasNews: boolean;
+  readonly hasNewWork: boolean;
   /** Why the mirror may be out of date. */
   readonly error?: Error;
 }
@@ -33,7 +33,7 @@ const outOfDate = new Set<string>();
  * read-only home directory must not stop the course. Whatever was missed is copied by a later call.
  */
 export function syncMirror(dir: string, options: MergeOptions = {}): MirrorStatus {
-  const status = { mirror: getMirrorDir(dir), isNewlyAttached: false, hasNews: false };
+  const status = { mirror: getMirrorDir(dir), isNewlyAttached: false, hasNewWork: false };
   const { mirror } = status;
   try {
     withStateLock(dir, () => {
@@ -41,8 +41,8 @@ export function syncMirror(dir: string, options: MergeOptions = {}): MirrorStatu
       if (mirror === undefined) return;
       status.isNewlyAttached = !isAttached(dir, mirror);
       const scope = status.isNewlyAttached || outOfDate.has(dir) ? { verify: true } : options;
-      if (status.isNewlyAttached) status.hasNews = attachMirror(dir, mirror);
-      if (pullState(mirror, dir, scope)) status.hasNews = true;
+      if (status.isNewlyAttached) status.hasNewWork = attachMirror(dir, mirror);
+      if (pullState(mirror, dir, scope)) status.hasNewWork = true;
       labelMirror(dir, mirror, { withGit: !('logs' in scope) });
       pushState(dir, mirror, scope);
     });

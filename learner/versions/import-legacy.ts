@@ -121,7 +121,7 @@ function importBackups(backups: string, journal: readonly Replacement[], dir: st
   }
 }
 
-/** The old journal has no times, so its positions stand in. They come before any real time. */
+/** The old journal has no times, so its positions serve as times, earlier than any real one. */
 function importJournal(backups: string, replacements: readonly Replacement[], dir: string): void {
   const journal = openJournal(dir);
   const batches = [...groupBy(replacements, (each) => each.batch ?? each).values()];

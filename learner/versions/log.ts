@@ -106,7 +106,7 @@ export class Log<Entry extends { readonly at: number }> {
     return parsedEntries.get(path) as Named<Entry>;
   }
 
-  /** The mirror has the same objects, so it can stand in for a damaged one. */
+  /** The mirror has the same objects, so it provides any that are damaged here. */
   private readObject(name: string): Buffer | null {
     const content = this.store.read(name);
     const mirror = content ? undefined : getMirrorDir(this.dir);
