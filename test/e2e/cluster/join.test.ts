@@ -70,7 +70,12 @@ const withInjectedCode = (name: string, code: string) =>
   );
 
 /** Node's cache would be the only directory that a command creates there. */
-const getHomeEnv = () => ({ HOME: folder, NODE_DISABLE_COMPILE_CACHE: '1' });
+const getHomeEnv = () => ({
+  HOME: folder,
+  NODE_DISABLE_COMPILE_CACHE: '1',
+  // A file that `join` sees pass is saved, with a copy in the data directory.
+  XDG_DATA_HOME: process.env.XDG_DATA_HOME!,
+});
 
 async function startJoin(): Promise<void> {
   output = '';
