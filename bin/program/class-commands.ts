@@ -1,8 +1,10 @@
 import { type Command, Option } from 'commander';
 import { exportFormats } from '../../classroom/index.ts';
 import type { SetExitCode } from '../exit-code.ts';
+import { databaseOption, outOption, sandboxOption } from './class-options.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups, helpGroups } from './help-groups.ts';
+import { addMarkingCommands } from './marking-commands.ts';
 import {
   collect,
   collectAnswer,
@@ -11,19 +13,7 @@ import {
   parsePositiveInt,
 } from './option-parsers.ts';
 import { addTermCommand } from './term-command.ts';
-
-const outOption = () =>
-  new Option('--out <dir>', "the class's output folder").makeOptionMandatory();
-
-/** Also reads COURSE_DATABASE, which keeps a password out of the process list. */
-const databaseOption = (description: string) =>
-  new Option('--database <address>', `${description}: postgres://USER@HOST/NAME`).env(
-    'COURSE_DATABASE',
-  );
-const sandboxOption = () =>
-  new Option('--sandbox <how>', 'required: bubblewrap only; auto: the best available sandbox')
-    .choices(['required', 'auto'])
-    .default('required');
+import { addUploadCommands } from './upload-commands.ts';
 
 /** Adds `course class`, for teachers. */
 export function addClassCommands(program: Command, setExitCode: SetExitCode): void {
@@ -32,8 +22,35 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
     .helpGroup(helpGroups.school)
     .description('for teachers: grade a whole class');
   classCommand
+    .command('plan')
+    .helpGroup(classGroups.start)
+    .description('show a twelve-week plan; with --start, write its assignments')
+    .option(
+      '--start <date>',
+      "the first day of week 1; each assignment is due on its week's last day",
+    )
+    .option('--skip <date>', 'skip the week that contains this date; repeatable', collect)
+    .option('--time-zone <name>', "such as Europe/Berlin (default: this computer's time zone)")
+    .option('--late <percent>', 'penalty per day late (default: none)', parsePercent)
+    .addOption(
+      new Option('--count <what>', 'what earns points (default: tests)').choices([
+        'tests',
+        'steps',
+        'exercises',
+      ]),
+    )
+    .option('--out <dir>', 'output folder (default: assignments)')
+    .option('--force', 'overwrite existing files whose content differs')
+    .addHelpText(
+      'after',
+      '\nExample:\n  npx course class plan --start 2027-01-11 --skip 2027-02-15',
+    )
+    .action(async (options) =>
+      (await import('../commands/class/class-plan.ts')).classPlan(options),
+    );
+  classCommand
     .command('grade [submissions]')
-    .helpGroup(classGroups.grade)
+    .helpGroup(classGroups.start)
     .description('grade a download or a folder; settings are remembered for the next run')
     .addOption(outOption())
     .option(
@@ -84,6 +101,98 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
       ),
     );
   classCommand
+    .command('mark')
+    .helpGroup(classGroups.start)
+    .description('comment on code and adjust points in your browser')
+    .addOption(outOption())
+    .option('--port <n>', 'local port to listen on; 0 picks a free one', parseNonNegativeInt, 0)
+    .option('--no-browser', 'print the link without opening a browser')
+    .addHelpText('after', '\nExample:\n  npx course class mark --out results')
+    .action(async (options) =>
+      (await import('../commands/class/class-mark.ts')).classMark(options),
+    );
+  classCommand
+    .command('extend <student> <time>')
+    .helpGroup(classGroups.start)
+    .description('grant an extension: 48h, 2d or a date (none removes it); survives regrading')
+    .addOption(outOption())
+    .option('--reason <text>', 'the reason, visible only to you', '')
+    .addHelpText('after', '\nExample:\n  npx course class extend ada 2d --out results')
+    .action(async (learner, time, options) =>
+      (await import('../commands/class/class-extend.ts')).classExtend(learner, time, options),
+    );
+  const exportCommand = classCommand
+    .command('export')
+    .helpGroup(classGroups.start)
+    .description('export grades or feedback for another system')
+    .addOption(outOption())
+    .addOption(new Option('--format <form>', 'output format').choices(exportFormats));
+  addFillOptions(exportCommand)
+    .option('--zeros', "count submissions that couldn't be graded as 0")
+    .option('--learner <id>', 'export only this student')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  npx course class export --out results --into grades.xlsx --to filled.xlsx\n  npx course class export --out results --format moodle-feedback --to back.zip',
+    )
+    .action(async (options) =>
+      setExitCode(await (await import('../commands/class/class-export.ts')).classExport(options)),
+    );
+  addTermCommand(classCommand, setExitCode);
+  addUploadCommands(classCommand, setExitCode);
+  addMarkingCommands(classCommand);
+  classCommand
+    .command('interview [student]')
+    .helpGroup(classGroups.reports)
+    .description("prepare questions about a student's own code, with verified answers")
+    .addOption(outOption())
+    .option('--sample <n>', 'pick this many students at random', parsePositiveInt)
+    .option('--seed <n>', "repeat an earlier run's students and questions", parseNonNegativeInt)
+    .addOption(sandboxOption())
+    .addHelpText(
+      'after',
+      '\nExamples:\n  npx course class interview ada --out results\n  npx course class interview --sample 3 --out results',
+    )
+    .action(async (learner, options) =>
+      setExitCode(
+        await (await import('../commands/class/class-interview.ts')).classInterview(
+          learner,
+          options,
+        ),
+      ),
+    );
+  classCommand
+    .command('similar')
+    .helpGroup(classGroups.reports)
+    .description('find similar submissions; requires the @dodona/dolos-lib package')
+    .addOption(outOption())
+    .option('--least <percent>', 'list pairs that are at least this similar', parsePercent, 70)
+    .addHelpText('after', '\nExample:\n  npx course class similar --out results --least 80')
+    .action(async (options) =>
+      (await import('../commands/class/class-similar.ts')).classSimilar(options),
+    );
+  classCommand
+    .command('report')
+    .helpGroup(classGroups.reports)
+    .description("regenerate the class report and each student's feedback")
+    .addOption(outOption())
+    .addHelpText('after', '\nExample:\n  npx course class report --out results')
+    .action(async (options) =>
+      (await import('../commands/class/class-report.ts')).classReport(options),
+    );
+  classCommand
+    .command('assignment <json>')
+    .helpGroup(classGroups.reports)
+    .description(
+      'print a copy of an assignment for students, without the excused list or the path to your tests',
+    )
+    .addHelpText(
+      'after',
+      '\nExample:\n  npx course class assignment week-1.json > for-students/assignment.json',
+    )
+    .action(async (path) =>
+      (await import('../commands/class/class-assignment.ts')).classAssignment(path),
+    );
+  classCommand
     .command('work')
     .helpGroup(classGroups.database)
     .description('run a worker that grades the classes in a database until none are left')
@@ -97,57 +206,6 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
     )
     .action(async (options) =>
       setExitCode(await (await import('../commands/class/class-work.ts')).classWork(options)),
-    );
-  classCommand
-    .command('mark')
-    .helpGroup(classGroups.manual)
-    .description('comment on code and adjust points in your browser')
-    .addOption(outOption())
-    .option('--port <n>', 'local port to listen on; 0 picks a free one', parseNonNegativeInt, 0)
-    .option('--no-browser', 'print the link without opening a browser')
-    .addHelpText('after', '\nExample:\n  npx course class mark --out results')
-    .action(async (options) =>
-      (await import('../commands/class/class-mark.ts')).classMark(options),
-    );
-  classCommand
-    .command('plan')
-    .helpGroup(classGroups.grade)
-    .description('show a twelve-week plan; with --start, write its assignments')
-    .option(
-      '--start <date>',
-      "the first day of week 1; each assignment is due on its week's last day",
-    )
-    .option('--skip <date>', 'skip the week that contains this date; repeatable', collect)
-    .option('--time-zone <name>', "such as Europe/Berlin (default: this computer's time zone)")
-    .option('--late <percent>', 'penalty per day late (default: none)', parsePercent)
-    .addOption(
-      new Option('--count <what>', 'what earns points (default: tests)').choices([
-        'tests',
-        'steps',
-        'exercises',
-      ]),
-    )
-    .option('--out <dir>', 'output folder (default: assignments)')
-    .option('--force', 'overwrite existing files whose content differs')
-    .addHelpText(
-      'after',
-      '\nExample:\n  npx course class plan --start 2027-01-11 --skip 2027-02-15',
-    )
-    .action(async (options) =>
-      (await import('../commands/class/class-plan.ts')).classPlan(options),
-    );
-  classCommand
-    .command('assignment <json>')
-    .helpGroup(classGroups.grade)
-    .description(
-      'print a copy of an assignment for students, without the excused list or the path to your tests',
-    )
-    .addHelpText(
-      'after',
-      '\nExample:\n  npx course class assignment week-1.json > for-students/assignment.json',
-    )
-    .action(async (path) =>
-      (await import('../commands/class/class-assignment.ts')).classAssignment(path),
     );
   classCommand
     .command('status')
@@ -173,162 +231,6 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
     )
     .action(async (id, options) =>
       (await import('../commands/class/class-remove.ts')).classRemove(id, options),
-    );
-  classCommand
-    .command('report')
-    .helpGroup(classGroups.results)
-    .description("regenerate the class report and each student's feedback")
-    .addOption(outOption())
-    .addHelpText('after', '\nExample:\n  npx course class report --out results')
-    .action(async (options) =>
-      (await import('../commands/class/class-report.ts')).classReport(options),
-    );
-  const exportCommand = classCommand
-    .command('export')
-    .helpGroup(classGroups.results)
-    .description('export grades or feedback for another system')
-    .addOption(outOption())
-    .addOption(new Option('--format <form>', 'output format').choices(exportFormats));
-  addFillOptions(exportCommand)
-    .option('--zeros', "count submissions that couldn't be graded as 0")
-    .option('--learner <id>', 'export only this student')
-    .addHelpText(
-      'after',
-      '\nExamples:\n  npx course class export --out results --into grades.xlsx --to filled.xlsx\n  npx course class export --out results --format moodle-feedback --to back.zip',
-    )
-    .action(async (options) =>
-      setExitCode(await (await import('../commands/class/class-export.ts')).classExport(options)),
-    );
-  addTermCommand(classCommand, setExitCode);
-  classCommand
-    .command('similar')
-    .helpGroup(classGroups.results)
-    .description('find similar submissions; requires the @dodona/dolos-lib package')
-    .addOption(outOption())
-    .option('--least <percent>', 'list pairs that are at least this similar', parsePercent, 70)
-    .addHelpText('after', '\nExample:\n  npx course class similar --out results --least 80')
-    .action(async (options) =>
-      (await import('../commands/class/class-similar.ts')).classSimilar(options),
-    );
-  classCommand
-    .command('interview [student]')
-    .helpGroup(classGroups.results)
-    .description("prepare questions about a student's own code, with verified answers")
-    .addOption(outOption())
-    .option('--sample <n>', 'pick this many students at random', parsePositiveInt)
-    .option('--seed <n>', "repeat an earlier run's students and questions", parseNonNegativeInt)
-    .addOption(sandboxOption())
-    .addHelpText(
-      'after',
-      '\nExamples:\n  npx course class interview ada --out results\n  npx course class interview --sample 3 --out results',
-    )
-    .action(async (learner, options) =>
-      setExitCode(
-        await (await import('../commands/class/class-interview.ts')).classInterview(
-          learner,
-          options,
-        ),
-      ),
-    );
-  classCommand
-    .command('override <student> <exercise> <points>')
-    .helpGroup(classGroups.manual)
-    .description('set points manually (none removes the override); survives regrading')
-    .addOption(outOption())
-    .option('--reason <text>', 'the reason, shown to the student; required except with none')
-    .option(
-      '--group <name>',
-      "override only this test group: a percentage, or points out of the exercise's own 100",
-    )
-    .option('--bonus', 'allow more than full points')
-    .option('--no-late-penalty', "don't apply the late penalty to these points")
-    .addHelpText(
-      'after',
-      '\nExample:\n  npx course class override ada etcd/mvcc-store 90% --out results --reason "typo in the brief"',
-    )
-    .action(async (learner, exercise, points, options) =>
-      (await import('../commands/class/class-override.ts')).classOverride(
-        learner,
-        exercise,
-        points,
-        options,
-      ),
-    );
-  classCommand
-    .command('excuse <student>')
-    .helpGroup(classGroups.manual)
-    .description('excuse a student, who then gets no grade; survives regrading')
-    .addOption(outOption())
-    .option('--reason <text>', 'the reason, visible only to you', '')
-    .option('--undo', 'restore the grade, even if the roster or assignment excuses the student')
-    .addHelpText('after', '\nExample:\n  npx course class excuse ada --out results --reason "ill"')
-    .action(async (learner, options) =>
-      (await import('../commands/class/class-excuse.ts')).classExcuse(learner, options),
-    );
-  classCommand
-    .command('extend <student> <time>')
-    .helpGroup(classGroups.manual)
-    .description('grant an extension: 48h, 2d or a date (none removes it); survives regrading')
-    .addOption(outOption())
-    .option('--reason <text>', 'the reason, visible only to you', '')
-    .addHelpText('after', '\nExample:\n  npx course class extend ada 2d --out results')
-    .action(async (learner, time, options) =>
-      (await import('../commands/class/class-extend.ts')).classExtend(learner, time, options),
-    );
-  classCommand
-    .command('add <student> <work>')
-    .helpGroup(classGroups.manual)
-    .description('add a file or folder that arrived by email (none takes it back), and regrade')
-    .addOption(outOption())
-    .option('--submitted <time>', 'the date and time when the work arrived')
-    .option('--reason <text>', 'the reason, visible only to you', '')
-    .addOption(sandboxOption())
-    .addHelpText(
-      'after',
-      '\nExample:\n  npx course class add ada fix.zip --submitted "2026-12-04 18:00" --out results',
-    )
-    .action(async (learner, work, options) =>
-      setExitCode(
-        await (await import('../commands/class/class-add.ts')).classAdd(learner, work, options),
-      ),
-    );
-  classCommand
-    .command('attempt <student> <number>')
-    .helpGroup(classGroups.manual)
-    .description(
-      "choose which attempt counts (none follows the assignment's rule); survives regrading",
-    )
-    .addOption(outOption())
-    .option('--reason <text>', 'the reason, visible only to you', '')
-    .addHelpText('after', '\nExample:\n  npx course class attempt ada 1 --out results')
-    .action(async (learner, number, options) =>
-      (await import('../commands/class/class-attempt.ts')).classAttempt(learner, number, options),
-    );
-  classCommand
-    .command('history [student]')
-    .helpGroup(classGroups.manual)
-    .description('list manual grade changes, who made them, and when')
-    .addOption(outOption())
-    .addHelpText('after', '\nExample:\n  npx course class history ada --out results')
-    .action(async (learner, options) =>
-      (await import('../commands/class/class-history.ts')).classHistory(learner, options),
-    );
-  classCommand
-    .command('comment <student> [exercise] [line] [text]')
-    .usage('[options] <student> [<exercise> <line>] <text>')
-    .helpGroup(classGroups.manual)
-    .description('comment on a line or on the whole submission (none removes the comment)')
-    .addOption(outOption())
-    .addHelpText(
-      'after',
-      '\nExample:\n  npx course class comment ada "Clear and well tested." --out results\n  npx course class comment ada etcd/mvcc-store 12 "A Map keeps this sorted for you." --out results',
-    )
-    .action(async (learner, exercise, line, text, options) =>
-      (await import('../commands/class/class-comment.ts')).classComment(
-        learner,
-        [exercise, line, text].filter((word) => word !== undefined),
-        options,
-      ),
     );
   classCommand.commandsGroup(helpGroups.other).helpCommand(true);
 }

@@ -21,8 +21,8 @@ export const clusterGroups = {
 
 /** The section headings of `course class --help`. */
 export const classGroups = {
-  grade: 'Grade:',
+  start: 'Start here:',
   manual: 'Change by hand:',
+  reports: 'Sheets and reports:',
   database: 'With a database:',
-  results: 'Results:',
 } as const;

@@ -9,7 +9,7 @@ import { collectAnswer, parseNonNegativeInt, parsePercent } from './option-parse
 export function addTermCommand(classCommand: Command, setExitCode: SetExitCode): void {
   const term = classCommand
     .command('term <folders...>')
-    .helpGroup(classGroups.results)
+    .helpGroup(classGroups.start)
     .description('combine weekly results into one gradebook and show who is falling behind')
     .option('--out <dir>', 'write the term report to this folder')
     .option('--title <text>', "the term's name, also used for its gradebook column", 'Term')

@@ -1,0 +1,15 @@
+import { Option } from 'commander';
+
+export const outOption = (): Option =>
+  new Option('--out <dir>', "the class's output folder").makeOptionMandatory();
+
+/** Also reads COURSE_DATABASE, which keeps a password out of the process list. */
+export const databaseOption = (description: string): Option =>
+  new Option('--database <address>', `${description}: postgres://USER@HOST/NAME`).env(
+    'COURSE_DATABASE',
+  );
+
+export const sandboxOption = (): Option =>
+  new Option('--sandbox <how>', 'required: bubblewrap only; auto: the best available sandbox')
+    .choices(['required', 'auto'])
+    .default('required');

@@ -1,0 +1,68 @@
+import type { Command } from 'commander';
+import { outOption } from './class-options.ts';
+import { classGroups } from './help-groups.ts';
+
+/** Adds the `course class` commands that mark work without the browser. */
+export function addMarkingCommands(classCommand: Command): void {
+  classCommand
+    .command('override <student> <exercise> <points>')
+    .helpGroup(classGroups.manual)
+    .description('set points manually (none removes the override); survives regrading')
+    .addOption(outOption())
+    .option('--reason <text>', 'the reason, shown to the student; required except with none')
+    .option(
+      '--group <name>',
+      "override only this test group: a percentage, or points out of the exercise's own 100",
+    )
+    .option('--bonus', 'allow more than full points')
+    .option('--no-late-penalty', "don't apply the late penalty to these points")
+    .addHelpText(
+      'after',
+      '\nExample:\n  npx course class override ada etcd/mvcc-store 90% --out results --reason "typo in the brief"',
+    )
+    .action(async (learner, exercise, points, options) =>
+      (await import('../commands/class/class-override.ts')).classOverride(
+        learner,
+        exercise,
+        points,
+        options,
+      ),
+    );
+  classCommand
+    .command('excuse <student>')
+    .helpGroup(classGroups.manual)
+    .description('excuse a student, who then gets no grade; survives regrading')
+    .addOption(outOption())
+    .option('--reason <text>', 'the reason, visible only to you', '')
+    .option('--undo', 'restore the grade, even if the roster or assignment excuses the student')
+    .addHelpText('after', '\nExample:\n  npx course class excuse ada --out results --reason "ill"')
+    .action(async (learner, options) =>
+      (await import('../commands/class/class-excuse.ts')).classExcuse(learner, options),
+    );
+  classCommand
+    .command('comment <student> [exercise] [line] [text]')
+    .usage('[options] <student> [<exercise> <line>] <text>')
+    .helpGroup(classGroups.manual)
+    .description('comment on a line or on the whole submission (none removes the comment)')
+    .addOption(outOption())
+    .addHelpText(
+      'after',
+      '\nExample:\n  npx course class comment ada "Clear and well tested." --out results\n  npx course class comment ada etcd/mvcc-store 12 "A Map keeps this sorted for you." --out results',
+    )
+    .action(async (learner, exercise, line, text, options) =>
+      (await import('../commands/class/class-comment.ts')).classComment(
+        learner,
+        [exercise, line, text].filter((word) => word !== undefined),
+        options,
+      ),
+    );
+  classCommand
+    .command('history [student]')
+    .helpGroup(classGroups.manual)
+    .description('list manual grade changes, who made them, and when')
+    .addOption(outOption())
+    .addHelpText('after', '\nExample:\n  npx course class history ada --out results')
+    .action(async (learner, options) =>
+      (await import('../commands/class/class-history.ts')).classHistory(learner, options),
+    );
+}

@@ -1,0 +1,37 @@
+import type { Command } from 'commander';
+import type { SetExitCode } from '../exit-code.ts';
+import { outOption, sandboxOption } from './class-options.ts';
+import { classGroups } from './help-groups.ts';
+
+/** Adds the `course class` commands that change a student's uploads. */
+export function addUploadCommands(classCommand: Command, setExitCode: SetExitCode): void {
+  classCommand
+    .command('add <student> <work>')
+    .helpGroup(classGroups.manual)
+    .description('add a file or folder that arrived by email (none takes it back), and regrade')
+    .addOption(outOption())
+    .option('--submitted <time>', 'the date and time when the work arrived')
+    .option('--reason <text>', 'the reason, visible only to you', '')
+    .addOption(sandboxOption())
+    .addHelpText(
+      'after',
+      '\nExample:\n  npx course class add ada fix.zip --submitted "2026-12-04 18:00" --out results',
+    )
+    .action(async (learner, work, options) =>
+      setExitCode(
+        await (await import('../commands/class/class-add.ts')).classAdd(learner, work, options),
+      ),
+    );
+  classCommand
+    .command('attempt <student> <number>')
+    .helpGroup(classGroups.manual)
+    .description(
+      "choose which attempt counts (none follows the assignment's rule); survives regrading",
+    )
+    .addOption(outOption())
+    .option('--reason <text>', 'the reason, visible only to you', '')
+    .addHelpText('after', '\nExample:\n  npx course class attempt ada 1 --out results')
+    .action(async (learner, number, options) =>
+      (await import('../commands/class/class-attempt.ts')).classAttempt(learner, number, options),
+    );
+}
