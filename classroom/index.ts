@@ -22,8 +22,9 @@ export {
 } from './intake/recorded-scores.ts';
 export { formatSignature, handInFileName, maxSignatureLength } from './intake/signature.ts';
 export * from './lazy.ts';
-export type { ClassRun, RunRequest } from './setup/class-run.ts';
+export type { ClassRun } from './setup/class-run.ts';
 export { readInputBytes } from './setup/input-files.ts';
+export type { RunRequest } from './setup/run-request.ts';
 export type { ClassProgress } from './store/job-queue.ts';
 export type { ClassStatus } from './store/postgres/class-status.ts';
 export { isXlsx } from './tables/encoding.ts';

@@ -3,7 +3,8 @@
 import type { Exercise } from '../exercises/index.ts';
 import { lazy } from '../platform/index.ts';
 import type { Assignment } from './assignment/assignment.ts';
-import type { ClassRun, RunRequest } from './setup/class-run.ts';
+import type { ClassRun } from './setup/class-run.ts';
+import type { RunRequest } from './setup/run-request.ts';
 
 /** Serves a class on this machine for marking in a browser. Port 0 picks any free port. */
 export const openMarking = lazy(

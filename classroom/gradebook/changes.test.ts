@@ -89,10 +89,17 @@ it.each([
   ]);
 });
 
-it("doesn't list new students or unchanged grades", () => {
+it("lists a new student's grade, but no unchanged grades", () => {
   expect(diffGrades(createInput('b', 6))).toEqual([]);
   const bob = { ...ada, id: 'bob' };
-  expect(diffGrades({ ...createInput('a', 6), learners: [ada, bob] })).toEqual([]);
+  expect(diffGrades({ ...createInput('a', 6), learners: [ada, bob] })).toMatchObject([
+    {
+      learner: 'bob',
+      before: 'no grade',
+      after: '0 of 10',
+      reasons: ['new in the class, and submitted nothing'],
+    },
+  ]);
 });
 
 describe('a changed late penalty', () => {

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradebookCell } from './cell.ts';
 import { describeJobChange, type GradedJob } from './describe-job-change.ts';
-import type { Gradebook, GradebookRow } from './gradebook.ts';
+import { type Gradebook, type GradebookRow, hasNoWork } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 import { formatDeadline, formatSubmissionTime } from './penalties.ts';
 import { describeFailure } from './run-failures.ts';
@@ -21,8 +21,8 @@ export interface GradeChange {
 /**
  * Compares two gradebooks for the same class and explains each changed grade. For every exercise
  * whose points differ, it looks for causes: manual points, the teacher's open questions, the
- * assignment's rules, a different submission or grading job, and lateness. New students aren't
- * listed, because they had no grade before.
+ * assignment's rules, a different submission or grading job, and lateness. Grades that appear or
+ * disappear count as changes.
  */
 export function listGradeChanges(
   before: Gradebook,
@@ -30,7 +30,7 @@ export function listGradeChanges(
   getJob: (job: string) => GradedJob,
 ): GradeChange[] {
   const rowsById = new Map(after.rows.map((row) => [row.learner.id, row]));
-  return before.rows.flatMap((row) => {
+  const changes = before.rows.flatMap((row) => {
     const { id, name } = row.learner;
     const newRow = rowsById.get(id);
     const reasons = newRow
@@ -40,6 +40,15 @@ export function listGradeChanges(
     const newTotal = newRow ? formatTotal(newRow, after.of) : 'no grade';
     return [{ learner: id, name, before: formatTotal(row, before.of), after: newTotal, reasons }];
   });
+  const previousIds = new Set(before.rows.map(({ learner }) => learner.id));
+  const newRows = after.rows.filter(({ learner }) => !previousIds.has(learner.id));
+  return [...newRows.map((row) => describeNewRow(row, after.of)), ...changes];
+}
+
+function describeNewRow(row: GradebookRow, of: number): GradeChange {
+  const { id, name } = row.learner;
+  const reasons = [`new in the class${hasNoWork(row.cells) ? ', and submitted nothing' : ''}`];
+  return { learner: id, name, before: 'no grade', after: formatTotal(row, of), reasons };
 }
 
 /** Lists the jobs that `listGradeChanges` will look up, so that the caller can load them first. */

@@ -6,7 +6,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { CourseClass } from '../class.ts';
 import { prepareRun } from '../lazy.ts';
-import type { RunRequest } from '../setup/class-run.ts';
+import type { RunRequest } from '../setup/run-request.ts';
 import { findPostgres, TestPostgres } from '../store/postgres/testing/start-postgres.ts';
 import { summarizeTerm } from '../term/summarize-term.ts';
 import { writeFiles } from '../testing/write-archives.ts';

@@ -8,7 +8,8 @@ import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { findPostgres, TestPostgres } from '../store/postgres/testing/start-postgres.ts';
 import { writeFiles } from '../testing/write-archives.ts';
-import { ClassRun, type RunRequest } from './class-run.ts';
+import { ClassRun } from './class-run.ts';
+import type { RunRequest } from './run-request.ts';
 
 const currentCatalog = readCatalog(courseRoot);
 const rules = { exercises: ['etcd/watch'], due: '2020-11-20T12:00Z', late: { percentPerDay: 10 } };

@@ -3,40 +3,35 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { pluralize } from '../../text/words.ts';
-import { Answers, type StoredAnswers } from '../assignment/answers.ts';
-import {
-  type Assignment,
-  createDefaultAssignment,
-  parseAssignment,
-} from '../assignment/assignment.ts';
+import { Answers } from '../assignment/answers.ts';
+import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { RosterFile } from '../assignment/roster-sheet.ts';
 import type { CourseClass } from '../class.ts';
-import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { DownloadRelation } from '../discovery/earlier-uploads.ts';
 import type { Findings } from '../discovery/findings.ts';
 import { type Preview, previewClass } from '../discovery/preview.ts';
 import { teamFolderSubject } from '../discovery/team-folders.ts';
 import type { Enrolled, EnrollmentData } from '../enroll.ts';
-import type { StoreOptions } from '../store/open-store.ts';
-import { decodeFile } from '../tables/encoding.ts';
-import { type ClassSetup, loadPreviousRun, type PreviousRun } from './class-setup.ts';
+import { type AssignmentFile, chooseAssignment, parseAssignmentFile } from './choose-assignment.ts';
+import type { ClassSetup } from './class-setup.ts';
 import { assertNoCopiedWork } from './copied-work.ts';
 import { findDownload } from './find-download.ts';
 import {
   chooseRoster,
   describeInputFile,
-  findAssignmentFile,
   type InputFile,
-  readInputBytes,
-  readSavedFile,
   shortenPath,
   toSavedFile,
 } from './input-files.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
+import { listOtherWeeks } from './other-weeks.ts';
+import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
+import { omitFileAnswers, resolveReusedFiles } from './reused-files.ts';
 import { assertNoLostWork, checkGroups, requireLegacyInputs } from './run-checks.ts';
+import type { RunRequest } from './run-request.ts';
 import {
   downloadFolder,
   findSavedDownload,
@@ -44,25 +39,6 @@ import {
   openDownload,
   type SubmissionsLocation,
 } from './submissions.ts';
-
-/** The options of `class grade`. Omitted ones fall back to the class's saved setup. */
-export interface RunRequest extends StoreOptions {
-  readonly out: string;
-  readonly submissions?: string | undefined;
-  /** `false` means no roster, even if the class has a saved one. */
-  readonly roster?: string | false;
-  readonly sheet?: string;
-  readonly assignment?: string;
-  readonly groups?: GroupMeaning;
-  readonly answer?: StoredAnswers;
-  /** The subjects of saved answers to discard. */
-  readonly forget?: readonly string[];
-  readonly replace?: boolean;
-  /** Uses the download that the class has unpacked, even if its file was overwritten since. */
-  readonly keepsDownload?: boolean;
-  readonly dryRun?: boolean;
-  readonly preview?: boolean;
-}
 
 type ReadRoster = (
   file: RosterFile,
@@ -79,7 +55,7 @@ type ReadRoster = (
 export class ClassRun {
   assignment!: Assignment;
   #submissions!: SubmissionsLocation;
-  #assignmentFile: (InputFile & { readonly isNamed: boolean }) | undefined;
+  #assignmentFile: AssignmentFile | undefined;
   #roster: RosterLearner[] | null = null;
   #omittedCount = 0;
   #tempFolder: string | undefined;
@@ -94,7 +70,10 @@ export class ClassRun {
     readRoster: ReadRoster,
   ): Promise<ClassRun> {
     const previous = await loadPreviousRun(request.out, request);
-    const run = new ClassRun(request, catalog, previous);
+    const setup = previous?.inputs
+      ? await resolveReusedFiles(previous.inputs, request, catalog)
+      : null;
+    const run = new ClassRun(request, catalog, previous && { ...previous, setup });
     try {
       await run.#read(readRoster);
       return run;
@@ -111,8 +90,15 @@ export class ClassRun {
   ) {
     this.#savedSetup = previous?.setup ?? undefined;
     this.#rosterFile = chooseRoster(request, this.#savedSetup);
-    const { answer = {}, forget = [] } = request;
-    this.#answers = new Answers(this.#savedSetup?.answers).withChanges(answer, forget);
+    this.#answers = new Answers(this.#savedSetup?.answers).withChanges(
+      omitFileAnswers(request),
+      request.forget ?? [],
+    );
+  }
+
+  /** Whether the assignment comes from the same path as in the last run. */
+  get reusesAssignmentFile(): boolean {
+    return resolve(this.#assignmentFile?.path ?? '') === this.#savedSetup?.assignment?.path;
   }
 
   /** Summarizes the inputs in one line. */
@@ -122,7 +108,11 @@ export class ClassRun {
     const change = existsSync(path) ? undefined : 'gone';
     const groups = this.request.groups ?? this.previous?.groups;
     const parts = [
-      describeInputFile({ path: shortenPath(download?.path ?? path), change }),
+      describeInputFile({
+        path: shortenPath(download?.path ?? path),
+        change,
+        declined: download?.declined,
+      }),
       download && !this.#tempFolder && `unpacked in ${shortenPath(dir)}`,
       roster ? `roster ${describeInputFile(roster)}` : 'no roster',
       roster?.sheet !== undefined && `sheet "${roster.sheet}"`,
@@ -162,9 +152,9 @@ export class ClassRun {
   async enroll(course: CourseClass): Promise<Enrolled> {
     const check = async ({ findings, works, previousWorks }: EnrollmentData) => {
       this.#checkOptions(findings);
-      if (this.#canLoseWork()) await this.#checkCopiedWork();
-      if (this.#canLoseWork())
-        assertNoLostWork(previousWorks, works, this.#describeHowToKeepWork());
+      if (!(await this.#canLoseWork())) return;
+      await this.#checkCopiedWork();
+      assertNoLostWork(previousWorks, works, this.#describeHowToKeepWork());
     };
     const enrolled = await course.enroll(
       this.#submissions.dir,
@@ -185,8 +175,13 @@ export class ClassRun {
 
   async #read(readRoster: ReadRoster): Promise<void> {
     const readAssignmentAndRoster = async () => {
-      this.#assignmentFile = this.#chooseAssignment();
-      const parsed = this.#parse(this.#assignmentFile);
+      this.#assignmentFile = chooseAssignment(
+        this.request.assignment,
+        this.#submissions,
+        this.previous,
+        this.catalog,
+      );
+      const parsed = parseAssignmentFile(this.#assignmentFile, this.catalog);
       this.assignment = omitNewerExercises(parsed, this.#assignmentFile, this.previous);
       this.#omittedCount = parsed.exercises.length - this.assignment.exercises.length;
       const file = this.#rosterFile;
@@ -217,8 +212,8 @@ export class ClassRun {
         `Pass their folder or the download: npx course class grade submissions --out ${shortenPath(out)}`,
       );
     const saved =
-      requestedPath === undefined &&
-      findSavedDownload(this.#savedSetup!, this.request.keepsDownload);
+      path === this.#savedSetup?.submissions &&
+      (await findSavedDownload(this.#savedSetup, requestedPath !== undefined));
     const archive =
       !saved &&
       (isFolder(path) ? await findDownload(path, this.#excludedPaths, this.#roster) : path);
@@ -230,31 +225,6 @@ export class ClassRun {
     if (!this.request.dryRun && !this.request.preview) return this.request.out;
     this.#tempFolder ??= mkdtempSync(join(tmpdir(), 'course-download-'));
     return this.#tempFolder;
-  }
-
-  /**
-   * Picks the assignment file: the one passed now, or else an `assignment.json` next to the
-   * submissions, or else the saved one. The adjacent file may be the students' copy, so it only
-   * replaces one that the teacher passed explicitly (`isNamed`) if it's for another week.
-   */
-  #chooseAssignment(): (InputFile & { isNamed: boolean }) | undefined {
-    const { assignment: path } = this.request;
-    if (path) return { path, bytes: readInputBytes(path, 'assignment'), isNamed: true };
-    const saved = this.#savedSetup?.assignment;
-    const adjacent = findAssignmentFile([this.#submissions.dir, this.#submissions.path]);
-    const isNewWeek = () =>
-      this.#hasNewLocation() &&
-      isDifferentAssignment(
-        this.previous!.rules,
-        omitNewerExercises(this.#parse(adjacent), adjacent, this.previous),
-      );
-    if (adjacent && (!saved?.isNamed || isNewWeek())) return { ...adjacent, isNamed: false };
-    return saved ? { ...readSavedFile(saved, 'assignment'), isNamed: saved.isNamed } : undefined;
-  }
-
-  #parse(file: InputFile | undefined): Assignment {
-    if (!file) return createDefaultAssignment(this.catalog);
-    return parseAssignment(decodeFile(file.bytes, file.path), file.path, this.catalog);
   }
 
   /** Paths in the submissions folder that aren't submissions. */
@@ -279,11 +249,17 @@ export class ClassRun {
 
   /**
    * Checks whether work could disappear unnoticed. A teacher who edits a folder sees what they
-   * remove, but a newer download may silently lack work, and a different folder may be another
-   * week's.
+   * remove, but a newer download may silently lack work. A folder may be another week's if it's a
+   * different one, if the assignment file has moved on, or if that week was graded from it too.
    */
-  #canLoseWork(): boolean {
-    return !this.request.preview && this.#relation === 'another';
+  async #canLoseWork(): Promise<boolean> {
+    const { request, previous } = this;
+    if (request.preview || this.#relation === 'replacement') return false;
+    if (this.#relation === 'another') return true;
+    if (!previous?.inputs || this.#submissions.download) return false;
+    if (this.#assignmentFile?.declined) return true;
+    const others = await listOtherWeeks(previous.inputs, request);
+    return others.some(({ setup }) => setup.submissions === this.#submissions.path);
   }
 
   async #checkCopiedWork(): Promise<void> {
@@ -305,7 +281,7 @@ export class ClassRun {
   #describeHowToKeepWork(): string {
     const { out, submissions, download } = this.#savedSetup ?? {};
     const old = download ? downloadFolder(out!, download.hash) : submissions;
-    return `To keep it, copy it from ${old ? shortenPath(old) : 'the older download'} into ${shortenPath(this.#submissions.dir)}, and run the same command again.`;
+    return `To keep it, copy it from ${old && old !== this.#submissions.dir ? shortenPath(old) : 'the older download'} into ${shortenPath(this.#submissions.dir)}, and run the same command again.`;
   }
 
   #toSetup(): ClassSetup {

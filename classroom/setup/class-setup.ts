@@ -1,14 +1,16 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { StoredAnswers } from '../assignment/answers.ts';
-import type { GroupMeaning } from '../discovery/class-submissions.ts';
-import { loadStoredClass, type StoredClass } from '../discovery/read-class.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';
 
-/** A file that a class was graded with, plus a copy in case the original disappears. */
-export interface SavedFile {
+/** A file that a class was graded with. */
+export interface RememberedFile {
   readonly path: string;
+  /** The hash of a later version that's for another week. The class ignores that version. */
+  readonly declined?: string | undefined;
+}
+
+/** Such a file, with the class's own copy. */
+export interface SavedFile extends RememberedFile {
   readonly base64: string;
 }
 
@@ -22,7 +24,7 @@ export interface ClassSetup {
   /** The folder or archive that the teacher passed. */
   readonly submissions: string;
   /** The archive that was unpacked. `hash` names its folder under `downloads`. */
-  readonly download?: { readonly path: string; readonly hash: string } | undefined;
+  readonly download?: (RememberedFile & { readonly hash: string }) | undefined;
   readonly roster: (SavedFile & { readonly sheet?: string | undefined }) | null;
   /**
    * Null means the whole course. `isNamed` is true if the teacher passed the file, and false if it
@@ -30,40 +32,6 @@ export interface ClassSetup {
    */
   readonly assignment: (SavedFile & { readonly isNamed: boolean }) | null;
   readonly answers: StoredAnswers;
-}
-
-/** The state that a graded class carries over to its next run. */
-export interface PreviousRun extends StoredClass {
-  /** Null for classes graded by older versions. */
-  readonly setup: ClassSetup | null;
-  readonly rules: GradingRules;
-  readonly hasRoster: boolean;
-  readonly groups: GroupMeaning | undefined;
-}
-
-/**
- * Loads the previous run's state from an output folder. Returns null if no class was graded there.
- */
-export async function loadPreviousRun(
-  out: string,
-  options: StoreOptions,
-): Promise<PreviousRun | null> {
-  if (!hasClass(out)) return null;
-  const store = await openStoreInPlace(out, options);
-  try {
-    const { data } = store;
-    const [rules, setUp] = [await data.getMetadata('rules'), await data.getMetadata('set-up')];
-    if (rules === null) return null;
-    return {
-      setup: setUp === null ? null : relocateSetup(JSON.parse(setUp), out),
-      rules: JSON.parse(rules),
-      hasRoster: (await data.learners()).some(({ inRoster }) => inRoster),
-      groups: ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined,
-      ...(await loadStoredClass(store, resolve(out, 'submissions'))),
-    };
-  } finally {
-    await store.close();
-  }
 }
 
 /**

@@ -4,10 +4,14 @@ import type { ClassData } from '../store/class-data.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { type ClassSetup, relocateSetup } from './class-setup.ts';
 
-/** What a class was graded with, for comparing with the files as they are now. */
-export interface GradedInputs {
+/** What a class was graded with. */
+export interface WeekInputs {
   readonly setup: ClassSetup;
   readonly rules: GradingRules;
+}
+
+/** Adds what's needed to tell whether a change to those inputs matters. */
+export interface GradedInputs extends WeekInputs {
   readonly learners: readonly StoredLearner[];
   readonly works: readonly StoredWork[];
   readonly decisions: readonly Decision[];
@@ -20,16 +24,16 @@ export interface InputChange {
   /** Whether regrading could change the result. If not, the teacher only gets a note. */
   readonly isStale: boolean;
   readonly text: string;
+  /** The file that changed, if the class has a copy to fall back on. */
+  readonly input?: 'assignment' | 'roster' | 'download';
   /** What `class grade` needs besides `--out`, because of this change. */
   readonly argument?: string | undefined;
-  /** What else to do when regrading, because of this change. */
-  readonly advice?: string;
 }
 
 /** What the grades are needed for, which determines the changes that matter. */
 export interface GradeUse {
   /** For a term, the weeks after this one. They may have reused its files. */
-  readonly laterWeeks?: readonly GradedInputs[];
+  readonly laterWeeks?: readonly WeekInputs[];
   readonly usesEmail?: boolean;
 }
 

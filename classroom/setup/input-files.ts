@@ -1,12 +1,11 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import type { ClassSetup, SavedFile } from './class-setup.ts';
+import { hashBytes } from '../intake/hash-tree.ts';
+import type { ClassSetup, RememberedFile, SavedFile } from './class-setup.ts';
 
-/** A roster or assignment file, loaded for a run. */
-export interface InputFile {
-  /** The path to show in messages. */
-  readonly path: string;
+/** A roster or assignment file, loaded for a run. Its path is the one to show in messages. */
+export interface InputFile extends RememberedFile {
   readonly bytes: Uint8Array;
   /** What happened to a remembered file since the last run. */
   readonly change?: 'changed' | 'gone' | undefined;
@@ -27,20 +26,37 @@ export function readInputBytes(path: string, label: string): Uint8Array {
   }
 }
 
+/** Reads a file, but returns the class's `saved` copy if the teacher has declined this version. */
+export function readInputFile(path: string, label: string, saved?: SavedFile | null): InputFile {
+  const bytes = readInputBytes(path, label);
+  const isDeclined =
+    saved?.path === resolve(path) &&
+    saved.declined !== undefined &&
+    hashBytes(bytes).startsWith(saved.declined);
+  return isDeclined ? { ...readSavedCopy(saved), declined: saved.declined } : { path, bytes };
+}
+
 /** Reads the first `assignment.json` found in these folders. */
-export function findAssignmentFile(folders: readonly string[]): InputFile | undefined {
+export function findAssignmentFile(
+  folders: readonly string[],
+  saved?: SavedFile | null,
+): InputFile | undefined {
   const path = folders.map((folder) => join(folder, 'assignment.json')).find(existsSync);
-  return path ? { path: shortenPath(path), bytes: readInputBytes(path, 'assignment') } : undefined;
+  return path ? readInputFile(shortenPath(path), 'assignment', saved) : undefined;
+}
+
+/** Returns a file as it was when the class was graded. */
+export function readSavedCopy({ path, base64 }: SavedFile): InputFile {
+  return { path: shortenPath(path), bytes: Buffer.from(base64, 'base64') };
 }
 
 /** Reads a remembered file from disk, or falls back to the saved copy. */
-export function readSavedFile({ path, base64 }: SavedFile, label: string): InputFile {
-  const copy = Buffer.from(base64, 'base64');
+export function readSavedFile(saved: SavedFile, label: string): InputFile {
+  const copy = readSavedCopy(saved);
   // A script may have passed it through a pipe.
-  if (!existsSync(path) || !statSync(path).isFile())
-    return { path: shortenPath(path), bytes: copy, change: 'gone' };
-  const bytes = readInputBytes(path, label);
-  return { path: shortenPath(path), bytes, change: copy.equals(bytes) ? undefined : 'changed' };
+  if (!existsSync(saved.path) || !statSync(saved.path).isFile()) return { ...copy, change: 'gone' };
+  const file = readInputFile(copy.path, label, saved);
+  return Buffer.compare(copy.bytes, file.bytes) === 0 ? file : { ...file, change: 'changed' };
 }
 
 /** Picks the roster file. A saved sheet name only applies to the saved file. */
@@ -51,7 +67,7 @@ export function chooseRoster(
   const saved = path === false ? undefined : savedSetup?.roster;
   if (path) {
     const savedSheet = saved?.path === resolve(path) ? saved.sheet : undefined;
-    return { path, bytes: readInputBytes(path, 'roster'), sheet: sheet ?? savedSheet };
+    return { ...readInputFile(path, 'roster', saved), sheet: sheet ?? savedSheet };
   }
   if (saved) return { ...readSavedFile(saved, 'roster'), sheet: sheet ?? saved.sheet };
   if (sheet === undefined) return undefined;
@@ -61,8 +77,8 @@ export function chooseRoster(
   );
 }
 
-export function toSavedFile({ path, bytes }: InputFile): SavedFile {
-  return { path: resolve(path), base64: Buffer.from(bytes).toString('base64') };
+export function toSavedFile({ path, bytes, declined }: InputFile): SavedFile {
+  return { path: resolve(path), base64: Buffer.from(bytes).toString('base64'), declined };
 }
 
 /** Returns a relative path if it's inside the working directory, and otherwise an absolute one. */
@@ -71,7 +87,8 @@ export function shortenPath(path: string): string {
   return relativePath.startsWith('..') || isAbsolute(relativePath) ? resolve(path) : relativePath;
 }
 
-export function describeInputFile({ path, change }: Omit<InputFile, 'bytes'>): string {
+export function describeInputFile({ path, change, declined }: Omit<InputFile, 'bytes'>): string {
+  if (declined) return `${path} (now another week's, so the class's saved copy is used)`;
   if (change === 'gone') return `${path} (missing, so the class's saved copy is used)`;
   return change === 'changed' ? `${path} (changed since the last run)` : path;
 }

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
-import type { PreviousRun } from './class-setup.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
+import type { PreviousRun } from './previous-run.ts';
 import { requireLegacyInputs } from './run-checks.ts';
 
 const catalog = readCatalog(courseRoot);

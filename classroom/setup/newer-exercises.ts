@@ -3,8 +3,8 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { decodeFile } from '../tables/encoding.ts';
-import type { PreviousRun } from './class-setup.ts';
 import type { InputFile } from './input-files.ts';
+import type { PreviousRun } from './previous-run.ts';
 
 /** Hashes of the sorted exercise ids of each release that saved no setup. The list never grows. */
 const earlyReleases: readonly string[] = [

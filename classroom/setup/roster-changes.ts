@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { groupBy, quoteShellArg } from '../../platform/index.ts';
+import { groupBy } from '../../platform/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import { findDurationUnit } from '../assignment/duration.ts';
 import { readRoster } from '../assignment/read-roster.ts';
@@ -9,14 +9,69 @@ import { mentions } from '../assignment/vocabulary.ts';
 import { parseWallClock } from '../assignment/written-date.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
+import { formatIdentity } from '../people/identity.ts';
 import { parseNumber } from '../tables/numbers.ts';
-import type { GradedInputs, GradeUse, InputChange } from './graded-inputs.ts';
-import { readSavedFile, shortenPath } from './input-files.ts';
+import type { GradedInputs, GradeUse, InputChange, WeekInputs } from './graded-inputs.ts';
+import { readSavedCopy, readSavedFile } from './input-files.ts';
+import { isLaterWeek, listOtherWeeks } from './other-weeks.ts';
+
+/** A difference between the roster and the class's copy that could affect a student. */
+interface RosterEdit {
+  readonly kind: 'changed' | 'joined' | 'left';
+  readonly id: string;
+  readonly text: string;
+  /** Another week that was graded with this edit, and that it may be meant for. */
+  readonly week?: WeekInputs | undefined;
+}
+
+/** These say who a student is, so correcting them is right for every week. */
+const identityFields = ['email', 'name or id'];
 
 /**
- * Compares the roster with the class's copy, student by student. One file often serves the whole
- * term, so joining or leaving doesn't outdate a week, and neither does a value that a later week
- * was graded with. Throws ClassInputError if the file is no longer a valid roster.
+ * Compares a version of the roster with the class's copy, student by student. Throws
+ * ClassInputError if it isn't a valid roster.
+ */
+export async function listRosterEdits(
+  inputs: GradedInputs,
+  bytes: Uint8Array,
+  otherWeeks: readonly WeekInputs[],
+  use: GradeUse = {},
+): Promise<RosterEdit[]> {
+  const [before, now] = [await parse(inputs), await parse(inputs, bytes)];
+  const [findBefore, findNow] = [createFinder(before), createFinder(now)];
+  const others = await Promise.all(
+    otherWeeks
+      .filter(({ setup }) => setup.roster?.path === inputs.setup.roster!.path)
+      .map(async (week) => ({ week, find: createFinder(await parse(week)) })),
+  );
+  // Whoever had joined or left by an earlier week had also done so by this one.
+  const later = others.filter(({ week }) => isLaterWeek(week, inputs));
+  const listDifferences = createComparer(inputs, before, use);
+  const edits = before.flatMap((old): RosterEdit[] => {
+    const [{ id }, current] = [old, findNow(old)];
+    if (!current) {
+      const week = later.find(({ find }) => !find(old))?.week;
+      return [{ kind: 'left', id, text: `${formatIdentity(old)} left`, week }];
+    }
+    return listDifferences(id, old, current).map((field) => {
+      const other = others.find(
+        ({ find }) => !listDifferences(id, find(current) ?? old, current).includes(field),
+      );
+      const week = identityFields.includes(field) ? undefined : other?.week;
+      return { kind: 'changed', id, text: `${field} for ${id}`, week };
+    });
+  });
+  for (const row of now.filter((one) => !findBefore(one))) {
+    const week = later.find(({ find }) => find(row))?.week;
+    edits.push({ kind: 'joined', id: row.id, text: `${formatIdentity(row)} joined`, week });
+  }
+  return edits;
+}
+
+/**
+ * Tells whether the roster's edits outdate a week. One file often serves the whole term, so joining
+ * or leaving doesn't, and neither does a value that a later week was graded with. Throws
+ * ClassInputError if the file is no longer a valid roster.
  */
 export async function findRosterChanges(
   inputs: GradedInputs,
@@ -25,62 +80,40 @@ export async function findRosterChanges(
   const saved = inputs.setup.roster;
   const file = saved && readSavedFile(saved, 'roster');
   if (file?.change !== 'changed') return [];
-  const [before, now] = [await parse(inputs), await parse(inputs, file.bytes)];
-  const laterWeek = use.laterWeeks?.findLast(({ setup }) => setup.roster?.path === saved!.path);
-  const later = laterWeek ? await parse(laterWeek) : before;
-  const [findBefore, findNow, findLater] = [
-    createFinder(before),
-    createFinder(now),
-    createFinder(later),
-  ];
-  const listDifferences = createComparer(inputs, before, use);
-  const [edits, laterEdits]: [string[], string[]] = [[], []];
-  for (const old of before) {
-    const current = findNow(old);
-    if (!current) continue;
-    const sinceLater = listDifferences(old.id, findLater(current) ?? old, current);
-    for (const field of listDifferences(old.id, old, current))
-      (sinceLater.includes(field) ? edits : laterEdits).push(`${field} for ${old.id}`);
-  }
-  const joined = now.filter((one) => !findBefore(one));
-  const added = joined.filter((one) => !findLater(one)).map(({ id }) => id);
-  const removed = before.filter((one) => !findNow(one) && findLater(one)).map(({ id }) => id);
-  const out = quoteShellArg(shortenPath(inputs.setup.out));
-  const excuses = joined.map(
-    ({ id }) => `npx course class excuse ${quoteShellArg(id)} --reason "joined later" --out ${out}`,
+  const nearby = (await listOtherWeeks(inputs)).filter((week) => isLaterWeek(week, inputs));
+  const edits = await listRosterEdits(
+    inputs,
+    file.bytes,
+    [...(use.laterWeeks ?? []), ...nearby],
+    use,
   );
-  const describe = (items: readonly string[], what: string) =>
-    items.length > 0 ? `${file.path} ${what}: ${formatNameList(items)}.` : '';
+  const describe = (kind: RosterEdit['kind'], what: string, isLater = false): string => {
+    const items = edits
+      .filter((edit) => edit.kind === kind && Boolean(edit.week) === isLater)
+      .map(({ id, text }) => (kind === 'changed' ? text : id));
+    return items.length > 0 ? `${file.path} ${what}: ${formatNameList(items)}.` : '';
+  };
   return [
-    { isStale: true, text: describe(edits, 'has changed') },
+    { isStale: true, text: describe('changed', 'has changed') },
     {
       isStale: false,
-      text: describe(removed, 'no longer lists some students, who keep their grades'),
+      text: describe('left', 'no longer lists some students, who keep their grades'),
     },
     {
-      isStale: added.length > 0 && hasUnmatchedWork(inputs),
-      text: describe(added, 'has new students, who have no grade here'),
-      ...(joined.length > 0 && {
-        advice: [
-          "Then excuse anyone who joined after this assignment, so that they don't get a zero:",
-          ...excuses,
-        ].join('\n  '),
-      }),
+      isStale: hasUnmatchedWork(inputs),
+      text: describe('joined', 'has new students, who have no grade here'),
     },
-    {
-      isStale: false,
-      text: describe(laterEdits, 'has changes that only a later week uses'),
-      ...(laterEdits.length > 0 && {
-        advice: `Before you regrade, undo the changes in ${file.path} that are only for a later week.`,
-      }),
-    },
+    { isStale: false, text: describe('changed', 'has changes that only a later week uses', true) },
   ];
 }
 
 /** Parses a roster as this class would. `bytes` defaults to its saved copy. */
-function parse({ setup, rules }: GradedInputs, bytes?: Uint8Array): Promise<RosterLearner[]> {
-  const { path, sheet, base64 } = setup.roster!;
-  const file = { path: shortenPath(path), sheet, bytes: bytes ?? Buffer.from(base64, 'base64') };
+function parse({ setup, rules }: WeekInputs, bytes?: Uint8Array): Promise<RosterLearner[]> {
+  const file = {
+    ...readSavedCopy(setup.roster!),
+    sheet: setup.roster!.sheet,
+    ...(bytes && { bytes }),
+  };
   return readRoster(file, { timeZone: null, ...rules }, new Answers(setup.answers));
 }
 

@@ -7,9 +7,9 @@ import type { Findings } from '../discovery/findings.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import type { StoredWork } from '../store/parse-rows.ts';
-import type { PreviousRun } from './class-setup.ts';
 import { shortenPath } from './input-files.ts';
 import { coversEarlyRelease } from './newer-exercises.ts';
+import type { PreviousRun } from './previous-run.ts';
 
 /**
  * Throws ClassInputError if a student had a file for an exercise in the last run and now has none.

@@ -10,8 +10,8 @@ import { ClassDatabase } from '../store/postgres/class-database.ts';
 import { findPostgres, TestPostgres } from '../store/postgres/testing/start-postgres.ts';
 import { summarizeTerm } from '../term/summarize-term.ts';
 import { writeFiles, writeZip } from '../testing/write-archives.ts';
-import type { RunRequest } from './class-run.ts';
 import { readGradedInputs } from './graded-inputs.ts';
+import type { RunRequest } from './run-request.ts';
 import { checkStaleness } from './staleness.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -155,9 +155,9 @@ it("keeps a later week's roster edits and download out of an earlier week", asyn
   await enroll({ ...allInputs(), assignment: inRoot('next.json') }, inRoot('week-2'));
   expect(await exportTerm('week-1', 'week-2')).toMatchObject({ complete: true });
   writeFiles(root, { ...roster('excused', '', '', 'cem,,'), ...assignment({ count: 'steps' }) });
-  const { text } = await exportWeek();
-  expect(text).toContain('npx course class excuse cem');
-  await enroll({ submissions: /class grade '(.*week-1.downloads.*)' --out/.exec(text)![1] });
+  expect(await exportWeek()).toEqual(stale('has changed: count'));
+  await expect(enroll()).rejects.toThrow(/cem joined.*download.zip now seems/s);
+  await enroll({ answer: { roster: 'saved', download: 'saved' } });
   expect(await exportWeek()).toMatchObject({ complete: true });
 });
 

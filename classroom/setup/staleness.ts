@@ -1,7 +1,6 @@
 // Finds out whether a class's grades still reflect its input files. It compares what the files
 // mean, so saving one again changes nothing. A missing file is fine, since the class has a copy.
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { isDeepStrictEqual } from 'node:util';
 import type { Exercise } from '../../exercises/index.ts';
@@ -12,12 +11,12 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { readArchiveEntries } from './archive-entries.ts';
-import { findSubmissionsRoot } from './find-download.ts';
 import type { GradedInputs, GradeUse, InputChange } from './graded-inputs.ts';
 import { findAssignmentFile, readSavedFile, shortenPath } from './input-files.ts';
+import { listOtherWeeks } from './other-weeks.ts';
+import { findWeekOfDownload } from './reused-files.ts';
 import { findRosterChanges } from './roster-changes.ts';
-import { downloadFolder } from './submissions.ts';
-import { hashArchive } from './unpack.ts';
+import { downloadFolder, hashChangedDownload } from './submissions.ts';
 
 /** Whether a class needs regrading, and the lines that tell the teacher what changed. */
 export interface Staleness {
@@ -44,7 +43,9 @@ export async function checkStaleness(
     };
   const changes = [
     ...assignmentChanges,
-    ...(await findRosterChanges(inputs, use).catch(toInvalidInput)),
+    ...(await findRosterChanges(inputs, use).catch(toInvalidInput)).map(
+      (change): InputChange => ({ ...change, input: 'roster' }),
+    ),
     ...(await findDownloadChanges(inputs, use)),
   ];
   return describeChanges(changes, out);
@@ -85,8 +86,9 @@ function describeChanges(changes: readonly InputChange[], out: string): Stalenes
     `The grades in ${out} are out of date:`,
     ...lines,
     `Regrade first: ${command}`,
-    ...changes.flatMap(({ advice }) => advice?.split('\n') ?? []),
-    'If a file was changed for another week, rename it instead. This class then uses its own copy.',
+    ...[...new Set(listed.flatMap(({ input }) => input ?? []))].map(
+      (input) => `If the ${input} is now another week's, add --answer ${input}=saved to that.`,
+    ),
   ];
   return { isStale, remarks };
 }
@@ -123,7 +125,14 @@ async function findAssignmentChanges(
       : isDifferentAssignment({ ...rules, dueMs: now.dueMs }, now);
   if (saved && isDifferent && isReused) return 'reused';
   const text = `${file.path} has changed: ${fields.join(', ')}.`;
-  return [{ isStale: true, text, argument: isDifferent ? '--replace' : undefined }];
+  return [
+    {
+      isStale: true,
+      text,
+      ...(saved && { input: 'assignment' }),
+      argument: isDifferent ? '--replace' : undefined,
+    },
+  ];
 }
 
 /** Returns the fields that affect grades or feedback, under their names in the file. */
@@ -169,23 +178,22 @@ async function findSuiteChanges(
 }
 
 async function findDownloadChanges(
-  { setup: { download, out } }: GradedInputs,
+  inputs: GradedInputs,
   { laterWeeks = [] }: GradeUse,
 ): Promise<InputChange[]> {
-  const hash = download && (await hashArchive(download.path).catch(() => null));
-  if (!download || !hash || hash === download.hash) return [];
+  const { download, out } = inputs.setup;
+  const hash = await hashChangedDownload(inputs.setup);
+  if (!download || !hash) return [];
+  if (findWeekOfDownload(hash, [...laterWeeks, ...(await listOtherWeeks(inputs))])) return [];
   const unpacked = downloadFolder(out, download.hash);
-  const isAnotherWeeks =
-    laterWeeks.some(({ setup }) => setup.download?.hash === hash) ||
-    (!existsSync(downloadFolder(out, hash)) &&
-      listSiblings(out).some((folder) => existsSync(downloadFolder(folder, hash))));
-  if (isAnotherWeeks) {
-    // A regrade for any other reason must not pick up that week's work.
-    const copy = existsSync(unpacked) ? findSubmissionsRoot(unpacked, download.path) : unpacked;
-    return [{ isStale: false, text: '', argument: shortenPath(copy) }];
-  }
   if (!(await hasNewFiles(download.path, unpacked).catch(() => true))) return [];
-  return [{ isStale: true, text: `${shortenPath(download.path)} has new or changed files.` }];
+  return [
+    {
+      isStale: true,
+      input: 'download',
+      text: `${shortenPath(download.path)} has new or changed files.`,
+    },
+  ];
 }
 
 /** Platforms pack every download afresh, so the same work rarely has the same hash. */
@@ -201,9 +209,4 @@ async function hasNewFiles(archive: string, unpacked: string): Promise<boolean> 
     if (!readFileSync(path).equals(await buffer(await entry.read()))) return true;
   }
   return false;
-}
-
-function listSiblings(folder: string): string[] {
-  const parent = join(folder, '..');
-  return existsSync(parent) ? readdirSync(parent).map((name) => join(parent, name)) : [];
 }

@@ -43,14 +43,41 @@ export async function openDownload(
   return { dir: findSubmissionsRoot(folder, archive), download: { path: archive, hash } };
 }
 
-/** Returns the class's unpacked copy of the download if the original is gone, or `always`. */
-export function findSavedDownload(
-  { out, submissions, download }: ClassSetup,
-  always = false,
-): SubmissionsLocation | undefined {
-  const folder = download && downloadFolder(out, download.hash);
-  if (!folder || (!always && existsSync(submissions)) || !existsSync(folder)) return undefined;
-  return { path: submissions, dir: findSubmissionsRoot(folder, download.path), download };
+/** Returns the folder with the submissions that a class was graded with. It may be gone. */
+export function findGradedFolder({ out, submissions, download }: ClassSetup): string {
+  if (!download) return submissions;
+  const folder = downloadFolder(out, download.hash);
+  return existsSync(folder) ? findSubmissionsRoot(folder, download.path) : folder;
+}
+
+/**
+ * Returns the class's unpacked copy of the download if the teacher has declined the file's current
+ * version, or if the file is gone and wasn't asked for. Throws ClassInputError.
+ */
+export async function findSavedDownload(
+  setup: ClassSetup,
+  isRequested: boolean,
+): Promise<SubmissionsLocation | undefined> {
+  const { submissions: path, download } = setup;
+  if (!download) return undefined;
+  const saved = { path, dir: findGradedFolder(setup), download };
+  if (!existsSync(path)) return !isRequested && existsSync(saved.dir) ? saved : undefined;
+  if (
+    !download.declined ||
+    download.declined !== (await hashArchive(download.path).catch(() => null))
+  )
+    return undefined;
+  if (existsSync(saved.dir)) return saved;
+  throw new ClassInputError(
+    `${download.path} is another week's, and this week's copy in ${saved.dir} is gone.`,
+    "Download this week's submissions again, and pass that file.",
+  );
+}
+
+/** Returns the hash of the download's file, if that's a version that the class doesn't know. */
+export async function hashChangedDownload({ download }: ClassSetup): Promise<string | undefined> {
+  const hash = download && (await hashArchive(download.path).catch(() => undefined));
+  return hash === download?.hash || hash === download?.declined ? undefined : hash;
 }
 
 /** Returns true for a folder and false for an archive. Throws ClassInputError for anything else. */

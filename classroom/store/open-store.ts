@@ -103,7 +103,8 @@ async function requireClass(
   );
 }
 
-async function connect(
+/** Connects to the database that holds a class, or is about to. */
+export async function connect(
   location: ClassLocation | null,
   options: StoreOptions,
 ): Promise<ClassDatabase> {
@@ -148,7 +149,8 @@ function getLocationPath(out: string): string {
   return join(out, 'database.json');
 }
 
-function readLocation(out: string): ClassLocation | null {
+/** Returns null unless the folder's class is in a database. Throws ClassInputError. */
+export function readLocation(out: string): ClassLocation | null {
   const path = getLocationPath(out);
   if (!existsSync(path)) return null;
   const location = parseLocation(readFileSync(path, 'utf8'));

@@ -87,7 +87,7 @@ async function gradeClass(
 ): Promise<ExitCode> {
   const { assignment } = run;
   const { preview = false } = options;
-  if (!preview && !options.replace) await confirmReplace(course, assignment);
+  if (!preview && !options.replace) await confirmReplace(course, run);
   const pages = preview ? null : await course.snapshotPages();
   const enrolled = await run.enroll(course);
   printText(

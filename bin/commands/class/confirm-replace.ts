@@ -1,4 +1,4 @@
-import type { Assignment, CourseClass } from '../../../classroom/index.ts';
+import type { ClassRun, CourseClass } from '../../../classroom/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { printText } from '../../terminal.ts';
@@ -8,7 +8,10 @@ import { confirm } from '../confirm.ts';
  * Asks for confirmation before replacing the assignment in a class's output directory. Throws
  * UsageError unless the user agrees.
  */
-export async function confirmReplace(course: CourseClass, assignment: Assignment): Promise<void> {
+export async function confirmReplace(
+  course: CourseClass,
+  { assignment, reusesAssignmentFile }: ClassRun,
+): Promise<void> {
   if (!course.hasDifferentAssignment(assignment)) return;
   const { title, exercises } = course.rules();
   const existing = describeAssignment(
@@ -20,7 +23,8 @@ export async function confirmReplace(course: CourseClass, assignment: Assignment
     assignment.exercises.map(({ exercise }) => exercise.id),
   );
   const problem = `${course.out} already contains grades for a different assignment.\n  Existing: ${existing}\n  New:      ${replacement}`;
-  const advice = 'Use a separate --out folder for each assignment.';
+  const toKeep = ' To grade the existing one again, add --answer assignment=saved.';
+  const advice = `Use a separate --out folder for each assignment.${reusesAssignmentFile ? toKeep : ''}`;
   if (!process.stdin.isTTY || !process.stdout.isTTY)
     throw new UsageError(problem, `${advice} To replace those grades, add --replace.`);
   printText(`${problem}\n`);

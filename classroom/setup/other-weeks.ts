@@ -1,0 +1,51 @@
+import { readdirSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import type { StoreOptions } from '../store/open-store.ts';
+import { peekMetadata } from '../store/peek-metadata.ts';
+import { relocateSetup } from './class-setup.ts';
+import type { WeekInputs } from './graded-inputs.ts';
+
+/**
+ * Lists the folders that could hold a term's other weeks, whether they're laid out like
+ * `results/week-2` or like `week-2/results`.
+ */
+export function listNearbyFolders(out: string): string[] {
+  const cousins = listChildren(dirname(dirname(out))).map((path) => join(path, basename(out)));
+  return [...listChildren(dirname(out)), ...cousins].filter((folder) => folder !== out);
+}
+
+/** Reads what the nearby weeks were graded with. A copy of this week isn't one of them. */
+export async function listOtherWeeks(
+  week: WeekInputs,
+  { database }: StoreOptions = {},
+): Promise<WeekInputs[]> {
+  const { out } = week.setup;
+  const weeks: WeekInputs[] = [];
+  for (const folder of listNearbyFolders(out)) {
+    // Another folder's damage or permissions must not get in this week's way.
+    const [setup, rules] = await peekMetadata(folder, ['set-up', 'rules'], { out, database }).catch(
+      () => [],
+    );
+    if (setup && rules)
+      weeks.push({ setup: relocateSetup(JSON.parse(setup), folder), rules: JSON.parse(rules) });
+  }
+  return weeks.filter((other) => getWeekKey(other) !== getWeekKey(week));
+}
+
+/** Compares two weeks by their deadlines, or else by their folders' names. */
+export function isLaterWeek(a: WeekInputs, b: WeekInputs): boolean {
+  const byDeadline = (a.rules.dueMs ?? Number.NaN) - (b.rules.dueMs ?? Number.NaN);
+  return (byDeadline || a.setup.out.localeCompare(b.setup.out, 'en', { numeric: true })) > 0;
+}
+
+function getWeekKey({ rules, setup }: WeekInputs): string {
+  return JSON.stringify([rules.title, rules.dueMs, rules.exercises, setup.submissions]);
+}
+
+function listChildren(folder: string): string[] {
+  try {
+    return readdirSync(folder).map((name) => join(folder, name));
+  } catch {
+    return [];
+  }
+}

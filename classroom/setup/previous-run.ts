@@ -1,0 +1,44 @@
+import { resolve } from 'node:path';
+import type { GroupMeaning } from '../discovery/class-submissions.ts';
+import { loadStoredClass, type StoredClass } from '../discovery/read-class.ts';
+import type { GradingRules } from '../gradebook/grading-rules.ts';
+import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';
+import type { ClassSetup } from './class-setup.ts';
+import { type GradedInputs, readGradedInputs } from './graded-inputs.ts';
+
+/** The state that a graded class carries over to its next run. */
+export interface PreviousRun extends StoredClass {
+  /** Null for classes graded by older versions. */
+  readonly setup: ClassSetup | null;
+  readonly inputs: GradedInputs | null;
+  readonly rules: GradingRules;
+  readonly hasRoster: boolean;
+  readonly groups: GroupMeaning | undefined;
+}
+
+/**
+ * Loads the previous run's state from an output folder. Returns null if no class was graded there.
+ */
+export async function loadPreviousRun(
+  out: string,
+  options: StoreOptions,
+): Promise<PreviousRun | null> {
+  if (!hasClass(out)) return null;
+  const store = await openStoreInPlace(out, options);
+  try {
+    const { data } = store;
+    const rules = await data.getMetadata('rules');
+    if (rules === null) return null;
+    const inputs = await readGradedInputs(data, out);
+    return {
+      setup: inputs?.setup ?? null,
+      inputs,
+      rules: JSON.parse(rules),
+      hasRoster: (await data.learners()).some(({ inRoster }) => inRoster),
+      groups: ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined,
+      ...(await loadStoredClass(store, resolve(out, 'submissions'))),
+    };
+  } finally {
+    await store.close();
+  }
+}

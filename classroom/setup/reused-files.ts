@@ -1,0 +1,146 @@
+// Teachers keep one `roster.csv` all term, and save each week's download under the same name.
+// Grading an earlier week again must not take those changes for corrections.
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Exercise } from '../../exercises/index.ts';
+import type { StoredAnswers } from '../assignment/answers.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
+import { formatNameList } from '../pages/format-name-list.ts';
+import { parseAssignmentFile } from './choose-assignment.ts';
+import type { ClassSetup } from './class-setup.ts';
+import type { GradedInputs, WeekInputs } from './graded-inputs.ts';
+import { readInputFile, readSavedFile, shortenPath } from './input-files.ts';
+import { listOtherWeeks } from './other-weeks.ts';
+import { listRosterEdits } from './roster-changes.ts';
+import type { RunRequest } from './run-request.ts';
+import { downloadFolder, hashChangedDownload } from './submissions.ts';
+import { hashArchive } from './unpack.ts';
+
+/** The subjects of `--answer`, as in `roster=saved`. */
+const inputNames = ['assignment', 'roster', 'download'] as const;
+type InputName = (typeof inputNames)[number];
+
+const choices = {
+  saved: 'keep what this week was graded with',
+  current: 'the file applies to this week too',
+};
+
+/**
+ * Returns the setup to grade with. If a file now seems to describe another week, it throws a
+ * ClassInputError that asks the teacher, unless the request has the answer.
+ */
+export async function resolveReusedFiles(
+  graded: GradedInputs,
+  request: RunRequest,
+  catalog: readonly Exercise[],
+): Promise<ClassSetup> {
+  const setup = await applyAnswers(graded.setup, request);
+  if (request.replace || request.preview || request.dryRun) return setup;
+  const inputs = { ...graded, setup };
+  // `class grade` asks about that first, and offers `assignment=saved` too.
+  if (wouldReplaceAssignment(inputs, request, catalog)) return setup;
+  const questions = [
+    formatQuestion('roster', await describeReusedRoster(inputs, request)),
+    formatQuestion('download', await describeReusedDownload(inputs, request)),
+  ].flat();
+  if (questions.length === 0) return setup;
+  throw new ClassInputError(
+    questions.join('\n'),
+    'No grades were changed. Run the command again with your answer.',
+  );
+}
+
+/** These answers are about the files as they are now, so they aren't stored with the others. */
+export function omitFileAnswers(request: RunRequest): StoredAnswers {
+  const answered: string[] = inputNames.filter((name) => getAnswer(request, name));
+  const entries = Object.entries(request.answer ?? {});
+  return Object.fromEntries(entries.filter(([subject]) => !answered.includes(subject)));
+}
+
+function getAnswer({ answer }: RunRequest, name: InputName): string | undefined {
+  return [answer?.[name] ?? []].flat().findLast((meaning) => Object.hasOwn(choices, meaning));
+}
+
+async function applyAnswers(setup: ClassSetup, request: RunRequest): Promise<ClassSetup> {
+  let result = setup;
+  for (const name of inputNames) {
+    const [file, answer] = [setup[name], getAnswer(request, name)];
+    if (!file || !(answer || request.replace)) continue;
+    const isDeclined = answer === 'saved' && existsSync(file.path);
+    const declined = isDeclined ? await hashArchive(file.path) : undefined;
+    result = { ...result, [name]: { ...file, declined } };
+  }
+  return result;
+}
+
+function formatQuestion(name: InputName, text: string | undefined): string[] {
+  const answers = Object.entries(choices).map(
+    ([meaning, effect]) => `  --answer ${name}=${meaning}  ${effect}`,
+  );
+  return text ? [text, ...answers] : [];
+}
+
+/** A teacher who names another file means it. */
+function isStillUsed(savedPath: string, requested: string | false | undefined): boolean {
+  return requested === undefined || (requested !== false && resolve(requested) === savedPath);
+}
+
+function wouldReplaceAssignment(
+  { setup: { assignment: saved }, rules }: GradedInputs,
+  { assignment: path }: RunRequest,
+  catalog: readonly Exercise[],
+): boolean {
+  const file = path
+    ? readInputFile(path, 'assignment', saved)
+    : saved && readSavedFile(saved, 'assignment');
+  return file !== null && isDifferentAssignment(rules, parseAssignmentFile(file, catalog));
+}
+
+async function describeReusedRoster(
+  inputs: GradedInputs,
+  request: RunRequest,
+): Promise<string | undefined> {
+  const { roster: saved, assignment } = inputs.setup;
+  if (!saved || getAnswer(request, 'roster') || !isStillUsed(saved.path, request.roster)) return;
+  const { path, bytes, change } = readSavedFile(saved, 'roster');
+  if (change !== 'changed') return;
+  const others = await listOtherWeeks(inputs, request);
+  // The run itself reports an invalid roster, and may have the answer or sheet that it needs.
+  const edits = await listRosterEdits(inputs, bytes, others).catch((error: unknown) => {
+    if (error instanceof ClassInputError) return [];
+    throw error;
+  });
+  const week = edits.find((edit) => edit.week)?.week;
+  const hasMovedOn = edits.length > 0 && (saved.declined || assignment?.declined);
+  if (!week && !hasMovedOn) return;
+  return `${describeOwner(path, week)} What changed: ${formatNameList(edits.map(({ text }) => text))}.`;
+}
+
+async function describeReusedDownload(
+  inputs: GradedInputs,
+  request: RunRequest,
+): Promise<string | undefined> {
+  const { submissions, download, assignment } = inputs.setup;
+  if (getAnswer(request, 'download') || !isStillUsed(submissions, request.submissions)) return;
+  const hash = await hashChangedDownload(inputs.setup);
+  if (!hash) return;
+  const week = findWeekOfDownload(hash, await listOtherWeeks(inputs, request));
+  const hasMovedOn = download!.declined || assignment?.declined;
+  return week || hasMovedOn ? describeOwner(shortenPath(download!.path), week) : undefined;
+}
+
+function describeOwner(path: string, week: WeekInputs | undefined): string {
+  const name = week ? ` (${shortenPath(week.setup.out)})` : '';
+  return `${path} now seems to describe another week${name}.`;
+}
+
+/** Finds the week that has graded the download with this hash. */
+export function findWeekOfDownload(
+  hash: string,
+  weeks: readonly WeekInputs[],
+): WeekInputs | undefined {
+  return weeks.find(
+    ({ setup }) => setup.download?.hash === hash || existsSync(downloadFolder(setup.out, hash)),
+  );
+}
