@@ -2,6 +2,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OpenedClass } from './opened-class.ts';
 import { type PageSources, readPageSources } from './page-sources.ts';
+import { assignFileNames } from './pages/file-names.ts';
 import { buildClassPage, buildFeedback } from './report.ts';
 
 /**
@@ -29,39 +30,74 @@ export class ClassPages {
   }
 
   /** Writes the pages that are outdated or missing, and returns the path of the class page. */
-  update(generatedAtMs: number = Date.now()): Promise<string> {
+  async update(generatedAtMs: number = Date.now()): Promise<string> {
+    await this.#enqueue(generatedAtMs);
+    return this.#path(classFile);
+  }
+
+  /** Like `update`, but leaves the class page, which is slow in a large class, for later. */
+  updateFeedback(): Promise<void> {
+    return this.#enqueue(null);
+  }
+
+  /**
+   * Updates the pages if they don't show the snapshot. A failure is only a warning, so that a class
+   * in a read-only folder can still be read.
+   */
+  async catchUp(warn?: (line: string) => void): Promise<void> {
+    if (this.#read(revisionFile) === this.before?.revision) return;
+    await this.update().catch((error: Error) => warn?.(this.describeFailure(error)));
+  }
+
+  describeFailure({ message }: Error): string {
+    return `The pages in ${this.course.out} may be out of date, because they couldn't be updated (${message}). Fix that, then run \`class report\`.`;
+  }
+
+  #enqueue(generatedAtMs: number | null): Promise<void> {
     const written = this.#writing.then(() => this.#update(generatedAtMs));
     this.#writing = written.catch(() => {});
     return written;
   }
 
-  async #update(generatedAtMs: number): Promise<string> {
-    const { course } = this;
+  /** Skips the class page if `generatedAtMs` is null. */
+  async #update(generatedAtMs: number | null): Promise<void> {
+    const { course, before } = this;
     const current = await readPageSources(course);
-    const onDisk = this.#read(revisionFile) === this.before?.revision ? this.before : null;
-    rmSync(this.#path(revisionFile), { force: true });
+    const revision = this.#read(revisionFile);
+    const onDisk = before && [before, current].find((sources) => sources.revision === revision);
+    // If the pages are current, only missing ones are written, so the revision stays true.
+    const isCurrent = onDisk?.revision === current.revision;
+    if (!isCurrent) {
+      rmSync(this.#path(revisionFile), { force: true });
+      await this.#removeFormerFeedback(current);
+    }
     for (const row of current.grades.rows) {
       const { id } = row.learner;
-      const [md, html] = ['md', 'html'].map(
-        (extension) => `feedback/${current.names.get(id)}.${extension}`,
-      );
-      if (
-        onDisk?.feedbackHashes.get(id) === current.feedbackHashes.get(id) &&
-        this.#has(md!, html!)
-      )
+      const [md, html] = getFeedbackFiles(current.names.get(id)!);
+      if (onDisk?.feedbackHashes.get(id) === current.feedbackHashes.get(id) && this.#has(md, html))
         continue;
       const { markdown, page } = await buildFeedback(course, current, row);
-      this.#write(md!, markdown);
-      this.#write(html!, page);
+      this.#write(md, markdown);
+      this.#write(html, page);
     }
-    if (onDisk?.classPageHash !== current.classPageHash || !this.#has(classFile))
-      this.#write(classFile, await buildClassPage(course, current, generatedAtMs));
-    this.#finish(current);
-    return this.#path(classFile);
+    this.before = current;
+    if (onDisk?.classPageHash !== current.classPageHash || !this.#has(classFile)) {
+      if (generatedAtMs === null)
+        this.before = { ...current, classPageHash: '', revision: `${current.revision} feedback` };
+      else this.#write(classFile, await buildClassPage(course, current, generatedAtMs));
+    }
+    if (!isCurrent) this.#finish(this.before);
+  }
+
+  /** A page under an id that's no longer in the class would keep its old points forever. */
+  async #removeFormerFeedback({ names }: PageSources): Promise<void> {
+    const inUse = new Set(names.values());
+    for (const name of assignFileNames(await this.course.store.data.raw.listFormerIds()).values())
+      if (!inUse.has(name))
+        for (const file of getFeedbackFiles(name)) rmSync(this.#path(file), { force: true });
   }
 
   #finish(current: PageSources): void {
-    this.before = current;
     // Another command wrote concurrently, so it's unknown whose pages are on disk.
     if (this.#has(revisionFile)) rmSync(this.#path(revisionFile), { force: true });
     else writeFileSync(this.#path(revisionFile), current.revision);
@@ -86,6 +122,10 @@ export class ClassPages {
   #path(file: string): string {
     return join(this.course.out, file);
   }
+}
+
+function getFeedbackFiles(name: string): [markdown: string, page: string] {
+  return [`feedback/${name}.md`, `feedback/${name}.html`];
 }
 
 const classFile = 'index.html';

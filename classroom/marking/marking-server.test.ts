@@ -8,7 +8,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { CourseClass } from '../class.ts';
 import { MarkingServer } from './marking-server.ts';
-import { getWorkView } from './marking-view.ts';
+import { getClassView, getWorkView } from './marking-view.ts';
 
 const database = join(import.meta.dirname, '../store/testing/class-of-december.db.gz');
 const out = mkdtempSync(join(tmpdir(), 'marking '));
@@ -117,6 +117,24 @@ it('responds to a malformed request with 400 and keeps running', async () => {
       status: 400,
     });
   expect(await sendRequest('//', {})).toMatchObject({ status: 400 });
+});
+
+it('has written the feedback by the time it confirms a change', async () => {
+  const mark = { do: 'overall', learner: 'ada', exercise, text: 'Well argued', was: null };
+  await sendRequest('/mark', { 'x-course-key': key() }, mark);
+  expect(readFileSync(join(out, 'feedback/ada.md'), 'utf8')).toContain('Well argued');
+});
+
+it('flags students who have the same name', async () => {
+  const { data } = course.store;
+  const names = ['Wei Zhang', 'Zhang, Wei', 'Wei Li'];
+  const learners = (await data.learners()).map((one, i) => ({
+    ...one,
+    name: names[i] ?? one.name,
+  }));
+  vi.spyOn(data, 'learners').mockResolvedValueOnce(learners);
+  const flagged = (await getClassView(course)).learners.filter((one) => one.hasNamesake);
+  expect(flagged.map(({ name }) => name)).toEqual(names.slice(0, 2));
 });
 
 it('explains why work has no grade', async () => {

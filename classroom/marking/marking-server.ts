@@ -6,15 +6,13 @@ import * as v from 'valibot';
 import { builtFile } from '../../grader/hosting.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { CourseClass } from '../class.ts';
-import type { ClassPages } from '../class-pages.ts';
 import { applyMarkRequest, type MarkRequest, markSchema } from './apply-mark-request.ts';
 import { renderMarkingPage } from './marking-page.ts';
 import { getClassView, getWorkView } from './marking-view.ts';
+import { PageUpdater } from './page-updater.ts';
 
 /** Comments are short, and there are no file uploads. */
 const maxBodyBytes = 100_000;
-/** The class's static pages are regenerated after this long without a change. */
-const pageUpdateDelayMs = 3000;
 
 /**
  * The local HTTP server for marking a class in a browser. The page itself has no data. Everything
@@ -23,12 +21,11 @@ const pageUpdateDelayMs = 3000;
  */
 export class MarkingServer {
   readonly #course: CourseClass;
-  readonly #pages: ClassPages;
+  readonly #pages: PageUpdater;
   readonly #server: Server;
   readonly #key = randomBytes(24).toString('base64url');
-  #pageUpdateTimer: NodeJS.Timeout | undefined;
 
-  private constructor(course: CourseClass, pages: ClassPages) {
+  private constructor(course: CourseClass, pages: PageUpdater) {
     this.#course = course;
     this.#pages = pages;
     this.#server = createServer((request, response) => void this.#serve(request, response));
@@ -37,11 +34,16 @@ export class MarkingServer {
   /**
    * Starts the server. Pass 0 for any free port. Rejects with Node's error if the port is in use.
    */
-  static async open(course: CourseClass, port: number): Promise<MarkingServer> {
-    const marking = new MarkingServer(course, await course.snapshotPages());
+  static async open(
+    course: CourseClass,
+    port: number,
+    warn?: (line: string) => void,
+  ): Promise<MarkingServer> {
+    const marking = new MarkingServer(course, new PageUpdater(await course.snapshotPages(), warn));
     await new Promise<void>((resolve, reject) => {
       marking.#server.once('error', reject).listen(port, '127.0.0.1', resolve);
     });
+    marking.#pages.start();
     return marking;
   }
 
@@ -53,8 +55,7 @@ export class MarkingServer {
   async close(): Promise<void> {
     this.#server.close();
     this.#server.closeAllConnections();
-    clearTimeout(this.#pageUpdateTimer);
-    await this.#writePages();
+    await this.#pages.stop();
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -100,7 +101,7 @@ export class MarkingServer {
         return { status: 404, body: { problem: 'There is no such page.' } };
       const mark = parseMarkRequest(await readBody(request));
       const result = await applyMarkRequest(this.#course, mark);
-      if (result.saved) this.#schedulePageUpdate();
+      if (result.saved) await this.#pages.afterSave();
       return { status: result.saved ? 200 : 409, body: result.work };
     } catch (error) {
       const { message } = error as Error;
@@ -116,18 +117,6 @@ export class MarkingServer {
     const provided = Buffer.from(String(headers['x-course-key'] ?? ''));
     const key = Buffer.from(this.#key);
     return provided.length === key.length && timingSafeEqual(provided, key);
-  }
-
-  #schedulePageUpdate(): void {
-    clearTimeout(this.#pageUpdateTimer);
-    this.#pageUpdateTimer = setTimeout(
-      () => void this.#writePages().catch(() => {}),
-      pageUpdateDelayMs,
-    );
-  }
-
-  async #writePages(): Promise<void> {
-    await this.#pages.update();
   }
 }
 

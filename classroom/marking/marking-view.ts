@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../../exercises/index.ts';
 import { formatFailure, getGroupRows, isFailure } from '../../grader/index.ts';
+import { groupBy } from '../../platform/index.ts';
 import { getUploadId, needsMarking } from '../adjustments/add-marking.ts';
 import { listAttempts } from '../adjustments/choose-attempt.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';
@@ -14,7 +15,9 @@ import { splitLines } from '../adjustments/find-line.ts';
 import { type HistoryEntry, readHistory } from '../adjustments/history.ts';
 import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
+import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
+import { listNameVariants } from '../matching/normalize.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { getVisibleRecord, listExerciseNotes, listGeneralNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
@@ -44,6 +47,8 @@ export interface ClassView {
   readonly learners: readonly {
     readonly id: string;
     readonly name: string;
+    /** Whether another student has the same name, so that the page must show the id too. */
+    readonly hasNamesake: boolean;
     /** Falls back to the student's group if the roster has no section for them. */
     readonly section: string;
     readonly excused: boolean;
@@ -135,12 +140,14 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
       );
   const knownNamesOf = parseKnownNames(await course.store.data.getMetadata('names'));
   const stopped = await course.listRunFailures(grades);
+  const namesakes = groupBy(rows, getNameKey);
   return {
     title: rules.title,
     exercises: rules.exercises.map(({ id, title }) => ({ id, title })),
     learners: rows.map((row) => ({
       id: row.learner.id,
       name: row.learner.name,
+      hasNamesake: namesakes.get(getNameKey(row))!.length > 1,
       section: knownNamesOf(row.learner).section || (knownNamesOf(row.learner).group ?? ''),
       excused: row.excused,
       total: row.total,
@@ -256,6 +263,10 @@ async function readCode(course: OpenedClass, job: string): Promise<string[] | un
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;
   }
+}
+
+function getNameKey({ learner: { name } }: GradebookRow): string {
+  return listNameVariants(name).sort()[0] ?? name;
 }
 
 function describeProblem({ status, held, open }: GradebookCell): string {

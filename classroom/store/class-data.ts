@@ -13,6 +13,7 @@ import {
   type StoredLearner,
   type StoredWork,
 } from './parse-rows.ts';
+import { RawTables } from './raw-tables.ts';
 
 const workColumns = [
   'learner',
@@ -52,6 +53,7 @@ const formerColumns = ['learner', 'exercise', 'job', 'missing', 'since_ms', 'unt
 export class ClassData {
   /** The teacher's manual adjustments. */
   readonly adjustments: AdjustmentLog;
+  readonly raw: RawTables;
   readonly #database: Database;
   readonly #now: () => number;
 
@@ -59,6 +61,7 @@ export class ClassData {
     this.#database = database;
     this.#now = now;
     this.adjustments = new AdjustmentLog(database, now);
+    this.raw = new RawTables(database);
   }
 
   /** Applies all changes that `callback` makes to the data that's passed to it, or none. */

@@ -4,13 +4,24 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { logStatus } from './log-status.ts';
 
-/** Opens the graded class in the directory `out`, calls `use` and closes the class again. */
+type ClassPages = Awaited<ReturnType<CourseClass['snapshotPages']>>;
+
+/**
+ * Opens the graded class in the directory `out`, brings its pages up to date, calls `use` and closes
+ * the class again.
+ */
 export async function withClass<T>(
   out: string,
-  use: (course: CourseClass) => Promise<T>,
+  use: (course: CourseClass, pages: ClassPages) => Promise<T>,
 ): Promise<T> {
   const course = await openClass(resolve(out), readCatalog(courseRoot), { log: logStatus });
-  return use(course).finally(() => course.close());
+  try {
+    const pages = await course.snapshotPages();
+    await pages.catchUp(logStatus);
+    return await use(course, pages);
+  } finally {
+    await course.close();
+  }
 }
 
 /**
@@ -21,8 +32,7 @@ export async function changeClass<T>(
   out: string,
   change: (course: CourseClass) => Promise<T>,
 ): Promise<T> {
-  return withClass(out, async (course) => {
-    const pages = await course.snapshotPages();
+  return withClass(out, async (course, pages) => {
     const result = await change(course);
     await pages.update();
     return result;

@@ -16,7 +16,7 @@ interface MarkOptions {
 export async function classMark({ out, port, browser }: MarkOptions): Promise<void> {
   return withClass(out, async (course) => {
     for (const remark of (await course.checkStaleness()).remarks) logStatus(remark);
-    const marking = await openMarking(course, port).catch(rethrowPortError(port));
+    const marking = await openMarking(course, port, logStatus).catch(rethrowPortError(port));
     const { address } = marking;
     printText(
       `Open this link to mark the class, and don't share it:\n\n  ${address}\n\nComments are saved immediately. Press Ctrl+C to stop.\n`,

@@ -107,7 +107,7 @@ export class LearnerList {
         className: tone,
         textContent: excused ? 'excused' : formatGrade(cell),
       }),
-      createElement('small', { className: 'quiet', textContent: formatDetails(cell) }),
+      createElement('small', { className: 'quiet', textContent: formatDetails(learner, cell) }),
     );
     if (id === this.#current) button.setAttribute('aria-current', 'true');
     return createElement('li', {}, button);
@@ -118,7 +118,12 @@ function formatGrade({ isDecided, points, of }: CellSummary): string {
   return isDecided ? `${points}/${of}` : 'no grade';
 }
 
-function formatDetails({ trouble, comments, byHand }: CellSummary): string {
+function formatDetails(
+  { id, hasNamesake }: Learner,
+  { trouble, comments, byHand }: CellSummary,
+): string {
   const commented = comments > 0 && `${comments} comment${comments > 1 ? 's' : ''}`;
-  return [trouble, commented, byHand && 'manual points'].filter(Boolean).join(', ');
+  return [hasNamesake && id, trouble, commented, byHand && 'manual points']
+    .filter(Boolean)
+    .join(', ');
 }

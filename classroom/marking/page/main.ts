@@ -149,7 +149,7 @@ function navigateTo(work: WorkView): void {
   learnerList.select(work.learner, work.exercise);
   const { position, visible } = learnerList;
   positionLabel.textContent =
-    position < 0 ? work.name : `${work.name}, ${position + 1} of ${visible.length}`;
+    position < 0 ? formatName(work) : `${formatName(work)}, ${position + 1} of ${visible.length}`;
   panel.scrollTop = 0;
   codeView.focusLine(1);
 }
@@ -207,7 +207,7 @@ async function saveDecision(work: WorkView, decision: Decision): Promise<SaveRes
     const result = await sendMark({ ...decision, learner, exercise });
     update(result.work);
     statusLine.textContent = result.saved
-      ? `Saved for ${result.work.name}.`
+      ? `Saved for ${formatName(result.work)}.`
       : "Someone else just changed this, so your change wasn't saved.";
     void refresh().catch(showError);
     return result;
@@ -259,6 +259,11 @@ function stepLearner(offset: number): void {
   else
     statusLine.textContent =
       offset > 0 ? 'That was the last student.' : 'This is the first student.';
+}
+
+function formatName({ learner, name }: WorkView): string {
+  const hasNamesake = classView.learners.find(({ id }) => id === learner)?.hasNamesake;
+  return hasNamesake ? `${name} (${learner})` : name;
 }
 
 function stepExercise(offset: number): void {
