@@ -29,15 +29,15 @@ type Change = Override | Decision | ManualExtension | Addition;
  */
 export async function readHistory(course: OpenedClass, learner?: string): Promise<HistoryEntry[]> {
   const { adjustments } = course.store.data;
-  const changes = [
+  const log = [
     ...(await adjustments.overrides()),
     ...(await adjustments.decisions()),
     ...(await adjustments.extensions()),
     ...(await adjustments.additions()),
   ]
     .filter((change) => learner === undefined || change.learner === learner)
-    .map((change) => scaleChange(change, course.rules()))
-    .sort((a, b) => a.atMs - b.atMs);
+    .map((change) => scaleChange(change, course.rules()));
+  const changes = sortByTime(log);
   const previousByTarget = new Map<string, Change>();
   return changes
     .filter((change, index) => !isSuperseded(change, changes[index + 1]))
@@ -56,6 +56,17 @@ export async function readHistory(course: OpenedClass, learner?: string): Promis
         text: change.reason ? `${description}: ${change.reason}` : description,
       };
     });
+}
+
+/** Changes to the same thing keep their order in the log, which a merge may have decided. */
+function sortByTime(log: readonly Change[]): Change[] {
+  const latest = new Map<string, number>();
+  const timed = log.map((change) => {
+    const key = `${getTargetKey(change)} ${'work' in change}`;
+    latest.set(key, Math.max(change.atMs, latest.get(key) ?? 0));
+    return { change, ms: latest.get(key)! };
+  });
+  return timed.sort((a, b) => a.ms - b.ms).map(({ change }) => change);
 }
 
 /** Converts the points of a test group to the assignment's scale, which is what the pages show. */

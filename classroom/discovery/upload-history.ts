@@ -101,7 +101,7 @@ export async function saveUploadHistory(
     const chosen = history?.uploads.find(({ number }) => number === choice?.value);
     const numbers = attempts.filter(({ key }) => key === chosen?.key).map(({ number }) => number!);
     if (chosen && numbers.length > 0 && !numbers.includes(chosen.number!))
-      await data.adjustments.decide({ ...choice!, value: numbers[0]! });
+      await data.adjustments.renumber(choice!, numbers[0]!);
   }
   const stored = learners.map(({ person: { id }, attempts, claim }): LearnerHistory => {
     return { id, claim, uploads: attempts.map(toStoredUpload) };

@@ -198,6 +198,11 @@ export class AdjustmentLog {
     await this.#write('decisions', { learner, about, value, reason }, since);
   }
 
+  /** Repeats a choice under the attempt's new number. It keeps its author and time. */
+  async renumber({ atMs, ...choice }: Decision, value: number): Promise<void> {
+    await this.#write('decisions', { ...choice, value, at_ms: atMs }, undefined);
+  }
+
   /** Returns every decision ever made, oldest first. */
   async decisions(): Promise<Decision[]> {
     const rows = await this.database.all(
@@ -281,7 +286,7 @@ export class AdjustmentLog {
   }
 
   #write(table: string, columns: Row, since: number | undefined): Promise<unknown> {
-    const row = { ...columns, at_ms: this.now(), author: getAuthorName() };
+    const row = { at_ms: this.now(), author: getAuthorName(), ...columns };
     const values = Object.values(row);
     const sql = `insert into ${table} (${Object.keys(row).join(', ')}) values (${values.map(() => '?').join(', ')})`;
     if (since === undefined) return this.database.run(sql, ...values);
