@@ -1,9 +1,10 @@
 import type { Command } from 'commander';
-import { outOption } from './class-options.ts';
+import type { SetExitCode } from '../exit-code.ts';
+import { outOption, sandboxOption } from './class-options.ts';
 import { classGroups } from './help-groups.ts';
 
 /** Adds the `course class` commands that mark work without the browser. */
-export function addMarkingCommands(classCommand: Command): void {
+export function addMarkingCommands(classCommand: Command, setExitCode: SetExitCode): void {
   classCommand
     .command('override <student> <exercise> <points>')
     .helpGroup(classGroups.manual)
@@ -54,6 +55,23 @@ export function addMarkingCommands(classCommand: Command): void {
         learner,
         [exercise, line, text].filter((word) => word !== undefined),
         options,
+      ),
+    );
+  classCommand
+    .command('merge <copy>')
+    .helpGroup(classGroups.manual)
+    .description("merge a colleague's marking from their copy of the folder, or a zip of it")
+    .addOption(outOption())
+    .option(
+      '--keep <which>',
+      "settle conflicts: mine, theirs, or one value's code (repeatable)",
+      (value: string, earlier: string[] = []) => [...earlier, value],
+    )
+    .addOption(sandboxOption())
+    .addHelpText('after', '\nExample:\n  npx course class merge marked.zip --out results')
+    .action(async (copy, options) =>
+      setExitCode(
+        await (await import('../commands/class/class-merge.ts')).classMerge(copy, options),
       ),
     );
   classCommand

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import writeFileAtomic from 'write-file-atomic';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ClassStore } from './class-store.ts';
@@ -36,6 +37,15 @@ export interface StoreOptions {
    * back.
    */
   readonly log?: (line: string) => void;
+}
+
+/** The names of the files that a store may have. SQLite keeps recent changes in the `-wal` file. */
+export const storeFiles = [getClassDbPath(''), `${getClassDbPath('')}-wal`, getLocationPath('')];
+
+/** Checks whether two output folders use the same class in a database. */
+export function shareStore(a: string, b: string): boolean {
+  const location = readLocation(a);
+  return location !== null && isDeepStrictEqual(location, readLocation(b));
 }
 
 /** Checks whether an output folder contains a class. */

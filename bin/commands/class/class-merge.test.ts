@@ -1,0 +1,220 @@
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { adjustmentKinds } from '../../../classroom/merge/adjustment-kinds.ts';
+import { adjustmentTables } from '../../../classroom/store/adjustment-log.ts';
+import {
+  findPostgres,
+  TestPostgres,
+} from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { RawTables } from '../../../classroom/store/raw-tables.ts';
+import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
+import { withClass } from './change-class.ts';
+
+const exercise = 'start/warm-up';
+const code = (result: string, head = '') =>
+  `${head}export function chooseNode() {\n  return ${result};\n}\n`;
+const assignment = (points: number, title = 'Week 1') =>
+  JSON.stringify({ title, exercises: { [exercise]: points }, due: '2020-03-10T12:00:00Z' });
+const roster = (...rows: string[]) => ['id,name,email', ...rows].join('\n');
+const [ada, ben] = ['1001,Ada Abel,ada@example.org', '1002,Ben Brandt,ben@example.org'];
+
+const root = mkdtempSync(join(tmpdir(), 'class merge '));
+let folder = join(root, 'graded');
+const read = (path: string) => readFileSync(join(folder, path), 'utf8');
+const copy = (from: string, to: string) =>
+  cpSync(join(folder, from), join(folder, to), { recursive: true });
+
+/** Runs a command on the folder `out`, as a marker with the same name. */
+async function run(out: string, command: string, ...args: string[]) {
+  const sandbox = ['grade', 'add', 'merge'].includes(command) ? ['--sandbox', 'auto'] : [];
+  return runCourseInProcess(folder, ['class', command, ...args, '--out', out, ...sandbox], {
+    COURSE_MARKER: out,
+  });
+}
+const gradeAnew = (out: string) =>
+  run(out, 'grade', 'in', '--roster', 'roster.csv', '--assignment', 'week.json');
+const setPoints = (out: string, id: string, points: string) =>
+  run(out, 'override', id, exercise, points, '--reason', 'Read');
+const add = (out: string, name: string, day: number) =>
+  run(out, 'add', '1001', name, '--submitted', `2020-03-0${day}T12:00:00Z`);
+const merge = (...args: string[]) => run('teacher', 'merge', 'kim', ...args);
+const readRows = (out = 'teacher') =>
+  withClass(join(folder, out), async (course) => (await course.gradebook()).rows);
+const readTotals = async (out?: string) => (await readRows(out)).map(({ total }) => total);
+const readTables = (out: string) =>
+  withClass(join(folder, out), ({ store }) =>
+    Promise.all(adjustmentTables.map((table) => store.data.raw.list(table))),
+  );
+const readCode = async (out = 'teacher') => {
+  const { job } = (await readRows(out))[0]!.cells[0]!;
+  return withClass(join(folder, out), (course) => course.readSubmittedFile(job!));
+};
+
+beforeAll(async () => {
+  writeFiles(folder, {
+    [`in/Ada Abel/${exercise}.ts`]: code('"a"'),
+    [`in/Ben Brandt/${exercise}.ts`]: code('"a"'),
+    [`first/${exercise}.ts`]: code('"first"'),
+    [`second/${exercise}.ts`]: code('"second"'),
+    'week.json': assignment(10),
+    'roster.csv': roster(ada, ben),
+  });
+  await gradeAnew('teacher');
+});
+beforeEach(() => {
+  folder = mkdtempSync(join(root, 'test '));
+  copy('../graded', '.');
+  copy('teacher', 'kim');
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+});
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+it('knows how to merge every table of adjustments', () => {
+  expect(Object.keys(adjustmentKinds).sort()).toEqual([...adjustmentTables].sort());
+});
+
+it('carries over every adjustment once, with its author and time, and leaves the copy alone', async () => {
+  await setPoints('kim', '1001', '7');
+  await run('kim', 'comment', '1001', 'Well done');
+  await run('kim', 'comment', '1001', exercise, '2', 'Why this?');
+  await run('kim', 'extend', '1001', '2d');
+  await run('kim', 'attempt', '1001', '1');
+  await run('kim', 'excuse', '1002');
+  vi.stubEnv('COURSE_MARKER', 'kim');
+  await withClass(join(folder, 'kim'), ({ store }) =>
+    store.data.adjustments.mark({ learner: '1001', exercise, upload: 'a 1', marked: true }),
+  );
+  copy('kim', 'sent');
+  const readCopy = () => [readdirSync(join(folder, 'sent')), read('sent/class.db')];
+  const before = readCopy();
+  const { code, out } = await run('teacher', 'merge', 'sent');
+  expect(out).toMatch(/2 grades changed.*-> 7 of 10.*Merged 7 changes by kim\.[^\n]*\n$/s);
+  expect(code).toBe(0);
+  expect(readCopy()).toEqual(before);
+  expect(read('teacher/feedback/1001.md')).toBe(read('kim/feedback/1001.md'));
+  expect((await merge()).out).toContain('Nothing new');
+  expect(await readTables('teacher')).toEqual(await readTables('kim'));
+});
+
+it('shows conflicts until they are settled, whatever the clocks say', async () => {
+  for (const id of ['1001', '1002']) await setPoints('teacher', id, '9');
+  vi.spyOn(Date, 'now').mockReturnValue(0);
+  for (const id of ['1001', '1002']) await setPoints('kim', id, '5');
+  const { code, out } = await merge();
+  expect(out).toMatch(/mine: +9, "Read" \(teacher, .*\n.*theirs: 5, "Read" \(kim, /);
+  expect([code, await readTotals()]).toEqual([1, [9, 9]]);
+  expect((await merge('--keep', /\[(\w+)\] theirs/.exec(out)![1]!)).code).toBe(1);
+  expect((await merge('--keep', 'mine')).code).toBe(0);
+  expect([(await merge()).code, await readTotals()]).toEqual([0, [5, 9]]);
+  expect((await run('kim', 'merge', 'teacher')).code).toBe(0);
+  expect(await readTotals('kim')).toEqual([5, 9]);
+  expect((await run('teacher', 'history', '1001')).out).toContain('from 9 to 5');
+});
+
+it('merges nothing if a write fails', async () => {
+  await setPoints('kim', '1001', '7');
+  const { append } = RawTables.prototype;
+  vi.spyOn(RawTables.prototype, 'append').mockImplementation(function (this: RawTables, ...args) {
+    return args[0] === 'marks' ? Promise.reject(new Error('disk full')) : append.apply(this, args);
+  });
+  await merge().catch(() => {});
+  expect((await readTables('teacher')).flat()).toEqual([]);
+});
+
+it("follows a corrected id, and doesn't give a student's marks to whoever has their id now", async () => {
+  await setPoints('kim', '1001', '7');
+  await setPoints('kim', '1002', '3');
+  rmSync(join(folder, 'in/Ben Brandt'), { recursive: true });
+  writeFiles(folder, { 'roster.csv': roster(ada.replace('1001', '1002')) });
+  await run('teacher', 'grade');
+  expect((await merge()).out).toContain("Ben Brandt (1002): this student isn't in both classes");
+  expect(await readTotals()).toEqual([7]);
+  expect(existsSync(join(folder, 'teacher/feedback/1001.md'))).toBe(false);
+  await setPoints('teacher', '1002', '8');
+  await run('kim', 'merge', 'teacher');
+  expect(await readTotals('kim')).toEqual([8, 3]);
+});
+
+it('says which marks are about older work or another maximum, and finds conflicts on moved lines', async () => {
+  await setPoints('kim', '1001', '7');
+  for (const line of ['1', '2']) await run('kim', 'comment', '1001', exercise, line, 'Why?');
+  writeFiles(folder, {
+    [`in/Ada Abel/${exercise}.ts`]: code('null', 'const a = 1;\n'),
+    'week.json': assignment(20),
+  });
+  await run('teacher', 'grade');
+  await run('teacher', 'comment', '1001', exercise, '2', 'Good name');
+  const { out } = await merge();
+  expect(out).toMatch(/points for .*older.*given out of 10, but the exercise is now worth 20/);
+  expect(out).toContain('the line is gone');
+  expect(out).toMatch(/1 conflict.*"Good name".*"Why\?"/s);
+  expect(out).not.toContain('Not merged');
+  expect((await run('kim', 'merge', 'teacher')).out).toContain("an upload that you haven't graded");
+});
+
+it('grades added work, and keeps track of which upload was chosen or taken back', async () => {
+  await add('kim', 'second', 2);
+  const chosen = (await readCode('kim')).includes('second') ? '2' : '1';
+  await run('kim', 'attempt', '1001', chosen);
+  await run('kim', 'comment', '1001', exercise, '2', 'Better');
+  await add('teacher', 'first', 1);
+  expect((await merge()).out).not.toContain('Not merged');
+  expect((await readRows())[0]!.choice?.value).toBe(Number(chosen) + 1);
+  expect(read('teacher/feedback/1001.md')).toMatch(/"second".*Better/s);
+
+  await add('teacher', 'first', 3);
+  await run('kim', 'attempt', '1001', 'none');
+  await run('kim', 'add', '1001', 'none');
+  expect((await merge()).out).not.toContain('conflict');
+  expect((await readRows())[0]!.choice?.value).toBeNull();
+  expect((await merge()).out).toContain('Nothing new');
+  expect((await run('teacher', 'add', '1001', 'none')).out).toContain('Took back "first"');
+  expect((await run('teacher', 'add', '1001', 'none')).code).toBe(2);
+});
+
+it('rejects anything but a copy of the same week', async () => {
+  await gradeAnew('separate');
+  writeFiles(folder, { 'week.json': assignment(10, 'Week 2'), 'broken/class.db': 'x'.repeat(999) });
+  await run('kim', 'grade', '--replace');
+  await writeZip(join(folder, 'other.zip'), { 'notes.txt': 'Hello' });
+  const errors = {
+    teacher: "the folder that you're merging into",
+    kim: 'another assignment',
+    separate: "isn't a copy",
+    broken: "Can't read the class in broken",
+    'other.zip': "isn't the folder of one graded week",
+    missing: 'There is no file or folder',
+  };
+  for (const [path, message] of Object.entries(errors))
+    expect(await run('teacher', 'merge', path)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining(message),
+    });
+});
+
+it.skipIf(!findPostgres())(
+  'merges into PostgreSQL, where any command updates the pages',
+  async () => {
+    const server = await TestPostgres.start();
+    try {
+      await setPoints('kim', '1001', '7');
+      await merge();
+      await run('teacher', 'grade', '--database', server.address);
+      await setPoints('kim', '1001', '6');
+      expect(await merge()).toMatchObject({ code: 0, out: expect.stringContaining('-> 6 of 10') });
+      copy('teacher', 'shared');
+      await run('shared', 'comment', '1001', 'Well done');
+      await run('teacher', 'history');
+      expect(read('teacher/feedback/1001.md')).toContain('Well done');
+      expect((await run('teacher', 'merge', 'shared')).out).toContain('the same database');
+    } finally {
+      await server.destroy();
+    }
+  },
+);

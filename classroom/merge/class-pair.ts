@@ -1,0 +1,87 @@
+import type { Assignment } from '../assignment/assignment.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
+import type { OpenedClass } from '../opened-class.ts';
+import type { Row } from '../store/database.ts';
+import {
+  type ClassSnapshot,
+  formatStudent,
+  matchStudents,
+  readSnapshot,
+} from './class-snapshot.ts';
+import { choosesAttempt, hashRow } from './read-entries.ts';
+
+/** A class and a colleague's copy of it. */
+export interface ClassPair {
+  readonly mine: ClassSnapshot;
+  readonly theirs: ClassSnapshot;
+  /** My id for each of their students who is in my class. */
+  readonly ids: ReadonlyMap<string, string>;
+}
+
+/** Throws ClassInputError unless both folders go back to the same run of `class grade`. */
+export async function pairClasses(course: OpenedClass, copy: OpenedClass): Promise<ClassPair> {
+  const rules = copy.rules();
+  const exercises = rules.exercises.map(({ id, points }) => ({ exercise: { id }, points }));
+  if (isDifferentAssignment(course.rules(), { ...rules, exercises } as unknown as Assignment))
+    throw new ClassInputError(
+      `The copy holds "${rules.title}", but ${course.out} holds another assignment, "${course.rules().title}". Nothing was merged.`,
+      "Pass the same week's folder as --out. If you replaced this week's assignment, grade the copy with the new one too.",
+    );
+  const [mine, theirs] = [await readSnapshot(course), await readSnapshot(copy)];
+  const ids = matchStudents(mine, theirs);
+  if (ids.size > 0 && (await shareEnrollment(course, copy))) return { mine, theirs, ids };
+  throw new ClassInputError(
+    `That isn't a copy of ${course.out}: it holds another class or week, or was graded separately. Nothing was merged.`,
+    'Pass the folder that the copy was made from as --out.',
+  );
+}
+
+/** A class has no id, but every copy inherits the record of which work was enrolled when. */
+async function shareEnrollment(course: OpenedClass, copy: OpenedClass): Promise<boolean> {
+  const list = async ({ store }: OpenedClass) =>
+    (await store.data.raw.listEnrollments()).map((row) => JSON.stringify(row));
+  const known = new Set(await list(course));
+  return (await list(copy)).some((row) => known.has(row));
+}
+
+/** Gives their rows my student ids and attempt numbers, and explains the new ones that have none. */
+export function translateRows(
+  pair: ClassPair,
+  myRows: readonly Row[],
+  theirRows: readonly Row[],
+): { readonly rows: Row[]; readonly skipped: string[] } {
+  const known = new Set(myRows.map(hashRow));
+  const choices = theirRows.filter(({ about }) => about === 'attempt');
+  const lastChoices = new Map(choices.map((row) => [row.learner, row]));
+  const skipped: string[] = [];
+  const rows = theirRows.flatMap((row): Row[] => {
+    const skip = (reason: string) => {
+      if (!known.has(hashRow(row)))
+        skipped.push(`${formatStudent(pair.theirs, row.learner as string)}: ${reason}`);
+      return [];
+    };
+    const learner = pair.ids.get(row.learner as string);
+    if (learner === undefined) return skip("this student isn't in both classes");
+    if (row.about !== 'attempt') return [{ ...row, learner }];
+    // Without the last choice, an earlier one would count.
+    if (translateAttempt(pair, lastChoices.get(row.learner)!) === undefined)
+      return skip("the chosen attempt is an upload that you don't have");
+    return [{ ...row, learner, value: translateAttempt(pair, row) ?? row.value }];
+  });
+  return { rows, skipped };
+}
+
+function translateAttempt({ mine, theirs, ids }: ClassPair, row: Row): unknown {
+  if (!choosesAttempt(row)) return null;
+  const [theirId, myId] = [row.learner as string, ids.get(row.learner as string)!];
+  const [my, their] = [mine.uploads.get(myId) ?? [], theirs.uploads.get(theirId) ?? []];
+  // Older versions didn't remember uploads.
+  if (my.length === 0 || their.length === 0)
+    return mine.rows.get(myId)!.learner.tree === theirs.rows.get(theirId)!.learner.tree
+      ? row.value
+      : undefined;
+  const chosen = their.find(({ number }) => number === row.value);
+  const sameUpload = ({ key }: (typeof my)[number]) => key === chosen?.key;
+  return my.filter(sameUpload)[their.filter(sameUpload).indexOf(chosen!)]?.number;
+}

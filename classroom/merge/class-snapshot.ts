@@ -1,0 +1,80 @@
+import { join } from 'node:path';
+import { Answers } from '../assignment/answers.ts';
+import { loadUploadHistory, type UploadHistory } from '../discovery/upload-history.ts';
+import type { GradebookCell } from '../gradebook/cell.ts';
+import type { GradebookRow } from '../gradebook/gradebook.ts';
+import type { OpenedClass } from '../opened-class.ts';
+import { formatIdentity, type Owner } from '../people/identity.ts';
+import { readStoredPeople } from '../people/roster-change.ts';
+import { RosterHistory } from '../people/roster-history.ts';
+
+/** The students and their work on one side of a merge. The maps are keyed by student id. */
+export interface ClassSnapshot {
+  readonly course: OpenedClass;
+  readonly rows: ReadonlyMap<string, GradebookRow>;
+  readonly uploads: ReadonlyMap<string, UploadHistory['learners'][number]['uploads']>;
+  readonly owners: ReadonlyMap<string, Owner>;
+  readonly history: RosterHistory;
+}
+
+export async function readSnapshot(course: OpenedClass): Promise<ClassSnapshot> {
+  const { store, out } = course;
+  const { rosters, previous } = await readStoredPeople(store.data);
+  const { answers } = JSON.parse((await store.data.getMetadata('set-up')) ?? '{}');
+  const { learners } = await loadUploadHistory(store, join(out, 'submissions'));
+  return {
+    course,
+    rows: new Map((await course.gradebook()).rows.map((row) => [row.learner.id, row])),
+    uploads: new Map(learners.map(({ id, uploads }) => [id, uploads])),
+    owners: previous,
+    history: new RosterHistory(rosters, rosters.at(-1)!, new Answers(answers)),
+  };
+}
+
+export function findCell(
+  { rows }: ClassSnapshot,
+  id: unknown,
+  exercise: unknown,
+): GradebookCell | undefined {
+  return rows.get(id as string)?.cells.find((cell) => cell.exercise === exercise);
+}
+
+export function formatStudent({ owners }: ClassSnapshot, id: string): string {
+  return formatIdentity(owners.get(id) ?? { id, name: id });
+}
+
+/**
+ * Maps their student ids to mine, leaving out those who aren't in my class. Either side may have
+ * corrected its roster, so a student is traced back to a roster that both have, and then forward.
+ */
+export function matchStudents(mine: ClassSnapshot, theirs: ClassSnapshot): Map<string, string> {
+  const ids = new Map<string, string>();
+  for (const [index, roster] of theirs.history.rosters.entries()) {
+    if (JSON.stringify(roster) !== JSON.stringify(mine.history.rosters[index])) break;
+    for (const row of roster) {
+      const their = theirs.history.findCurrent(row);
+      const my = mine.history.findCurrent(mine.history.find(index, row.id)!);
+      if (their && my) ids.set(their.id, my.id);
+    }
+  }
+  for (const owner of theirs.owners.values()) {
+    const id = ids.get(owner.id) ?? findWithoutRoster(owner, mine, theirs);
+    if (id !== undefined) ids.set(owner.id, id);
+  }
+  return ids;
+}
+
+/** Recognizes a student by both id and name or, if a roster lacks them, by their entry. */
+function findWithoutRoster(
+  { id, name, entries }: Owner,
+  mine: ClassSnapshot,
+  theirs: ClassSnapshot,
+): string | undefined {
+  if (mine.owners.get(id)?.name === name) return id;
+  const matches = [...mine.owners.values()].filter(
+    (owner) =>
+      !(mine.history.find(-1, owner.id) && theirs.history.find(-1, id)) &&
+      owner.entries.some((entry) => entries.includes(entry)),
+  );
+  return matches.length === 1 ? matches[0]!.id : undefined;
+}

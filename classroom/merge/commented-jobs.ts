@@ -1,0 +1,52 @@
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { findLine } from '../adjustments/find-line.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { packTree, unpackTree } from '../intake/pack-tree.ts';
+import type { OpenedClass } from '../opened-class.ts';
+import type { Row } from '../store/database.ts';
+import type { NewJob } from '../store/job-queue.ts';
+import { type ClassSnapshot, findCell } from './class-snapshot.ts';
+
+/** Returns the line that either side's comment is on in my file that counts, if it's still there. */
+export async function placeComment(
+  { learner, exercise, job, line }: Row,
+  mine: ClassSnapshot,
+  copy: OpenedClass,
+): Promise<number | null> {
+  const current = findCell(mine, learner, exercise)?.job;
+  if (current === job) return line as number;
+  const source = (await mine.course.store.data.raw.getJob(job as string)) ? mine.course : copy;
+  const read = (course: OpenedClass, id: string) =>
+    course.readSubmittedFile(id).catch(() => {
+      throw new ClassInputError(
+        `${learner}'s code for ${exercise} has a comment, but is missing from ${course === copy ? 'the copy' : course.out}.`,
+        'Restore its submissions folder, and merge again.',
+      );
+    });
+  const commented = await read(source, job as string);
+  return current ? findLine(commented, await read(mine.course, current), line as number) : null;
+}
+
+/**
+ * Copies the files that these rows comment on, and returns the jobs that the class lacks. A copy
+ * has jobs of its own after `class add` or a regrade. Its results are never taken over.
+ */
+export async function importCommentedFiles(
+  rows: readonly Row[],
+  { store, out }: OpenedClass,
+  copy: OpenedClass,
+): Promise<NewJob[]> {
+  const jobs: NewJob[] = [];
+  const trees = join(out, 'submissions');
+  for (const id of new Set(rows.flatMap(({ job }) => (job as string | undefined) ?? []))) {
+    if (await store.data.raw.getJob(id)) continue;
+    const job = (await copy.store.data.raw.getJob(id))!;
+    const packed = packTree((await copy.locateSubmittedFile(id)).root);
+    mkdirSync(trees, { recursive: true });
+    if (!existsSync(join(trees, job.tree))) unpackTree(packed, trees, job.tree);
+    await store.submissions?.put(job.tree, packed);
+    jobs.push(job);
+  }
+  return jobs;
+}

@@ -1,0 +1,79 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import type { Exercise } from '../../exercises/index.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { CourseClass } from '../class.ts';
+import { isArchive } from '../setup/archive-entries.ts';
+import { readInputBytes } from '../setup/input-files.ts';
+import { unpack } from '../setup/unpack.ts';
+import { hasClass, storeFiles } from '../store/open-store.ts';
+
+const howToMerge = "Pass your colleague's copy of the week's folder, or a zip file of it.";
+
+/**
+ * Opens a colleague's copy of the class in `out` for the duration of `use`. Opening a class writes
+ * to it, so this works on a temporary duplicate. Throws ClassInputError.
+ */
+export async function withCopy<T>(
+  { path, out }: { readonly path: string; readonly out: string },
+  catalog: readonly Exercise[],
+  use: (copy: CourseClass) => Promise<T>,
+): Promise<T> {
+  if (!existsSync(path))
+    throw new ClassInputError(`There is no file or folder ${path}.`, howToMerge);
+  const temp = mkdtempSync(join(tmpdir(), 'course-merge-'));
+  try {
+    const folder = await findClassFolder(path, join(temp, 'unpacked'));
+    if (realpathSync(folder) === realpathSync(out))
+      throw new ClassInputError(`${path} is the folder that you're merging into.`, howToMerge);
+    duplicateClass(folder, temp);
+    const copy = await CourseClass.open(temp, catalog).catch((error: Error) => {
+      const fix = error instanceof ClassInputError ? error.fix : 'Ask for the whole folder again.';
+      const message = `Can't read the class in ${path}: ${error.message}`;
+      throw new ClassInputError(message.replaceAll(temp, path), fix.replaceAll(temp, path));
+    });
+    return await use(copy).finally(() => copy.close());
+  } finally {
+    rmSync(temp, { recursive: true, force: true });
+  }
+}
+
+/** Zipping and unzipping often wrap a folder in others, so this looks inside those. */
+async function findClassFolder(path: string, unpackTo: string): Promise<string> {
+  const isPacked = !statSync(path).isDirectory() && isArchive(path);
+  if (isPacked) await unpack(path, unpackTo);
+  let folder = isPacked ? unpackTo : path;
+  while (!hasClass(folder)) {
+    const inner = listFolders(folder).filter((name) => name !== '__MACOSX');
+    if (inner.length !== 1)
+      throw new ClassInputError(`${path} isn't the folder of one graded week.`, howToMerge);
+    folder = join(folder, inner[0]!);
+  }
+  return folder;
+}
+
+/** Copies the store, and links to the submissions, which never change. */
+function duplicateClass(from: string, to: string): void {
+  for (const name of storeFiles.filter((file) => existsSync(join(from, file))))
+    writeFileSync(join(to, name), readInputBytes(join(from, name), 'file'));
+  mkdirSync(join(to, 'submissions'));
+  for (const tree of listFolders(join(from, 'submissions')))
+    symlinkSync(resolve(from, 'submissions', tree), join(to, 'submissions', tree), 'junction');
+}
+
+function listFolders(path: string): string[] {
+  if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [];
+  const entries = readdirSync(path, { withFileTypes: true });
+  return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+}
