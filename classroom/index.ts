@@ -22,6 +22,7 @@ export {
 } from './intake/recorded-scores.ts';
 export { formatSignature, handInFileName, maxSignatureLength } from './intake/signature.ts';
 export * from './lazy.ts';
+export type { MergeReport } from './merge/class-merge.ts';
 export type { ClassRun } from './setup/class-run.ts';
 export { readInputBytes } from './setup/input-files.ts';
 export type { RunRequest } from './setup/run-request.ts';

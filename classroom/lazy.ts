@@ -3,6 +3,7 @@
 import type { Exercise } from '../exercises/index.ts';
 import { lazy } from '../platform/index.ts';
 import type { Assignment } from './assignment/assignment.ts';
+import type { ClassMerge } from './merge/class-merge.ts';
 import type { ClassRun } from './setup/class-run.ts';
 import type { RunRequest } from './setup/run-request.ts';
 
@@ -39,6 +40,17 @@ export async function prepareRun(
   catalog: readonly Exercise[],
 ): Promise<ClassRun> {
   return (await import('./setup/class-run.ts')).ClassRun.prepare(request, catalog, readRoster);
+}
+
+/** Opens a colleague's copy of a class without changing it. Throws ClassInputError. */
+export const withCopy: typeof import('./merge/open-copy.ts').withCopy = async (...args) =>
+  (await import('./merge/open-copy.ts')).withCopy(...args);
+
+/** Prepares to merge a colleague's copy into a class. */
+export async function createMerge(
+  ...args: ConstructorParameters<typeof ClassMerge>
+): Promise<ClassMerge> {
+  return new (await import('./merge/class-merge.ts')).ClassMerge(...args);
 }
 
 /** Combines several classes' output directories into one gradebook. Throws ClassInputError. */

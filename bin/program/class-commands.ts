@@ -139,7 +139,7 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
     );
   addTermCommand(classCommand, setExitCode);
   addUploadCommands(classCommand, setExitCode);
-  addMarkingCommands(classCommand);
+  addMarkingCommands(classCommand, setExitCode);
   classCommand
     .command('interview [student]')
     .helpGroup(classGroups.reports)

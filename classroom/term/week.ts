@@ -84,6 +84,7 @@ async function readWeek(
   const course = await CourseClass.open(resolve(folder), catalog, options);
   try {
     if (!course.rules()) return ungradedWeek;
+    await (await course.snapshotPages()).catchUp(options?.log);
     const grades = await course.gradebook();
     const { title, weight = 1 } = grades.rules;
     const namesOf = parseKnownNames(await course.store.data.getMetadata('names'));
