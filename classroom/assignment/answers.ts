@@ -242,6 +242,11 @@ export function formatAnswerInstructions(
   ].join('\n');
 }
 
+/** Compares two subjects, ignoring case and spacing. */
+export function isSameSubject(a: string, b: string): boolean {
+  return normalize(a) === normalize(b);
+}
+
 function quoteAll(subjects: readonly string[]): string {
   return subjects.map((subject) => `"${subject}"`).join(', ');
 }

@@ -221,7 +221,7 @@ describe('parseRoster', () => {
     ['a roster without an id column', 'name\nada\n', /no "id" column, only name/],
     ['an empty id', 'id,name\n,ada\n', /line 2: the id is empty/],
     ['a duplicate id', 'id\nada\nbob\nada\n', /line 4: the id "ada" already appears on line 2/],
-    ['a spelled-out extension', 'id,extension\nada,two days\n', /line 2: extension is "two days"/],
+    ['a vague extension', 'id,extension\nada,some days\n', /line 2: extension is "some days"/],
     ['an unclosed quote', 'id,name\n1,"ada\n', /isn't valid CSV/],
   ])('rejects %s', (_, text, message) => {
     expect(() => parseRoster(text, 'r.csv')).toThrow(ClassInputError);

@@ -7,6 +7,7 @@ import { ClassInputError } from './class-input-error.ts';
 import { parseDateTime } from './parse-date-time.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
 import { inferZoneFromDeadline, isTimeZone } from './time-zone.ts';
+import { readTypedDate } from './typed-date.ts';
 
 /** The title of an assignment that doesn't set one. */
 export const defaultTitle = 'course';
@@ -152,9 +153,8 @@ export function parseAssignment(
     ),
     lessons: config.lessons && [...new Set(config.lessons)],
     goals: config.goals && [...new Set(config.goals)],
-    dueMs: config.due === undefined ? null : parseDateTime(config.due, `${path}: due`, timeZone),
+    ...parseDeadline(config.due, path, timeZone),
     timeZone,
-    clockZone: timeZone ?? inferZoneFromDeadline(config.due ?? ''),
     late: config.late ?? null,
     feedback: config.feedback,
     attempts: config.attempts,
@@ -192,6 +192,17 @@ function rejectDuplicateKeys(text: string, path: string): void {
 
 function duplicateError(name: string, path: string): ClassInputError {
   return new ClassInputError(`${path}: "${name}" is listed twice.`, 'Keep only one of the two.');
+}
+
+function parseDeadline(
+  due: string | undefined,
+  path: string,
+  timeZone: string | null,
+): Pick<Assignment, 'dueMs' | 'clockZone'> {
+  if (due === undefined) return { dueMs: null, clockZone: timeZone };
+  const dueMs = parseDateTime(due, `${path}: due`, timeZone);
+  const { days, timeMs } = readTypedDate(due, dueMs)!;
+  return { dueMs, clockZone: timeZone ?? inferZoneFromDeadline(due, dueMs, days[0]! + timeMs!) };
 }
 
 function parseTimeZone(name: string | undefined, path: string): string | null {

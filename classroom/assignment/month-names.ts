@@ -66,6 +66,20 @@ function buildMonthMap(): Map<string, number> {
   return names;
 }
 
+let weekdayFormats: readonly Intl.DateTimeFormat[] | undefined;
+const namesByWeekday: string[][] = [];
+
+/** Checks whether a word is the weekday of a UTC date, in full or abbreviated, in those languages. */
+export function isWeekdayName(word: string, dayMs: number): boolean {
+  weekdayFormats ??= languages.map(
+    (language) => new Intl.DateTimeFormat(language, { weekday: 'long', timeZone: 'UTC' }),
+  );
+  const weekday = new Date(dayMs).getUTCDay();
+  namesByWeekday[weekday] ??= weekdayFormats.map((format) => normalizeWord(format.format(dayMs)));
+  const start = normalizeWord(word);
+  return start.length > 1 && namesByWeekday[weekday].some((name) => name.startsWith(start));
+}
+
 function normalizeWord(word: string): string {
   return normalizeLetters(word).replace(/\.$/, '');
 }

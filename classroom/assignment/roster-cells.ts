@@ -2,9 +2,6 @@
 // hand-edited spreadsheets in many languages, so they also contain totals, captions and
 // placeholders.
 import { ClassInputError } from './class-input-error.ts';
-import { findDuration } from './duration.ts';
-import type { Extension } from './late-policy.ts';
-import { parseDateTime } from './parse-date-time.ts';
 
 /**
  * Parses a student id, undoing what spreadsheets do to it: a `#` or `'` prefix, an `="…"` wrapper,
@@ -87,18 +84,6 @@ export function stripParticipantPrefix(text: string): string {
  */
 export function parseParticipantNumber(text: string): string | undefined {
   return participantPattern.exec(text)?.[1];
-}
-
-/** Parses `48h`, `2 days` or a date and time. Returns null for a blank cell. */
-export function parseExtensionCell(
-  text: string,
-  where: string,
-  timeZone: string | null,
-): Extension | null {
-  if (isBlankValue(text)) return null;
-  const duration = findDuration(text);
-  if (duration?.isEntireText) return duration.length;
-  return { untilMs: parseDateTime(text, `${where}: extension`, timeZone) };
 }
 
 /** Returns whether a cell is empty or has a placeholder such as `-`, `n/a`, `no` or `0`. */

@@ -83,15 +83,27 @@ describe('a roster workbook', () => {
     ]);
   });
 
+  it('extends the deadline to the end of the day in a date cell', async () => {
+    const [ann] = await parseLearners(
+      createWorkbook({
+        A: [
+          ['id', 'extension'],
+          ['ann', { days: 46356 }],
+        ],
+      }),
+    );
+    expect(ann!.extension).toEqual({ untilMs: Date.parse('2026-11-30T23:59:59+01:00') });
+  });
+
   it.each([
     [[1234567890123450], /sheet "A", line 3: the id .* last digits are lost/],
     [
       ['ann', { days: 46356 }],
-      /line 3: extension is "2026-11-30", which is not a date with a time/,
+      /line 3: submitted is "2026-11-30", which is not a date with a time/,
     ],
   ])('rejects a cell with incomplete data instead of guessing', async (row, message) => {
     await expect(
-      parseLearners(createWorkbook({ A: [['id', 'extension'], [], row] })),
+      parseLearners(createWorkbook({ A: [['id', 'submitted'], [], row] })),
     ).rejects.toThrow(message);
   });
 

@@ -19,14 +19,14 @@ import { calculateAdvice } from '../tables/workbook.ts';
 import { Answers } from './answers.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { createWorksheetParser, type WorksheetRow, worksheetSource } from './moodle-worksheet.ts';
-import { parseDateTime } from './parse-date-time.ts';
+import { type DateRules, parseDateTime } from './parse-date-time.ts';
+import { parseDurationOrDate } from './parse-extension.ts';
 import {
   isBlankValue,
   isCaption,
   isColumnMetadataRow,
   isTotalsRow,
   parseExcusedCell,
-  parseExtensionCell,
   parseId,
   stripParticipantPrefix,
 } from './roster-cells.ts';
@@ -59,9 +59,9 @@ interface RosterOptions extends RosterExtras {
 
 /**
  * Parses a roster, or an LMS gradebook used as one. In a Canvas gradebook, `title` selects the
- * column that marks students as excused. Times without an offset are read in `timeZone`, and times
- * written by Moodle in `clockZone`. Throws a ClassInputError that names the line, the value and the
- * fix.
+ * column that marks students as excused. Times without an offset are read in `timeZone` or the
+ * deadline's offset, and times written by Moodle in `clockZone`. Throws a ClassInputError that names
+ * the line, the value and the fix.
  */
 export function parseRoster(
   text: string | Uint8Array,
@@ -84,6 +84,7 @@ export function parseRoster(
   const parseWorksheetRow = createWorksheetParser({ ...table, rows }, clockZone, dueMs);
   const header = classifyColumns(table.header, rows, answers);
   const parseGroup = createGroupParser(header, rows);
+  const rules = { timeZone, clockZone, dueMs };
   const learners = rows.map(({ line, cells }) => {
     const where = `${path}, line ${line}`;
     const id = stripParticipantPrefix(parseId(cells[idColumn]!, where));
@@ -101,7 +102,7 @@ export function parseRoster(
     const excused = scores.some((index) => /^ex$/i.test(cells[index]!));
     const row = new RosterRow(header, cells, where);
     const moodle = parseWorksheetRow(cells);
-    return { ...toRosterLearner(id, row, { excused, timeZone, moodle }), ...parseGroup(cells) };
+    return { ...toRosterLearner(id, row, { excused, rules, moodle }), ...parseGroup(cells) };
   });
   const allExtras = { ...extras, prose: [...table.above, ...captions, ...prose] };
   return formTeams(
@@ -168,18 +169,18 @@ function rejectUncalculatedIds(
 /** The inputs for a student that don't come from the standard columns. */
 interface RowContext {
   readonly excused: boolean;
-  readonly timeZone: string | null;
+  readonly rules: DateRules;
   readonly moodle: WorksheetRow;
 }
 
 function toRosterLearner(
   id: string,
   row: RosterRow,
-  { excused, timeZone, moodle }: RowContext,
+  { excused, rules, moodle }: RowContext,
 ): Omit<RosterLearner, 'group'> {
   const { where } = row;
   const unparsedCells = row.listUnparsedCells(moodle);
-  const submitted = row.get('submitted');
+  const [submitted, extension] = [row.get('submitted'), row.get('extension')];
   const accounts = row.getAccounts();
   const logins = identityKinds.flatMap((kind) =>
     row.getAll(kind).map((text) => parseId(text, where)),
@@ -188,14 +189,16 @@ function toRosterLearner(
     id,
     name: getFullName(row).replace(/\s+/g, ' ') || id,
     email: row.get('email'),
-    extension: parseExtensionCell(row.get('extension'), where, timeZone) ?? moodle.extension,
+    extension: isBlankValue(extension)
+      ? moodle.extension
+      : parseDurationOrDate(extension, `${where}: extension`, rules),
     submittedMs: isBlankValue(submitted)
       ? moodle.submittedMs
-      : parseDateTime(submitted, `${where}: submitted`, timeZone),
+      : parseDateTime(submitted, `${where}: submitted`, rules),
     ...((moodle.submittedMs ?? moodle.extension) !== null && {
       sources: {
         ...(isBlankValue(submitted) && { submittedMs: worksheetSource }),
-        ...(isBlankValue(row.get('extension')) && { extension: worksheetSource }),
+        ...(isBlankValue(extension) && { extension: worksheetSource }),
       },
     }),
     entry: row.get('entry') || id,

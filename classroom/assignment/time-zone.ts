@@ -15,12 +15,14 @@ export function isTimeZone(name: string): boolean {
 /**
  * Guesses the class's time zone from the offset in its deadline. Returns this machine's zone if it
  * has the same offset on that date, and otherwise the offset itself, such as `+01:00`. Returns null
- * for a deadline in UTC, which says nothing about the location.
+ * for a deadline in UTC, which says nothing about the location. `ms` and `wallMs` are the deadline's
+ * epoch and wall-clock times.
  */
-export function inferZoneFromDeadline(due: string): string | null {
-  const [offset] = /[+-]\d\d:?\d\d$/.exec(due) ?? [];
-  if (offset === undefined) return null;
-  const ms = Date.parse(due);
+export function inferZoneFromDeadline(due: string, ms: number, wallMs: number): string | null {
+  // The zone may also be written as `CET` or `GMT+8`.
+  const offsetMs = wallMs - ms;
+  const offset = /[+-]\d\d:?\d\d$/.exec(due)?.[0] ?? (offsetMs ? formatOffset(offsetMs) : null);
+  if (offset === null) return null;
   return epochToWallClockMs(ms, getSystemTimeZone()) - ms === parseOffsetMs(offset)
     ? getSystemTimeZone()
     : offset;
@@ -28,6 +30,15 @@ export function inferZoneFromDeadline(due: string): string | null {
 
 export function getSystemTimeZone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone;
+}
+
+/** Returns a zone's offset at a point in time, such as `+01:00`. */
+export function getOffsetAt(ms: number, timeZone: string): string {
+  return formatOffset(parseOffsetMs(timeZone) ?? epochToWallClockMs(ms, timeZone) - ms);
+}
+
+function formatOffset(ms: number): string {
+  return (ms < 0 ? '-' : '+') + new Date(Math.abs(ms)).toISOString().slice(11, 16);
 }
 
 /** Converts an offset such as `+01:00` to ms. Returns null for a zone name. */

@@ -10,7 +10,13 @@ export interface WrittenDate {
   readonly timeMs: number | null;
   /** An offset such as `+01:00`, an abbreviation such as `CET`, or empty. */
   readonly zone: string;
+  readonly hasYear: boolean;
+  /** The text around the date, the time and the zone. */
+  readonly rest: string;
 }
+
+/** 23:59:59, as an offset from midnight. */
+export const endOfDayMs = 86_400_000 - 1000;
 
 /** `1 December 2026`, `1 de diciembre de 2026`, `01-Dec-2026`; `Dec 1st, 2026`; `2026. december 1.` */
 const withMonthName = [
@@ -76,7 +82,9 @@ export function findDate(text: string, nearMs?: number): WrittenDate | null {
   if (!foundDay) return null;
   const { days, match } = foundDay;
   const time = parseTime(normalized.slice(match.index + match[0].length));
-  return time && { days, ...time };
+  const hasYear = !match.groups || 'year' in match.groups;
+  const before = normalized.slice(0, match.index);
+  return time && { ...time, days, hasYear, rest: `${before} ${time.rest}` };
 }
 
 /**
@@ -132,16 +140,18 @@ function toDay(year: number, month: number, day: number): number[] {
 }
 
 /** Returns null for an invalid time, such as 25:00. */
-function parseTime(text: string): Omit<WrittenDate, 'days'> | null {
+function parseTime(text: string): Omit<WrittenDate, 'days' | 'hasYear'> | null {
   const match = timeOfDay.exec(text);
-  if (!match) return { timeMs: null, zone: '' };
+  if (!match) return { timeMs: null, zone: '', rest: text };
   const { hour, minute = 0, second = 0 } = match.groups!;
   const pmHours = afternoon.test(text) ? 12 : 0;
   const hours = pmHours > 0 || morning.test(text) ? (Number(hour) % 12) + pmHours : Number(hour);
   if (hours > 23 || Number(minute) > 59) return null;
+  const after = text.slice(match.index + match[0].length);
   return {
     timeMs: (hours * 60 + Number(minute)) * 60_000 + Math.round(Number(second) * 1000),
-    zone: parseZone(text.slice(match.index + match[0].length)),
+    zone: parseZone(after),
+    rest: `${text.slice(0, match.index)} ${after.replace(zoneAfterTime, '')}`,
   };
 }
 

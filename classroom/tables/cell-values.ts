@@ -86,8 +86,8 @@ function formatIsoDate(value: string, epoch: number): string {
 }
 
 /**
- * Formats a date as the cell shows it, without a time zone. A date without a time stays that way,
- * because it doesn't say when the day ends.
+ * Formats a date as the cell shows it, without a time zone. A workbook stores a date without a time
+ * as 00:00, so that time is left out, and an extension lasts until the end of the day.
  */
 function formatDate(sinceEpochMs: number, epoch: number): string {
   const ms = Math.round(sinceEpochMs / 1000) * 1000;

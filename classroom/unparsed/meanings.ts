@@ -4,6 +4,7 @@ import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
+import { endOfDayMs } from '../assignment/written-date.ts';
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import { getAttemptKey } from '../discovery/format-learner.ts';
 import { resolveTimeZone } from '../intake/downloads/parse-platform-time.ts';
@@ -27,9 +28,6 @@ export const meanings = {
   ignore: "this doesn't affect any grade",
 } as const;
 export type Meaning = keyof typeof meanings;
-
-/** 23:59:59, as an offset from midnight. */
-const endOfDayMs = 86_400_000 - 1000;
 
 /**
  * Returns the student as they would be if the value had this meaning. The array is empty if the

@@ -513,7 +513,7 @@ describe('an answer', () => {
 
   it.each<[Column, string, string]>([
     [['Days', '||some|'], 'days', '10 0 ? 10'],
-    [['When', '21/11 at 9:00||2020-11-22 12:00|'], 'submitted', '? 0 8 10'],
+    [['When', 'Saturday at 9:00||2020-11-22 12:00|'], 'submitted', '? 0 8 10'],
     [['Status', '2 days late||extension until 23.11.2020|'], 'extension', '? 0 10 10'],
     [['Status', '2 days late||extension of 2 days|'], 'late', '8 0 ? 10'],
     [['Notes', 'Tom Obi|in hospital||'], 'partner', '10 ? 8 10'],

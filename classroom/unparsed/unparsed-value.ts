@@ -2,6 +2,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { type FoundDuration, findDuration, findDurationUnit } from '../assignment/duration.ts';
 import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import type { RosterNote } from '../assignment/roster-learner.ts';
+import { readTypedDate } from '../assignment/typed-date.ts';
 import { mentions, parseLateMark } from '../assignment/vocabulary.ts';
 import { findDate, type WrittenDate } from '../assignment/written-date.ts';
 import { thresholds } from './thresholds.ts';
@@ -56,7 +57,7 @@ const maxParsedLength = 300;
 
 export function parseContent(label: string, value: string, { dueMs }: Assignment): ParsedContent {
   const text = isBlankValue(value) ? '' : value.slice(0, maxParsedLength);
-  const date = /\d/.test(text) && dueMs !== null ? findDate(text, dueMs) : null;
+  const date = /\d/.test(text) && dueMs !== null ? readDate(text, dueMs) : null;
   const nearDays = date?.days.filter(
     (ms) =>
       ms > dueMs! - thresholds.daysBeforeDeadline * dayMs &&
@@ -73,4 +74,10 @@ export function parseContent(label: string, value: string, { dueMs }: Assignment
     late: parseLateMark(text) ?? ((isYes(text) && mentions(label, 'late')) || undefined),
     isSentence: words.length > thresholds.maxPhraseWords,
   };
+}
+
+/** A value that is just a date is read as in a command. Digits alone, like 8/10, may be a score. */
+function readDate(text: string, dueMs: number): WrittenDate | null {
+  const typed = /\p{L}{2}/u.test(text) ? readTypedDate(text, dueMs) : null;
+  return typed?.unknownWords.length === 0 ? typed : findDate(text, dueMs);
 }

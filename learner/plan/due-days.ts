@@ -6,13 +6,11 @@ const weekMs = 7 * dayMs;
 /**
  * Lists the last day of each week of a term, such as `2027-01-17`, skipping weeks that contain one
  * of the `holidays`. These are calendar dates, so daylight saving time doesn't affect them. Throws
- * UsageError for an invalid date or a holiday outside the term.
+ * UsageError for a holiday outside the term.
  */
 export function listDueDays(start: string, weeks: number, holidays: readonly string[]): string[] {
-  const startMs = parseDay(start, '--start');
-  const holidayWeeks = holidays.map((day) =>
-    Math.floor((parseDay(day, '--skip') - startMs) / weekMs),
-  );
+  const startMs = Date.parse(start);
+  const holidayWeeks = holidays.map((day) => Math.floor((Date.parse(day) - startMs) / weekMs));
   const teachingWeeks = Array.from({ length: weeks + holidayWeeks.length }, (_, week) => week)
     .filter((week) => !holidayWeeks.includes(week))
     .slice(0, weeks);
@@ -22,15 +20,6 @@ export function listDueDays(start: string, weeks: number, holidays: readonly str
   throw new UsageError(
     `--skip ${holidays[outOfTermIndex]} is outside the term, which runs from ${start} to ${days.at(-1)}.`,
     'Pass a date in the week that you want to skip.',
-  );
-}
-
-function parseDay(text: string, flag: string): number {
-  const ms = Date.parse(`${text}T00:00Z`);
-  if (!Number.isNaN(ms) && formatDay(ms) === text) return ms;
-  throw new UsageError(
-    `${flag} is ${JSON.stringify(text)}, which is not a date.`,
-    'Use the format YYYY-MM-DD, such as 2027-01-11.',
   );
 }
 

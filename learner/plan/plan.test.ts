@@ -82,10 +82,8 @@ it('postpones later weeks for holidays, skipping each week only once', () => {
 });
 
 it.each([
-  ['2027-02-30', [], 'is not a date'],
-  ['11.1.2027', [], 'is not a date'],
   ['2027-01-11', ['2027-01-10'], 'outside the term'],
   ['2027-01-11', ['2027-02-01'], 'outside the term'],
-])('rejects an invalid date: %s %s', (start, holidays, message) => {
+])('rejects a holiday outside the term: %s %s', (start, holidays, message) => {
   expect(() => listDueDays(start, 3, holidays)).toThrow(message);
 });

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readAssignmentFile } from '../../../classroom/index.ts';
+import { parseDay, readAssignmentFile } from '../../../classroom/index.ts';
 import { readGoals } from '../../../cluster/index.ts';
 import { courseRoot, type ScoringMode } from '../../../grader/index.ts';
 import {
@@ -43,10 +43,18 @@ export async function classPlan({ start, ...options }: PlanOptions): Promise<voi
   printText(formatTermPlan(weeks));
 }
 
-function writeAssignments(weeks: readonly Week[], start: string, options: PlanOptions): void {
+async function writeAssignments(
+  weeks: readonly Week[],
+  start: string,
+  options: PlanOptions,
+): Promise<void> {
   const { out = 'assignments', skip = [], late: percentPerDay, count } = options;
   const timeZone = chooseTimeZone(options.timeZone);
-  const days = listDueDays(start, weeks.length, skip);
+  const firstDay = await parseDay(start, '--start');
+  const holidays = await Promise.all(
+    skip.map((day) => parseDay(day, '--skip', Date.parse(firstDay))),
+  );
+  const days = listDueDays(firstDay, weeks.length, holidays);
   const files = weeks.map((week, index) => ({
     path: join(out, `week-${String(week.number).padStart(2, '0')}.json`),
     text: formatAssignment(week, { dueDay: days[index]!, timeZone, percentPerDay, count }),
@@ -65,7 +73,7 @@ function writeAssignments(weeks: readonly Week[], start: string, options: PlanOp
       `${path}  due ${formatWeekday(days[index]!)} ${days[index]}${replaced.includes(path) ? '  (replaced)' : ''}`,
   );
   printText(
-    `${rows.join('\n')}\n\nEach assignment is due at 23:59 (${timeZone}).\nStudents save each week's file in their workspace as assignment.json.\n`,
+    `${rows.join('\n')}\n\nEach assignment is due at 23:59 (${timeZone}).\nSend students each week's file to save in their workspace.\n`,
   );
 }
 

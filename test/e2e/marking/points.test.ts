@@ -127,7 +127,7 @@ describe.skipIf(!browser)('the marking page', () => {
     const extension = '.extension input';
     await fill(extension, 'soon');
     await page.press('Enter');
-    await waitForText('"soon" isn\'t a valid extension. Use a value like 48h');
+    await waitForText('"soon", which isn\'t a valid extension. Use a value like 48h');
     await fill(extension, '2d');
     await page.press('Enter');
     await waitForText('Due 22 Nov 2020, 23:59');
