@@ -10,3 +10,8 @@ export function closestId(input: string, ids: readonly string[]): string | undef
   const names = ids.map((id) => id.slice(id.indexOf('/') + 1));
   return ids[names.indexOf(closest(input, names))];
 }
+
+/** Lists the ids that the input names, either in full or by the part after the slash. */
+export function listMatchingIds(input: string, ids: readonly string[]): string[] {
+  return ids.filter((id) => id === input || id.endsWith(`/${input}`));
+}

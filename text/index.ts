@@ -1,7 +1,7 @@
 // The public API for text layout, escaping and HTML.
 
 export { symbolsToAscii, toAscii } from './ascii.ts';
-export { closestId } from './closest-id.ts';
+export { closestId, listMatchingIds } from './closest-id.ts';
 export {
   type CodeToken,
   isSameCode,

@@ -1,5 +1,6 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { findLearnerCell } from './find-learner-row.ts';
 import { splitLines } from './find-line.ts';
 
@@ -22,12 +23,12 @@ export async function commentLine(
   course: OpenedClass,
   options: LineCommentOptions,
 ): Promise<string> {
-  const { learner, exercise, line } = options;
-  const { cell, id } = await findLearnerCell(course, learner, exercise);
-  const { job } = cell;
+  const { line } = options;
+  const { cell, row, id } = await findLearnerCell(course, options.learner, options.exercise);
+  const { exercise, job } = cell;
   if (job === null)
     throw new ClassInputError(
-      `${learner} has no file for ${exercise}.`,
+      `${formatLearnerName(row.learner)} has no file for ${exercise}.`,
       'You can only comment on a file that was submitted.',
     );
   const lines = splitLines(await course.readSubmittedFile(job));
@@ -37,6 +38,9 @@ export async function commentLine(
       `The file has no line ${line}: it ends at line ${lines.length}.`,
       'Line numbers start at 1, as in an editor.',
     );
-  await course.store.data.adjustments.comment({ ...options, learner: id, job }, options.since);
+  await course.store.data.adjustments.comment(
+    { ...options, learner: id, exercise, job },
+    options.since,
+  );
   return code;
 }

@@ -1,3 +1,4 @@
+import { listMatchingIds } from '../../text/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
@@ -7,7 +8,7 @@ import { resolveLearner } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 
 /**
- * Finds a student's gradebook row by id, full name, email address or login. Throws ClassInputError
+ * Finds a student's gradebook row by id, name, email address or login. Throws ClassInputError
  * unless exactly one matches.
  */
 export async function findLearnerRow(
@@ -35,17 +36,27 @@ interface FoundCell {
 export async function findLearnerCell(
   course: OpenedClass,
   learner: string,
-  exercise: string,
+  exerciseName: string,
 ): Promise<FoundCell> {
-  const exerciseIds = course.rules().exercises.map(({ id }) => id);
-  if (!exerciseIds.includes(exercise))
-    throw new ClassInputError(
-      `The class has no exercise "${exercise}".`,
-      `Its exercises are: ${exerciseIds.join(', ')}.`,
-    );
+  const exercise = resolveExercise(course, exerciseName);
   const { rows, questions } = await course.gradebook();
   const row = await findLearnerRow(course, learner, rows);
   const { id } = row.learner;
   const cell = row.cells.find((candidate) => candidate.exercise === exercise)!;
   return { cell, row, id, questions: questions.filter(({ learners }) => learners.includes(id)) };
+}
+
+function resolveExercise(course: OpenedClass, name: string): string {
+  const ids = course.rules().exercises.map(({ id }) => id);
+  const matches = listMatchingIds(name.toLowerCase().replace(/\.ts$/, ''), ids);
+  if (matches.length === 1) return matches[0]!;
+  if (matches.length > 1)
+    throw new ClassInputError(
+      `"${name}" matches several exercises.`,
+      `Use one of: ${matches.join(', ')}.`,
+    );
+  throw new ClassInputError(
+    `The class has no exercise "${name}".`,
+    `Its exercises are: ${ids.join(', ')}.`,
+  );
 }

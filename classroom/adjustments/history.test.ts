@@ -64,3 +64,8 @@ it("shows an escaped overall comment on the student's page until it's removed", 
   await run('comment', 'ada', 'none');
   expect(readPage()).not.toContain('class="overall"');
 });
+
+it("records an exercise's full id when a command uses its short name", async () => {
+  await run('override', 'dan', exercise.split('/')[1]!, '5', '--reason', 'Good');
+  expect((await run('history', 'dan')).out).toContain(`${exercise}: set the points to 5`);
+});

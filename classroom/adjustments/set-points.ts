@@ -38,8 +38,9 @@ export interface SetPointsOptions {
  * Throws ClassInputError.
  */
 export async function setPoints(course: OpenedClass, options: SetPointsOptions): Promise<string> {
-  const { exercise, reason, latePenalty = true } = options;
-  const { cell, id } = await findLearnerCell(course, options.learner, exercise);
+  const { reason, latePenalty = true } = options;
+  const { cell, id } = await findLearnerCell(course, options.learner, options.exercise);
+  const { exercise } = cell;
   const group = options.group === undefined ? null : findGroup(course, exercise, options.group);
   const maxPoints = group === null ? cell.of : course.exercise(exercise).points[group]!;
   const points = convertPoints(options, cell, group, maxPoints);

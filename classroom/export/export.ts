@@ -9,6 +9,7 @@ import type { OpenedClass } from '../opened-class.ts';
 import { formatFeedbackMarkdown } from '../pages/feedback.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
 import { words } from '../pages/wording.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { gatherFeedback } from '../report.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
 import { exportFeedbackArchive } from './feedback/export-feedback-archive.ts';
@@ -52,7 +53,10 @@ export async function exportClass(
   const questions = grades.questions.filter((question) => isQuestionOpen(question, rows));
   const usesEmail = format === 'mail' || (format === 'moodle' && !options.into);
   const staleness = await course.checkStaleness({ usesEmail });
+  const isNamed =
+    isPerLearner && options.learner !== undefined && options.learner !== rows[0]!.learner.id;
   const remarks = [
+    ...(isNamed ? [`This export is for ${formatLearnerName(rows[0]!.learner)}.`] : []),
     ...exported.remarks,
     ...questions.map(({ text, remedy }) => `${text} ${remedy}`),
     ...describeUncertainGrades({ ...grades, rows }),

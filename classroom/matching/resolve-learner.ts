@@ -1,4 +1,9 @@
+// Finds the student that a teacher names in a command, an answer, an assignment or a table of marks.
+
+import { distance } from 'fastest-levenshtein';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatIdentity } from '../people/identity.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { listNameVariants, normalizeId } from './normalize.ts';
 
 /** The ways a teacher can refer to a student. */
@@ -7,7 +12,11 @@ export interface LearnerNames {
   readonly name: string;
   readonly email: string;
   readonly logins?: readonly string[] | undefined;
+  /** In a term, the student's names in all weeks. */
+  readonly aliases?: readonly string[] | undefined;
 }
+
+const maxSuggestions = 5;
 
 /** Ordered from strict to loose. A matcher is only used if the ones before it find no one. */
 const matchers: readonly ((learner: LearnerNames, query: string) => boolean)[] = [
@@ -16,28 +25,122 @@ const matchers: readonly ((learner: LearnerNames, query: string) => boolean)[] =
   ({ name, email, logins = [] }, query) =>
     [name, email, ...logins].some((one) => one !== '' && normalizeId(one) === normalizeId(query)),
   ({ name }, query) => listNameVariants(name).includes(listNameVariants(query)[0]!),
+  (learner, query) => normalizeId(formatIdentity(learner)) === normalizeId(query),
+  fitsLearner,
 ];
 
 /**
- * Finds the student that a teacher means by an id, full name, email address or login. Throws
- * ClassInputError unless exactly one matches.
+ * Finds the student that a teacher means by an id, login, email address, name or part of a name, or
+ * by several of those, as in "Zhang, Wei (48238)". Throws ClassInputError unless exactly one matches.
  */
 export function resolveLearner<T>(
   learners: readonly T[],
   namesOf: (one: T) => LearnerNames,
   query: string,
 ): T {
-  for (const matches of matchers) {
-    const candidates = learners.filter((one) => matches(namesOf(one), query));
-    if (candidates.length === 1) return candidates[0]!;
-    if (candidates.length > 1)
-      throw new ClassInputError(
-        `"${query}" matches several students.`,
-        `Use one of their ids: ${candidates.map((one) => namesOf(one).id).join(', ')}.`,
-      );
-  }
+  const matches = listMatchingLearners(learners, namesOf, query);
+  if (matches.length === 1) return matches[0]!;
+  if (matches.length > 1) throw ambiguousLearnerError(matches.map(namesOf), query);
   throw new ClassInputError(
     `The class has no student "${query}".`,
-    "Use the id, full name or email address as it appears in the roster. If you've changed the roster, run `class grade` first.",
+    `${suggestLearners(learners.map(namesOf), query)}Use an id, name or email address from the roster. If you've changed the roster, run \`class grade\` first.`,
   );
+}
+
+/** Lists the students that match a query best. */
+export function listMatchingLearners<T>(
+  learners: readonly T[],
+  namesOf: (one: T) => LearnerNames,
+  query: string,
+): T[] {
+  for (const matches of matchers) {
+    const candidates = learners.filter((one) => matches(namesOf(one), query));
+    if (candidates.length > 0) return candidates;
+  }
+  return [];
+}
+
+export function ambiguousLearnerError(
+  matches: readonly LearnerNames[],
+  query: string,
+): ClassInputError {
+  return new ClassInputError(
+    `"${query}" matches several students: ${matches.map(formatLearnerName).join(', ')}.`,
+    `Use one of their ids: ${matches.map(({ id }) => id).join(', ')}.`,
+  );
+}
+
+/** Checks that every part of the query is one of the student's identifiers or part of their name. */
+export function fitsLearner(learner: LearnerNames, query: string): boolean {
+  const [ids, parts] = [listIds(learner), splitParts(query)];
+  const nameParts = parts.filter((part) => !ids.includes(part));
+  const words = nameParts.flatMap(splitWords);
+  // Initials and numbers can only narrow down a match.
+  if (nameParts.length === parts.length && words.every((word) => /^(?:[a-z]|\d+)$/.test(word)))
+    return false;
+  // A login can also be a word of the name, but "Wei Wei" still isn't Wei Li.
+  const hasRepeats = new Set(parts).size < parts.length && /^[\p{L} ]+$/u.test(query);
+  return listSpellings(learner).some((name) => isPartOfName(hasRepeats ? parts : words, name));
+}
+
+/** Returns "Did you mean …? " with the students who nearly match, or else an empty string. */
+export function suggestLearners(learners: readonly LearnerNames[], query: string): string {
+  const parts = splitParts(query);
+  const scores = learners.map((learner) => {
+    const keys = [...listIds(learner), ...splitWords(learner.name)];
+    return parts.reduce((sum, part) => sum + Math.max(...keys.map((key) => rate(part, key))), 0);
+  });
+  const best = Math.max(1, ...scores);
+  // If the name and the id disagree, suggest both students.
+  const names = learners
+    .filter((one, index) => scores[index] === best || parts.includes(normalizeId(one.id)))
+    .map(formatLearnerName);
+  if (names.length === 0 || names.length > maxSuggestions) return '';
+  return `Did you mean ${names.join(' or ')}? `;
+}
+
+/** Returns 2 for the same word, 1 for a likely typo or short form, and otherwise 0. */
+function rate(typed: string, key: string): number {
+  if (typed === key) return 2;
+  if (typed.length < 3 || /^\d+$/.test(typed)) return 0;
+  return Number(key.startsWith(typed) || distance(typed, key) <= (typed.length > 3 ? 2 : 1));
+}
+
+function listIds({ id, email, logins = [] }: LearnerNames): string[] {
+  return [id, email, ...logins].flatMap((one) => [one, one.split('@')[0]!]).map(normalizeId);
+}
+
+/** Without umlauts, Müller is either Muller or Mueller. O'Brien is often OBrien. */
+function listSpellings({ name, aliases = [] }: LearnerNames): string[] {
+  return [name, ...aliases].flatMap((one) => [
+    one,
+    one.normalize('NFD').replaceAll('\u0308', 'e'),
+    one.replace(/['’-]/g, ''),
+  ]);
+}
+
+function isPartOfName(words: readonly string[], name: string): boolean {
+  // Chinese, Japanese and Korean names have no space after the family name.
+  if (/^[\p{sc=Han}\p{sc=Hangul}]+$/u.test(name)) {
+    const part = words.join('').normalize('NFC');
+    return name.startsWith(part) || name.endsWith(part);
+  }
+  const unused = splitWords(name);
+  for (const word of words.toSorted((a, b) => b.length - a.length)) {
+    const index = unused.findIndex((one) => one === word || /^\D/.exec(one)?.[0] === word);
+    if (index < 0) return false;
+    unused.splice(index, 1);
+  }
+  return true;
+}
+
+function splitParts(query: string): string[] {
+  return normalizeId(query)
+    .split(/[\s,;:#"()<>[\]]+/)
+    .filter(Boolean)
+    .map(normalizeId);
+}
+
+function splitWords(text: string): string[] {
+  return normalizeId(text).match(/[\p{L}\p{N}]+/gu) ?? [];
 }

@@ -25,9 +25,23 @@ type Column = 'id' | 'other';
 type Columns = readonly [Column, Column];
 type Pair = readonly [Profile, Profile];
 
+/**
+ * The reasons that a relative or an id's next holder would meet too: one identifier with a changed
+ * name, a row number where a roster has no names, or a rename that only an earlier roster supports.
+ * They're usually right, so we link the rows and tell the teacher.
+ */
+export const weakReasons = ['id with another name', 'row without a name', 'earlier name'] as const;
 /** The reasons to link two rows, strongest first. */
-export const linkReasons = ['unchanged', 'name and id', 'id', 'earlier roster'] as const;
-type LinkReason = (typeof linkReasons)[number];
+export const linkReasons = [
+  'unchanged',
+  'name and id',
+  'id',
+  'earlier roster',
+  ...weakReasons,
+] as const;
+export type LinkReason = (typeof linkReasons)[number];
+/** Sorted lists put Wang Lei in the row that Wang Fang left, so `same row` never links them. */
+type MatchReason = LinkReason | 'same row';
 
 const columnPairs: readonly Columns[] = [
   ['id', 'id'],
@@ -70,12 +84,13 @@ function listKeys({ id, email, logins = [] }: Identity): string[] {
 
 /** Compares two rosters. Methods take a row of the first, then a row of the second. */
 export class RosterComparison {
-  /** The pairs with enough evidence for a link. A row may be in several. */
-  readonly matches: readonly { readonly pair: Pair; readonly reason: LinkReason }[];
+  /** The pairs that may be one person. A row may be in several. */
+  readonly matches: readonly { readonly pair: Pair; readonly reason: MatchReason }[];
   readonly #namesakes: readonly ReadonlyMap<string, readonly Profile[]>[];
   /** The columns whose numbers come from the same system. */
   readonly #comparable: readonly Columns[];
   readonly #isRenumbered: boolean;
+  readonly #reusesIds: boolean;
   readonly #maxRowNumber: number;
 
   constructor(first: readonly Profile[], second: readonly Profile[]) {
@@ -87,6 +102,15 @@ export class RosterComparison {
     );
     this.#comparable = findComparableColumns(pairs, known);
     this.#isRenumbered = known.some(([a, b]) => a.numbers.id[0] !== b.numbers.id[0]);
+    const ids = new Set(first.map(({ identity }) => identity.id));
+    this.#reusesIds = known.some(
+      ([
+        a,
+        {
+          identity: { id },
+        },
+      ]) => id !== a.identity.id && ids.has(id),
+    );
     this.matches = pairs.flatMap((pair) => {
       const reason = this.#findReason(...pair);
       return reason ? { pair, reason } : [];
@@ -101,29 +125,48 @@ export class RosterComparison {
     return compared.some((sides) => intersect(...sides).length === 0);
   }
 
-  #findReason(a: Profile, b: Profile): LinkReason | undefined {
+  #findReason(a: Profile, b: Profile): MatchReason | undefined {
     const logins = intersect(a.logins, b.logins);
     const numbers = this.#comparable.flatMap((columns) => listSharedNumbers([a, b], columns));
     const idCount = logins.length + this.#omitRows(numbers).length;
     const hasSameId = a.identity.id === b.identity.id;
     const keepsRow = numbers.length > 0 && !this.#isRenumbered;
     const isUnchanged = hasSameId && a.name === b.name && `${listIds(a)}` === `${listIds(b)}`;
-    if (isUnchanged && (idCount > 0 || !this.#isRenumbered)) return 'unchanged';
+    const sameRow = wasListedAs(a, b) || wasListedAs(b, a) ? 'earlier name' : 'same row';
+    if (isUnchanged && idCount > 0) return 'unchanged';
+    if (isUnchanged && !this.#isRenumbered) return this.#mayHaveShifted(a) ? sameRow : 'unchanged';
     const hasOtherEmail = a.email !== '' && b.email !== '' && a.email !== b.email;
     const hasOtherNumber = this.haveDifferentNumbers(a, b);
     if (haveSameName(a, b) && idCount > 0) return 'name and id';
     if (this.#shareUniqueName(a, b) && shareId(a, b) && !hasOtherNumber)
       if (keepsRow || !hasOtherEmail) return 'name and id';
-    if (idCount > 1 || (hasSameId && a.email !== '' && a.email === b.email)) return 'id';
+    if (idCount > 1) return 'id';
+    const isNameless = a.name === '' || b.name === '';
+    const oneId =
+      isNameless || isLongerName(a, b) || isLongerName(b, a) ? 'id' : 'id with another name';
+    if (hasSameId && a.email !== '' && a.email === b.email) return oneId;
     // One identifier may be reused, swapped or a relative's, so nothing may contradict it.
     if (!hasOtherNumber && !this.#hasRival(a, b)) {
-      const isNameless = a.name === '' || b.name === '';
       const keepsName = isNameless || haveSameGivenName(a, b);
-      if (idCount > 0 && (keepsName || (!hasOtherEmail && haveSimilarNames(a, b)))) return 'id';
-      if (keepsRow && keepsName && !hasOtherEmail) return 'id';
+      // Ids such as 1001 and 1002 also count rows, if they moved from one student to another.
+      const isRow = hasSameId && logins.length === 0 && !isNameless && this.#reusesIds;
+      if (idCount > 0 && (keepsName || (!hasOtherEmail && haveSimilarNames(a, b))))
+        return isRow ? sameRow : oneId;
+      if (keepsRow && keepsName && !hasOtherEmail) {
+        if (isNameless) return 'row without a name';
+        return haveSameName(a, b) && !this.#mayHaveShifted(a) ? 'id' : sameRow;
+      }
     }
     if (a.name === b.name && !this.#shareUniqueName(a, b)) return undefined;
-    return wasListedAs(a, b) || wasListedAs(b, a) ? 'earlier roster' : undefined;
+    if (!wasListedAs(a, b) && !wasListedAs(b, a)) return undefined;
+    return a.name === b.name || isNameless ? 'earlier roster' : 'earlier name';
+  }
+
+  /** Checks whether a namesake in the next row came or went, so either could have this number. */
+  #mayHaveShifted({ name, numbers }: Profile): boolean {
+    const [before = [], after = []] = this.#namesakes.map((rows) => rows.get(name));
+    const isNext = (row: Profile) => Number(row.numbers.id[0]) === Number(numbers.id[0]) + 1;
+    return name !== '' && before.some(isNext) !== after.some(isNext);
   }
 
   #shareUniqueName(a: Profile, b: Profile): boolean {
@@ -177,6 +220,12 @@ export function haveSameGivenName(a: Profile, b: Profile): boolean {
 
 export function haveSimilarNames(a: Profile, b: Profile): boolean {
   return a.name !== '' && b.name !== '' && couldBeSamePerson(a.identity.name, b.identity.name);
+}
+
+/** Checks whether the first name only adds words to the second, such as a middle name. */
+function isLongerName(a: Profile, b: Profile): boolean {
+  const [longer, shorter] = [getNameWords(a.identity.name), new Set(getNameWords(b.identity.name))];
+  return shorter.size > 1 && [...shorter].every((word) => longer.includes(word));
 }
 
 /** Checks for any identifier in common, even by coincidence. */

@@ -83,3 +83,35 @@ it.each([
 ])('keeps people apart, and each one whole, with %s', (_, rosters, expected) => {
   expect(link(rosters)).toBe(expected);
 });
+
+it.each([
+  ['4,Wang Fang,', '4,Wang Lei,', 'asks'],
+  ['4,Ada Abel,', '4,Ada Kim,', 'asks'],
+  ['4,Ada Abel,', '4,Tom Abel,', 'asks'],
+  ['4,王芳,', '4,王磊,', 'asks'],
+  ['4,Wang Li,', '4,Wang Li Na,', 'asks'],
+  ['4,Wei Li,|5,Wei Li,', '4,Wei Li,', 'asks'],
+  [
+    '101,Al Fox,al@x|102,Wang Fang,|103,Bo Yu,bo@x',
+    '100,Bo Yu,bo@x|102,Wang Lei,|103,Al Fox,al@x',
+    'asks',
+  ],
+  ['1004,Wang Fang,', '1004,Wang Lei,', 'tells'],
+  ['1004,Ada Abel,', '1004,Tom Abel,', 'tells'],
+  ['1004,王芳,', '1004,Wang Lei,', 'tells'],
+  ['1004,Ada Abel,abel@x', '1004,Ada Berg,berg@x', 'tells'],
+  ['4,Ada Abel,abel@x', '4,Tom Abel,abel@x', 'tells'],
+  ['4,,', '4,Ada Abel,', 'tells'],
+  ['1004,Ada Abel,ada@x', '1004,Ada Berg,ada@x', 'is quiet'],
+  ['1004,Ada Abel,', '1004,Ada Marie Abel,', 'is quiet'],
+  ['4,José Núñez,', '4,"Nunez, Jose",j@x', 'is quiet'],
+  ['4,Wei Li,|5,Wei Li,', '4,Wei Li,|5,Wei Li,|6,Zoe Kim,', 'is quiet'],
+])('when %s becomes %s, it %s', (before, after, expected) => {
+  const people = new People(
+    [before, after].map((rows) =>
+      parseRoster(`${plain}|1,Ben Ott,|2,Eva Fox,|${rows}`.replaceAll('|', '\n'), 'r.csv'),
+    ),
+  );
+  const withoutAsking = people.weakLinks.length > 0 ? 'tells' : 'is quiet';
+  expect(people.listDoubts().length > 0 ? 'asks' : withoutAsking).toBe(expected);
+});

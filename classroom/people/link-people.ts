@@ -1,14 +1,17 @@
 import { groupBy } from '../../platform/index.ts';
 import { normalizeId } from '../matching/normalize.ts';
+import { ambiguousLearnerError, listMatchingLearners } from '../matching/resolve-learner.ts';
 import {
   createProfiles,
   haveSameGivenName,
   haveSameName,
   haveSimilarNames,
+  type LinkReason,
   linkReasons,
   type Profile,
   RosterComparison,
   shareId,
+  weakReasons,
 } from './compare-rosters.ts';
 import { formatIdentity, type Identity } from './identity.ts';
 
@@ -24,6 +27,13 @@ export interface Doubt {
   readonly namesake: Identity | undefined;
 }
 
+/** Two rows that count as one person, on evidence that the teacher should check. */
+export interface WeakLink {
+  readonly earlier: Identity;
+  readonly later: Identity;
+  readonly reason: LinkReason;
+}
+
 /** One person's rows, earliest first, with at most one from each roster. */
 type Person = readonly Profile[];
 
@@ -33,8 +43,11 @@ type Person = readonly Profile[];
  * transitive, but two rows of one roster are never the same person.
  */
 export class People {
-  /** The rows whose answer names no one that they could be. */
-  readonly misanswered: Identity[] = [];
+  /** The rows whose answer doesn't name one student that they could be, with any that it fits. */
+  readonly misanswered = new Map<Identity, readonly Identity[]>();
+  /** The earlier row that each valid answer names. */
+  readonly answered = new Map<Identity, Identity>();
+  readonly weakLinks: WeakLink[] = [];
   readonly #rosters: readonly (readonly Profile[])[];
   readonly #people = new Map<Identity, Person>();
   readonly #comparisons = new Map<string, RosterComparison>();
@@ -88,6 +101,24 @@ export class People {
     });
   }
 
+  /**
+   * Finds the student that a teacher names, among those on a roster whom we asked or told them
+   * about. Throws ClassInputError if there are several.
+   */
+  findUncertain(query: string, roster: readonly Identity[]): Identity | undefined {
+    const rows = new Set([
+      ...this.listDoubts().map(({ joined }) => joined),
+      ...this.weakLinks.map(({ later }) => later),
+    ]);
+    const matches = listMatchingLearners(
+      roster.filter((row) => rows.has(row)),
+      (row) => row,
+      query,
+    );
+    if (matches.length > 1) throw ambiguousLearnerError(matches, query);
+    return matches[0];
+  }
+
   /** A name, login and address can all change at once, but the student number then stays. */
   #listPossiblyRenamed(left: readonly Profile[], joined: Profile): Profile[] {
     const enrolled = left.filter((row) => isEnrolled(row) && isEnrolled(joined));
@@ -102,14 +133,34 @@ export class People {
   #applyAnswer(row: Profile): void {
     const answer = this.answers.get(row.identity);
     if (answer === undefined || answer === newStudent) return;
-    const isNamed = ({ identity }: Profile) =>
-      normalizeId(formatIdentity(identity)) === normalizeId(answer);
-    const named = this.#rosters.slice(0, row.roster).flat().findLast(isNamed);
+    const candidates = this.#listNamed(answer, row);
+    const named = candidates.length === 1 ? candidates[0] : undefined;
+    const isNamed = (other: Profile) => named !== undefined && getLabel(other) === getLabel(named);
     // Namesakes can trade row numbers. Anyone else who is still listed is a different person.
     const isStillListed = this.#rosters[row.roster]!.some(
       (other) => other !== row && isEnrolled(other) && !haveSameName(other, row) && isNamed(other),
     );
-    if (!named || isStillListed || !this.#merge(named, row)) this.misanswered.push(row.identity);
+    if (named && !isStillListed && this.#merge(named, row))
+      this.answered.set(row.identity, named.identity);
+    else
+      this.misanswered.set(
+        row.identity,
+        candidates.map(({ identity }) => identity),
+      );
+  }
+
+  /** Lists the earlier students that an answer could name, each by their latest row. */
+  #listNamed(answer: string, row: Profile): Profile[] {
+    const earlier = this.#rosters.slice(0, row.roster).flat();
+    const exact = earlier.findLast((other) => getLabel(other) === normalizeId(answer));
+    if (exact) return [exact];
+    const others = this.#rosters[row.roster]!.filter(
+      (other) => isEnrolled(other) && !haveSameName(other, row),
+    );
+    const matches = listMatchingLearners(earlier, ({ identity }) => identity, answer).filter(
+      (match) => !others.some((other) => haveSameName(other, match)),
+    );
+    return [...new Map(matches.map((match) => [getLabel(match), match])).values()];
   }
 
   /** Links the rows of two rosters that match only each other, with at least this strength. */
@@ -117,13 +168,21 @@ export class People {
     const hasUnlinked = (from: number, to: number) =>
       this.#rosters[from]!.some((row) => this.#personOf(row).every(({ roster }) => roster !== to));
     if (!hasUnlinked(earlier, later) || !hasUnlinked(later, earlier)) return;
-    const pairs = this.#compare(earlier, later)
-      .matches.filter(({ reason }) => linkReasons.indexOf(reason) <= strength)
-      .map(({ pair }) => pair)
-      .filter(([a, b]) => this.#canMerge(this.#personOf(a), this.#personOf(b)));
-    const uses = groupBy(pairs.flat(), (row) => row);
-    for (const pair of pairs)
-      if (pair.every((row) => uses.get(row)!.length === 1)) this.#merge(...pair);
+    const matches = this.#compare(earlier, later)
+      .matches.filter(
+        ({ reason }) => reason !== 'same row' && linkReasons.indexOf(reason) <= strength,
+      )
+      .filter(({ pair: [a, b] }) => this.#canMerge(this.#personOf(a), this.#personOf(b)));
+    const uses = groupBy(
+      matches.flatMap(({ pair }) => pair),
+      (row) => row,
+    );
+    for (const { pair, reason } of matches) {
+      if (pair.some((row) => uses.get(row)!.length > 1) || !this.#merge(...pair)) continue;
+      const weak = weakReasons.find((one) => one === reason);
+      if (weak)
+        this.weakLinks.push({ earlier: pair[0].identity, later: pair[1].identity, reason: weak });
+    }
   }
 
   #merge(a: Profile, b: Profile): boolean {
@@ -155,4 +214,8 @@ export class People {
 
 function isEnrolled({ identity }: Profile): boolean {
   return identity.inRoster !== false;
+}
+
+function getLabel({ identity }: Profile): string {
+  return normalizeId(formatIdentity(identity));
 }

@@ -128,6 +128,48 @@ it("remembers a term's answer, and then finds the student's row by their old id 
     return [Buffer.from(data).toString().split('\n')[1], complete];
   };
   expect(await fill()).toEqual(['1001,Ada Abel,', false]);
+  await fill({ kim: 'abel' });
+  expect(await fill()).toEqual(['1001,Ada Abel,80', true]);
   await fill({ [`Zoe Kim (zoe) in ${at('week-2')}`]: 'Ada Abel (1001)' });
   expect(await fill()).toEqual(['1001,Ada Abel,80', true]);
+});
+
+const [fang, lei] = ['4,Wang Fang,', '4,Wang Lei,'];
+
+it("asks before a row number's next holder inherits points, and takes a short answer", async () => {
+  await enroll([ada, fang], { fang: 3 });
+  expect(await enroll([ada, lei])).toMatchObject({ totals: { 4: 0 }, questions: [{}] });
+  const answer = (answer: Record<string, string>) => enroll([ada, lei], {}, { answer });
+  expect(await answer({ 'student lei': 'fang' })).toMatchObject({
+    totals: { 4: 3 },
+    questions: [],
+  });
+  expect(await answer({ 'student Wang Lei (4)': 'new' })).toMatchObject({
+    totals: { 4: 0 },
+    questions: [],
+  });
+});
+
+it('says once that it followed a student number to another name', async () => {
+  await enroll([ada, '1002,Ben Ott,'], { 1002: 3 });
+  const renamed = [ada, '1002,Ben Kim,'];
+  expect(await enroll(renamed)).toMatchObject({
+    totals: { 1002: 3 },
+    notes: expect.stringContaining('Ben Ott (1002) is now Ben Kim (1002)'),
+  });
+  expect((await enroll(renamed)).notes).not.toContain('Ben Ott');
+});
+
+it('keeps and reports a link by row number that an older version made', async () => {
+  await enroll([ada, fang], { 4: 3 });
+  await enroll([ada, lei]);
+  const course = await CourseClass.open(at('week-1'), catalog);
+  await course.store.data.setMetadata('rosters version', '').finally(() => course.close());
+  const kept = {
+    totals: { 4: 3 },
+    notes: expect.stringContaining('Wang Fang (4) is now Wang Lei (4)'),
+  };
+  expect(await enroll([ada, lei])).toMatchObject(kept);
+  expect(await enroll([ada, ben, lei])).toMatchObject(kept);
+  expect((await enroll([ada, lei], {}, { answer: { 'student lei': 'new' } })).totals[4]).toBe(0);
 });

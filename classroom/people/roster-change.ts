@@ -8,8 +8,15 @@ import { formatNameList } from '../pages/format-name-list.ts';
 import type { ClassData } from '../store/class-data.ts';
 import { findOwner } from './find-owner.ts';
 import { formatIdentity, type Identity, type Owner } from './identity.ts';
-import { getSubject, RosterHistory, type Rosters, readRosters } from './roster-history.ts';
-import { describeDoubt, listChoices } from './wording.ts';
+import type { WeakLink } from './link-people.ts';
+import {
+  getSubject,
+  RosterHistory,
+  type Rosters,
+  readRosters,
+  saveRosters,
+} from './roster-history.ts';
+import { describeDoubt, describeWeakLinks, listChoices } from './wording.ts';
 
 /** Who each adjustment was made for, by table and position. The log is append-only. */
 type Owners = Readonly<Record<string, readonly Owner[]>>;
@@ -113,6 +120,7 @@ export class RosterChange {
     for (const { roster, id } of leftWork) adjusted.add(this.history.find(roster, id)!);
     const joined = this.#listJoinedWithoutWork();
     const notes = [
+      ...describeWeakLinks(this.#listUnreportedLinks(), getSubject),
       joined.length > 0 &&
         `These students are new in the roster and submitted nothing: ${formatNameList(joined.map(formatLearner))}. If they joined after this assignment, use \`class excuse\` so that they don't get a zero.`,
       leftWork.length > 0 &&
@@ -138,10 +146,18 @@ export class RosterChange {
         );
       }
       await data.setMetadata('owners', JSON.stringify(owners));
-      await data.setMetadata('rosters', JSON.stringify(this.history.rosters));
+      await saveRosters(data, this.history.rosters);
       await this.#updateBaseline(data);
       await this.#updateQuestions(data);
     });
+  }
+
+  /** Lists this run's weak links, and those that an older version made without saying so. */
+  #listUnreportedLinks(): WeakLink[] {
+    const newRows = this.history.rosters[this.#stored.rosters.length] ?? [];
+    return this.history.people.weakLinks.filter(
+      ({ later, reason }) => reason === 'earlier name' || newRows.includes(later),
+    );
   }
 
   /** One roster often serves the whole term, so regrading an early week picks up later arrivals. */

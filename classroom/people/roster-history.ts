@@ -1,7 +1,8 @@
-import { Answers } from '../assignment/answers.ts';
+import { Answers, isSameSubject } from '../assignment/answers.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { parseKnownNames } from '../export/lms-table/known-names.ts';
 import type { ClassData } from '../store/class-data.ts';
+import { createProfiles, RosterComparison } from './compare-rosters.ts';
 import { formatIdentity, type Identity } from './identity.ts';
 import { People } from './link-people.ts';
 import { invalidAnswerError } from './wording.ts';
@@ -12,10 +13,36 @@ export type Rosters = readonly (readonly Identity[])[];
 /** Reads a class's rosters. Older versions only kept the last one. */
 export async function readRosters(data: ClassData): Promise<Rosters> {
   const stored = await data.getMetadata('rosters');
-  if (stored) return JSON.parse(stored);
+  if (stored)
+    return (await data.getMetadata('rosters version'))
+      ? JSON.parse(stored)
+      : keepRowLinks(JSON.parse(stored));
   const getNames = parseKnownNames(await data.getMetadata('names'));
   const enrolled = (await data.learners()).filter(({ inRoster }) => inRoster);
   return [enrolled.map((learner) => toIdentity({ ...learner, ...getNames(learner) }))];
+}
+
+export async function saveRosters(data: ClassData, rosters: Rosters): Promise<void> {
+  await data.setMetadata('rosters', JSON.stringify(rosters));
+  await data.setMetadata('rosters version', '2');
+}
+
+/**
+ * Older versions linked rows by their number and the first word of the name. Stored grades rest on
+ * those links, so record them as renames, which the teacher is told about and can undo.
+ */
+function keepRowLinks(rosters: Rosters): Rosters {
+  const profiles = createProfiles(rosters);
+  return profiles.map((rows, index) => {
+    const links = profiles
+      .slice(0, index)
+      .flatMap((earlier) => new RosterComparison(earlier, rows).matches)
+      .filter(({ reason }) => reason === 'same row');
+    return rows.map((row) => {
+      const former = links.flatMap(({ pair: [a, b] }) => (b === row ? toIdentity(a.identity) : []));
+      return former.length > 0 ? { ...row.identity, former } : row.identity;
+    });
+  });
 }
 
 /** Returns the `--answer` subject for saying who a student was on an earlier roster. */
@@ -33,7 +60,7 @@ export class RosterHistory {
   /** Throws ClassInputError for an invalid answer. */
   constructor(earlier: Rosters, roster: readonly Identity[] | null, answers = new Answers()) {
     const current = (roster ?? []).map(toIdentity);
-    const isUnchanged = JSON.stringify(current) === JSON.stringify(earlier.at(-1));
+    const isUnchanged = JSON.stringify(current) === JSON.stringify(earlier.at(-1)?.map(toIdentity));
     this.rosters = isUnchanged ? earlier : [...earlier, current];
     this.#rowsById = this.rosters.map((rows) => new Map(rows.map((row) => [row.id, row])));
     this.people = linkWithAnswers(this.rosters, answers);
@@ -53,7 +80,7 @@ export class RosterHistory {
   /** Returns a current student's earlier rows that differ from their row now, latest first. */
   listFormer(id: string): Identity[] {
     const current = this.find(-1, id);
-    const rows = current ? this.people.rowsOf(current).reverse() : [];
+    const rows = current ? this.people.rowsOf(current).map(toIdentity).reverse() : [];
     return [...new Map(rows.map((row) => [JSON.stringify(row), row])).values()].slice(1);
   }
 
@@ -67,15 +94,22 @@ export class RosterHistory {
 function linkWithAnswers(rosters: Rosters, answers: Answers): People {
   const unaided = new People(rosters);
   const laterRows = rosters.filter(({ length }) => length > 0).slice(1);
+  const saved = answers.list().filter(([subject]) => /^\s*student\s/i.test(subject));
+  // Looking up every subject lets a misspelled answer be told the closest ones.
   const answered = laterRows.flat().filter((row) => answers.has(getSubject(row)));
-  if (answered.length === 0) return unaided;
+  if (saved.length === 0) return unaided;
   const rows = [...unaided.listDoubts().map(({ joined }) => joined), ...answered];
   const byRow = new Map<Identity, string>();
-  for (const subject of new Set(answered.map(getSubject)))
-    byRow.set(rows.find((row) => getSubject(row) === subject)!, answers.getText(subject) ?? '');
+  for (const [subject] of saved) {
+    let row = rows.find((one) => isSameSubject(getSubject(one), subject));
+    // The earliest roster wins, so that a later one can't redirect a saved answer.
+    for (const roster of laterRows)
+      row ??= unaided.findUncertain(subject.replace(/^\s*\S+\s+/, ''), roster);
+    if (row) byRow.set(row, answers.getText(subject) ?? '');
+  }
   const people = new People(rosters, byRow);
-  const [invalid] = people.misanswered;
-  if (invalid) throw invalidAnswerError(getSubject(invalid), byRow.get(invalid)!);
+  for (const [row, matches] of people.misanswered)
+    throw invalidAnswerError(getSubject(row), byRow.get(row)!, matches);
   return people;
 }
 

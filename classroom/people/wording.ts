@@ -1,8 +1,10 @@
+import { quoteShellArg } from '../../platform/index.ts';
 import type { Choices } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ambiguousLearnerError } from '../matching/resolve-learner.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { formatIdentity } from './identity.ts';
-import { type Doubt, newStudent } from './link-people.ts';
+import { formatIdentity, type Identity } from './identity.ts';
+import { type Doubt, newStudent, type WeakLink } from './link-people.ts';
 
 const maxCandidates = 10;
 
@@ -20,8 +22,30 @@ export function listChoices({ candidates }: Doubt): Choices {
   };
 }
 
-/** The error for an answer that names no one whom the student could be. */
-export function invalidAnswerError(subject: string, answer: string): ClassInputError {
+/** Returns a note that lists the weak links and says how to undo one, if there are any. */
+export function describeWeakLinks(
+  links: readonly WeakLink[],
+  getSubject: (row: Identity) => string,
+): string[] {
+  const [first] = links;
+  if (!first) return [];
+  const pairs = links.map(
+    ({ earlier, later }) => `${formatIdentity(earlier)} is now ${formatIdentity(later)}`,
+  );
+  const option = (answer: string) =>
+    `--answer ${quoteShellArg(`${getSubject(first.later)}=${answer}`)}`;
+  return [
+    `Counted as the same person, although the rosters only partly agree: ${pairs.join('; ')}. To separate two people, add an option like ${option(newStudent)}. To confirm, use ${option(formatIdentity(first.earlier))}.`,
+  ];
+}
+
+/** The error for an answer that doesn't name exactly one student who left. */
+export function invalidAnswerError(
+  subject: string,
+  answer: string,
+  matches: readonly Identity[],
+): ClassInputError {
+  if (matches.length > 1) return ambiguousLearnerError(matches, answer);
   return new ClassInputError(
     `"${answer}" isn't a valid answer for "${subject}": no such student left, or someone else is already linked to them.`,
     `Write the name and id from the earlier roster, as in "Ada Abel (1001)", or "${newStudent}" for a different person.`,

@@ -1,9 +1,15 @@
+import { resolve } from 'node:path';
 import { Answers, formatAnswerInstructions, type StoredAnswers } from '../assignment/answers.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { formatIdentity, type Identity } from '../people/identity.ts';
 import { type Doubt, People } from '../people/link-people.ts';
-import { describeDoubt, invalidAnswerError, listChoices } from '../people/wording.ts';
+import {
+  describeDoubt,
+  describeWeakLinks,
+  invalidAnswerError,
+  listChoices,
+} from '../people/wording.ts';
 import type { Week } from './week.ts';
 
 /** One student's gradebook rows by week, earliest first. */
@@ -13,6 +19,8 @@ export type LearnerWeeks = ReadonlyMap<Week, GradebookRow>;
 export interface TermLinks {
   readonly people: readonly LearnerWeeks[];
   readonly questions: readonly Pick<Question, 'text' | 'remedy'>[];
+  /** Says who was linked by this run's answers, or on weak evidence. */
+  readonly linkNotes: readonly string[];
   /** The rows of the students that the questions are about. */
   readonly doubtful: ReadonlySet<GradebookRow>;
   /** The `links` to store, for each week that got a new answer. */
@@ -41,7 +49,12 @@ export function linkLearners(weeks: readonly Week[], newAnswers: StoredAnswers =
   const weekOf = (row: Identity) => places.get(row)![0];
   const { people, given } = applyAnswers(rosters, weekOf, new Answers(newAnswers));
   const answered = new Map<Week, Week['links']>();
-  for (const [row, answer] of given) {
+  const linkNotes = describeWeakLinks(people.weakLinks, (row) => getSubject(row, weekOf));
+  for (const [row, typed] of given) {
+    // Store the full name and id, because a short name could fit someone else in other weeks.
+    const named = people.answered.get(row);
+    const answer = named ? formatIdentity(named) : typed;
+    if (answer !== typed) linkNotes.push(`${getSubject(row, weekOf)} is ${answer}.`);
     const week = weekOf(row);
     answered.set(week, new Map(answered.get(week) ?? week.links).set(formatIdentity(row), answer));
   }
@@ -52,6 +65,7 @@ export function linkLearners(weeks: readonly Week[], newAnswers: StoredAnswers =
     questions: listQuestions(doubts, weekOf),
     doubtful: new Set(doubtful.map((row) => places.get(row)![1])),
     answered,
+    linkNotes,
   };
 }
 
@@ -80,6 +94,10 @@ function applyAnswers(
     if (before !== undefined) stored.set(row, before);
     if (now !== undefined) given.set(row, now);
   }
+  for (const [subject, answer] of answers.list()) {
+    const row = answers.wasQueried(subject) ? undefined : findSubject(subject, rosters, weekOf);
+    if (row) given.set(row, answers.getText(subject) ?? answer);
+  }
   const link = () => new People(rosters, new Map([...stored, ...given]));
   if (answers.getChoice(namesSubject, namesChoice))
     // Go week by week, because one link can leave a later week with a single candidate.
@@ -89,9 +107,22 @@ function applyAnswers(
           given.set(joined, formatIdentity(namesake!));
   answers.rejectUnused(new Answers());
   const people = link();
-  const invalid = people.misanswered.find((row) => given.has(row));
-  if (invalid) throw invalidAnswerError(getSubject(invalid, weekOf), given.get(invalid)!);
+  for (const [row, matches] of people.misanswered)
+    if (given.has(row)) throw invalidAnswerError(getSubject(row, weekOf), given.get(row)!, matches);
   return { people, given };
+}
+
+/** Finds the row for a shortened subject, such as `berg` or `berg in week-3`. */
+function findSubject(
+  subject: string,
+  rosters: readonly (readonly Identity[])[],
+  weekOf: WeekOf,
+): Identity | undefined {
+  const [, name = subject, folder] = /^(.+?) in (.+)$/.exec(subject) ?? [];
+  const rows = rosters
+    .flat()
+    .filter((row) => !folder || resolve(weekOf(row).folder) === resolve(folder));
+  return new People(rosters).findUncertain(name, rows);
 }
 
 /** Returns the doubts in which just one student who joined and one who left have the name. */

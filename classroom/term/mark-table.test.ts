@@ -19,7 +19,7 @@ afterAll(() => rmSync(dir, { recursive: true, force: true }));
 const path = join(dir, 'oral.csv');
 
 // Everyone scores 100% and then 60%. The last student leaves after week 1.
-const names = ['Ada Abel', 'Ben Berg', 'Wei Li', 'Wei Li', 'Zoe Kim'];
+const names = ['Ada Abel', 'Ben Berg', 'Wei Li', 'Wei Li', 'Min Kim'];
 const weeks = [100, 60].map((percent, index) => ({
   ...{ folder: `week-${index}`, title: `Week ${index}`, weight: 1, namesOf: parseKnownNames(null) },
   grades: createFakeGradebook(
@@ -61,6 +61,11 @@ describe('a table of marks', () => {
     ['full-width digits', 'id,Oral (10)\n101,７．５\n102,０％'],
     ['a column of maximums', 'id,Score,Out of\n101,15,20\n102,0,10'],
     ['marks that look like ids', 'Name,Exam /136\nAda Abel,102\nBen Berg,0'],
+    ['names and ids in one column', 'Student,Oral (4)\nAda Abel,3\n102,0\n"Li, Wei (103)",1'],
+    ['names in the id column', 'id,Oral (4)\n101,3\nBen Berg,0'],
+    ['a name or an id in each row', 'id,Name,Oral (4)\n101,,3\n,berg,0'],
+    ['first or last names', 'Student,Oral (4)\nada,3\nBerg,0'],
+    ['first names under any header', 'Who,Oral (4)\nAda,3\nBen,0'],
     ['repeated rows', 'id,Oral (4)\n101,\n101,3\n101,3\n102,0\n999,'],
     [
       "Canvas's rows",
@@ -85,6 +90,13 @@ describe('a table of marks', () => {
     ['id,Oral\n101,10-Aug\n102,0/10', 'looks like a date'],
     ['id,Oral (10)\n101,8\n101,6', 'Line 3, 101: an earlier row has a different mark'],
     ['Name,Oral (10)\nWei Li,8', 'unclear whose row'],
+    [
+      'Name,Oral (10)\n101,8\nWei,8\nBen Berg,8',
+      /:\n.*Line 3.*Wei Li \(103\) or Wei Li \(104\).*$/,
+    ],
+    ['Name,Oral (10)\nAda Abel (102),8', 'unclear whose row'],
+    ['Name,Oral (10)\nAda,8\nBenn,8', 'Did you mean Ben Berg (102)?'],
+    ['Name,Oral (10)\nAda,8\nMin,8', 'could be a statistic or Min Kim (105)'],
     ['id,Name,Oral (10)\n101,Ben Berg,8', 'unclear whose row'],
     ['Name,Oral (10)\nAda Abel,8\nBenn Burg,6', 'Benn Burg: no student'],
     ['First name,Last name,Oral\nMax,Roth,9\nAda,Abel,8', 'Max, Roth: no student'],

@@ -2,17 +2,18 @@ import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isColumnMetadataRow, isTotalsRow } from '../assignment/roster-cells.ts';
-import { findRows, type RowMatches } from '../export/lms-table/find-rows.ts';
+import { noStudentsError } from '../export/lms-table/find-rows.ts';
 import { findScaleLabel } from '../export/lms-table/grade-column.ts';
 import { type EditableTable, openTable } from '../export/lms-table/open-table.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { readInputBytes } from '../setup/input-files.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { isCanvasMetadataRow, isTestStudent } from '../tables/canvas-gradebook.ts';
 import { parseNumber } from '../tables/numbers.ts';
-import type { TableRow } from '../tables/table.ts';
+import type { Table, TableRow } from '../tables/table.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
-import { withUniqueIds } from './export-term.ts';
 import { findMarkColumn, listMarkScales } from './mark-column.ts';
+import { findMarkOwners, type MarkOwner } from './mark-owners.ts';
 import { type Mark, noMark, parseMark } from './parse-mark.ts';
 import type { MarkTable, Term } from './term.ts';
 import { findWeight, type WeightOverride } from './week.ts';
@@ -53,51 +54,43 @@ export async function readMarkTables(
 
 async function readMarks(source: string, term: Term) {
   const { path, name } = splitSource(source);
-  const { rows: students } = withUniqueIds(term);
-  const names = new Map(students.map((row) => [row.learner, row.names]));
-  const getNames = (learner: StoredLearner) => names.get(learner)!;
-  const file = { bytes: readInputBytes(path, 'table'), path, getNames };
+  const file = { bytes: readInputBytes(path, 'table'), path };
   const sheetFix = `Add a header that only one sheet has to the file name, as in ${path}#Exam, or save the sheet as its own file. The sheets are`;
   const opened = await openTable(file, name, sheetFix);
   const { table } = opened;
-  const column = findMarkColumn(table, path, name, findRows(students, table, file, -1).columns);
-  const found = findRows(students, table, file, column);
-  const owners = new Map(
-    students.flatMap(({ learner }, index) =>
-      (found.rows.get(learner.id) ?? []).map((row) => [row, term.rows[index]!.learner] as const),
-    ),
-  );
-  const skipped = table.rows.filter((row, index) => !owners.has(index) && isLabelRow(row, found));
+  const column = findMarkColumn(table, path, name, findMarkOwners(term, table, -1).columns);
+  const { columns, owners } = findMarkOwners(term, table, column);
+  const skipped = listLabelRows(table, owners, columns);
   // Below the students, "Max" is more likely to be the best mark than the maximum.
-  const firstLine = table.rows.find((_, index) => owners.has(index))!.line;
+  const firstLine =
+    table.rows.find((row, index) => owners[index]!.learner && !skipped.includes(row))?.line ??
+    Infinity;
   const scaleRows = skipped.filter(
     ({ line, cells }) => line < firstLine || /possible|out of/i.test(findScaleLabel(cells) ?? ''),
   );
   const marks = new Map<StoredLearner, Mark>();
+  const shortNames: string[] = [];
   const problems = table.rows.flatMap((row, index) => {
-    const who = found.columns.map((one) => row.cells[one]!).filter(Boolean);
+    const who = columns.map((one) => row.cells[one]!).filter(Boolean);
     if (skipped.includes(row) || isTestStudent(who, table.header)) return [];
     const text = readCell(opened, index, column);
     const mark = parseMark(text, listMarkScales(table, column, scaleRows, row));
     const report = (problem: string) => `  ${[`Line ${row.line}`, ...who].join(', ')}: ${problem}`;
-    const cellProblem = findCellProblem(opened, row, column, found);
+    const cellProblem = findCellProblem(opened, row, column, columns);
     if (cellProblem) return report(cellProblem);
     if (mark === noMark) return [];
-    const owner = owners.get(index);
-    if (!owner)
+    const owner = owners[index]!;
+    if (!owner.learner) return report(owner.problem);
+    const { learner, shortName } = owner;
+    if (shortName && isLabelRow(row, columns))
       return report(
-        `no student in these weeks matches the row with "${text}". Correct the id or name, or remove the row.`,
+        `this could be a statistic or ${formatLearnerName(learner)}. Write the student's full name, or remove the row.`,
       );
-    if (found.ambiguous.has(index))
-      return report(
-        term.questions.length > 0
-          ? "it's unclear whose row this is. Run the command without this table, and answer its questions first."
-          : "it's unclear whose row this is. Give it one student's id, and a name that agrees.",
-      );
+    if (shortName) shortNames.push(`"${shortName}" is ${formatLearnerName(learner)}`);
     if (typeof mark === 'string') return report(`"${text}" ${mark}`);
-    if ((marks.get(owner) ?? mark).percent !== mark.percent)
+    if ((marks.get(learner) ?? mark).percent !== mark.percent)
       return report('an earlier row has a different mark for them. Keep the one that counts.');
-    marks.set(owner, mark);
+    marks.set(learner, mark);
     return [];
   });
   if (problems.length > 0)
@@ -105,12 +98,28 @@ async function readMarks(source: string, term: Term) {
       `Can't use the marks in ${table.path}, column "${table.header[column]}":\n${problems.join('\n')}`,
       'Correct the table, then run the command again.',
     );
+  if (!owners.some(({ learner }) => learner)) throw noStudentsError(term.rows, table);
   const labels = skipped.flatMap(({ cells }) => cells.find(Boolean) ?? []);
-  return { column: table.header[column]!, marks, skipped: labels };
+  return { column: table.header[column]!, marks, skipped: labels, shortNames };
+}
+
+/** Among first names, "Max" and "Min" may be students, unless those have rows of their own. */
+function listLabelRows(
+  { rows }: Table,
+  owners: readonly MarkOwner[],
+  columns: readonly number[],
+): TableRow[] {
+  const students = owners.filter((_, index) => !isLabelRow(rows[index]!, columns));
+  const hasShortNames = students.some(({ shortName }) => shortName);
+  const couldBeStudent = ({ learner, shortName }: MarkOwner) =>
+    shortName
+      ? hasShortNames && students.every((other) => other.learner !== learner)
+      : learner !== undefined;
+  return rows.filter((row, index) => isLabelRow(row, columns) && !couldBeStudent(owners[index]!));
 }
 
 /** Checks for a row such as "Points possible" or "Average". A student named Max isn't one. */
-function isLabelRow({ cells }: TableRow, { columns }: RowMatches): boolean {
+function isLabelRow({ cells }: TableRow, columns: readonly number[]): boolean {
   const personal = columns.map((column) => cells[column]!);
   const label = findScaleLabel(cells) ?? cells.find((cell) => statisticLabel.test(cell));
   if (label) return personal.every((cell) => !cell || cell === label);
@@ -130,9 +139,9 @@ function findCellProblem(
   { annotations = [] }: EditableTable,
   { line, cells }: TableRow,
   column: number,
-  found: RowMatches,
+  studentColumns: readonly number[],
 ): string | undefined {
-  const columns = cells[column] ? [column, ...found.columns] : [column];
+  const columns = cells[column] ? [column, ...studentColumns] : [column];
   const cell = annotations.find(
     (one) => one.line === line && columns.includes(one.column) && one.kind !== 'comment',
   );

@@ -1,10 +1,10 @@
 import { pluralize } from '../../text/words.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
 import { describeUncertainGrades } from '../pages/uncertain-times.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { hasRoster } from './link-learners.ts';
 import { isPending, type MarkTable, type Term, type TermRow, type WeekStatus } from './term.ts';
 import type { Week } from './week.ts';
-import { formatLearnerName } from './wording.ts';
 
 /** Lists what keeps the term's grades from being final, and how to resolve each item. */
 export function listUnresolved(term: Term): string[] {
@@ -46,7 +46,7 @@ function listUnresolvedInWeek({ rows }: Term, week: Week): string[] {
 }
 
 /** Lists informational notes that don't block any grade. */
-export function listNotes({ rules, rows, weeks, tables, unenrolled }: Term): string[] {
+export function listNotes({ rules, rows, weeks, tables, unenrolled, linkNotes }: Term): string[] {
   const rowsWithStatus = (wanted: WeekStatus) =>
     rows.filter(({ cells }) => cells.some(({ status }) => status === wanted));
   const unknown = unenrolled.flatMap((person) =>
@@ -54,6 +54,7 @@ export function listNotes({ rules, rows, weeks, tables, unenrolled }: Term): str
   );
   const isSkipped = rules.absent === 'skip';
   return [
+    ...linkNotes,
     ...tables.flatMap((table) => describeTable(table, rows)),
     ...describeRows(
       rowsWithStatus('not-joined'),
@@ -86,7 +87,7 @@ export function listNotes({ rules, rows, weeks, tables, unenrolled }: Term): str
 }
 
 function describeTable(
-  { title, column, weight, marks, skipped }: MarkTable,
+  { title, column, weight, marks, skipped, shortNames }: MarkTable,
   rows: readonly TermRow[],
 ): string[] {
   const count = [...marks.values()].filter(({ status }) => status === 'graded').length;
@@ -96,6 +97,7 @@ function describeTable(
     skipped.length > 0 ? ` Rows that aren't students: ${formatNameList(skipped)}.` : '';
   return [
     `${title}: ${pluralize(count, 'mark')} in the column "${column}", with weight ${weight}.${others}`,
+    ...(shortNames.length > 0 ? [`In ${title}, ${shortNames.join(', ')}.`] : []),
     ...describeRows(
       rowsWith(undefined),
       `${title} has no mark for`,

@@ -4,18 +4,13 @@ import { renderPage, renderStats } from '../pages/page.ts';
 import { renderQuestionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
 import { renderTable } from '../pages/table.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import type { AtRiskLearner } from './at-risk.ts';
 import type { Mark } from './parse-mark.ts';
 import { listNotes, listUnresolved } from './remarks.ts';
 import type { Term, TermCell, TermRow, WeekStatus } from './term.ts';
 import type { Week } from './week.ts';
-import {
-  describeRules,
-  formatLearnerName,
-  formatPercent,
-  listCellNotes,
-  statusLabels,
-} from './wording.ts';
+import { describeRules, formatPercent, listCellNotes, statusLabels } from './wording.ts';
 
 /** The input for the term report page. */
 export interface TermPageData {

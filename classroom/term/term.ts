@@ -55,6 +55,8 @@ export interface MarkTable {
   readonly marks: ReadonlyMap<StoredLearner, Mark>;
   /** The labels of the rows that aren't about a student, such as "Average". */
   readonly skipped: readonly string[];
+  /** Says who was chosen for each row that has only part of a name. */
+  readonly shortNames: readonly string[];
 }
 
 /** One student's results for the whole term. */
@@ -86,6 +88,7 @@ export interface Term {
   readonly unenrolled: readonly LearnerWeeks[];
   /** The open questions about who is who. */
   readonly questions: TermLinks['questions'];
+  readonly linkNotes: TermLinks['linkNotes'];
 }
 
 /**
@@ -96,7 +99,7 @@ export interface Term {
 export function computeTerm(
   rules: TermRules,
   weeks: readonly Week[],
-  { people, questions, doubtful }: TermLinks = linkLearners(weeks),
+  { people, questions, linkNotes, doubtful }: TermLinks = linkLearners(weeks),
   tables: readonly MarkTable[] = [],
 ): Term {
   const isEnrolled = (person: LearnerWeeks) =>
@@ -110,6 +113,7 @@ export function computeTerm(
     tables,
     rows,
     questions,
+    linkNotes,
     unenrolled: people.filter((person) => !isEnrolled(person)),
   };
 }

@@ -1,6 +1,5 @@
 import { pluralize } from '../../text/words.ts';
 import { roundPoints } from '../gradebook/points.ts';
-import type { StoredLearner } from '../store/parse-rows.ts';
 import type { Mark } from './parse-mark.ts';
 import type { Term, TermCell, WeekStatus } from './term.ts';
 
@@ -20,11 +19,6 @@ export const statusLabels: Readonly<Record<WeekStatus | Mark['status'], string>>
 /** Formats a percentage, such as `87.5%`. */
 export function formatPercent(percent: number): string {
   return `${roundPoints(percent)}%`;
-}
-
-/** Formats a student as `name (id)`, or just the id if there's no name. */
-export function formatLearnerName({ id, name }: StoredLearner): string {
-  return name === id ? id : `${name} (${id})`;
 }
 
 /** Returns the notes to show under a week's score, such as "late" or "dropped". */

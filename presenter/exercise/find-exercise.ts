@@ -3,7 +3,7 @@ import { join, resolve, sep } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import type { Workspace } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
-import { closestId } from '../../text/index.ts';
+import { closestId, listMatchingIds } from '../../text/index.ts';
 
 /**
  * Finds an exercise by id, by its bare name if that's unique, or by the path of its file. Throws a
@@ -16,15 +16,14 @@ export function findExercise(
   workspace?: Workspace,
 ): Exercise {
   const query = id.replace(/\.ts$/, '');
-  const byName = catalog.filter((exercise) => exercise.id.endsWith(`/${query}`));
+  const ids = catalog.map((exercise) => exercise.id);
+  const named = listMatchingIds(query, ids);
   const match =
-    catalog.find((exercise) => exercise.id === query) ??
-    (byName.length === 1 ? byName[0] : findByPath(catalog, `${query}.ts`, workspace));
+    named.length === 1
+      ? catalog[ids.indexOf(named[0]!)]
+      : findByPath(catalog, `${query}.ts`, workspace);
   if (match) return match;
-  const closest = closestId(
-    query,
-    catalog.map((exercise) => exercise.id),
-  );
+  const closest = closestId(query, ids);
   const suggestion = closest === undefined ? '' : `Did you mean ${closest}? `;
   throw new UsageError(
     `There's no exercise named "${id}".`,

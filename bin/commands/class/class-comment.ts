@@ -3,6 +3,7 @@ import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass } from './change-class.ts';
+import { describeLearner } from './describe-learner.ts';
 
 /** A line comment's raw command-line arguments. */
 interface LineCommentArgs {
@@ -33,9 +34,11 @@ export async function classComment(
 
 async function commentOverall(learner: string, rawText: string, out: string): Promise<void> {
   const text = rawText === 'none' ? null : rawText.trim() || null;
-  const id = await changeClass(out, (course) => course.commentOverall({ learner, text }));
+  const name = await changeClass(out, async (course) =>
+    describeLearner(course, await course.commentOverall({ learner, text })),
+  );
   printText(
-    `${text === null ? 'No comment' : 'Your comment'} appears at the top of the feedback page for ${id}.\n`,
+    `${text === null ? 'No comment' : 'Your comment'} appears at the top of the feedback page for ${name}.\n`,
   );
 }
 
@@ -50,8 +53,11 @@ async function commentLine(
       "Pass a line number in the student's file, counting from 1.",
     );
   const comment = { learner, exercise, line: number, text: text === 'none' ? null : text };
-  const code = await changeClass(out, (course) => course.comment(comment));
+  const { code, name } = await changeClass(out, async (course) => ({
+    code: await course.comment(comment),
+    name: await describeLearner(course, learner),
+  }));
   printText(
-    `${text === 'none' ? 'No comment' : 'Your comment'} appears next to line ${number}: ${code.trim()}\n`,
+    `${text === 'none' ? 'No comment' : 'Your comment'} for ${name} appears next to line ${number}: ${code.trim()}\n`,
   );
 }

@@ -1,5 +1,6 @@
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal } from './change-class.ts';
+import { describeLearner } from './describe-learner.ts';
 
 /** The options of `course class excuse`. */
 export interface ClassExcuseOptions {
@@ -13,13 +14,13 @@ export async function classExcuse(
   learner: string,
   { out, reason, undo = false }: ClassExcuseOptions,
 ): Promise<void> {
-  const total = await changeClass(out, async (course) => {
+  const { name, total } = await changeClass(out, async (course) => {
     const id = await course.excuse({ learner, excused: !undo, reason });
-    return describeTotal(course, id);
+    return { name: await describeLearner(course, id), total: await describeTotal(course, id) };
   });
   printText(
     undo
-      ? `${learner} is not excused and has ${total}.\n`
-      : `${learner} is excused and won't get a grade. To reverse this, add --undo.\n`,
+      ? `${name} is not excused and has ${total}.\n`
+      : `${name} is excused and won't get a grade. To reverse this, add --undo.\n`,
   );
 }

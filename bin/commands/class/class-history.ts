@@ -1,12 +1,17 @@
 import { printText } from '../../terminal.ts';
 import { withClass } from './change-class.ts';
+import { describeLearner } from './describe-learner.ts';
+import { logStatus } from './log-status.ts';
 
 /** Lists the manual grade changes, with their authors and times. */
 export async function classHistory(
   learner: string | undefined,
   { out }: { readonly out: string },
 ): Promise<void> {
-  const entries = await withClass(out, (course) => course.history(learner));
+  const entries = await withClass(out, async (course) => {
+    if (learner) logStatus(`Changes for ${await describeLearner(course, learner)}:`);
+    return course.history(learner);
+  });
   const lines = entries.map(({ when, author, learner, exercise, text }) => {
     const subject = exercise === null ? learner : `${learner}, ${exercise}`;
     return `${when}  ${author}\n  ${subject}: ${text.replace(/\s+/g, ' ')}\n`;

@@ -1,4 +1,9 @@
-import { ClassInputError, scalePoints } from '../../../classroom/index.ts';
+import {
+  ClassInputError,
+  findLearnerCell,
+  formatLearnerName,
+  scalePoints,
+} from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal } from './change-class.ts';
 
@@ -17,7 +22,7 @@ export interface ClassOverrideOptions {
  */
 export async function classOverride(
   learner: string,
-  exercise: string,
+  exerciseName: string,
   points: string,
   { out, reason, group, bonus, latePenalty }: ClassOverrideOptions,
 ): Promise<void> {
@@ -38,10 +43,10 @@ export async function classOverride(
       `${bonus ? '--bonus' : '--no-late-penalty'} has no effect with none, which removes the override.`,
       'Remove the option, or pass a number of points.',
     );
-  const { total, percentOff, of } = await changeClass(out, async (course) => {
+  const { name, total, cell } = await changeClass(out, async (course) => {
     const id = await course.override({
       learner,
-      exercise,
+      exercise: exerciseName,
       group,
       points: number,
       unit,
@@ -49,10 +54,10 @@ export async function classOverride(
       bonus,
       latePenalty,
     });
-    const { cells } = (await course.gradebook()).rows.find((row) => row.learner.id === id)!;
-    const { percentOff, of } = cells.find((cell) => cell.exercise === exercise)!;
-    return { total: await describeTotal(course, id), percentOff, of };
+    const { row, cell } = await findLearnerCell(course, id, exerciseName);
+    return { name: formatLearnerName(row.learner), total: await describeTotal(course, id), cell };
   });
+  const { exercise, percentOff, of } = cell;
   const target = group === undefined ? exercise : `"${group}" of ${exercise}`;
   const penalty =
     percentOff > 0 ? `${describeLatePenalty(percentOff, { group, latePenalty })}\n` : '';
@@ -62,8 +67,8 @@ export async function classOverride(
       : `That's ${number} on the exercise's own 100-point scale, so the pages show ${scalePoints(number, of)}. To award a share of the group's points, pass a percentage such as 50%.\n`;
   printText(
     number === null
-      ? `${learner} is back to the automatic score for ${target}. Total: ${total}.\n`
-      : `${learner} has ${unit ? `${number}% of the` : number} points for ${target}: ${reason}\n${scaleNote}${penalty}Total: ${total}.\n`,
+      ? `${name} is back to the automatic score for ${target}. Total: ${total}.\n`
+      : `${name} has ${unit ? `${number}% of the` : number} points for ${target}: ${reason}\n${scaleNote}${penalty}Total: ${total}.\n`,
   );
 }
 

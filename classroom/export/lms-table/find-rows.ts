@@ -44,7 +44,29 @@ interface IdentifierSource {
 export function findRows(
   gradebookRows: readonly Pick<GradebookRow, 'learner'>[],
   table: Table,
-  { getNames }: TableFile,
+  file: TableFile,
+  gradeColumn: number,
+): RowMatches {
+  const matches = matchRows(gradebookRows, table, file, gradeColumn);
+  if (matches.rows.size === 0) throw noStudentsError(gradebookRows, table);
+  return matches;
+}
+
+export function noStudentsError(
+  gradebookRows: readonly Pick<GradebookRow, 'learner'>[],
+  table: Table,
+): ClassInputError {
+  return new ClassInputError(
+    `No student from this class appears in ${table.path}. Its first row is: ${table.rows[0]?.cells.filter(Boolean).join(', ') ?? 'missing'}.`,
+    `Is this table from the same course? It needs a column of ids (such as "${gradebookRows[0]?.learner.id}"), email addresses or full names.`,
+  );
+}
+
+/** Like `findRows`, but it's no error if no one is found. */
+export function matchRows(
+  gradebookRows: readonly Pick<GradebookRow, 'learner'>[],
+  table: Table,
+  { getNames }: Pick<TableFile, 'getNames'>,
   gradeColumn: number,
 ): RowMatches {
   const index = new RosterIndex(
@@ -58,11 +80,6 @@ export function findRows(
     ...listIdSources(index, table, gradeColumn),
     ...listNameSources(index, table),
   ]);
-  if (!sources.some(countMatchedStudents))
-    throw new ClassInputError(
-      `No student from this class appears in ${table.path}. Its first row is: ${table.rows[0]?.cells.filter(Boolean).join(', ') ?? 'missing'}.`,
-      `Is this table from the same course? It needs a column of ids (such as "${gradebookRows[0]?.learner.id}"), email addresses or full names.`,
-    );
   const rows = new Map<string, number[]>();
   const [ambiguous, unknown] = [new Set<number>(), new Map<number, string>()];
   const sections = findColumn(table.header, 'section');

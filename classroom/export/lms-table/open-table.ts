@@ -29,7 +29,7 @@ export interface EditableTable {
  * ClassInputError rather than guess. `sheetFix` introduces the list of sheets in that error.
  */
 export async function openTable(
-  file: TableFile,
+  file: Omit<TableFile, 'getNames'>,
   name: string | undefined,
   sheetFix = 'Choose one with --sheet',
 ): Promise<EditableTable> {
@@ -68,7 +68,7 @@ export async function openTable(
 /** Returns the sheet that `--sheet` names, or else the one with the highest rank. */
 function chooseSheet(
   sheets: readonly Sheet[],
-  { path, sheet }: TableFile,
+  { path, sheet }: Omit<TableFile, 'getNames'>,
   rank: (sheet: Sheet) => number,
   fix: string,
 ): Sheet {

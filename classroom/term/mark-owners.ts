@@ -1,0 +1,108 @@
+// Decides whose mark each row of a table is. A gradebook's columns each hold one kind of
+// identifier, which `matchRows` relies on. A table that was typed by hand can name each student in
+// another way, so the remaining rows are read like the student in a command.
+import { addToGroup } from '../../platform/index.ts';
+import { matchRows, noStudentsError } from '../export/lms-table/find-rows.ts';
+import {
+  fitsLearner,
+  type LearnerNames,
+  listMatchingLearners,
+  suggestLearners,
+} from '../matching/resolve-learner.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
+import { getColumnKind, identityKinds } from '../tables/column-kinds.ts';
+import type { Table } from '../tables/table.ts';
+import { withUniqueIds } from './export-term.ts';
+import type { Term } from './term.ts';
+
+/** A row's student, or why it has none. `shortName` is set if it only has part of their name. */
+export type MarkOwner =
+  | { readonly learner: StoredLearner; readonly shortName?: string }
+  | { readonly learner?: undefined; readonly shortName?: undefined; readonly problem: string };
+
+type Student = LearnerNames & { readonly learner: StoredLearner };
+
+/**
+ * Returns the columns that name students, and each row's owner. Throws ClassInputError if no
+ * column does.
+ */
+export function findMarkOwners(
+  term: Term,
+  table: Table,
+  markColumn: number,
+): { columns: number[]; owners: MarkOwner[] } {
+  const { rows } = withUniqueIds(term);
+  const names = new Map(rows.map((row) => [row.learner, row.names]));
+  const found = matchRows(rows, table, { getNames: (learner) => names.get(learner)! }, markColumn);
+  const students = rows.map((row, index): Student => {
+    return { ...row.learner, ...row.names, learner: term.rows[index]!.learner };
+  });
+  const candidates = new Map<number, Student[]>();
+  for (const student of students)
+    for (const row of found.rows.get(student.id) ?? []) addToGroup(candidates, row, student);
+  const labeled = listLabeledColumns(table);
+  const columns = [...new Set(found.rows.size > 0 ? found.columns : labeled)];
+  if (columns.length === 0) columns.push(...findNameColumn(students, table));
+  if (columns.length === 0) throw noStudentsError(rows, table);
+  const hasIds = columns.some((column) =>
+    identityKinds.includes(getColumnKind(table.header[column]!)!),
+  );
+  const owners = table.rows.map(({ cells }, index): MarkOwner => {
+    const known = candidates.get(index) ?? [];
+    const read = (some: number[]) => some.flatMap((column) => cells[column] || []).join(', ');
+    const text = read(columns) || read(labeled);
+    // Among names, "Wei" is a first name, even if one of two Weis has the address wei@.
+    if (!hasIds && /^\p{L}+$/u.test(text)) return resolveOwner(text, [], students, term);
+    if (known.length === 1 && !found.ambiguous.has(index)) return known[0]!;
+    return resolveOwner(text, known, students, term);
+  });
+  return { columns, owners };
+}
+
+function resolveOwner(
+  text: string,
+  known: readonly Student[],
+  students: readonly Student[],
+  { questions }: Term,
+): MarkOwner {
+  // In a term, one student's id can be another's from an earlier week, so neither takes priority.
+  const matches =
+    known.length > 1 ? known.filter((one) => fitsLearner(one, text)) : match(students, text);
+  if (matches.length === 1) {
+    const { learner } = matches[0]!;
+    const isFull =
+      known.length > 0 || /[\d@]/.test(text) || [learner.name, learner.id].includes(text);
+    return isFull ? { learner } : { learner, shortName: text };
+  }
+  const possible = (matches.length > 0 ? matches : known).map(formatLearnerName);
+  if (possible.length === 0)
+    return {
+      problem: `no student in these weeks matches the row. ${suggestLearners(students, text)}Correct the id or name, or remove the row.`,
+    };
+  const fix =
+    questions.length > 0
+      ? 'Run the command without this table, and answer its questions first.'
+      : "Give it one student's id, and a name that agrees.";
+  return {
+    problem: `it's unclear whose row this is. It could be ${possible.join(' or ')}. ${fix}`,
+  };
+}
+
+function listLabeledColumns({ header }: Table): number[] {
+  return [...header.keys()].filter((column) => {
+    const kind = getColumnKind(header[column]!);
+    return kind && (identityKinds.includes(kind) || /name$/i.test(kind));
+  });
+}
+
+/** Without a known header, only one column may have names. A second could be the examiner's. */
+function findNameColumn(students: readonly Student[], { header, rows }: Table): number[] {
+  const isName = (cell: string) => /\p{L}/u.test(cell) && match(students, cell).length > 0;
+  const columns = [...header.keys()].filter((one) => rows.some(({ cells }) => isName(cells[one]!)));
+  return columns.length === 1 ? columns : [];
+}
+
+function match(students: readonly Student[], text: string): Student[] {
+  return listMatchingLearners(students, (student) => student, text);
+}
