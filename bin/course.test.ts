@@ -100,6 +100,17 @@ describe("a learner's workflow with plain commands", () => {
     expect(out).toMatch(/^::error file=my-cluster\/etcd\/mvcc-store\.ts,line=1,/);
   });
 
+  it('asks for another push on GitHub if an exercise has no work', async () => {
+    createWorkspace();
+    const { out } = await runCourseInProcess(workspace, [
+      'grade',
+      store.id,
+      '--reporter',
+      'github',
+    ]);
+    expect(out).toMatch(/^::warning .*etcd\/mvcc-store\.ts.*push again/m);
+  });
+
   it('ignores a reader that closes the pipe early, as head does', () => {
     const line = '{ "$0" "$1" grade --help; echo "code $?" >&2; } | true';
     const program = builtFile('course.js');

@@ -130,7 +130,7 @@ async function gradeEach(
     graded.push({ exercise, record: applyView(recordWithTypes, exercise, options) });
   }
   if (asText) printText(await formatSummary(grader, session, graded, options));
-  else await printReport(options.reporter, graded, session.workspace.dir);
+  else await printReport(options.reporter, graded, session.workspace);
   return graded.map(({ record }) => record);
 }
 

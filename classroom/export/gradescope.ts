@@ -1,11 +1,14 @@
 import { toGradescopeResults } from '../../grader/index.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import { listGeneralNotes } from '../pages/feedback.ts';
+import { lacksFile, listGeneralNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
 import { createExportResult, type ExportResult } from './export-result.ts';
 import type { ExerciseResult } from './list-exercise-results.ts';
 import { formatComments, getGradeNotes, type LineNotes } from './notes.ts';
 import { getOutcome } from './outcome.ts';
+
+/** A stored problem can end with a sentence that is meant for the teacher. */
+const teacherAdvice = /\. (?:Ask for|Download it again).*/;
 
 interface TestCase {
   readonly score?: number;
@@ -28,6 +31,7 @@ export function exportGradescope(
   const notes = [
     ...listGeneralNotes(row),
     ...counted.flatMap(formatExerciseNotes),
+    ...describeUploadProblems(row),
     ...formatComments(getGradeNotes(row, lineNotes)),
   ];
   const { tests = [], ...baseResults } = toGradescopeResults(
@@ -45,6 +49,25 @@ export function exportGradescope(
         };
   const data = `${JSON.stringify(results, null, 2)}\n`;
   return createExportResult(data, outcome === 'ungraded' ? [row] : []);
+}
+
+/** No teacher reads an upload before the student sees its result, so say what to do about it. */
+function describeUploadProblems({
+  learner: { problem, remarks },
+  cells,
+  excused,
+}: GradebookRow): string[] {
+  if (excused || !cells.some((cell) => lacksFile(cell) || cell.isStub)) return [];
+  const stubs = cells
+    .filter(({ isStub }) => isStub)
+    .map(({ exercise }) => `${exercise}.ts is still the starting code`);
+  const problems = [...(problem ? [problem] : []), ...remarks, ...stubs];
+  return [
+    ...problems.map(
+      (text) => `About your upload: ${text.replace(teacherAdvice, '').replace(/\.?$/, '.')}`,
+    ),
+    'To upload again, run `npx course hand-in` and choose the zip file that it creates.',
+  ];
 }
 
 function formatExerciseNotes({ cell, notes }: ExerciseResult): string[] {

@@ -80,4 +80,20 @@ it('run_autograder scores 0 and explains why if no file was uploaded', () => {
   const { score, output } = runAutograder({ exercises: { [exercise.id]: 10 } });
   expect(score).toBe(0);
   expect(output).toContain('Nothing was submitted for this exercise.');
+  expect(output).toContain('To upload again');
 });
+
+it.each([
+  ['essay.pdf', '%PDF-1.4', 'only "essay.pdf"'],
+  ['hand-in.zip', 'PK\x03\x04', 'damaged or truncated'],
+])(
+  "run_autograder says what's wrong with %s, and asks for another upload",
+  (name, text, problem) => {
+    writeFileSync(join(root, 'submission', name), text);
+    const { score, output } = runAutograder({ exercises: { [exercise.id]: 10 } });
+    expect(score).toBeUndefined();
+    expect(output).toContain(problem);
+    expect(output).toContain('To upload again');
+    expect(output).not.toMatch(/lower your grade|ask for/i);
+  },
+);
