@@ -24,6 +24,7 @@ export { formatSignature, handInFileName, maxSignatureLength } from './intake/si
 export * from './lazy.ts';
 export type { MergeReport } from './merge/class-merge.ts';
 export type { ClassRun } from './setup/class-run.ts';
+export { formatLearnerName } from './people/learner-name.ts';
 export { readInputBytes } from './setup/input-files.ts';
 export type { RunRequest } from './setup/run-request.ts';
 export type { ClassProgress } from './store/job-queue.ts';

@@ -7,6 +7,21 @@ import type { ClassMerge } from './merge/class-merge.ts';
 import type { ClassRun } from './setup/class-run.ts';
 import type { RunRequest } from './setup/run-request.ts';
 
+/** Parses a calendar day into the form `2027-01-11`. Throws ClassInputError. */
+export const parseDay = lazy(
+  async () => (await import('./assignment/parse-date-time.ts')).parseDay,
+);
+
+/** Finds the student that a teacher names. Throws ClassInputError. */
+export const findLearnerRow = lazy(
+  async () => (await import('./adjustments/find-learner-row.ts')).findLearnerRow,
+);
+
+/** Finds the student and the exercise that a teacher names. Throws ClassInputError. */
+export const findLearnerCell = lazy(
+  async () => (await import('./adjustments/find-learner-row.ts')).findLearnerCell,
+);
+
 /** Serves a class on this machine for marking in a browser. Port 0 picks any free port. */
 export const openMarking = lazy(
   async () => (await import('./marking/marking-server.ts')).MarkingServer.open,

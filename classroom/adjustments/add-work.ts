@@ -11,6 +11,7 @@ import { loadUploadHistory } from '../discovery/upload-history.ts';
 import { getEntryKind } from '../intake/entry.ts';
 import { packTree } from '../intake/pack-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { hashArchive } from '../setup/unpack.ts';
 import { findLearnerRow } from './find-learner-row.ts';
 
@@ -43,14 +44,13 @@ export async function addWork(
     const last = additions.findLast((one) => one.learner === learner);
     if (!last)
       throw new ClassInputError(
-        `${learner} has no added work to take back.`,
+        `${formatLearnerName(row.learner)} has no added work to take back.`,
         'Run `class history` to see what was added, and for whom.',
       );
     await adjustments.add({ learner, work: null, reason });
-    return `Took back "${last.work!.name}" for ${learner}.`;
+    return `Took back "${last.work!.name}" for ${formatLearnerName(row.learner)}.`;
   }
-  const { timeZone, clockZone } = course.rules();
-  const submittedMs = parseDateTime(work.submitted, '--submitted', timeZone ?? clockZone);
+  const submittedMs = parseDateTime(work.submitted, '--submitted', course.rules());
   const {
     name,
     kind,
@@ -91,7 +91,7 @@ export async function addWork(
   const choice = row.choice?.value
     ? ' The attempt that you chose still counts. To change that, use `class attempt`.'
     : '';
-  return `Added "${name}" for ${learner}.${choice}`;
+  return `Added "${name}" for ${formatLearnerName(row.learner)}.${choice}`;
 }
 
 async function readWork(

@@ -104,7 +104,8 @@ export function listExerciseNotes(
 ): string[] {
   const notes = record?.problem?.kind === 'old-node' ? [record.problem.message] : [];
   if (cell.status === 'not-submitted') notes.push(words.notSubmitted);
-  if (cell.status === 'not-gradable') notes.push(words.notGradable);
+  if (cell.status === 'not-gradable')
+    notes.push(lacksFile(cell) ? words.noGradableFile : words.notGradable);
   if (cell.status === 'waiting') notes.push(words.waiting);
   if (cell.held) notes.push(words.held);
   else if (cell.attempts > 1) notes.push(words.attempt(cell.attempt!));
@@ -119,6 +120,11 @@ export function listExerciseNotes(
   if (cell.override)
     notes.push(endSentence(words.override(cell.override.points, cell.override.reason)));
   return [...notes, ...describeManualPenalty(cell)];
+}
+
+/** Checks whether an exercise lacks points because of what was submitted, which the student can fix. */
+export function lacksFile({ job, override, open, held }: GradebookCell): boolean {
+  return job === null && override === null && !open && !held;
 }
 
 /** Adds a final period. Teachers often leave it out of a reason, and another sentence follows. */

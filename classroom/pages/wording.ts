@@ -41,8 +41,7 @@ export const words = {
   isChosen: (attempt: number, reason: string) =>
     `Attempt ${attempt} was chosen manually${reason ? `: ${reason}` : '.'}`,
   lostComment: (text: string) => `The line you commented on no longer exists: ${text}`,
-  unreadable:
-    "Your submission couldn't be read. This doesn't lower your grade. Your teacher can see the problem and will look into it.",
+  unreadable: "Your submission couldn't be read. Submit it again, or ask your teacher.",
   attempt: (attempt: number) => `Attempt ${attempt} counts toward your grade.`,
   comments: 'Your teacher’s comments',
   overallComment: 'Your teacher’s comment on your work',
@@ -65,6 +64,8 @@ export const words = {
     'Put the entry\'s name in the right student\'s "entry" column. If it belongs to none of them, move the entry out of the folder. Then run `class grade` again.',
   notGradable:
     "This exercise couldn't be graded. This doesn't lower your grade. Your teacher can see the problem and will look into it.",
+  noGradableFile:
+    'Your submission has no file that can be graded for this exercise. Submit it again, or ask your teacher.',
   notSubmitted: 'Nothing was submitted for this exercise.',
   waiting: "This hasn't been graded yet.",
   leftOut: 'These files in your submission were left out:',

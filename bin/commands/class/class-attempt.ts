@@ -1,6 +1,7 @@
 import { ClassInputError } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal } from './change-class.ts';
+import { describeLearner } from './describe-learner.ts';
 
 /** The options of `course class attempt`. */
 export interface ClassAttemptOptions {
@@ -20,10 +21,10 @@ export async function classAttempt(
       `${JSON.stringify(number)} isn't a valid attempt number.`,
       "Pass the attempt's number (1 is the oldest), or none to follow the assignment's rule.",
     );
-  const total = await changeClass(out, async (course) => {
+  const { name, total } = await changeClass(out, async (course) => {
     const id = await course.chooseAttempt({ learner, attempt, reason });
-    return describeTotal(course, id);
+    return { name: await describeLearner(course, id), total: await describeTotal(course, id) };
   });
   const outcome = attempt === null ? "The assignment's rule applies" : `Attempt ${attempt} counts`;
-  printText(`${outcome} for ${learner}, who now has ${total}.\n`);
+  printText(`${outcome} for ${name}, who now has ${total}.\n`);
 }

@@ -1,3 +1,4 @@
+import { formatLearnerName } from '../../../classroom/index.ts';
 import { quoteShellArg } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal } from './change-class.ts';
@@ -22,9 +23,9 @@ export async function classExtend(
     const team = rows.filter((row) => student.group !== '' && row.learner.group === student.group);
     const teammates = team.map((row) => row.learner.id).filter((other) => other !== id);
     return [
-      `Deadline for ${id}: ${deadline ?? 'none'}.`,
+      `Deadline for ${formatLearnerName(student)}: ${deadline ?? 'none'}.`,
       percentOff > 0 && `The work was submitted after that, so the late penalty is ${percentOff}%.`,
-      `${id} has ${await describeTotal(course, id)}.`,
+      `${student.name} has ${await describeTotal(course, id)}.`,
       cells.some(({ held }) => held) &&
         `If this resolves the open question, run: npx course class grade --out ${quoteShellArg(out)}`,
       teammates.length > 0 && `The rest of the team isn't affected: ${teammates.join(', ')}.`,

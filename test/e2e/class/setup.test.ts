@@ -112,7 +112,7 @@ describe('a week that has already been graded', () => {
 
   it("applies an extension on top of the roster until it's removed", async () => {
     const { out } = await run('extend', 'ada@example.org', '1d', '--reason', 'ill');
-    expect(out).toContain('Deadline for ada: 21 Nov 2020, 23:59 UTC+01:00.');
+    expect(out).toContain('Deadline for Ada Abel (ada): 21 Nov 2020, 23:59 UTC+01:00.');
     expect(readFileSync(at('results/feedback/ada.md'), 'utf8')).toContain('9 of 10');
     await run('extend', 'Abel, Ada', '2020-11-22');
     await grade();
