@@ -75,8 +75,6 @@ it.each([
   ['Fri 5 Dec', 'Sat 5 Dec 2026 or Fri 4 Dec 2026'],
   ['Thurs, 5 Dec 2026 10:00', 'Sat 5 Dec 2026 or Thu 3 Dec 2026'],
   ['3', '3 days or 3 hours'],
-  ['2027-12-05', 'year looks mistyped'],
-  ['2062-12-05 18:00', 'year looks mistyped'],
   ['Dec 5 at 5', 'unclear what "5" means'],
   ['before 5 Dec', 'unclear what "before" means'],
   ['5 Dec or 6 Dec', 'unclear what'],
@@ -94,6 +92,12 @@ it.each([
 ])('%s is rejected with "%s"', (text, message) => {
   expect(() => parseExtension(text, rules)).toThrow(message);
   expect(() => parseCell(text)).toThrow(message);
+});
+
+it('rejects a mistyped year in a command, but accepts an extension without end', () => {
+  expect(() => parseExtension('2027-12-05', rules)).toThrow('year looks mistyped');
+  expect(parseCell('2027-12-05 18:00')).toEqual({ untilMs: Date.parse('2027-12-05T17:00Z') });
+  expect(parseExtension('2099-01-01 18:00', rules)).toEqual(parseCell('2099-01-01 18:00'));
 });
 
 it("rejects a date before the deadline, except in a roster, where it may be an earlier week's", () => {

@@ -7,8 +7,8 @@ import { readTypedDate } from './typed-date.ts';
 import { endOfDayMs } from './written-date.ts';
 
 const dayMs = 86_400_000;
-/** A date this long after the deadline is about a year off, so its year is probably mistyped. */
-const mistypedYearDays = 330;
+/** A date about a year after the deadline is probably mistyped. One in 2099 is meant that way. */
+const mistypedYearDays = { min: 330, max: 400 };
 /** A longer duration could end after the last date that JavaScript can represent. */
 const maxDays = 90_000_000;
 /** As a deadline, "5 Dec, midnight" is the end of that day, just like "5 Dec". */
@@ -26,12 +26,27 @@ export function parseExtension(text: string, rules: DateRules): Extension {
       'Set "due" in the assignment, and run `class grade` again.',
     );
   const extension = parseDurationOrDate(text.trim(), 'The extension', rules);
-  if ('untilMs' in extension && extension.untilMs <= dueMs)
+  if (!('untilMs' in extension)) return extension;
+  if (extension.untilMs <= dueMs)
     throw new ClassInputError(
       `${text} is not after the deadline, which is ${formatDateTime(dueMs, rules)}.`,
       'Use a later date, or a duration such as 48h or 2d.',
     );
-  return extension;
+  const days = Math.round((extension.untilMs - dueMs) / dayMs);
+  if (days < mistypedYearDays.min || days > mistypedYearDays.max) return extension;
+  throw createReject(text, 'The extension')(
+    `whose year looks mistyped: that's ${days} days after the deadline, ${formatDateTime(dueMs, rules)}`,
+    `Correct the year. If you do mean that long, write "${days} days".`,
+  );
+}
+
+/** Throws ClassInputError if an extension is invalid whatever the deadline turns out to be. */
+export function validateExtension(text: string): void {
+  const date = readTypedDate(text.replace(endOfDayWords, '').trim(), 0);
+  // The deadline supplies the year, which a weekday depends on, and tells what "CST" means.
+  if (date && (date.zone || (!date.hasYear && /\p{L}{3}/u.test(text)))) return;
+  // Today only supplies the year for the error message.
+  parseDurationOrDate(text.trim(), 'The extension', { dueMs: Date.now(), timeZone: 'UTC' });
 }
 
 /**
@@ -54,13 +69,7 @@ export function parseDurationOrDate(text: string, label: string, rules: DateRule
     throw reject(
       `which isn't a valid extension. Use a value like 48h, 2d, "1 week", 2026-12-04 or "4 Dec 6pm"`,
     );
-  const untilMs = parseDateTime(date, label, rules, endOfDayMs);
-  const days = Math.round((untilMs - (dueMs ?? untilMs)) / dayMs);
-  if (days < mistypedYearDays) return { untilMs };
-  throw reject(
-    `whose year looks mistyped: that's ${days} days after the deadline, ${formatDateTime(dueMs!, rules)}`,
-    `Correct the year. If you do mean that long, write "${days} days".`,
-  );
+  return { untilMs: parseDateTime(date, label, rules, endOfDayMs) };
 }
 
 function isTooLong(length: Extension): boolean {
