@@ -1,5 +1,6 @@
 // The classroom's public API.
 
+export type { EarlyRequest } from './adjustments/early-requests.ts';
 export type { Assignment } from './assignment/assignment.ts';
 export { readAssignmentFile } from './assignment/assignment-file.ts';
 export { ClassInputError } from './assignment/class-input-error.ts';
@@ -23,8 +24,8 @@ export {
 export { formatSignature, handInFileName, maxSignatureLength } from './intake/signature.ts';
 export * from './lazy.ts';
 export type { MergeReport } from './merge/class-merge.ts';
-export type { ClassRun } from './setup/class-run.ts';
 export { formatLearnerName } from './people/learner-name.ts';
+export type { ClassRun } from './setup/class-run.ts';
 export { readInputBytes } from './setup/input-files.ts';
 export type { RunRequest } from './setup/run-request.ts';
 export type { ClassProgress } from './store/job-queue.ts';

@@ -114,7 +114,7 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
   classCommand
     .command('extend <student> <time>')
     .helpGroup(classGroups.start)
-    .description('grant an extension: 48h, 2d or a date (none removes it); survives regrading')
+    .description('grant an extension, before or after grading: 48h, 2d or a date (none removes it)')
     .addOption(outOption())
     .option('--reason <text>', 'the reason, visible only to you', '')
     .addHelpText('after', '\nExample:\n  npx course class extend ada 2d --out results')

@@ -3,6 +3,12 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { pluralize } from '../../text/words.ts';
+import {
+  clearEarlyRequests,
+  describeMisplacedRequests,
+  type ResolvedRequest,
+  resolveEarlyRequests,
+} from '../adjustments/early-requests.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
@@ -150,8 +156,11 @@ export class ClassRun {
    * ClassInputError.
    */
   async enroll(course: CourseClass): Promise<Enrolled> {
-    const check = async ({ findings, works, previousWorks }: EnrollmentData) => {
+    const { out, preview } = this.request;
+    let requests: ResolvedRequest[] = [];
+    const check = async ({ findings, learners, works, previousWorks }: EnrollmentData) => {
       this.#checkOptions(findings);
+      if (!preview) requests = resolveEarlyRequests(out, this.#roster ?? learners, this.assignment);
       if (!(await this.#canLoseWork())) return;
       await this.#checkCopiedWork();
       assertNoLostWork(previousWorks, works, this.#describeHowToKeepWork());
@@ -165,7 +174,13 @@ export class ClassRun {
       this.#answers,
       { setup: this.#toSetup(), check, relation: this.#relation },
     );
-    return this.#checkOptions(enrolled);
+    for (const { apply } of requests) await apply(course.store.data.adjustments);
+    if (!preview) clearEarlyRequests(out);
+    if (requests.length === 0)
+      return addNotes(this.#checkOptions(enrolled), describeMisplacedRequests(out));
+    // Read the class again, because an extension can settle a question.
+    const applied = requests.map(({ description }) => `Entered before grading for ${description}.`);
+    return addNotes(await this.enroll(course), applied);
   }
 
   /** Deletes anything that was only unpacked for a dry run or preview. */
@@ -238,7 +253,7 @@ export class ClassRun {
     this.#answers.rejectUnused(new Answers(this.#savedSetup?.answers));
     const hasFolders = this.#answers.wasQueried(teamFolderSubject);
     const notes = hasFolders ? [] : checkGroups(this.request.groups, this.#roster, findings);
-    return { ...findings, notes: [...findings.notes, ...notes] };
+    return addNotes(findings, notes);
   }
 
   #hasNewLocation(): boolean {
@@ -295,4 +310,8 @@ export class ClassRun {
       answers: this.#answers.bySubject,
     };
   }
+}
+
+function addNotes<T extends Findings>(findings: T, notes: readonly string[]): T {
+  return { ...findings, notes: [...findings.notes, ...notes] };
 }

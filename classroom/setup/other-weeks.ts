@@ -9,7 +9,7 @@ import type { WeekInputs } from './graded-inputs.ts';
  * Lists the folders that could hold a term's other weeks, whether they're laid out like
  * `results/week-2` or like `week-2/results`.
  */
-export function listNearbyFolders(out: string): string[] {
+function listNearbyFolders(out: string): string[] {
   const cousins = listChildren(dirname(dirname(out))).map((path) => join(path, basename(out)));
   return [...listChildren(dirname(out)), ...cousins].filter((folder) => folder !== out);
 }
@@ -42,7 +42,8 @@ function getWeekKey({ rules, setup }: WeekInputs): string {
   return JSON.stringify([rules.title, rules.dueMs, rules.exercises, setup.submissions]);
 }
 
-function listChildren(folder: string): string[] {
+/** Lists the paths in a folder, or none if it can't be read. */
+export function listChildren(folder: string): string[] {
   try {
     return readdirSync(folder).map((name) => join(folder, name));
   } catch {

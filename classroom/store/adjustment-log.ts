@@ -143,7 +143,17 @@ export class AdjustmentLog {
   constructor(
     private readonly database: Database,
     private readonly now: () => number,
+    private readonly getAuthor: () => string | null = getAuthorName,
   ) {}
+
+  /** Returns this log for recording something that was decided earlier. */
+  attributedTo({ atMs, author = null }: Attribution): AdjustmentLog {
+    return new AdjustmentLog(
+      this.database,
+      () => atMs,
+      () => author,
+    );
+  }
 
   /** Returns the total number of adjustments. */
   count(): Promise<number> {
@@ -286,7 +296,7 @@ export class AdjustmentLog {
   }
 
   #write(table: string, columns: Row, since: number | undefined): Promise<unknown> {
-    const row = { at_ms: this.now(), author: getAuthorName(), ...columns };
+    const row = { at_ms: this.now(), author: this.getAuthor(), ...columns };
     const values = Object.values(row);
     const sql = `insert into ${table} (${Object.keys(row).join(', ')}) values (${values.map(() => '?').join(', ')})`;
     if (since === undefined) return this.database.run(sql, ...values);

@@ -1,12 +1,13 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { pluralize } from '../../text/words.ts';
+import { hasEarlyRequests } from '../adjustments/early-requests.ts';
 import type { StoredAnswers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';
 import type { ExportResult } from '../export/export-result.ts';
 import type { FillOptions } from '../export/lms-table/table-file.ts';
 import { checkTermStaleness } from '../setup/staleness.ts';
-import type { StoreOptions } from '../store/open-store.ts';
+import { hasClass, type StoreOptions } from '../store/open-store.ts';
 import { listAtRisk } from './at-risk.ts';
 import { exportTerm } from './export-term.ts';
 import type { TermFormat } from './formats.ts';
@@ -46,7 +47,10 @@ export async function summarizeTerm(
   const sources = request.folders.filter(isMarkTable);
   const folders = request.folders.filter((path) => !sources.includes(path));
   validateParts(folders, sources, weights);
-  const weeks = await readWeeks(folders, weights, catalog, options);
+  // `results/week-*` also matches a folder that only exists because of an early extension.
+  const waiting = folders.filter((folder) => hasEarlyRequests(folder) && !hasClass(folder));
+  const started = folders.filter((folder) => !waiting.includes(folder));
+  const weeks = await readWeeks(started.length > 0 ? started : folders, weights, catalog, options);
   validateWeights(weeks, request.drop);
   const linked = linkLearners(weeks, request.answer);
   const homework = computeTerm(request, weeks, linked);
@@ -64,7 +68,14 @@ export async function summarizeTerm(
     ...term.questions.flatMap(({ text, remedy }) => [text, ...remedy.split('\n')]),
   ];
   const staleness = await checkTermStaleness(weeks, catalog);
-  const allRemarks = [...page, ...remarks, ...listNotes(term), ...unresolved, ...staleness.remarks];
+  const allRemarks = [
+    ...page,
+    ...waiting.map((folder) => `${folder} isn't graded yet, so it doesn't count.`),
+    ...remarks,
+    ...listNotes(term),
+    ...unresolved,
+    ...staleness.remarks,
+  ];
   return {
     data,
     remarks: allRemarks,

@@ -1,6 +1,7 @@
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal } from './change-class.ts';
 import { describeLearner } from './describe-learner.ts';
+import { saveIfUngraded } from './save-if-ungraded.ts';
 
 /** The options of `course class excuse`. */
 export interface ClassExcuseOptions {
@@ -14,6 +15,7 @@ export async function classExcuse(
   learner: string,
   { out, reason, undo = false }: ClassExcuseOptions,
 ): Promise<void> {
+  if (await saveIfUngraded(out, { learner, extension: null, reason, undo })) return;
   const { name, total } = await changeClass(out, async (course) => {
     const id = await course.excuse({ learner, excused: !undo, reason });
     return { name: await describeLearner(course, id), total: await describeTotal(course, id) };

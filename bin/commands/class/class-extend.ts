@@ -2,6 +2,7 @@ import { formatLearnerName } from '../../../classroom/index.ts';
 import { quoteShellArg } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal } from './change-class.ts';
+import { saveIfUngraded } from './save-if-ungraded.ts';
 
 /** The options of `course class extend`. */
 export interface ClassExtendOptions {
@@ -15,6 +16,8 @@ export async function classExtend(
   time: string,
   { out, reason }: ClassExtendOptions,
 ): Promise<void> {
+  if (await saveIfUngraded(out, { learner, extension: time, reason, undo: time === 'none' }))
+    return;
   const lines = await changeClass(out, async (course) => {
     const text = time === 'none' ? null : time;
     const { id, deadline } = await course.extend({ learner, text, reason });

@@ -1,0 +1,160 @@
+// Students ask for extensions before a week is graded, when it has neither a roster nor a deadline.
+// Such requests wait in the week's folder, as they were typed, until `class grade` applies them.
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import * as v from 'valibot';
+import writeFileAtomic from 'write-file-atomic';
+import { quoteShellArg } from '../../platform/index.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import type { DateRules } from '../assignment/parse-date-time.ts';
+import { parseExtension, validateExtension } from '../assignment/parse-extension.ts';
+import { parseValidatedJson } from '../assignment/parse-validated-json.ts';
+import { normalizeId } from '../matching/normalize.ts';
+import { type LearnerNames, resolveLearner } from '../matching/resolve-learner.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
+import { shortenPath } from '../setup/input-files.ts';
+import { listChildren } from '../setup/other-weeks.ts';
+import type { AdjustmentLog } from '../store/adjustment-log.ts';
+import { getAuthorName } from '../store/author.ts';
+import { hasClass } from '../store/open-store.ts';
+
+const format = 'course/early-requests/v1';
+
+const RequestSchema = v.object({
+  learner: v.string(),
+  /** Null excuses the student instead. */
+  extension: v.nullable(v.string()),
+  reason: v.string(),
+  atMs: v.number(),
+  author: v.nullable(v.string()),
+});
+const FileSchema = v.object({ format: v.literal(format), requests: v.array(RequestSchema) });
+
+type StoredRequest = v.InferOutput<typeof RequestSchema>;
+export type EarlyRequest = Omit<StoredRequest, 'atMs' | 'author'> & { readonly undo: boolean };
+
+/** A request whose student and date have been worked out. */
+export interface ResolvedRequest {
+  readonly description: string;
+  apply(adjustments: AdjustmentLog): Promise<void>;
+}
+
+export function hasEarlyRequests(out: string): boolean {
+  return existsSync(getPath(out));
+}
+
+/** Saves a request or takes one back, and describes all that now wait. Throws ClassInputError. */
+export async function saveEarlyRequest(
+  out: string,
+  { undo, ...request }: EarlyRequest,
+): Promise<string[]> {
+  const saved = readRequests(out);
+  const requests = saved.filter((one) => getKey(one) !== getKey(request));
+  if (undo && requests.length === saved.length)
+    throw new ClassInputError(
+      `${shortenPath(out)} isn't graded yet, and has nothing to take back for "${request.learner}".`,
+      saved.length > 0
+        ? `Name the student as you did before: ${saved.map((one) => describe(one)).join('; ')}.`
+        : 'Check --out.',
+    );
+  if (!undo) {
+    rejectMistypedFolder(out);
+    if (request.extension !== null) validateExtension(request.extension);
+    requests.push({ ...request, atMs: Date.now(), author: getAuthorName() });
+  }
+  mkdirSync(out, { recursive: true });
+  await writeFileAtomic(getPath(out), `${JSON.stringify({ format, requests }, null, 2)}\n`);
+  return requests.map((one) => describe(one));
+}
+
+/** Throws ClassInputError if a waiting request doesn't fit the week's students or deadline. */
+export function resolveEarlyRequests(
+  out: string,
+  learners: readonly LearnerNames[],
+  rules: DateRules,
+): ResolvedRequest[] {
+  return readRequests(out).map((request) => {
+    try {
+      return resolveRequest(request, learners, rules);
+    } catch (error) {
+      if (!(error instanceof ClassInputError)) throw error;
+      const name = quoteShellArg(request.learner);
+      const undo = request.extension === null ? `excuse ${name} --undo` : `extend ${name} none`;
+      throw new ClassInputError(
+        `Can't apply what you entered before grading (${describe(request)}). ${error.message}`,
+        `Take it back, and enter it again if it still applies:\n  npx course class ${undo} --out ${quoteShellArg(shortenPath(out))}`,
+      );
+    }
+  });
+}
+
+export function clearEarlyRequests(out: string): void {
+  rmSync(getPath(out), { force: true });
+}
+
+/** Points out requests that wait under another spelling of this week's folder. */
+export function describeMisplacedRequests(out: string): string[] {
+  return listOtherSpellings(out).flatMap((folder) =>
+    readRequests(folder).map(
+      (request) =>
+        `${shortenPath(folder)} has a request that doesn't count here (${describe(request)}). If you meant this week, enter it again and delete that folder.`,
+    ),
+  );
+}
+
+function resolveRequest(
+  request: StoredRequest,
+  learners: readonly LearnerNames[],
+  rules: DateRules,
+): ResolvedRequest {
+  const student = resolveLearner(learners, (one) => one, request.learner);
+  const { extension: text, reason } = request;
+  const extension = text === null ? null : parseExtension(text, rules);
+  return {
+    description: describe(request, formatLearnerName(student)),
+    apply: (adjustments) =>
+      extension
+        ? adjustments.attributedTo(request).extend({ learner: student.id, extension, text, reason })
+        : adjustments
+            .attributedTo(request)
+            .decide({ learner: student.id, about: 'excused', value: 1, reason }),
+  };
+}
+
+/** A request in the wrong folder would wait forever. */
+function rejectMistypedFolder(out: string): void {
+  const graded = [...listOtherSpellings(out), ...listChildren(out)].findLast(hasClass);
+  if (graded)
+    throw new ClassInputError(
+      `${shortenPath(out)} doesn't contain a graded class, but ${shortenPath(graded)} does.`,
+      "Set --out to the week's own folder.",
+    );
+}
+
+/** For `week-2`, finds `week-02` and `Week2`. */
+function listOtherSpellings(out: string): string[] {
+  const normalize = (path: string): string =>
+    basename(path)
+      .toLowerCase()
+      .replace(/(?<!\d)0+|[-_ ]/g, '');
+  return listChildren(join(out, '..')).filter(
+    (folder) => folder !== out && normalize(folder) === normalize(out),
+  );
+}
+
+function describe({ learner, extension }: StoredRequest, name: string = learner): string {
+  return `${name}: ${extension === null ? 'excused' : `extension "${extension}"`}`;
+}
+
+function getKey({ learner, extension }: Omit<EarlyRequest, 'undo'>): string {
+  return `${normalizeId(learner)} ${extension === null}`;
+}
+
+function readRequests(out: string): StoredRequest[] {
+  if (!hasEarlyRequests(out)) return [];
+  return parseValidatedJson(FileSchema, readFileSync(getPath(out), 'utf8'), getPath(out)).requests;
+}
+
+function getPath(out: string): string {
+  return join(out, 'before-grading.json');
+}
