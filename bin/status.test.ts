@@ -7,6 +7,11 @@ import { basename, join } from 'node:path';
 import { afterAll, expect, it, onTestFailed, vi } from 'vitest';
 import { type Exercise, readCatalog } from '../exercises/index.ts';
 import { seededRandom } from '../exercises/kit/random.ts';
+import {
+  listStubVersions,
+  readStubHistory,
+  stubHistoryFile,
+} from '../exercises/stub-updates/index.ts';
 import { Grader } from '../grader/engine/grader.ts';
 import {
   courseRoot,
@@ -24,11 +29,6 @@ import {
   unlessMissing,
 } from '../learner/index.ts';
 import { createTempDir } from '../learner/testing/temporary-course.ts';
-import {
-  listStubVersions,
-  readStubHistory,
-  stubHistoryFile,
-} from '../learner/update/stub-history.ts';
 import { openJournal } from '../learner/versions/log.ts';
 import { findVersion, listVersions, readVersion } from '../learner/versions/versions.ts';
 import { sum } from '../platform/index.ts';

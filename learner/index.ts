@@ -1,5 +1,6 @@
 // The public API for a learner's workspace, progress and position in the course.
 
+export type { LineRange } from '../exercises/stub-updates/index.ts';
 export { findWorkspaceDir } from './cloned-workspace.ts';
 export { createWorkspace, installIfNew } from './create-workspace.ts';
 export {
@@ -155,7 +156,6 @@ export {
   findCurrentExercise,
   type LearnerSession,
 } from './session.ts';
-export type { LineRange } from './update/three-way-merge.ts';
 export type { UpdateStep } from './update/update-plan.ts';
 export { type ExerciseUpdate, planUpdate, updateWorkspace } from './update/update-workspace.ts';
 export { planScaffoldUpdate } from './upgrade-scaffold-files.ts';

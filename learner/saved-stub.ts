@@ -4,18 +4,19 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../exercises/index.ts';
-import { UsageError } from '../platform/index.ts';
-import { t } from '../text/messages.ts';
-import { unlessMissing } from './disk/disk-errors.ts';
-import { replaceManagedFile } from './disk/replace-file.ts';
-import { findEqualStub, findOrigin } from './update/find-origin.ts';
 import {
   addStubVersion,
+  findEqualStub,
+  findOrigin,
   listStubVersions,
   readStubHistory,
   serializeStubHistory,
   stubHistoryFile,
-} from './update/stub-history.ts';
+} from '../exercises/stub-updates/index.ts';
+import { UsageError } from '../platform/index.ts';
+import { t } from '../text/messages.ts';
+import { unlessMissing } from './disk/disk-errors.ts';
+import { replaceManagedFile } from './disk/replace-file.ts';
 import { learnerFile, savedStubPath, statePath, type Workspace } from './workspace.ts';
 
 interface ExerciseFile {

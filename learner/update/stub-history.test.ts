@@ -3,19 +3,19 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/index.ts';
+import {
+  addStubVersion,
+  findOrigin,
+  listStubVersions,
+  readStubHistory,
+  stubHistoryFile,
+} from '../../exercises/stub-updates/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { isSameCode, removeComments } from '../../text/code-tokens.ts';
 import { createWorkspace } from '../create-workspace.ts';
 import { isUntouched, readSavedStub } from '../saved-stub.ts';
 import { createTempDir, createTestCourse, write } from '../testing/temporary-course.ts';
 import { learnerFile } from '../workspace.ts';
-import { findOrigin } from './find-origin.ts';
-import {
-  addStubVersion,
-  listStubVersions,
-  readStubHistory,
-  stubHistoryFile,
-} from './stub-history.ts';
 import { planUpdate } from './update-workspace.ts';
 
 const path = join(courseRoot, 'exercises', stubHistoryFile);

@@ -1,6 +1,6 @@
+import type { LineRange } from '../../exercises/stub-updates/index.ts';
+import { mergeStub } from '../../exercises/stub-updates/index.ts';
 import { isSameCode } from '../../text/index.ts';
-import { mergeStub } from './merge-stub.ts';
-import type { LineRange } from './three-way-merge.ts';
 
 /**
  * The three versions of an exercise's file: the stub it came from, the file itself and the course's

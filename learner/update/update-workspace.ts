@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { findOrigin } from '../../exercises/stub-updates/index.ts';
 import {
   type CourseContents,
   refreshWorkspace,
@@ -16,7 +17,6 @@ import {
 } from '../saved-stub.ts';
 import { replaceFiles } from '../versions/replace-files.ts';
 import { learnerFile, statePath, type Workspace } from '../workspace.ts';
-import { findOrigin } from './find-origin.ts';
 import { chooseUpdateStep, type UpdateStep } from './update-plan.ts';
 
 /** The planned or applied update of one exercise. */

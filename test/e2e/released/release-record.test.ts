@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
-import { courseRoot } from '../../../grader/course-root.ts';
 import {
   addStubVersion,
   readStubHistory,
   serializeStubHistory,
   stubHistoryFile,
-} from '../../../learner/update/stub-history.ts';
+} from '../../../exercises/stub-updates/index.ts';
+import { courseRoot } from '../../../grader/course-root.ts';
 import { addRelease, listSolutions, parseRecord, recordPath } from './release-record.ts';
 
 const catalog = readCatalog(courseRoot);
