@@ -23,14 +23,21 @@ export function addUploadCommands(classCommand: Command, setExitCode: SetExitCod
       ),
     );
   classCommand
-    .command('attempt <student> <number>')
+    .command('attempt <student> [number]')
     .helpGroup(classGroups.manual)
     .description(
-      "choose which attempt counts (none follows the assignment's rule); survives regrading",
+      "choose which attempt counts (none follows the assignment's rule), or correct its time",
     )
     .addOption(outOption())
+    .option(
+      '--submitted <time>',
+      'only set the time of this attempt, or else the latest (none takes it back)',
+    )
     .option('--reason <text>', 'the reason, visible only to you', '')
-    .addHelpText('after', '\nExample:\n  npx course class attempt ada 1 --out results')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  npx course class attempt ada 1 --out results\n  npx course class attempt ada --submitted "2026-12-04 18:00" --out results',
+    )
     .action(async (learner, number, options) =>
       (await import('../commands/class/class-attempt.ts')).classAttempt(learner, number, options),
     );

@@ -3,15 +3,17 @@ import { basename, join, sep } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { parseDateTime } from '../assignment/parse-date-time.ts';
 import type { LoadedAttempt } from '../discovery/class-submissions.ts';
 import { describeAttemptProblems } from '../discovery/describe-attempt.ts';
-import { readUploads } from '../discovery/discover-submissions.ts';
+import { readUploads } from '../discovery/read-uploads.ts';
 import { loadUploadHistory } from '../discovery/upload-history.ts';
 import { getEntryKind } from '../intake/entry.ts';
 import { packTree } from '../intake/pack-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { hashArchive } from '../setup/unpack.ts';
+import { readCorrectedUploads } from '../times/corrections.ts';
+import { identifyUpload } from '../times/upload-record.ts';
+import { parseSubmitted } from './correct-time.ts';
 import { findLearnerRow } from './find-learner-row.ts';
 
 /** Work that arrived outside the download. Null `work` takes back the student's last addition. */
@@ -46,11 +48,11 @@ export async function addWork(
         `${learner} has no added work to take back.`,
         'Run `class history` to see what was added, and for whom.',
       );
+    await resetTime(course, learner, last.work!.source);
     await adjustments.add({ learner, work: null, reason });
     return `Took back "${last.work!.name}" for ${learner}.`;
   }
-  const { timeZone, clockZone } = course.rules();
-  const submittedMs = parseDateTime(work.submitted, '--submitted', timeZone ?? clockZone);
+  const submittedMs = parseSubmitted(work.submitted, row, course.rules());
   const {
     name,
     kind,
@@ -61,7 +63,10 @@ export async function addWork(
   const isFolder = ['folder', 'clone', 'repository'].includes(kind);
   const source = isFolder ? tree : await hashArchive(work.path);
   const base64 = packTree(join(storage.trees, tree)).toString('base64');
-  const uploads = learners.find(({ id }) => id === learner)?.uploads ?? [];
+  const uploads =
+    learners
+      .find(({ id }) => id === learner)
+      ?.uploads.filter(({ origin }) => origin !== 'commit') ?? [];
   const knownUploads = uploads.map(({ key }) => key);
   const takenFrom = [
     ...uploads
@@ -71,6 +76,7 @@ export async function addWork(
       .map(({ key }) => key),
     ...additions.flatMap((one) => (one.work!.source === source ? one.work!.takenFrom : [])),
   ];
+  await resetTime(course, learner, source);
   await adjustments.add({
     learner,
     reason,
@@ -94,6 +100,22 @@ export async function addWork(
   return `Added "${name}" for ${learner}.${choice}`;
 }
 
+/** Adding work again gives it a new time, which an earlier correction must not hide. */
+async function resetTime(
+  { store: { data } }: OpenedClass,
+  learner: string,
+  key: string,
+): Promise<void> {
+  const upload = (await readCorrectedUploads(data))?.get(learner)?.find((one) => one.key === key);
+  if (upload?.correctedMs === undefined) return;
+  await data.adjustments.correctTime({
+    learner,
+    upload: identifyUpload(upload),
+    submittedMs: null,
+    reason: '',
+  });
+}
+
 async function readWork(
   course: OpenedClass,
   given: string,
@@ -106,7 +128,7 @@ async function readWork(
   const exercises = course.rules().exercises.map(({ id }) => id);
   const { combined, uploads } = await readUploads(
     { path, parts: [{ entry, file: '' }] },
-    { ...storage, dir: path, roster: null, answers: new Answers() },
+    { ...storage, dir: path, answers: new Answers() },
     exercises,
   );
   const problems = describeAttemptProblems(combined, exercises);

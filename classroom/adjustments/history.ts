@@ -2,7 +2,13 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Addition, Decision, ManualExtension, Override } from '../store/adjustment-log.ts';
+import type {
+  Addition,
+  Decision,
+  ManualExtension,
+  Override,
+  TimeCorrection,
+} from '../store/adjustment-log.ts';
 
 /** A manual grade change, formatted for the teacher. */
 export interface HistoryEntry {
@@ -21,7 +27,7 @@ export interface HistoryEntry {
  */
 const typingWindowMs = 60_000;
 
-type Change = Override | Decision | ManualExtension | Addition;
+type Change = Override | Decision | ManualExtension | Addition | TimeCorrection;
 
 /**
  * Lists manual grade changes with their author and time, oldest first. Pass a student's id as
@@ -34,6 +40,7 @@ export async function readHistory(course: OpenedClass, learner?: string): Promis
     ...(await adjustments.decisions()),
     ...(await adjustments.extensions()),
     ...(await adjustments.additions()),
+    ...(await adjustments.timeCorrections()),
   ]
     .filter((change) => learner === undefined || change.learner === learner)
     .map((change) => scaleChange(change, course.rules()))
@@ -95,6 +102,12 @@ function describeDecision(change: Exclude<Change, Override>, rules: GradingRules
     return change.work
       ? `added ${JSON.stringify(change.work.name)}, submitted ${formatDateTime(change.work.submittedMs, rules)}`
       : 'took back the work that was added last';
+  if ('upload' in change) {
+    const name = JSON.stringify(change.upload.name);
+    return change.submittedMs === null
+      ? `took back the corrected time of ${name}`
+      : `set the time of ${name} to ${formatDateTime(change.submittedMs, rules)}`;
+  }
   if ('extension' in change) {
     if (change.extension === null) return 'removed the extension';
     return `granted an extension ${'untilMs' in change.extension ? 'until' : 'of'} ${change.text}`;

@@ -1,5 +1,9 @@
+import type { Assignment } from '../assignment/assignment.ts';
 import type { AddedWork } from '../store/adjustment-log.ts';
+import { isMarkedLate } from '../times/time-evidence.ts';
+import { isTrusted, type UploadTime } from '../times/upload-time.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
+import { listUploadTimes } from './class-submissions.ts';
 import type { HistoryOptions } from './earlier-uploads.ts';
 import { dropRedundantStubs } from './split-uploads.ts';
 import { restoreUpload } from './upload-history.ts';
@@ -7,18 +11,20 @@ import { restoreUpload } from './upload-history.ts';
 /** Places the work from `class add` among the attempts of its student and their team, by time. */
 export function insertAddedWork(
   learners: readonly LearnerSubmissions[],
-  dueMs: number | null,
+  assignment: Assignment,
   options: HistoryOptions,
 ): LearnerSubmissions[] {
   const added = options.history.additions.flatMap(({ learner, work }) => {
     const owner = learners.find(({ person }) => person.id === learner);
-    return owner ? { owner, work: work!, attempt: toAttempt(work!, options) } : [];
+    return owner ? { owner, work: work!, attempt: toAttempt(learner, work!, options) } : [];
   });
   return learners.map((learner) => {
     let { attempts } = learner;
     for (const { work, attempt } of added.filter(({ owner }) => sharesWork(owner, learner))) {
       attempts = attempts.flatMap((one) => withoutAddedFiles(one, work));
-      const order = attempts.map((one) => isBefore(one, work, dueMs));
+      const order = listUploadTimes({ ...learner, attempts }, assignment).map((time, index) =>
+        isBefore(attempts[index]!, time, work, assignment.dueMs),
+      );
       const index = order.findLastIndex(Boolean) + 1;
       const [withoutStubs] = dropRedundantStubs([attempt, ...attempts]);
       const hasUnsureOrder = order.at(-1) === null;
@@ -47,19 +53,25 @@ function sharesWork(a: LearnerSubmissions, b: LearnerSubmissions): boolean {
 }
 
 function toAttempt(
+  learner: string,
   { name, kind, tree, files, source, submittedMs, goalReports, recordedScores }: AddedWork,
   { history, catalog }: HistoryOptions,
 ): LoadedAttempt {
-  const time = { ms: submittedMs, source: 'platform', detail: '`class add`' } as const;
-  const place = { name, kind, path: `${source}/${name}`, relativePath: name, upload: '' };
+  const place = {
+    name,
+    kind,
+    path: `${source}/${name}`,
+    relativePath: `${learner}/${name}`,
+    upload: '',
+  };
   return restoreUpload(
     {
       ...place,
       key: source,
       tree,
       files,
-      time,
-      orderingTime: time,
+      evidence: { stated: { ms: submittedMs, detail: '`class add`' } },
+      orderingTime: { ms: submittedMs, source: 'platform' },
       goalReports,
       recordedScores,
       origin: 'added',
@@ -71,19 +83,23 @@ function toAttempt(
 
 /** Returns whether an upload came before the added work, or null if nothing shows that. */
 function isBefore(
-  { time, packed, late, firstSeen, key }: LoadedAttempt,
+  { evidence, key }: LoadedAttempt,
+  time: UploadTime,
   { submittedMs, knownUploads }: AddedWork,
   dueMs: number | null,
 ): boolean | null {
-  if (time?.source === 'platform') return time.ms <= submittedMs;
+  if (isTrusted(time)) return time.ms! <= submittedMs;
+  const { packedMs, firstSeen } = evidence;
+  const late = isMarkedLate(evidence);
   if (dueMs !== null && late !== undefined && late !== submittedMs > dueMs) return !late;
   if ((firstSeen?.absentMs ?? 0) > submittedMs) return false;
-  const estimate = time && time.source !== 'files' ? time : packed;
-  if (estimate && estimate.ms <= submittedMs) return true;
+  const estimateMs = (time.reason.kind === 'files' ? null : time.ms) ?? packedMs;
+  if (estimateMs && estimateMs <= submittedMs) return true;
   const downloadedMs = firstSeen?.downloadedMs ?? Infinity;
   // The student's clock proves nothing if the download's time or its late mark contradicts it.
-  if (estimate) return downloadedMs < estimate.ms || (late === false && !time) ? null : false;
+  if (estimateMs)
+    return downloadedMs < estimateMs || (late === false && time.ms === null) ? null : false;
   // A teacher who adds work to an undated upload means it as a correction.
-  const existedMs = time?.ms ?? downloadedMs;
+  const existedMs = time.ms ?? downloadedMs;
   return existedMs <= submittedMs || knownUploads.includes(key!) || null;
 }

@@ -1,14 +1,14 @@
 import type { Exercise } from '../../exercises/index.ts';
-import type { LoadedAttempt } from './class-submissions.ts';
+import type { UploadFiles } from './class-submissions.ts';
 
 /**
  * Gives an upload the scores that `hand-in` recorded for it. An entry may hold several archives, so
  * a note only counts for the files that are nearest to it.
  */
 export function attachRecordedScores(
-  attempt: LoadedAttempt,
+  attempt: UploadFiles,
   catalog: readonly Exercise[],
-): LoadedAttempt {
+): UploadFiles {
   const { files, scoresByFolder } = attempt.contents;
   const folders = [...scoresByFolder.keys()].sort((a, b) => b.length - a.length);
   const nearest = new Set(

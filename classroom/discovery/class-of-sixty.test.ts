@@ -129,7 +129,9 @@ describe.each(Object.keys(downloadWriters) as DownloadPlatform[])(
         people.map(({ files }, i) => listExpected(files, i)),
       );
       const times = discovered.learners.flatMap(({ attempts }) =>
-        attempts.map(({ time }) => time && Math.floor(time.ms / 1000) * 1000),
+        attempts.map(({ evidence: { found } }) =>
+          found ? Math.floor(found.ms / 1000) * 1000 : null,
+        ),
       );
       const minute = Math.floor(Date.parse(submittedAt) / 60_000) * 60_000;
       const expectedMs = { canvas: null, moodle: null, brightspace: minute }[shape as string];

@@ -9,33 +9,14 @@ import type { RecordedScore } from '../intake/recorded-scores.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
-import type { Owner } from '../people/identity.ts';
+import { decideTimes } from '../times/decide-time.ts';
+import type { RosterTime, TimeEvidence } from '../times/time-evidence.ts';
+import type { LearnerHistory, UploadRecord } from '../times/upload-record.ts';
+import { type Deadline, getDeadline, type UploadTime } from '../times/upload-time.ts';
 import type { UnparsedValue } from '../unparsed/unparsed-value.ts';
 
-/** A time from the roster, with the circumstances in which it was assigned to an upload. */
-export interface RosterTime extends SourcedTime {
-  readonly clockZone: string | null | undefined;
-  readonly downloadedMs?: number | undefined;
-  /** True if the teacher answered that it belongs to this upload. */
-  readonly isConfirmed: boolean;
-}
-
-/** What was true when a class first saw an upload. */
-interface FirstSeen {
-  /** The assignment's deadline, which a late mark is taken to refer to. */
-  readonly dueMs: number | null;
-  readonly downloadedMs: number | undefined;
-  /** The time of the latest download that didn't have the upload yet. */
-  readonly absentMs: number | undefined;
-  /** A time that was already in the roster, and so isn't the teacher's correction for this upload. */
-  readonly rosterMs?: number | undefined;
-}
-
-/**
- * A submission attempt whose files have been read and matched to exercises. Most fields are
- * stored (see `StoredUpload`), so their names must stay stable.
- */
-export interface LoadedAttempt extends Attempt {
+/** An upload whose files have been read and matched to exercises. */
+export interface UploadFiles extends Attempt {
   /** The name and kind of its entry, which is a file or folder in the submissions directory. */
   readonly name: string;
   readonly kind: EntryKind;
@@ -46,71 +27,58 @@ export interface LoadedAttempt extends Attempt {
    * empty.
    */
   readonly upload: string;
-  /** Only used to order attempts. Lateness is based on `time`. */
+  /** Only used to order attempts, and never for lateness. */
   readonly orderingTime: SourcedTime | null;
-  /** The folder or file name that marks the attempt as late. */
-  readonly lateName?: string;
-  /** The column or file that the late mark came from, according to the teacher's answer. */
-  readonly lateMarkSource?: string;
-  /** The submission time, or null if unknown. */
-  readonly time: SourcedTime | null;
-  /** What `time` was before it was weighed against other evidence. */
-  readonly ownTime?: SourcedTime | null;
-  /** When it was packed, by the student's clock. */
-  readonly packed?: SourcedTime | undefined;
-  /** The time in its hand-in.txt. */
-  readonly handInMs?: number;
   /** What the hand-in.txt files in its entry say about goals. It never affects a grade. */
   readonly goalReports?: readonly GoalReport[] | undefined;
   /** The points that its hand-in.txt claims. Missing if an older version read the upload. */
   readonly recordedScores?: readonly RecordedScore[] | undefined;
-  /** When it was downloaded, for platforms that give the files that time. */
-  readonly downloadedMs?: number | undefined;
-  readonly firstSeen?: FirstSeen;
-  readonly rosterTime?: RosterTime | undefined;
-  /** Set if the roster's current time is about an older or a newer upload than this one. */
-  readonly rosterMismatch?: 'older' | 'newer' | undefined;
-  /** See `getUploadKey`. */
-  readonly key?: string;
-  /** Set if it's kept from another download, or was added with `class add`. */
-  readonly origin?: 'kept' | 'added';
-  /** True if it may be newer than the uploads from elsewhere that follow it. */
-  readonly hasUnsureOrder?: boolean;
+  /** The directory that has its tree. */
+  readonly trees: string;
   readonly contents: AttemptContents;
   readonly matches: ExerciseMatches;
   /** Maps each exercise that was only worked on in an ungraded git branch to that branch. */
   readonly otherBranches: ReadonlyMap<string, string>;
 }
 
-/** An attempt without the parts that can be read from its files again. Stored as JSON. */
-export interface StoredUpload
-  extends Omit<LoadedAttempt, 'contents' | 'matches' | 'otherBranches'> {
-  readonly key: string;
-  readonly tree: string;
-  readonly files: readonly (readonly [path: string, hash: string])[];
+/** An upload with the evidence for its time. Between runs, it's stored as an `UploadRecord`. */
+export interface LoadedAttempt
+  extends UploadFiles,
+    Pick<UploadRecord, 'replacedMs' | 'unchangedSince'> {
+  readonly evidence: TimeEvidence;
+  /** The roster's time that it had in the previous run, which may no longer hold. */
+  readonly previousRosterTime?: RosterTime | undefined;
+  /** See `getUploadKey`. */
+  readonly key?: string;
+  /** Set if it's kept from another download, added with `class add`, or an earlier commit. */
+  readonly origin?: UploadRecord['origin'];
+  /** For a repository, the earlier versions of the work, oldest first. */
+  readonly commits?: readonly LoadedAttempt[];
+  /** True if it may be newer than the uploads from elsewhere that follow it. */
+  readonly hasUnsureOrder?: boolean;
 }
 
-/** One student's uploads in the previous run, oldest first. Stored as JSON. */
-export interface LearnerHistory {
-  readonly id: string;
-  /** Who they were when they were last in the class. Only stored for someone who has left. */
-  readonly owner?: Owner;
-  readonly uploads: readonly StoredUpload[];
-  /**
-   * The roster's time, and the key of the upload that it belongs to, which may be gone. For a class
-   * from an older version, it's the upload's tree.
-   */
-  readonly claim?: { readonly ms: number; readonly upload: string } | undefined;
+/** What the previous run stored about a student, and the upload that the teacher has chosen. */
+export interface KnownUploads extends LearnerHistory {
+  readonly chosen?: UploadRecord | undefined;
 }
 
 /** A student with all of their attempts, oldest first. */
 export interface LearnerSubmissions extends MatchedLearner {
   readonly attempts: readonly LoadedAttempt[];
   /** What the previous run stored about the student, and the claim to store for the next one. */
-  readonly history?: LearnerHistory | undefined;
+  readonly history?: KnownUploads | undefined;
   readonly claim?: LearnerHistory['claim'];
   /** Files that came with the attempts but aren't graded. */
   readonly sideFiles: readonly SideFile[];
+}
+
+/** Returns the time of each of a student's attempts. */
+export function listUploadTimes(
+  { person, attempts }: Pick<LearnerSubmissions, 'person' | 'attempts'>,
+  rules: Omit<Deadline, 'extension'>,
+): UploadTime[] {
+  return decideTimes(attempts, getDeadline(person, rules));
 }
 
 export function hasAttempts({ attempts }: LearnerSubmissions): boolean {

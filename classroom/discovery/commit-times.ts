@@ -8,13 +8,13 @@ import type { SourceTree } from '../../grader/index.ts';
 import type { FileCommit } from '../intake/file-collector.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
-import type { LoadedAttempt } from './class-submissions.ts';
+import type { UploadFiles } from './class-submissions.ts';
 
 /**
- * Returns the attempt with its `time` set to the last change to a graded file. The first rule that
+ * Returns the time of the last change to a graded file. The first rule that
  * applies wins:
- * 1. If the time is unknown or comes from the learning platform, or there are no commits, it stays
- *    as it is.
+ * 1. If the time is unknown or comes from the learning platform, or there are no commits, git
+ *    has no say, and the result is undefined.
  * 2. If an uncommitted change is newer than every graded file's commit, that file's modification
  *    time is used. The newest commit is attached as `notBefore`, because copying a file resets its
  *    modification time but not its commit time.
@@ -24,12 +24,13 @@ import type { LoadedAttempt } from './class-submissions.ts';
  * outside its attempt.
  */
 export function dateByCommits(
-  attempt: LoadedAttempt,
+  attempt: Pick<UploadFiles, 'contents' | 'matches'>,
   tree: SourceTree,
   exercises: readonly string[],
-): LoadedAttempt {
-  const { time, contents } = attempt;
-  if (time === null || time.source === 'platform' || contents.commits.size === 0) return attempt;
+): SourcedTime | undefined {
+  const { contents } = attempt;
+  const { time } = contents;
+  if (time === null || time.source === 'platform' || contents.commits.size === 0) return undefined;
   const commitTimes: SourcedTime[] = [];
   const uncommittedTimes: SourcedTime[] = [];
   for (const path of listGradedFiles(attempt, tree, exercises)) {
@@ -58,11 +59,8 @@ export function dateByCommits(
   }
   const [latestCommit, latestUncommitted] = [findLatest(commitTimes), findLatest(uncommittedTimes)];
   if (latestUncommitted && (!latestCommit || latestUncommitted.ms > latestCommit.ms))
-    return {
-      ...attempt,
-      time: { ...latestUncommitted, ...(latestCommit && { notBefore: latestCommit }) },
-    };
-  return { ...attempt, time: latestCommit ?? time };
+    return { ...latestUncommitted, notBefore: latestCommit };
+  return latestCommit ?? time;
 }
 
 /**
@@ -71,7 +69,7 @@ export function dateByCommits(
  * earn nothing and shouldn't make other work late. If all of them are unchanged, they all count.
  */
 function listGradedFiles(
-  { matches }: LoadedAttempt,
+  { matches }: Pick<UploadFiles, 'contents' | 'matches'>,
   tree: SourceTree,
   exercises: readonly string[],
 ): ReadonlySet<string> {

@@ -1,8 +1,4 @@
-import { readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
-import { SourceTree } from '../../grader/index.ts';
-import { decodeText } from '../../text/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
@@ -10,40 +6,24 @@ import type { LocatedAttempt } from '../intake/attempt.ts';
 import type { EntryLabel } from '../intake/downloads/label.ts';
 import { countOwners, labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
-import { findWorkOnOtherBranches } from '../intake/exercise-files/find-work-on-other-branches.ts';
-import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
 import { normalizeFileName } from '../intake/exercise-files/normalize-file-name.ts';
 import { readFileLists } from '../intake/file-lists.ts';
 import { findEntries } from '../intake/find-entries.ts';
-import { ingestAttempt } from '../intake/ingest-attempt.ts';
 import { readSideFiles } from '../intake/readers/read-side-files.ts';
-import type { SideFile } from '../intake/side-file.ts';
-import { toArchiveTime } from '../intake/sourced-time.ts';
 import { groupSubmissions, type Submission } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
-import { toExtensionPattern } from '../unparsed/file-patterns.ts';
 import { applyLateMark } from './apply-late-mark.ts';
 import { areSections } from './ask-about-groups.ts';
-import { attachRecordedScores } from './attach-recorded-scores.ts';
 import type {
   ClassSubmissions,
   GroupMeaning,
   LearnerSubmissions,
   LoadedAttempt,
 } from './class-submissions.ts';
-import { dateByCommits } from './commit-times.ts';
-import { dateByPacking } from './packing-time.ts';
-import { splitUploads } from './split-uploads.ts';
-import {
-  attachDocuments,
-  isDocument,
-  isIgnored,
-  isTeacherFile,
-  listStrayEntries,
-  readAsNotes,
-} from './stray-entries.ts';
+import { type AttemptUploads, readUploads } from './read-uploads.ts';
+import { attachDocuments, isIgnored, isTeacherFile, listStrayEntries } from './stray-entries.ts';
 import { labelSharedWork, shareTeamFolders } from './team-folders.ts';
 
 export interface DiscoveryOptions {
@@ -87,11 +67,16 @@ export async function discoverSubmissions(
     assignment.title,
   );
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
+  const { dueMs, late } = assignment;
+  const onTimeMs = dueMs === null ? undefined : dueMs + (late?.graceMinutes ?? 0) * 60_000;
   const uploadsByAttempt = new Map<LocatedAttempt, AttemptUploads>();
   const allSubmissions: Submission[] = [];
   for (const submission of groupSubmissions(labels)) {
     for (const attempt of submission.attempts)
-      uploadsByAttempt.set(attempt, await readUploads(attempt, { ...options, answers }, exercises));
+      uploadsByAttempt.set(
+        attempt,
+        await readUploads(attempt, { ...options, answers, onTimeMs }, exercises),
+      );
     const allContents = submission.attempts.map(
       (attempt) => uploadsByAttempt.get(attempt)!.combined.contents,
     );
@@ -204,83 +189,6 @@ function listAttempts({ submissions }: MatchedLearner): LocatedAttempt[] {
   return submissions.flatMap(({ attempts }) => attempts);
 }
 
-/**
- * What the submissions directory shows as a single attempt, and the separate uploads found inside
- * it.
- */
-interface AttemptUploads {
-  readonly combined: LoadedAttempt;
-  readonly uploads: readonly LoadedAttempt[];
-  readonly sideFiles: readonly SideFile[];
-  /** True if it only has text without code. */
-  readonly isNotes: boolean;
-  readonly isDocument: boolean;
-}
-
-/** Reads an attempt's files, and separates and dates the uploads in it. */
-export async function readUploads(
-  attempt: LocatedAttempt,
-  { dir, catalog, trees, timeZone, answers }: DiscoveryOptions & { answers: Answers },
-  exercises: readonly string[],
-): Promise<AttemptUploads> {
-  const ingested = await ingestAttempt(attempt, trees, timeZone);
-  const ungradable = ingested.ungradable.filter(
-    (name) => !isIgnored(toExtensionPattern(name), answers),
-  );
-  const contents = { ...ingested, ungradable };
-  const read = (path: string) => readFileSync(join(trees, contents.tree, path));
-  const readText = (path: string) => decodeText(read(path));
-  const tree = SourceTree.fromPaths([...contents.files.keys()], read);
-  const find = (paths: readonly string[]) => matchExerciseFiles(catalog, paths, readText, tree);
-  const matches = find([...contents.files.keys()]);
-  const { path, late, serial, zone, parts, notes = [] } = attempt;
-  const combined: LoadedAttempt = {
-    path,
-    relativePath: relative(dir, path),
-    zone,
-    upload: '',
-    ...(attempt.submittedMs === null && {
-      downloadedMs: toArchiveTime(parts[0]!.entry.modifiedMs)?.ms,
-    }),
-    time: contents.time,
-    orderingTime: contents.time,
-    ...(serial !== undefined && { serial }),
-    ...(late !== undefined && { late }),
-    ...(contents.goalReports.length > 0 && { goalReports: contents.goalReports }),
-    name: parts[0]!.entry.name,
-    kind: parts[0]!.entry.kind,
-    contents,
-    matches,
-    otherBranches: findWorkOnOtherBranches(catalog, matches, contents.branchFiles),
-  };
-  const asNotes = await readAsNotes(attempt);
-  const noteFiles = await Promise.all(notes.map((note) => readSideFiles(note.path, note.name)));
-  const innerFiles = contents.sideFiles.map(({ name, text }) => ({
-    name: `${combined.name}/${name}`,
-    text,
-  }));
-  const isNotes = asNotes !== null;
-  const hasOnlyDocuments = isDocument(attempt, isNotes);
-  const documents = hasOnlyDocuments
-    ? parts.map(({ entry: { name } }) => ({ name, text: null }))
-    : [];
-  const sideFiles = [...innerFiles, ...noteFiles.flat(), ...(asNotes ?? documents)];
-  const savedMs =
-    combined.kind === 'folder' ? Infinity : Math.max(...parts.map(({ entry }) => entry.modifiedMs));
-  const withNote = (upload: LoadedAttempt) =>
-    attachRecordedScores(dateByPacking(upload, savedMs), catalog);
-  const uploads = splitUploads(combined, exercises, find).map((upload) =>
-    dateByCommits(withNote(upload), tree, exercises),
-  );
-  return {
-    combined: withNote(combined),
-    uploads,
-    sideFiles,
-    isNotes,
-    isDocument: hasOnlyDocuments,
-  };
-}
-
 function hasWork({ combined: { contents }, isNotes, isDocument }: AttemptUploads): boolean {
   const isUnreadable = contents.problem !== null && !isNotes && !isDocument;
   return contents.files.size > 0 || contents.skippedFiles.length > 0 || isUnreadable;
@@ -311,6 +219,6 @@ function sortAttempts(attempts: readonly AttemptUploads[]): LoadedAttempt[] {
   const withWork = attempts.filter(hasWork);
   const rest = attempts.filter(({ combined }) => !isEmpty(combined)).slice(-1);
   return (withWork.length > 0 ? withWork : rest)
-    .toSorted((a, b) => (a.combined.time?.ms ?? 0) - (b.combined.time?.ms ?? 0))
+    .toSorted((a, b) => (a.combined.evidence.found?.ms ?? 0) - (b.combined.evidence.found?.ms ?? 0))
     .flatMap(({ uploads }) => uploads);
 }

@@ -1,6 +1,12 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import type { Assignment } from '../assignment/assignment.ts';
 import { hashTree } from '../intake/hash-tree.ts';
-import type { LearnerSubmissions, LoadedAttempt, StoredUpload } from './class-submissions.ts';
+import { addEvidence, getTimestamp } from '../times/time-evidence.ts';
+import { findUpload, identifyUpload, type UploadRecord } from '../times/upload-record.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
+import { compareWork } from './same-work.ts';
 import { getUploadKey, restoreUpload, type UploadHistory } from './upload-history.ts';
 import { copyWindowMs } from './upload-order.ts';
 
@@ -18,67 +24,92 @@ export interface HistoryOptions {
 }
 
 /** Combines each student's current uploads with what earlier runs saw. */
-export function mergeEarlierUploads(
+export async function mergeEarlierUploads(
   learners: readonly LearnerSubmissions[],
-  dueMs: number | null,
-  { history, relation = 'same', catalog }: HistoryOptions,
-): LearnerSubmissions[] {
+  assignment: Pick<Assignment, 'dueMs' | 'exercises'>,
+  options: HistoryOptions,
+): Promise<LearnerSubmissions[]> {
+  const { history, relation = 'same', catalog } = options;
   const historyById = new Map(history.learners.map((one) => [one.id, one]));
   const present = new Set(
     learners.flatMap(({ attempts }) => attempts.map((one) => getUploadKey(one) + one.name)),
   );
-  const downloads = [
-    ...new Set(
-      history.learners.flatMap(({ uploads }) => uploads.flatMap((one) => one.downloadedMs ?? [])),
-    ),
-  ].sort((a, b) => a - b);
-  return learners.map((learner) => {
-    const own = historyById.get(learner.person.id);
-    const earlier = own?.uploads.filter(({ origin }) => origin !== 'added') ?? [];
-    const { submittedMs } = learner.person;
+  const downloads = relation === 'same' ? [] : listDownloads(history);
+  const exercises = assignment.exercises.map(({ exercise }) => exercise);
+  const merged: LearnerSubmissions[] = [];
+  for (const learner of learners) {
+    const { id, submittedMs } = learner.person;
+    const own = historyById.get(id);
+    const earlier = own?.uploads.filter(({ origin }) => !origin || origin === 'kept') ?? [];
     const rosterMs = submittedMs === own?.claim?.ms ? undefined : (submittedMs ?? undefined);
-    const attempts = learner.attempts.map((attempt): LoadedAttempt => {
-      const { downloadedMs = 0, name, upload, time: ownTime } = attempt;
-      const key = findOlderKey(attempt, earlier) ?? getUploadKey(attempt);
-      const same = earlier.filter((one) => one.key === key);
-      const known = same.find((one) => one.name === name && one.upload === upload) ?? same[0];
-      const absentMs =
-        relation === 'same'
-          ? undefined
-          : downloads.findLast((ms) => ms < downloadedMs - copyWindowMs);
-      const firstSeen = known?.firstSeen ?? {
-        ...{ dueMs, absentMs, rosterMs },
-        downloadedMs: attempt.downloadedMs,
-      };
-      return { ...attempt, key, ownTime, firstSeen, rosterTime: known?.rosterTime };
-    });
-    const isRepacked = ({ handInMs, files }: StoredUpload) =>
-      handInMs !== undefined &&
-      attempts.some(({ contents }) => hashTree(contents.files) === hashTree(new Map(files)));
+    const attempts = learner.attempts.map((one) =>
+      recognize(one, earlier, { dueMs: assignment.dueMs, rosterMs, downloads }),
+    );
     // If all of a student's work is gone, the teacher decides (see `assertNoLostWork`).
-    const hasWork =
-      attempts.length > 0 || history.additions.some((one) => one.learner === learner.person.id);
-    const kept = (hasWork && relation !== 'replacement' ? earlier : [])
-      .filter((one) => one.files.length > 0 && !attempts.some(({ key }) => key === one.key))
-      .filter(
-        (one) =>
-          one.origin === 'kept' ||
-          isRepacked(one) ||
-          (relation === 'another' && !isReassigned(one)),
+    const hasWork = attempts.length > 0 || history.additions.some((one) => one.learner === id);
+    const kept: LoadedAttempt[] = [];
+    for (const one of hasWork && relation !== 'replacement' ? earlier : []) {
+      if (one.files.length === 0 || attempts.some(({ key }) => key === one.key)) continue;
+      // An upload that is still among the submissions has turned out to be someone else's.
+      const isReplaced = relation === 'another' && !present.has(one.key + one.name);
+      if (
+        one.origin === 'kept' ||
+        isReplaced ||
+        (await isRepacked(one, attempts, exercises, options))
       )
-      .map((one) =>
-        restoreUpload(
-          { ...one, time: one.ownTime ?? null, origin: 'kept' },
-          history.trees,
-          catalog,
-        ),
-      );
-    return { ...learner, history: own, attempts: interleave(kept, attempts) };
-  });
-
-  function isReassigned({ key, name }: StoredUpload): boolean {
-    return present.has(key + name);
+        kept.push(restoreUpload({ ...one, origin: 'kept' }, history.trees, catalog));
+    }
+    merged.push({ ...learner, history: own, attempts: interleave(kept, attempts) });
   }
+  return merged;
+}
+
+function listDownloads({ learners }: UploadHistory): number[] {
+  const times = learners.flatMap(({ uploads }) =>
+    uploads.flatMap(({ evidence }) => evidence.downloadedMs ?? []),
+  );
+  return [...new Set(times)].sort((a, b) => a - b);
+}
+
+/** Gives an upload its key and what's known about it, or records the circumstances if it's new. */
+function recognize(
+  attempt: LoadedAttempt,
+  earlier: readonly UploadRecord[],
+  {
+    dueMs,
+    rosterMs,
+    downloads,
+  }: { dueMs: number | null; rosterMs: number | undefined; downloads: readonly number[] },
+): LoadedAttempt {
+  const key = findOlderKey(attempt, earlier) ?? getUploadKey(attempt);
+  const known = findUpload(earlier, identifyUpload({ ...attempt, key }))?.evidence;
+  const { downloadedMs } = attempt.evidence;
+  const absentMs = downloads.findLast((ms) => ms < (downloadedMs ?? 0) - copyWindowMs);
+  const firstSeen = known?.firstSeen ?? { dueMs, absentMs, rosterMs, downloadedMs };
+  return { ...addEvidence(attempt, { firstSeen }), key, previousRosterTime: known?.roster };
+}
+
+/** Returns whether an upload was overwritten by one that repeats its work, which keeps its time. */
+async function isRepacked(
+  upload: UploadRecord,
+  attempts: readonly LoadedAttempt[],
+  exercises: readonly Exercise[],
+  { history: { trees }, catalog }: HistoryOptions,
+): Promise<boolean> {
+  const { handInMs, packedMs, found } = upload.evidence;
+  const tree = hashTree(new Map(upload.files));
+  if (handInMs !== undefined && attempts.some(({ contents }) => hashTree(contents.files) === tree))
+    return true;
+  const successor = attempts.find(
+    (one) => identifyUpload(one).name === identifyUpload(upload).name,
+  );
+  // A repository remembers its earlier work itself.
+  if (!successor || (found && successor.contents.commits.size > 0)) return false;
+  if (!existsSync(join(trees, upload.tree))) return false;
+  const results = await compareWork(restoreUpload(upload, trees, catalog), successor, exercises);
+  // Unless it was packed again, a changed exercise may be the teacher's repair.
+  const isNewUpload = (successor.evidence.packedMs ?? 0) > (packedMs ?? Infinity);
+  return results.includes(true) && (isNewUpload || !results.includes(false));
 }
 
 /**
@@ -87,13 +118,13 @@ export function mergeEarlierUploads(
  */
 function findOlderKey(
   attempt: LoadedAttempt,
-  earlier: readonly StoredUpload[],
+  earlier: readonly UploadRecord[],
 ): string | undefined {
   const { contents } = attempt;
   if (contents.imported.size === 0) return undefined;
   const files = new Map([...contents.files].filter(([path]) => !contents.imported.has(path)));
   const key = getUploadKey({ ...attempt, contents: { ...contents, files } });
-  const isSame = (one: StoredUpload): boolean =>
+  const isSame = (one: UploadRecord): boolean =>
     !one.recordedScores || hashTree(new Map(one.files)) === hashTree(contents.files);
   return earlier.find((one) => one.key === key && isSame(one))?.key;
 }
@@ -117,11 +148,12 @@ function listOrderClues(a: LoadedAttempt, b: LoadedAttempt): number[] {
   const compare = (read: (attempt: LoadedAttempt) => number | undefined) =>
     Math.sign((read(a) ?? Number.NaN) - (read(b) ?? Number.NaN));
   const byPlatform =
-    compare(({ time }) => (time?.source === 'platform' ? time.ms : undefined)) ||
-    compare(({ serial }) => serial);
+    compare(({ evidence }) => getTimestamp(evidence)) || compare(({ serial }) => serial);
   if (byPlatform) return [byPlatform];
-  const byDownload = compare(({ downloadedMs }) => downloadedMs);
-  const byStudent = compare(({ packed, time }) => (packed ?? time)?.ms);
+  const byDownload = compare(({ evidence }) => evidence.downloadedMs);
+  const byStudent = compare(
+    ({ evidence }) => evidence.packedMs ?? (evidence.stated ?? evidence.found)?.ms,
+  );
   // The student's clock alone can't prove that an upload which arrives later is the older one.
   if (!byDownload && byStudent === 1) return [1, -1];
   return [byDownload, byStudent].filter(Boolean);

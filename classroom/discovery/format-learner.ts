@@ -13,6 +13,6 @@ export function formatLearner({
 }
 
 /** Returns a key that identifies an attempt within the class, regardless of order. */
-export function getAttemptKey({ path, upload }: LoadedAttempt): string {
-  return `${path}\n${upload}`;
+export function getAttemptKey({ path, upload, origin, key }: LoadedAttempt): string {
+  return `${path}\n${origin === 'commit' ? key : upload}`;
 }

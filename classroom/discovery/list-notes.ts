@@ -1,12 +1,10 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
-import { describeUncertainTimes } from '../pages/uncertain-times.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
 import { formatLearner } from './format-learner.ts';
-import { listUncertainTimes } from './resolve-submission-times.ts';
 
 const sectionsNote =
   "The roster's groups look like sections, so each student is graded individually. If they are teams, add `--groups teams`.";
@@ -23,7 +21,6 @@ export function listNotes(discovered: ClassSubmissions, assignment: Assignment):
     ...learners.flatMap(describeOlderAddition),
     ...describeOlderUploads(learners),
     ...describeNonUtf8Names(discovered),
-    ...describeTimeWarnings(discovered, assignment),
   ];
 }
 
@@ -85,12 +82,4 @@ function describeNonUtf8Names({ nonUtf8Names }: ClassSubmissions): string[] {
   if (nonUtf8Names.length === 0) return [];
   const names = formatNameList(nonUtf8Names.map(({ name, encoding }) => `"${name}" (${encoding})`));
   return [`These names aren't stored as UTF-8, so they were read in another encoding: ${names}.`];
-}
-
-/** Reports uncertain submission times, which matter if there's a deadline. */
-function describeTimeWarnings(discovered: ClassSubmissions, assignment: Assignment): string[] {
-  const names = new Map(
-    discovered.learners.map((learner) => [learner.person.id, formatLearner(learner)]),
-  );
-  return describeUncertainTimes(listUncertainTimes(discovered, assignment), (id) => names.get(id));
 }

@@ -7,9 +7,8 @@ import { askAboutTimeZones } from '../unparsed/ask-about-time-zones.ts';
 import { askAboutUngradedFiles } from '../unparsed/ask-about-ungraded-files.ts';
 import { askAboutValues } from '../unparsed/ask-about-values.ts';
 import { askAboutPartners } from '../unparsed/partners.ts';
-import { askAboutGitHistory } from './ask-about-git-history.ts';
 import { askAboutGroups } from './ask-about-groups.ts';
-import { askAboutMissingUpload, askAboutTime } from './ask-about-times.ts';
+import { askAboutMissingUpload, askAboutTimes } from './ask-about-times.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { askAboutEarlyExtensions } from './early-extensions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
@@ -42,10 +41,8 @@ export function listQuestions(discovered: ClassSubmissions, assignment: Assignme
     ...(assignment.attempts === 'last'
       ? others.flatMap((learner) => askWhichAttemptCounts(learner, exercises))
       : []),
-    ...(assignment.late ? others.flatMap(askAboutLateMark) : []),
-    ...others.flatMap((learner) => askAboutTime(learner, assignment)),
+    ...others.flatMap((learner) => askAboutTimes(learner, assignment)),
     ...others.flatMap((learner) => askAboutMissingUpload(learner, assignment)),
-    ...askAboutGitHistory(discovered, assignment),
     ...askAboutTimeZones(discovered, assignment),
     ...askAboutPartners(discovered, exercises),
     ...askAboutUngradedFiles(discovered, exercises),
@@ -110,10 +107,14 @@ function askWhichAttemptCounts(
     const withExercise = attempts.filter(
       (attempt) => getContentKey(attempt, id, exercises) !== null,
     );
+    const getVersion = (attempt: LoadedAttempt) =>
+      getContentKey(
+        attempts.find(({ number }) => number === attempt.unchangedSince?.[id]) ?? attempt,
+        id,
+        exercises,
+      );
     const sameAsLast = withExercise.filter(
-      (attempt) =>
-        getContentKey(attempt, id, exercises) ===
-        getContentKey(withExercise.at(-1)!, id, exercises),
+      (attempt) => getVersion(attempt) === getVersion(withExercise.at(-1)!),
     );
     const isSupersededOrSame = (older: LoadedAttempt) =>
       sameAsLast.some(
@@ -141,6 +142,7 @@ function askWhichAttemptCounts(
 }
 
 function formatChoice(attempt: LoadedAttempt, exercise: string): string {
+  if (attempt.origin === 'commit') return `${formatAttempt(attempt)}, an earlier commit`;
   if (attempt.origin === 'kept') return `${formatAttempt(attempt)}, from another download`;
   const isPacked = attempt.upload !== '' || attempt.kind === 'typescript';
   return formatAttempt(
@@ -160,29 +162,4 @@ function getContentKey(
   const result = findExerciseFiles(attempt, exercises).get(id)!;
   if ('file' in result) return attempt.matches.hashes.get(id)!;
   return result.missing === 'not-gradable' ? 'unreadable' : null;
-}
-
-/**
- * Asks for the submission time if a name such as `Late/` marks work as late but the platform gave
- * no time.
- */
-function askAboutLateMark(learner: LearnerSubmissions): Question[] {
-  const marked = learner.attempts.filter(
-    ({ lateName, time }) => lateName && time?.source !== 'platform',
-  );
-  if (marked.length === 0) return [];
-  const { lateName, time } = marked.at(-1)!;
-  const fallback = learner.person.extension
-    ? 'the extension means that no penalty applies'
-    : 'the minimum penalty applies';
-  return [
-    {
-      about: 'time',
-      learners: [learner.person.id],
-      exercises: [],
-      attempts: marked.map(({ number }) => number!),
-      text: `When did ${formatLearner(learner)} submit? The name "${lateName}" shows that the work was late, but not how late. Until you answer, ${time ? 'the file times are used' : fallback}.`,
-      remedy: 'Enter the time in the roster\'s "submitted" column, then run `class grade` again.',
-    },
-  ];
 }

@@ -1,4 +1,5 @@
 import type { Answers } from '../assignment/answers.ts';
+import { getTimestamp } from '../times/time-evidence.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 import { formatAttempt } from './format-learner.ts';
 import { compareNumbers, isDefinitelyNewer } from './upload-order.ts';
@@ -34,9 +35,9 @@ function findOrder(attempts: readonly LoadedAttempt[], answers: Answers): readon
   const isAnswered =
     areNumbered(attempts) &&
     answers.getChoice(numberedNamesQuestion.subject, numberedNamesQuestion.choices);
-  if (attempts.every(({ time }) => time?.source === 'platform'))
-    if (new Set(attempts.map(({ time }) => time!.ms)).size === attempts.length)
-      return attempts.toSorted((a, b) => a.time!.ms - b.time!.ms);
+  const timestamps = new Set(attempts.flatMap(({ evidence }) => getTimestamp(evidence) ?? []));
+  if (timestamps.size === attempts.length)
+    return attempts.toSorted((a, b) => getTimestamp(a.evidence)! - getTimestamp(b.evidence)!);
   if (!areNumbered(attempts)) return attempts;
   const sorted = attempts.toSorted((a, b) => compareNumbers(formatAttempt(a), formatAttempt(b)));
   if (isAnswered) return sorted.map((attempt, serial) => ({ ...attempt, serial }));

@@ -1,8 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Assignment } from '../assignment/assignment.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
+import type { UploadTime } from '../times/upload-time.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
+import { listUploadTimes } from './class-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
 import type { Findings } from './findings.ts';
 import { formatAttempt, formatLearner } from './format-learner.ts';
@@ -40,13 +43,14 @@ export async function previewClass(
 function describeLearner(
   learner: LearnerSubmissions,
   exercises: readonly string[],
-  zones: AssignmentTimeZones,
+  assignment: Assignment,
 ): string {
   const { attempts, matchReasons, inRoster } = learner;
+  const times = listUploadTimes(learner, assignment);
   const lines = [
     ...(inRoster ? matchReasons : []),
-    ...attempts.flatMap((attempt) => [
-      describeTime(attempt, zones),
+    ...attempts.flatMap((attempt, index) => [
+      `${formatAttempt(attempt)}, ${summarizeTime(times[index]!, assignment)}`,
       ...listFiles(attempt, exercises),
     ]),
     ...(attempts.length === 0 ? ['nothing submitted'] : []),
@@ -54,17 +58,10 @@ function describeLearner(
   return [formatLearner(learner), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
-function describeTime(attempt: LoadedAttempt, zones: AssignmentTimeZones): string {
-  const { time, late } = attempt;
-  const name = formatAttempt(attempt);
-  if (time !== null) {
-    const formattedTime = formatDateTime(time.ms, zones);
-    return time.source === 'files'
-      ? `${name}, files dated ${formattedTime}`
-      : `${name}, submitted ${formattedTime}`;
-  }
-  if (late === undefined) return `${name}, submitted at an unknown time`;
-  return `${name}, ${late ? 'marked late' : 'not marked late'}`;
+function summarizeTime({ ms, reason }: UploadTime, zones: AssignmentTimeZones): string {
+  if (reason.kind === 'mark') return reason.mark.isLate ? 'marked late' : 'not marked late';
+  if (ms === null) return 'submitted at an unknown time';
+  return `${reason.kind === 'files' ? 'files dated' : 'submitted'} ${formatDateTime(ms, zones)}`;
 }
 
 function listFiles(attempt: LoadedAttempt, exercises: readonly string[]): string[] {

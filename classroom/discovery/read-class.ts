@@ -4,11 +4,11 @@ import type { Owner } from '../people/identity.ts';
 import { RosterChange, readStoredPeople, type StoredPeople } from '../people/roster-change.ts';
 import type { ManualExtension } from '../store/adjustment-log.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import type { ClassSubmissions, LearnerHistory } from './class-submissions.ts';
+import type { ClassSubmissions, KnownUploads } from './class-submissions.ts';
 import { type DiscoveryOptions, discoverSubmissions } from './discover-submissions.ts';
 import type { DownloadRelation } from './earlier-uploads.ts';
 import { type Findings, listFindings } from './findings.ts';
-import { resolveSubmissionTimes, type StoredTimeLookup } from './resolve-submission-times.ts';
+import { completeAttempts, type StoredTimeLookup } from './resolve-submission-times.ts';
 import { listActiveAdditions, loadUploadHistory, type UploadHistory } from './upload-history.ts';
 
 /** What a class has stored about its students, under the ids of its last run. */
@@ -54,7 +54,7 @@ export async function readClass(
     stored?.uploads ?? { learners: [], additionLog: [], trees },
     change,
   );
-  const submitted = resolveSubmissionTimes(
+  const submitted = await completeAttempts(
     discovered,
     assignment,
     { ...options, history },
@@ -81,7 +81,7 @@ function reassignUploads(
   stored: Omit<UploadHistory, 'additions'>,
   change: RosterChange,
 ): UploadHistory {
-  const learners = new Map<string, LearnerHistory>();
+  const learners = new Map<string, KnownUploads>();
   for (const each of stored.learners) {
     const next = change.followUploads(each);
     // An unmatched entry can turn out to be from a student who has uploads of their own.

@@ -30,12 +30,13 @@ async function enroll(...roster: string[]) {
   const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
   const course = await CourseClass.openOrCreate(join(root, 'out'), catalog);
   try {
-    const { notes } = await course.enroll(
+    await course.enroll(
       dir,
       assignment,
       roster.length > 0 ? parseRoster(roster.join('\n'), 'roster.csv') : null,
     );
-    const { rows } = await course.gradebook();
+    const grades = await course.gradebook();
+    const [{ rows }, notes] = [grades, course.listTimeWarnings(grades)];
     const { remarks } = await course.exportAs('csv', {});
     return { penalties: rows.map(({ percentOff }) => percentOff), notes, remarks };
   } finally {
@@ -54,7 +55,7 @@ it("doesn't penalize a late file time in a folder, and reports the time as unkno
   const { penalties, notes, remarks } = await enroll();
   expect(penalties).toEqual([0, 0]);
   expect(notes).toEqual([
-    expect.stringMatching(/Submission time unknown.*: ben\. Enter.*"submitted"/),
+    expect.stringMatching(/Submission time unknown.*: ben\. .*class attempt ben --submitted/),
   ]);
   expect(remarks.filter((remark) => notes.includes(remark))).toEqual(notes);
 });

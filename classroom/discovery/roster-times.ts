@@ -1,16 +1,21 @@
 // A roster has one time per student. This file decides which upload that time belongs to, so that
 // new work never inherits it.
+
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import { worksheetSource } from '../assignment/moodle-worksheet.ts';
+import { wallClockToEpochMs } from '../assignment/time-zone.ts';
+import type { Owner } from '../intake/downloads/label.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import type { LearnerSubmissions, LoadedAttempt, RosterTime } from './class-submissions.ts';
-
-/** A download's file times have no zone, so they can be off by this much. */
-export const zoneMarginMs = 86_400_000;
-
-/** Moodle doesn't show seconds. */
-const minuteMs = 60_000;
+import {
+  addEvidence,
+  getTimestamp,
+  isPackedAfter,
+  otherWeekMs,
+  type RosterTime,
+  type TimeEvidence,
+  zoneMarginMs,
+} from '../times/time-evidence.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 const rosterTimeChoices = { roster: "the roster's time is right for this upload" } as const;
 
@@ -19,75 +24,105 @@ export function getRosterTimeSubject({ key, name }: LoadedAttempt, ms: number): 
   return `time of upload ${hashBytes(key + name + ms).slice(0, 8)}`;
 }
 
-/** Returns whether an upload was packed after a time, which then can't be when it was submitted. */
-export function isPackedAfter({ packed }: LoadedAttempt, ms: number): boolean {
-  return packed !== undefined && packed.ms >= ms + minuteMs;
-}
+type RosterEvidence = Pick<TimeEvidence, 'roster' | 'otherRoster'>;
 
-/** Sets `rosterTime` on the uploads that have one. Teammates who have no time share it. */
+/** The time that each of a student's uploads already has from a roster. */
+type KnownTimes = readonly (RosterTime | undefined)[];
+
+/** Adds what the roster says to each upload's evidence. Teammates who have no time share it. */
 export function assignRosterTimes(
   learners: readonly LearnerSubmissions[],
   assignment: Assignment,
   answers: Answers,
 ): LearnerSubmissions[] {
   const assigned = learners.map((learner) => assignRosterTime(learner, assignment, answers));
-  const dated = assigned.flatMap(({ attempts }) => attempts.filter((one) => one.rosterTime));
-  const shared = new Map(dated.map(({ key, path, rosterTime }) => [key + path, rosterTime]));
+  const dated = assigned.flatMap(({ attempts }) => attempts.filter((one) => one.evidence.roster));
+  const shared = new Map(dated.map(({ key, path, evidence }) => [key + path, evidence.roster]));
   const share = (one: LoadedAttempt): LoadedAttempt =>
-    one.time?.source === 'platform'
+    one.evidence.roster || getTimestamp(one.evidence) !== undefined
       ? one
-      : { ...one, rosterTime: one.rosterTime ?? shared.get(one.key + one.path) };
+      : addEvidence(one, { roster: shared.get(one.key + one.path) });
   return assigned.map((learner) => ({ ...learner, attempts: learner.attempts.map(share) }));
 }
 
 function assignRosterTime(
   learner: LearnerSubmissions,
-  { clockZone }: Assignment,
+  assignment: Assignment,
   answers: Answers,
 ): LearnerSubmissions {
-  const { person, history } = learner;
-  const ms = person.submittedMs;
-  // A teacher can withdraw their own time. The platform's holds until it's read in another zone.
-  const isValid = ({ rosterTime, origin }: LoadedAttempt) =>
-    origin === 'kept' ||
-    (rosterTime?.detail === worksheetSource ? rosterTime.clockZone === clockZone : ms !== null);
-  const attempts = learner.attempts.map((one): LoadedAttempt => {
-    return {
-      ...one,
-      rosterMismatch: undefined,
-      rosterTime: isValid(one) ? one.rosterTime : undefined,
-    };
+  const known = listKnownTimes(learner, assignment);
+  const time = readRosterTime(learner, assignment, answers);
+  const index = time && !time.isConfirmed ? findOwner(learner, known, time) : known.length - 1;
+  const attempts = learner.attempts.map((one, position) => {
+    const roster = known[position];
+    if (time && position === index) return addEvidence(one, reconcile(one, time, roster, known));
+    const isNewer = time && position > index && !roster;
+    return addEvidence(one, isNewer ? { otherRoster: { ...time, about: 'older' } } : { roster });
   });
-  const last = attempts.at(-1);
-  if (ms === null || !last) return { ...learner, attempts, claim: history?.claim };
-  const detail = person.sources?.submittedMs ?? `the roster's "submitted" column`;
+  const owner = attempts[index];
+  // An unreadable upload claims nothing, because the teacher is about to repair it.
+  const isClaimed = time && owner?.evidence.roster?.ms === time.ms && owner.matches.files.size > 0;
+  const claim = isClaimed ? { ms: time.ms, upload: owner.key! } : learner.history?.claim;
+  return { ...learner, attempts, claim };
+}
+
+/** A teacher can withdraw their own time. The platform's holds until it's read in another zone. */
+function listKnownTimes(
+  { person, attempts }: LearnerSubmissions,
+  { clockZone }: Assignment,
+): KnownTimes {
+  return attempts.map(({ previousRosterTime: time, origin }) => {
+    if (!time || origin === 'kept') return time;
+    const [before, now] = [time.clockZone, clockZone].map(
+      (zone) => zone && wallClockToEpochMs(time.ms, zone),
+    );
+    return (time.isWorksheet ? before === now : person.submittedMs !== null) ? time : undefined;
+  });
+}
+
+function readRosterTime(
+  learner: LearnerSubmissions,
+  { clockZone }: Assignment,
+  answers: Answers,
+): RosterTime | undefined {
+  const { submittedMs: ms, sources, hasWorksheetTime: isWorksheet = false } = learner.person;
+  const last = learner.attempts.at(-1);
+  if (ms === null || !last) return undefined;
   const subject = getRosterTimeSubject(last, ms);
   const isConfirmed =
     answers.list().some(([one]) => one === subject) &&
     answers.getChoice(subject, rosterTimeChoices) === 'roster';
-  const time: RosterTime = { ms, source: 'platform', detail, clockZone, isConfirmed };
-  const index = isConfirmed ? attempts.length - 1 : findOwner({ ...learner, attempts }, time);
-  const dated = attempts.map((one, position): LoadedAttempt => {
-    if (position === index) return withRosterTime(one, time, attempts);
-    return position < index || one.rosterTime ? one : { ...one, rosterMismatch: 'older' };
-  });
-  const owner = dated[index];
-  // An unreadable upload claims nothing, because the teacher is about to repair it.
-  const isClaimed = owner?.rosterTime?.ms === ms && owner.matches.files.size > 0;
+  const detail = sources?.submittedMs ?? `the roster's "submitted" column`;
   return {
-    ...learner,
-    attempts: dated,
-    claim: isClaimed ? { ms, upload: owner.key! } : history?.claim,
+    ms,
+    detail,
+    clockZone,
+    isConfirmed,
+    isWorksheet,
+    hasOtherNumber: isWorksheet && hasOtherNumber(learner),
   };
+}
+
+/** Moodle numbers the participants anew for each assignment. A group has a number of its own. */
+function hasOtherNumber({ person, ownSubmissions = [] }: LearnerSubmissions): boolean {
+  const listNumbers = ({ accounts = [] }: Pick<Owner, 'accounts'>) =>
+    accounts.filter(({ platform }) => platform === 'Moodle').map(({ name }) => name);
+  const inDownload = ownSubmissions.flatMap(({ owners }) => owners.flatMap(listNumbers));
+  return (
+    person.group === '' &&
+    inDownload.length > 0 &&
+    listNumbers(person).some((number) => !inDownload.includes(number))
+  );
 }
 
 /** Returns the index of the upload that a time belongs to, or -1 if that upload is gone. */
 function findOwner(
   { attempts, history, ownSubmissions = [] }: LearnerSubmissions,
-  { ms, detail }: RosterTime,
+  known: KnownTimes,
+  { ms, isWorksheet }: RosterTime,
 ): number {
-  const known = attempts.findLastIndex(({ rosterTime }) => rosterTime?.ms === ms);
-  if (known >= 0) return known;
+  const knownIndex = known.findLastIndex((time) => time?.ms === ms);
+  if (knownIndex >= 0) return knownIndex;
   const claim = history?.claim;
   if (claim?.ms === ms)
     return attempts.findLastIndex(({ key, contents }) =>
@@ -96,30 +131,42 @@ function findOwner(
   // An older roster may come with an older download, and a worksheet's row is about the student's
   // own upload rather than a teammate's.
   const ownPaths = ownSubmissions.flatMap(({ attempts }) => attempts.map(({ path }) => path));
-  const index = attempts.findLastIndex((one) =>
+  const index = attempts.findLastIndex((one, position) =>
     one.origin
-      ? one.origin === 'kept' && !one.rosterTime && !isPackedAfter(one, ms)
-      : detail !== worksheetSource || ownPaths.includes(one.path),
+      ? one.origin === 'kept' && !known[position] && !isPackedAfter(one.evidence, ms)
+      : !isWorksheet || ownPaths.includes(one.path),
   );
   return index < 0 ? attempts.length - 1 : index;
 }
 
-function withRosterTime(
-  attempt: LoadedAttempt,
+/** Decides whether the roster's time replaces the one that an upload already has. */
+function reconcile(
+  { evidence }: LoadedAttempt,
   time: RosterTime,
-  all: readonly LoadedAttempt[],
-): LoadedAttempt {
-  const { rosterTime: known, downloadedMs = Infinity } = attempt;
-  const dated = { ...attempt, rosterTime: { ...time, downloadedMs: attempt.downloadedMs } };
-  if (time.isConfirmed || known?.ms === time.ms) return dated;
-  if (time.ms > downloadedMs + zoneMarginMs) return { ...attempt, rosterMismatch: 'newer' };
-  if (time.detail !== worksheetSource || known?.detail !== worksheetSource) return dated;
+  known: RosterTime | undefined,
+  all: KnownTimes,
+): RosterEvidence {
+  const { downloadedMs = Infinity } = evidence;
+  const accepted = { roster: { ...time, downloadedMs: evidence.downloadedMs } };
+  const rejected = { roster: known, otherRoster: { ...time, about: 'newer' } } as const;
+  if (time.isConfirmed || known?.ms === time.ms) return accepted;
+  if (time.ms > downloadedMs + zoneMarginMs) return rejected;
+  if (!time.isWorksheet || !known?.isWorksheet)
+    return known && mayBeNextWeeks(time, known, evidence) ? rejected : accepted;
   // The student has uploaded again. If a download since then has the same work, its first time
   // holds, unless other work had replaced it in between.
-  const wasReplaced = all.some(
-    ({ rosterTime }) => rosterTime && known.ms < rosterTime.ms && rosterTime.ms < time.ms,
-  );
-  if (wasReplaced || isPackedAfter(attempt, known.ms)) return dated;
-  const isDownloaded = time.ms <= downloadedMs && known.downloadedMs !== attempt.downloadedMs;
-  return time.ms < known.ms || isDownloaded ? attempt : { ...attempt, rosterMismatch: 'newer' };
+  const wasReplaced = all.some((other) => other && known.ms < other.ms && other.ms < time.ms);
+  if (wasReplaced || isPackedAfter(evidence, known.ms)) return accepted;
+  const isDownloaded = time.ms <= downloadedMs && known.downloadedMs !== evidence.downloadedMs;
+  return time.ms < known.ms || isDownloaded ? { roster: known } : rejected;
+}
+
+/** A folder has no download time, so the only sign is that a time from this week has jumped ahead. */
+function mayBeNextWeeks(
+  { ms }: RosterTime,
+  known: RosterTime,
+  { firstSeen, downloadedMs }: TimeEvidence,
+): boolean {
+  const wasThisWeeks = known.ms > (firstSeen?.dueMs ?? Infinity) - otherWeekMs;
+  return downloadedMs === undefined && wasThisWeeks && ms >= known.ms + otherWeekMs;
 }

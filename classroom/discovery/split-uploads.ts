@@ -3,7 +3,7 @@ import { getFileKind } from '../intake/entry.ts';
 import type { ExerciseMatches } from '../intake/exercise-files/match-exercise-files.ts';
 import type { AttemptContents } from '../intake/ingest-attempt.ts';
 import { chooseTime, type SourcedTime } from '../intake/sourced-time.ts';
-import type { LoadedAttempt } from './class-submissions.ts';
+import type { UploadFiles } from './class-submissions.ts';
 import { isNamedAfter } from './find-exercise-files.ts';
 import { compareUploads, copyWindowMs, parseUploadVersion } from './upload-order.ts';
 
@@ -24,10 +24,10 @@ const discardedPattern = /(?<!\p{L})(?:old|alt|backups?|bak|orig|original|drafts
  * hide real work are dropped.
  */
 export function splitUploads(
-  attempt: LoadedAttempt,
+  attempt: UploadFiles,
   exercises: readonly string[],
   matchFiles: MatchFiles,
-): LoadedAttempt[] {
+): UploadFiles[] {
   const { contents } = attempt;
   if (contents.problem !== null) return [attempt];
   const uploadPaths = new Set(
@@ -51,13 +51,16 @@ export function splitUploads(
  * exercise that no upload has.
  */
 function attachRemainingFiles(
-  combined: LoadedAttempt,
-  [oldest, ...later]: readonly LoadedAttempt[],
+  combined: UploadFiles,
+  [oldest, ...later]: readonly UploadFiles[],
   matchFiles: MatchFiles,
-): LoadedAttempt[] {
+): UploadFiles[] {
   const isSelected = (path: string) => later.every(({ upload }) => upload !== getUploadPath(path));
   const { contents, matches } = selectFiles(combined, oldest!.upload, isSelected, matchFiles);
-  return [{ ...oldest!, contents, matches }, ...later];
+  return [
+    { ...oldest!, contents: { ...contents, time: oldest!.contents.time }, matches },
+    ...later,
+  ];
 }
 
 /**
@@ -85,11 +88,11 @@ function isArchive(name: string): boolean {
  * imports it, even if its folder has a name such as `v2`.
  */
 function selectFiles(
-  attempt: LoadedAttempt,
+  attempt: UploadFiles,
   upload: string,
   filter: (path: string) => boolean,
   matchFiles: MatchFiles,
-): LoadedAttempt {
+): UploadFiles {
   const isSelected = (path: string) => filter(attempt.matches.helpers.get(path) ?? path);
   const original = attempt.contents;
   const skippedFiles = original.skippedFiles.filter(isSelected);
@@ -112,34 +115,27 @@ function selectFiles(
   return {
     ...attempt,
     upload,
-    contents,
+    contents: { ...contents, time: getSubsetTime(contents) },
     matches,
-    time: getSubsetTime(attempt, contents),
     // A platform resets the times of the files that it repacks, but not of those inside an archive.
     orderingTime: newest && { ms: newest.ms, source: isPacked ? newest.source : 'files' },
   };
 }
 
 /** Returns the time for a subset of files. A platform or commit time applies to all of them. */
-function getSubsetTime(
-  { time }: LoadedAttempt,
-  { files, times }: AttemptContents,
-): SourcedTime | null {
+function getSubsetTime({ time, files, times }: AttemptContents): SourcedTime | null {
   if (time?.source !== 'archive' && time?.source !== 'files') return time;
   const subsetTime = chooseTime([...files.keys()].map((path) => times.get(path) ?? null)) ?? time;
   return subsetTime.source === time.source && subsetTime.ms > time.ms ? time : subsetTime;
 }
 
-function listContainedExercises(
-  { matches }: LoadedAttempt,
-  exercises: readonly string[],
-): string[] {
+function listContainedExercises({ matches }: UploadFiles, exercises: readonly string[]): string[] {
   return exercises.filter((id) =>
     [matches.files, matches.ambiguous, matches.invalid].some((map) => map.has(id)),
   );
 }
 
-function mayContainWork(attempt: LoadedAttempt, exercises: readonly string[]): boolean {
+function mayContainWork(attempt: UploadFiles, exercises: readonly string[]): boolean {
   const { upload, contents, matches } = attempt;
   const hasUnknownFiles = contents.skippedFiles.length + matches.unrecognized.length > 0;
   const isNamed = contents.skippedFiles.some((name) => exercises.some((id) => isCopyOf(name, id)));
@@ -154,7 +150,7 @@ function mayContainWork(attempt: LoadedAttempt, exercises: readonly string[]): b
  * Returns whether the uploads could replace each other or arrived at different times. An unreadable
  * upload could contain any exercise.
  */
-function areSeparate(uploads: readonly LoadedAttempt[], exercises: readonly string[]): boolean {
+function areSeparate(uploads: readonly UploadFiles[], exercises: readonly string[]): boolean {
   if (uploads.length < 2) return false;
   const contained = uploads.flatMap((upload) => listContainedExercises(upload, exercises));
   return (
@@ -171,10 +167,10 @@ function areSeparate(uploads: readonly LoadedAttempt[], exercises: readonly stri
  * correction, even in a less likely location.
  */
 function splitDuplicates(
-  attempt: LoadedAttempt,
+  attempt: UploadFiles,
   exercises: readonly string[],
   matchFiles: MatchFiles,
-): LoadedAttempt[] {
+): UploadFiles[] {
   const { matches, contents } = attempt;
   const duplicates = exercises.flatMap((id) => {
     const file = matches.files.get(id);
@@ -193,7 +189,11 @@ function splitDuplicates(
   const rest = selectFiles(attempt, duplicates[0]!, isDuplicate, matchFiles);
   const skippedFiles = contents.skippedFiles.filter((name) => duplicates.includes(name));
   return [
-    { ...first, time: attempt.time, orderingTime: attempt.orderingTime },
+    {
+      ...first,
+      contents: { ...first.contents, time: contents.time },
+      orderingTime: attempt.orderingTime,
+    },
     { ...rest, contents: { ...rest.contents, skippedFiles }, orderingTime: null },
   ];
 }
@@ -217,7 +217,9 @@ function isOutdated(other: string, file: string, { times }: AttemptContents): bo
  * Drops an unchanged stub if another upload has real work for that exercise. Every workspace has
  * all the stubs, so a stub must not replace earlier work.
  */
-export function dropRedundantStubs(uploads: readonly LoadedAttempt[]): LoadedAttempt[] {
+export function dropRedundantStubs<Upload extends UploadFiles>(
+  uploads: readonly Upload[],
+): Upload[] {
   const isWorkedOn = (id: string) =>
     uploads.some(({ matches }) => matches.files.has(id) && !matches.untouched.has(id));
   return uploads.map((upload) => {

@@ -1,11 +1,8 @@
-// What a class remembers about each upload. A platform's download only has a student's current
-// upload, and a roster only has one time per student, so neither can tell on its own which time
-// belongs to which work.
-
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { openSourceTree } from '../../grader/index.ts';
+import { groupBy } from '../../platform/index.ts';
 import { decodeText } from '../../text/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { parseEvidence } from '../gradebook/evidence.ts';
@@ -14,18 +11,26 @@ import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-file
 import { hashBytes, hashTree } from '../intake/hash-tree.ts';
 import { createContents } from '../intake/ingest-attempt.ts';
 import { unpackTree } from '../intake/pack-tree.ts';
-import type { Addition } from '../store/adjustment-log.ts';
+import type { Addition, Decision } from '../store/adjustment-log.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import {
+  findUpload,
+  identifyUpload,
+  type LearnerHistory,
+  readUploadRecords,
+  type UploadRecord,
+  writeUploadRecords,
+} from '../times/upload-record.ts';
 import type {
-  LearnerHistory,
+  KnownUploads,
   LearnerSubmissions,
   LoadedAttempt,
-  StoredUpload,
+  UploadFiles,
 } from './class-submissions.ts';
 
 export interface UploadHistory {
-  readonly learners: readonly LearnerHistory[];
+  readonly learners: readonly KnownUploads[];
   /** The work from `class add` that hasn't been taken back. */
   readonly additions: readonly Addition[];
   /** Every `class add`, oldest first. */
@@ -36,7 +41,8 @@ export interface UploadHistory {
 
 /** Identifies an upload in any download, whatever the platform does to its name and file times. */
 export function getUploadKey(attempt: LoadedAttempt): string {
-  const { key, contents, handInMs, serial, downloadedMs, name } = attempt;
+  const { key, contents, serial, name } = attempt;
+  const { handInMs, downloadedMs } = attempt.evidence;
   const isStamped = contents.time?.source === 'platform';
   const platformId = isStamped ? name : downloadedMs && serial;
   return key ?? hashBytes([hashTree(contents.files), handInMs, platformId].join('\n')).slice(0, 12);
@@ -47,8 +53,13 @@ export async function loadUploadHistory(
   { data, submissions }: ClassStore,
   trees: string,
 ): Promise<UploadHistory> {
-  const stored = await data.getMetadata('uploads');
-  const learners: LearnerHistory[] = stored ? JSON.parse(stored) : await listLegacyClaims(data);
+  const choices = await readChoices(data);
+  const learners = ((await readUploadRecords(data)) ?? (await listLegacyClaims(data))).map(
+    (one) => ({
+      ...one,
+      chosen: one.uploads.find(({ number }) => number === choices.get(one.id)?.value),
+    }),
+  );
   const additionLog = await data.adjustments.additions();
   const additions = listActiveAdditions(additionLog);
   const isMissing = (tree: string) => !existsSync(join(trees, tree));
@@ -86,40 +97,62 @@ async function listLegacyClaims(data: ClassData): Promise<LearnerHistory[]> {
   });
 }
 
-/**
- * Stores this run's uploads. A teacher chooses an attempt by its number, so the choice is updated
- * if that upload's number has changed.
- */
+async function readChoices({ adjustments }: ClassData): Promise<ReadonlyMap<string, Decision>> {
+  const choices = (await adjustments.decisions()).filter(({ about }) => about === 'attempt');
+  return new Map(choices.map((choice) => [choice.learner, choice]));
+}
+
+/** Stores this run's uploads. */
 export async function saveUploadHistory(
   data: ClassData,
   learners: readonly LearnerSubmissions[],
   earlier: UploadHistory,
 ): Promise<void> {
-  const decisions = (await data.adjustments.decisions()).filter(({ about }) => about === 'attempt');
-  for (const { person, attempts, history } of learners) {
-    const choice = decisions.findLast(({ learner }) => learner === person.id);
-    const chosen = history?.uploads.find(({ number }) => number === choice?.value);
-    const numbers = attempts.filter(({ key }) => key === chosen?.key).map(({ number }) => number!);
-    if (chosen && numbers.length > 0 && !numbers.includes(chosen.number!))
-      await data.adjustments.decide({ ...choice!, value: numbers[0]! });
-  }
+  await followRenumbering(data, learners);
   const stored = learners.map(({ person: { id }, attempts, claim }): LearnerHistory => {
-    return { id, claim, uploads: attempts.map(toStoredUpload) };
+    return { id, claim, uploads: attempts.map(toRecord) };
   });
   // A student who was removed from the roster by mistake gets their uploads back.
   const ids = new Set(stored.map(({ id }) => id));
   const absent = earlier.learners.filter(({ id, uploads }) => !ids.has(id) && uploads.length > 0);
-  await data.setMetadata('uploads', JSON.stringify([...stored, ...absent]));
+  await writeUploadRecords(data, [...stored, ...absent]);
 }
 
-function toStoredUpload(attempt: LoadedAttempt): StoredUpload {
-  const { contents, matches: _matches, otherBranches: _branches, ...rest } = attempt;
-  return { ...rest, key: getUploadKey(attempt), tree: contents.tree, files: [...contents.files] };
+/** A teacher chooses and marks an attempt by its number, so both follow the upload if that changes. */
+async function followRenumbering(
+  data: ClassData,
+  learners: readonly LearnerSubmissions[],
+): Promise<void> {
+  const choices = await readChoices(data);
+  const marks = groupBy(await data.adjustments.marks(), ({ learner }) => learner);
+  for (const { person, attempts, history } of learners)
+    for (const upload of history?.uploads ?? []) {
+      const { number } = findUpload(attempts, identifyUpload(upload)) ?? upload;
+      if (number === upload.number) continue;
+      const choice = choices.get(person.id);
+      if (choice?.value === upload.number)
+        await data.adjustments.decide({ ...choice, value: number! });
+      const { tree } = attempts.at(-1)!.contents;
+      for (const mark of marks.get(person.id) ?? [])
+        if (mark.upload === `${tree} ${upload.number}`)
+          await data.adjustments.mark({ ...mark, upload: `${tree} ${number}` });
+    }
+}
+
+function toRecord(attempt: LoadedAttempt): UploadRecord {
+  const { tree, files } = attempt.contents;
+  return {
+    ...attempt,
+    key: getUploadKey(attempt),
+    number: attempt.number!,
+    tree,
+    files: [...files],
+  };
 }
 
 /** Turns a stored upload into an attempt. Throws ClassInputError if its files were deleted. */
 export function restoreUpload(
-  { tree, files, ...rest }: StoredUpload,
+  { tree, files, serial, evidence, ...rest }: Omit<UploadRecord, 'number'>,
   trees: string,
   catalog: readonly Exercise[],
 ): LoadedAttempt {
@@ -128,17 +161,26 @@ export function restoreUpload(
       `The files of the earlier upload "${rest.name}" are missing from ${trees}. No grades were changed.`,
       'Grade the download that has it once more. If earlier downloads should no longer count, add --replace.',
     );
-  const readText = (path: string) => decodeText(readFileSync(join(trees, tree, path)));
-  const matches = matchExerciseFiles(
-    catalog,
-    files.map(([path]) => path),
-    readText,
-    openSourceTree(join(trees, tree)),
-  );
+  // Each run consults the roster and the previous grades anew.
+  const { roster, otherRoster: _otherRoster, previousMs: _previousMs, ...lasting } = evidence;
   return {
     ...rest,
-    contents: createContents(tree, new Map(files)),
-    matches,
-    otherBranches: new Map(),
+    ...loadFiles(tree, new Map(files), trees, catalog),
+    serial: serial ?? undefined,
+    evidence: lasting,
+    previousRosterTime: roster,
   };
+}
+
+/** Matches files that are already stored to exercises. */
+export function loadFiles(
+  tree: string,
+  files: ReadonlyMap<string, string>,
+  trees: string,
+  catalog: readonly Exercise[],
+): Pick<UploadFiles, 'trees' | 'contents' | 'matches' | 'otherBranches'> {
+  const dir = join(trees, tree);
+  const readText = (path: string) => decodeText(readFileSync(join(dir, path)));
+  const matches = matchExerciseFiles(catalog, [...files.keys()], readText, openSourceTree(dir));
+  return { trees, contents: createContents(tree, files), matches, otherBranches: new Map() };
 }

@@ -1,4 +1,4 @@
-import type { LoadedAttempt } from './class-submissions.ts';
+import type { LoadedAttempt, UploadFiles } from './class-submissions.ts';
 
 /** Files that are copied together can get times this far apart, in any order. */
 export const copyWindowMs = 3_600_000;
@@ -17,7 +17,7 @@ export function parseUploadVersion(path: string): number | null {
 }
 
 /** Sorts the uploads in an entry into their most likely order, oldest first. */
-export function compareUploads(a: LoadedAttempt, b: LoadedAttempt): number {
+export function compareUploads(a: UploadFiles, b: UploadFiles): number {
   const byTime = (a.orderingTime?.ms ?? Infinity) - (b.orderingTime?.ms ?? Infinity);
   return compareVersions(a, b) || byTime || compareNumbers(a.upload, b.upload);
 }
@@ -58,7 +58,7 @@ function isNewerEntry(newer: LoadedAttempt, older: LoadedAttempt): boolean {
   );
 }
 
-function compareVersions(a: LoadedAttempt, b: LoadedAttempt): number {
+function compareVersions(a: UploadFiles, b: UploadFiles): number {
   const [first, second] = [parseUploadVersion(a.upload), parseUploadVersion(b.upload)];
   return first === null || second === null ? 0 : first - second;
 }

@@ -1,13 +1,15 @@
 import type { JobSummary, StoredWork } from '../store/parse-rows.ts';
 
 /** One attempt at an exercise, with its lateness and score. */
-export interface ScoredAttempt {
-  readonly work: StoredWork;
+export interface ScoredAttempt<Work extends StoredWork = StoredWork> {
+  readonly work: Work;
   readonly job: JobSummary | null;
   readonly lateMs: number;
   readonly percentOff: number;
   /** The fraction of the exercise's points earned after the late penalty, from 0 to 1. */
   readonly share: number;
+  /** True for a commit that is neither the last on-time one nor the current work. */
+  readonly isIntermediate?: boolean;
 }
 
 /** Which attempt counts if a student has several. */
@@ -18,25 +20,29 @@ export type AttemptRule = 'last' | 'best';
  * without the exercise never replaces an older one. If the teacher chose an attempt, the exercise
  * counts as it was at that point. `attempts` must be ordered oldest first.
  */
-export function selectAttempt(
-  attempts: readonly ScoredAttempt[],
+export function selectAttempt<Attempt extends ScoredAttempt>(
+  attempts: readonly Attempt[],
   rule: AttemptRule,
   chosen: number | null,
-): ScoredAttempt | undefined {
+): Attempt | undefined {
   const submitted = attempts.filter(({ work }) => work.missing !== 'not-submitted');
   if (chosen !== null) {
-    const upToChosen = submitted.filter(({ work }) => getAttemptNumber(work) <= chosen);
+    const index = attempts.findIndex(({ work }) => getAttemptNumber(work) === chosen);
+    const upToChosen = submitted.filter((one) => index < 0 || attempts.indexOf(one) <= index);
     // If the exercise first appears in a later attempt, it still counts as submitted.
     return upToChosen.length > 0 ? findLastChange(upToChosen) : submitted[0];
   }
-  return rule === 'best' ? findBest(submitted) : findLastChange(submitted);
+  const candidates = submitted.filter(({ isIntermediate }) => !isIntermediate);
+  return (rule === 'best' && findBest(candidates)) || findLastChange(submitted);
 }
 
 /**
  * Returns the earliest attempt since which the file hasn't changed, so that resubmitting all files
- * doesn't make the unchanged ones late.
+ * doesn't make the unchanged ones late, even in a class that has no `unchangedSince`.
  */
-function findLastChange(attempts: readonly ScoredAttempt[]): ScoredAttempt | undefined {
+function findLastChange<Attempt extends ScoredAttempt>(
+  attempts: readonly Attempt[],
+): Attempt | undefined {
   let index = attempts.length - 1;
   while (index > 0 && hasSameJob(attempts[index]!, attempts[index - 1]!)) index -= 1;
   return attempts[index];
@@ -50,12 +56,14 @@ function hasSameJob(a: ScoredAttempt, b: ScoredAttempt): boolean {
  * Returns the best attempt, preferring the oldest in a tie. If one isn't graded yet, returns that
  * one, so the cell stays pending.
  */
-function findBest(attempts: readonly ScoredAttempt[]): ScoredAttempt | undefined {
+function findBest<Attempt extends ScoredAttempt>(
+  attempts: readonly Attempt[],
+): Attempt | undefined {
   const waiting = attempts.find(({ job }) => job && !job.done);
   if (waiting) return waiting;
   const graded = attempts.filter(({ job }) => job?.status && job.status !== 'error');
   return (
-    graded.reduce<ScoredAttempt | undefined>(
+    graded.reduce<Attempt | undefined>(
       (best, attempt) => (best === undefined || attempt.share > best.share ? attempt : best),
       undefined,
     ) ?? attempts.at(-1)

@@ -1,9 +1,11 @@
 import type { ResultRecord, ScoringMode } from '../../grader/index.ts';
-import { computeLateness, getExtendedDueMs, type Lateness } from '../assignment/late-policy.ts';
 import type { Override } from '../store/adjustment-log.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
+import { getAttemptLateness } from '../times/upload-time.ts';
+import type { SubmissionTime } from '../times/wording.ts';
 import { getAttemptNumber, type ScoredAttempt, selectAttempt } from './attempts.ts';
-import { type Evidence, findSubmissionTime, type SubmissionTime } from './evidence.ts';
+import { type DatedWork, dateWorks, type TimedUpload } from './date-works.ts';
+import type { Evidence } from './evidence.ts';
 import type { GradebookColumn, GradingRules } from './grading-rules.ts';
 import { roundPoints } from './points.ts';
 
@@ -58,6 +60,8 @@ export interface GradebookCell {
   readonly isStub?: boolean;
   /** When the attempt that counts was submitted. Omitted if nothing was. */
   readonly time?: SubmissionTime;
+  /** The earlier attempt that this time comes from, because it already had the same code. */
+  readonly unchangedSince?: number;
   /** Under the `best` rule, a higher-scoring attempt that lost out because of its late penalty. */
   readonly outscored?: Pick<GradebookCell, 'attempt' | 'time' | 'earned' | 'lateMs' | 'percentOff'>;
   /** The lateness of the attempt that counts. */
@@ -76,6 +80,7 @@ export interface CellInput {
   readonly chosen: number | null;
   readonly getShare: ShareCalculator;
   readonly evidence?: Evidence | undefined;
+  readonly uploads?: readonly TimedUpload[] | undefined;
 }
 
 /**
@@ -102,18 +107,23 @@ export function computeCell(
   column: GradebookColumn,
   input: CellInput,
 ): GradebookCell {
-  const { learner, jobs, works, chosen, getShare, evidence } = input;
+  const { learner, jobs, works, chosen, getShare, evidence, uploads = [] } = input;
   const { count = 'tests' } = rules;
-  const attempts = works.map((work): ScoredAttempt => {
-    const job = work.job ? (jobs.get(work.job) ?? null) : null;
-    const late = getAttemptLateness(work, learner, rules);
-    return {
-      work,
-      job,
-      ...late,
-      share: getShare(column.id, job, []) * (1 - late.percentOff / 100),
-    };
-  });
+  const isLate = (submittedMs: number | null) =>
+    getAttemptLateness({ submittedMs }, learner, rules).lateMs > 0;
+  const attempts = dateWorks(works, learner, uploads, evidence).map(
+    (work): ScoredAttempt<DatedWork> => {
+      const job = work.job ? (jobs.get(work.job) ?? null) : null;
+      const late = getAttemptLateness(work, learner, rules);
+      return {
+        work,
+        job,
+        ...late,
+        isIntermediate: work.upload && isIntermediate(work.upload, isLate),
+        share: getShare(column.id, job, []) * (1 - late.percentOff / 100),
+      };
+    },
+  );
   const selected = selectAttempt(attempts, rules.attempts ?? 'last', chosen);
   const job = selected?.job ?? null;
   const { lateMs, percentOff } = selected ?? { lateMs: 0, percentOff: 0 };
@@ -125,9 +135,10 @@ export function computeCell(
   const isAutomatic =
     rules.attempts === 'best' && chosen === null && !manual && groups.length === 0;
   const [outscored] = (isAutomatic ? attempts : [])
+    .filter((candidate) => !candidate.isIntermediate)
     .map((candidate) => ({
       attempt: getAttemptNumber(candidate.work),
-      time: findSubmissionTime(candidate.work, learner, evidence),
+      time: candidate.work.time,
       earned: roundPoints(getShare(column.id, candidate.job, []) * column.points),
       lateMs: candidate.lateMs,
       percentOff: candidate.percentOff,
@@ -155,10 +166,23 @@ export function computeCell(
     attempts: works.filter(({ missing }) => missing !== 'not-submitted').length,
     ...(stubs?.includes(column.id) && { isStub: true }),
     ...(outscored && { outscored }),
-    ...(selected && { time: findSubmissionTime(selected.work, learner, evidence) }),
+    ...(selected && { time: selected.work.time }),
+    ...(selected?.work.unchangedSince && { unchangedSince: selected.work.unchangedSince }),
     lateMs,
     percentOff,
   };
+}
+
+function isIntermediate(
+  { replacedMs, time }: TimedUpload,
+  isLate: (ms: number | null) => boolean,
+): boolean {
+  return replacedMs !== undefined && (isLate(time.ms) || !isLate(replacedMs));
+}
+
+/** Returns the number of the attempt whose time a cell has, or 0 if nothing was submitted. */
+export function getDatedAttempt({ unchangedSince, attempt }: GradebookCell): number {
+  return unchangedSince ?? attempt ?? 0;
 }
 
 /**
@@ -172,28 +196,6 @@ export function isDecided({ status, override, open, held }: GradebookCell): bool
 /** Returns whether the late penalty applies to a cell. Manual points can be exempt. */
 export function takesPenalty({ override }: GradebookCell): boolean {
   return override === null || override.beforeLateness === true;
-}
-
-/** Computes an attempt's lateness against the student's own deadline. */
-export function getAttemptLateness(
-  work: Pick<StoredWork, 'submittedMs' | 'late'>,
-  learner: Pick<StoredLearner, 'submittedMs' | 'extension'>,
-  { dueMs, late, timeZone = null }: Pick<GradingRules, 'dueMs' | 'late' | 'timeZone'>,
-): Lateness {
-  const submittedMs = work.submittedMs ?? learner.submittedMs;
-  const due = getExtendedDueMs(dueMs, learner.extension, timeZone);
-  if (submittedMs !== null) return computeLateness(submittedMs, due, late, timeZone);
-  if (work.late !== true || learner.extension !== null || due === null) return noLateness;
-  // The platform marked it late without saying how late. Apply the minimum penalty, and don't
-  // invent a time.
-  const { percentOff } = computeLateness(due + getMinPenalizedDelayMs(late), due, late, timeZone);
-  return { lateMs: 0, percentOff };
-}
-
-const noLateness: Lateness = { lateMs: 0, percentOff: 0 };
-
-function getMinPenalizedDelayMs(rule: GradingRules['late']): number {
-  return (rule?.graceMinutes ?? 0) * 60_000 + 1;
 }
 
 /** Returns the fraction of points that a job earns when each test counts separately. */

@@ -2,14 +2,17 @@ import { groupBy } from '../../platform/index.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import type { Decision, Override } from '../store/adjustment-log.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
+import type { CorrectedUpload } from '../times/corrections.ts';
+import { decideTimes } from '../times/decide-time.ts';
+import { getAttemptLateness, getDeadline } from '../times/upload-time.ts';
 import {
   computeCell,
   type GradebookCell,
-  getAttemptLateness,
   getShareByTests,
   isDecided,
   type ShareCalculator,
 } from './cell.ts';
+import type { TimedUpload } from './date-works.ts';
 import type { Evidence } from './evidence.ts';
 import { type ManualExtensions, withExtension } from './extensions.ts';
 import type { GradingRules } from './grading-rules.ts';
@@ -21,6 +24,7 @@ import {
   type Question,
   type StoredQuestion,
 } from './questions.ts';
+import { listUncertainTimes, type UncertainTimes } from './time-doubts.ts';
 
 /** One student's row in the gradebook. */
 export interface GradebookRow {
@@ -68,20 +72,6 @@ export interface Gradebook {
   readonly unsureTimes?: UncertainTimes;
 }
 
-/** The ids of students whose submission time the teacher should confirm. Stored as JSON. */
-export interface UncertainTimes {
-  /** No submission time is known, so they count as on time. */
-  readonly unknown: readonly string[];
-  /** Late based only on file times. */
-  readonly byFiles: readonly string[];
-  /** On time based on a timestamp that the student controls. */
-  readonly byLearner?: readonly string[];
-  /** Marked late by the platform, which doesn't say how late. */
-  readonly marked?: readonly string[];
-  /** On time according to the platform or the roster, but packed late by the student's clock. */
-  readonly packedLate?: readonly string[];
-}
-
 export interface GradebookInput {
   readonly learners: readonly StoredLearner[];
   /** Each student's attempts at an exercise must be ordered oldest first. */
@@ -92,6 +82,8 @@ export interface GradebookInput {
   readonly decisions?: readonly Decision[];
   readonly extensions?: ManualExtensions;
   readonly questions?: readonly StoredQuestion[];
+  /** By student id. A class from before uploads were recorded has `unsureTimes` instead. */
+  readonly uploads?: ReadonlyMap<string, readonly CorrectedUpload[]> | undefined;
   readonly unsureTimes?: UncertainTimes;
   /** By student id. */
   readonly evidence?: ReadonlyMap<string, Evidence>;
@@ -114,9 +106,12 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
     (input.decisions ?? []).map((decision) => [`${decision.learner}\n${decision.about}`, decision]),
   );
   const hasUnmatched = hasUnmatchedWork(input.learners);
-  const unanswered = filterUnanswered(input.questions ?? [], input.decisions ?? []);
-  const rows = input.learners.map((stored) => {
-    const learner = withExtension(stored, input.extensions);
+  const learners = input.learners.map((stored) => withExtension(stored, input.extensions));
+  const uploads = new Map(
+    learners.map((learner) => [learner.id, timeUploads(learner, rules, input)]),
+  );
+  const unanswered = filterUnanswered(input.questions ?? [], input.decisions ?? [], uploads);
+  const rows = learners.map((learner) => {
     const { id } = learner;
     const evidence = input.evidence?.get(id);
     const computed = rules.exercises.map((column) =>
@@ -124,6 +119,7 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
         learner,
         jobs,
         evidence,
+        uploads: uploads.get(id),
         getShare: input.getShare ?? ((_, job) => getShareByTests(job)),
         works: works.get(`${id}\n${column.id}`) ?? [],
         overrides: overrides.get(`${id}\n${column.id}`) ?? [],
@@ -152,8 +148,10 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
     return { ...createRow(rules, learner, cells, excused), ...manual, ...sources };
   });
   const of = sumPoints(rules.exercises.map(({ points }) => points));
-  const unsureTimes = input.unsureTimes && adjustForExtensions(input.unsureTimes, rows);
   const questions = unanswered.filter((question) => isQuestionOpen(question, rows));
+  const unsureTimes = input.uploads
+    ? listUncertainTimes({ rows, rules, questions }, uploads)
+    : input.unsureTimes;
   return { rules, rows, of, questions, ...(unsureTimes && { unsureTimes }) };
 }
 
@@ -161,19 +159,14 @@ function formatAuthor({ author }: Pick<Decision, 'author'>): string {
   return author ? `${author}, manually` : 'a teacher';
 }
 
-/** Stops reporting students as late if a manual extension has made them on time. */
-function adjustForExtensions(times: UncertainTimes, rows: readonly GradebookRow[]): UncertainTimes {
-  const onTime = rows.filter(({ extended, percentOff }) => extended && percentOff === 0);
-  if (onTime.length === 0) return times;
-  const isOnTime = (id: string) => onTime.some(({ learner }) => learner.id === id);
-  const { unknown, byFiles, byLearner = [], marked = [] } = times;
-  return {
-    ...times,
-    unknown: [...new Set([...unknown, ...marked.filter(isOnTime)])],
-    byFiles: byFiles.filter((id) => !isOnTime(id)),
-    byLearner: [...new Set([...byLearner, ...byFiles.filter(isOnTime)])],
-    marked: marked.filter((id) => !isOnTime(id)),
-  };
+function timeUploads(
+  learner: StoredLearner,
+  rules: GradingRules,
+  input: GradebookInput,
+): TimedUpload[] {
+  const uploads = input.uploads?.get(learner.id) ?? [];
+  const times = decideTimes(uploads, getDeadline(learner, rules));
+  return uploads.map((upload, index) => ({ ...upload, time: times[index]! }));
 }
 
 /**

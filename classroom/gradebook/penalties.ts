@@ -2,8 +2,8 @@ import { groupBy } from '../../platform/index.ts';
 import { formatList, pluralize } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
+import type { SubmissionTime } from '../times/wording.ts';
 import { type GradebookCell, isDecided, takesPenalty } from './cell.ts';
-import type { SubmissionTime } from './evidence.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 import { sumPoints } from './points.ts';
@@ -73,7 +73,7 @@ const lateReasons: Readonly<Record<NonNullable<SubmissionTime['source']>, string
   platform: "Based on the platform's timestamp",
   mark: 'Based on a late mark (minimum penalty)',
   commit: 'Based on a commit time',
-  archive: 'Based on file times in an archive',
+  archive: 'Based on when the work was packed',
   files: 'Based on file times',
 };
 

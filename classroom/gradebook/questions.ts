@@ -1,5 +1,6 @@
 import type { Decision } from '../store/adjustment-log.ts';
-import { type GradebookCell, takesPenalty } from './cell.ts';
+import { type GradebookCell, getDatedAttempt, takesPenalty } from './cell.ts';
+import type { TimedUpload } from './date-works.ts';
 
 /**
  * A question that only the teacher can answer, and without which a grade would be a guess. Stored
@@ -17,6 +18,8 @@ export interface Question {
   readonly held?: readonly (readonly [learner: string, exercises: readonly string[]])[];
   /** For a `time` question, the numbers of the affected attempts. */
   readonly attempts?: readonly number[];
+  /** The uploads whose times answer it, if the teacher sets them. */
+  readonly settledBy?: readonly (readonly [learner: string, attempt: number])[];
   readonly text: string;
   /** Instructions for answering. */
   readonly remedy: string;
@@ -47,16 +50,40 @@ export function toStoredQuestions(
   }));
 }
 
-/** Filters out the questions that the teacher answered by choosing an attempt. */
+/** Filters out the questions that the teacher answered by choosing an attempt or setting a time. */
 export function filterUnanswered(
   questions: readonly StoredQuestion[],
   decisions: readonly Decision[],
+  uploads: ReadonlyMap<string, readonly TimedUpload[]>,
 ): Question[] {
-  return questions.filter(({ about, learners, since }) => {
+  const unsettled = questions.map((question) => ({
+    ...question,
+    learners: question.learners.filter((id) => !isSettled(question, id, uploads.get(id) ?? [])),
+  }));
+  return unsettled.filter(({ about, learners, since }) => {
     const isChoice = (decision: Decision) =>
       decision.about === 'attempt' && decision.learner === learners[0];
     return about !== 'attempt' || !decisions.slice(since).findLast(isChoice)?.value;
   });
+}
+
+function isSettled(
+  { about, attempts = [], settledBy }: Question,
+  learner: string,
+  uploads: readonly TimedUpload[],
+): boolean {
+  // Older versions didn't say which upload they meant, but it was the newest of those affected.
+  const asked = settledBy
+    ? uploads.filter(({ number }) =>
+        settledBy.some(([id, one]) => id === learner && one === number),
+      )
+    : uploads
+        .filter(
+          ({ number, origin }) =>
+            about === 'time' && origin !== 'added' && attempts.includes(number),
+        )
+        .slice(-1);
+  return asked.length > 0 && asked.every(({ time }) => time.reason.kind === 'correction');
 }
 
 /**
@@ -69,11 +96,14 @@ export function holdCells(
   questions: readonly Question[],
 ): GradebookCell[] {
   const learnerQuestions = questions.filter(({ learners }) => learners.includes(learner));
-  const held = new Set(
-    learnerQuestions.flatMap((question) => listHeldExercises(question, learner)),
-  );
+  const isHeld = (cell: GradebookCell) =>
+    learnerQuestions.some(
+      (question) =>
+        listHeldExercises(question, learner).includes(cell.exercise) &&
+        (question.attempts?.includes(getDatedAttempt(cell)) ?? true),
+    );
   return cells.map((cell) =>
-    held.has(cell.exercise) && !cell.override ? { ...cell, held: true, points: 0 } : cell,
+    isHeld(cell) && !cell.override ? { ...cell, held: true, points: 0 } : cell,
   );
 }
 
@@ -87,7 +117,7 @@ export function isQuestionOpen(
   if (about === 'person') return true;
   const dependsOn = (cell: GradebookCell, learner: string) =>
     about === 'time'
-      ? takesPenalty(cell) && attempts.includes(cell.attempt ?? 0)
+      ? takesPenalty(cell) && attempts.includes(getDatedAttempt(cell))
       : cell.held && listHeldExercises(question, learner).includes(cell.exercise);
   return rows.some(
     ({ learner, excused, cells }) =>

@@ -1,9 +1,9 @@
 import { groupBy } from '../../platform/index.ts';
-import type { LearnerHistory } from '../discovery/class-submissions.ts';
 import type { GoalReport } from '../intake/goal-report.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
+import { type LearnerHistory, readUploadRecords } from '../times/upload-record.ts';
 import type { Gradebook } from './gradebook.ts';
 
 export type GoalStatus = 'reached' | 'not reached' | 'not reported';
@@ -20,7 +20,7 @@ export async function readReportedGoals(
   { rules: { goals = [] }, rows }: Gradebook,
 ): Promise<ReportedGoals | undefined> {
   if (goals.length === 0) return undefined;
-  const histories: LearnerHistory[] = JSON.parse((await data.getMetadata('uploads')) ?? '[]');
+  const histories = (await readUploadRecords(data)) ?? [];
   const learners = rows.map(({ learner }) => learner);
   const reports = groupBy(listOwnReports(learners, histories), ({ id }) => id);
   return new Map(

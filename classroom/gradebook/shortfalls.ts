@@ -1,11 +1,11 @@
 import { graderRevision, scoreFraction } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
-import type { LearnerHistory } from '../discovery/class-submissions.ts';
 import type { RecordedScore } from '../intake/recorded-scores.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { formatIdentity } from '../people/identity.ts';
 import type { StoredWork } from '../store/parse-rows.ts';
+import { readUploadRecords } from '../times/upload-record.ts';
 import { getAttemptNumber } from './attempts.ts';
 import type { GradebookCell } from './cell.ts';
 import { type GradedJob, listInputChanges } from './describe-job-change.ts';
@@ -27,7 +27,7 @@ export async function listShortfalls(
   { rows, rules }: Pick<Gradebook, 'rows' | 'rules'>,
 ): Promise<Shortfall[]> {
   const { data } = course.store;
-  const history: LearnerHistory[] = JSON.parse((await data.getMetadata('uploads')) ?? '[]');
+  const history = (await readUploadRecords(data)) ?? [];
   const uploads = new Map(history.map((each) => [each.id, each.uploads]));
   const shortfalls: Shortfall[] = [];
   let works: ReadonlyMap<string, readonly StoredWork[]> | undefined;

@@ -11,8 +11,6 @@ export interface Attempt {
   readonly number?: number;
   /** The platform's sequence number, if it numbers uploads. */
   readonly serial?: number;
-  /** Whether the platform marked it as late. Undefined if the platform doesn't say. */
-  readonly late?: boolean;
   /** Set if the time zone of the platform's timestamp is ambiguous. */
   readonly zone?: ZoneAmbiguity | undefined;
 }
@@ -20,6 +18,8 @@ export interface Attempt {
 /** An attempt whose entries have been found but not read yet. */
 export interface LocatedAttempt extends Attempt {
   readonly parts: readonly AttemptPart[];
+  /** Whether the platform marked it as late. Undefined if the platform doesn't say. */
+  readonly late?: boolean;
   /** Files that the platform added, such as a receipt or a text box entry. */
   readonly notes?: readonly SubmissionEntry[];
   /**

@@ -6,17 +6,19 @@ import { type DecodedName, encodePath, readDirectory } from './file-name.ts';
  * The form of an entry. `clone` is a git working copy, `repository` is a bare repository, and
  * `packed` is an unsupported archive.
  */
-export type EntryKind =
-  | 'folder'
-  | 'clone'
-  | 'repository'
-  | 'zip'
-  | 'tar.gz'
-  | 'tar'
-  | 'bundle'
-  | 'typescript'
-  | 'packed'
-  | 'unknown';
+export const entryKinds = [
+  'folder',
+  'clone',
+  'repository',
+  'zip',
+  'tar.gz',
+  'tar',
+  'bundle',
+  'typescript',
+  'packed',
+  'unknown',
+] as const;
+export type EntryKind = (typeof entryKinds)[number];
 
 /** A file or folder in the submissions directory, usually one student's upload. */
 export interface SubmissionEntry extends DecodedName {

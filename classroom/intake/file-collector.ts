@@ -11,6 +11,7 @@ import { hashBytes, hashTree } from './hash-tree.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
 import { OverlookedFiles } from './overlooked-files.ts';
+import type { CommitHistory } from './readers/read-snapshots.ts';
 import { parseRecordedScores, type RecordedScore } from './recorded-scores.ts';
 import { containsCode, decodeIfText, isIrrelevantPath, type SideFile } from './side-file.ts';
 import { findCreatedText, handInFileName, parseSignature } from './signature.ts';
@@ -24,7 +25,7 @@ const platformTexts = /(?:^|\/)(?:comments\.txt|feedbackText\.html|[^/]*_submiss
 /** The interface through which folder, archive and git readers pass on the files they find. */
 export type FileSink = Pick<
   FileCollector,
-  'offer' | 'add' | 'skip' | 'recordBranchFile' | 'recordCommit'
+  'offer' | 'add' | 'skip' | 'recordBranchFile' | 'recordCommit' | 'history'
 >;
 
 /**
@@ -115,6 +116,7 @@ export class FileCollector {
     private readonly dir: string | null,
     private readonly archiveDir: string,
     readonly imported: ReadonlySet<string> = new Set(),
+    readonly history?: CommitHistory,
   ) {}
 
   /** Returns a sink that prefixes every name with `folder`. */
@@ -126,6 +128,7 @@ export class FileCollector {
       skip: (name, reason) => this.skip(`${folder}/${name}`, reason),
       recordBranchFile: (file) => this.recordBranchFile(file),
       recordCommit: (path, commit) => this.recordCommit(path, commit),
+      history: this.history,
     };
   }
 

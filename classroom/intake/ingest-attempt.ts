@@ -8,6 +8,7 @@ import type { GoalReport } from './goal-report.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
 import { readArchive, readPart } from './readers/read-part.ts';
+import type { CommitHistory } from './readers/read-snapshots.ts';
 import type { SideFile } from './side-file.ts';
 import { chooseTime, type SourcedTime } from './sourced-time.ts';
 
@@ -66,16 +67,17 @@ const maxTries = 3;
  * Reads an attempt and stores its TypeScript files in `trees/<hash>`. An attempt consists of one or
  * more parts (files, folders, archives or repositories). Each is read into a `FileCollector`, and
  * then any archives found inside are opened. Problems with the submission are reported in the
- * result, not thrown. Times without a zone are read in `timeZone`, or else this machine's zone.
+ * result, not thrown. Times without a zone are read in `timeZone`, or else in UTC.
  */
 export async function ingestAttempt(
   attempt: LocatedAttempt,
   trees: string,
   timeZone: string | null = null,
+  history?: CommitHistory,
 ): Promise<AttemptContents> {
   // Do a read-only pass first. Most submissions are already stored, and reading is cheaper than
   // writing.
-  const dryRun = await readAttempt(attempt, { trees, timeZone, writeFiles: false });
+  const dryRun = await readAttempt(attempt, { trees, timeZone, history, writeFiles: false });
   if (dryRun.problem !== null || existsSync(join(trees, dryRun.tree))) return dryRun;
   return readAttempt(attempt, { trees, timeZone, writeFiles: true, imported: dryRun.imported });
 }
@@ -86,6 +88,7 @@ async function readAttempt(
     readonly trees: string;
     readonly timeZone: string | null;
     readonly writeFiles: boolean;
+    readonly history?: CommitHistory | undefined;
     readonly imported?: ReadonlySet<string>;
   },
   triesLeft = maxTries,
@@ -94,7 +97,12 @@ async function readAttempt(
   const dir = join(trees, `.new-${randomUUID()}`);
   mkdirSync(trees, { recursive: true });
   if (writeFiles) mkdirSync(dir, { mode: 0o700 });
-  const files = new FileCollector(writeFiles ? dir : null, `${dir}-archives`, options.imported);
+  const files = new FileCollector(
+    writeFiles ? dir : null,
+    `${dir}-archives`,
+    options.imported,
+    options.history,
+  );
   try {
     const contentTimes = [
       await readParts(attempt, files, timeZone),
@@ -207,6 +215,24 @@ function getAttemptTime(
     ({ entry }): SourcedTime => ({ ms: entry.modifiedMs, source: 'files' }),
   );
   return chooseTime(contentTimes) ?? chooseTime(entryTimes);
+}
+
+/** Stores TypeScript files, by path, as a tree. The limits of a submission apply. */
+export function storeFiles(
+  contents: ReadonlyMap<string, Buffer>,
+  trees: string,
+): Pick<AttemptContents, 'tree' | 'files'> {
+  const dir = join(trees, `.new-${randomUUID()}`);
+  mkdirSync(dir, { mode: 0o700 });
+  try {
+    const files = new FileCollector(dir, '', new Set(contents.keys()));
+    for (const [path, content] of contents)
+      if (files.offer(path, content.length)) files.add(path, content);
+    storeTree(dir, join(trees, files.treeHash));
+    return toContents(files);
+  } finally {
+    rmSync(dir, { recursive: true, force: true });
+  }
 }
 
 function storeTree(dir: string, target: string): void {

@@ -33,10 +33,21 @@ export type HandInScore = v.InferOutput<typeof ScoreSchema>;
  * What a hand-in.txt says that a file scored. Students can edit it, so it never earns points. A
  * class stores it as JSON.
  */
-export interface RecordedScore extends Pick<HandInScore, 'file' | 'points'> {
+export type RecordedScore = v.InferOutput<typeof RecordedScoreSchema>;
+
+export const RecordedScoreSchema = v.object({
+  ...v.pick(ScoreSchema, ['file', 'points']).entries,
   /** Older versions didn't record these. */
-  readonly inputs?: GradingInputs | undefined;
-}
+  inputs: v.optional(
+    v.object({
+      submission: v.nullable(v.string()),
+      suite: v.string(),
+      // A student can write a seed that is too large for JSON.
+      seed: v.fallback(v.optional(v.number()), undefined),
+      version: v.string(),
+    }),
+  ),
+});
 
 const scoresLine = /^Scores: (.*)/m;
 /** Archives from before the scores line only have their English summary. */

@@ -1,3 +1,5 @@
+import * as v from 'valibot';
+
 /**
  * The sources of a submission time, most reliable first: the platform, the git commit, the files in
  * the student's archive, and the files in the submissions directory. The last ones get new times
@@ -6,19 +8,25 @@
 const sources = ['platform', 'commit', 'archive', 'files'] as const;
 export type TimeSource = (typeof sources)[number];
 
-/** A submission or modification time, with its source. */
-export interface SourcedTime {
-  readonly ms: number;
-  readonly source: TimeSource;
-  /**
-   * A more specific description of the source: `commit 1cb5461, which changed start/warm-up.ts`.
-   */
-  readonly detail?: string;
+const entries = {
+  ms: v.number(),
+  source: v.picklist(sources),
+  /** A description for display: `commit 1cb5461, which changed start/warm-up.ts`. */
+  detail: v.optional(v.string()),
+  /** The abbreviated id of the commit. */
+  commit: v.optional(v.string()),
   /** True if the git history is incomplete, so the work may be older than this commit. */
-  readonly isUpperBound?: boolean;
-  /** For uncommitted changes, the commit that they were made on top of. */
-  readonly notBefore?: SourcedTime;
-}
+  isUpperBound: v.optional(v.boolean()),
+};
+
+export const SourcedTimeSchema = v.object({
+  ...entries,
+  /** For loose files, the commit or the `hand-in` that they build on. */
+  notBefore: v.optional(v.object(entries)),
+});
+
+/** A submission or modification time, with its source. */
+export type SourcedTime = Readonly<v.InferOutput<typeof SourcedTimeSchema>>;
 
 /** Archivers that omit a file's time write a date in 1970 or 1980. */
 const minValidMs = Date.UTC(1990, 0);
@@ -28,12 +36,12 @@ const minValidMs = Date.UTC(1990, 0);
  * neither is valid.
  */
 export function getLaterMs(currentMs: number | null, candidateMs: number): number | null {
-  return candidateMs < minValidMs ? currentMs : Math.max(currentMs ?? candidateMs, candidateMs);
+  return candidateMs >= minValidMs ? Math.max(currentMs ?? candidateMs, candidateMs) : currentMs;
 }
 
 /** Converts the time of a file in an archive. Returns null if the archiver omitted it. */
 export function toArchiveTime(ms: number): SourcedTime | null {
-  return ms < minValidMs ? null : { ms, source: 'archive' };
+  return ms >= minValidMs ? { ms, source: 'archive' } : null;
 }
 
 /** Returns the latest time from the most reliable source, or null if there is none. */

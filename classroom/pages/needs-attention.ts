@@ -5,10 +5,10 @@ import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { RunFailure } from '../gradebook/run-failures.ts';
 import type { Shortfall } from '../gradebook/shortfalls.ts';
-import { formatRowName, renderLearnerLink } from './learner-link.ts';
+import { renderLearnerLink } from './learner-link.ts';
 import { renderInlineCode, renderQuestionItem } from './question-item.ts';
 import { renderTable } from './table.ts';
-import { describeUncertainGrades, describeUncertainTimes } from './uncertain-times.ts';
+import { describeUncertainGrades, isStoredTimeWarning } from './uncertain-times.ts';
 import { describeManualPenalty, words } from './wording.ts';
 
 /** The input for the top sections of the class report page. */
@@ -39,7 +39,7 @@ export function renderNeedsAttention(data: AttentionData): Markup {
   ];
   const times = describeUncertainGrades(gradebook);
   const issueRows = renderIssueRows(data);
-  const notes = listNotes(data);
+  const notes = (data.notes ?? []).filter((note) => !isStoredTimeWarning(note));
   const isAllClear = questions.length + times.length + issueRows.length === 0;
   return markup`${
     questions.length > 0 &&
@@ -49,19 +49,9 @@ export function renderNeedsAttention(data: AttentionData): Markup {
   }
 ${(isAllClear || times.length + issueRows.length > 0) && markup`<h2 id="look">Needs attention</h2>`}
 ${isAllClear && markup`<p>${notes.length > 0 ? 'Only the notes below.' : 'Nothing. Every submission was read and graded.'}</p>`}
-${times.map((text) => markup`<p class="warn">${text}</p>`)}
+${times.map((text) => markup`<p class="warn">${renderInlineCode(text)}</p>`)}
 ${issueRows.length > 0 && renderTable(['Student', 'Exercise', 'Issue'], issueRows)}
 ${notes.length > 0 && markup`<h2 id="notes">Notes</h2>${notes.map((text) => markup`<p>${renderInlineCode(text)}</p>`)}`}`;
-}
-
-/**
- * Leaves out notes on uncertain submission times. Those appear under "Needs attention", and only
- * while they can affect a grade.
- */
-function listNotes({ notes = [], gradebook: { rows, unsureTimes } }: AttentionData): string[] {
-  const names = new Map(rows.map((row) => [row.learner.id, formatRowName(row)]));
-  const times = unsureTimes ? describeUncertainTimes(unsureTimes, (id) => names.get(id)) : [];
-  return notes.filter((note) => !times.includes(note));
 }
 
 function renderIssueRows({

@@ -1,53 +1,43 @@
 import { takesPenalty } from '../gradebook/cell.ts';
-import type { Gradebook, UncertainTimes } from '../gradebook/gradebook.ts';
+import type { Gradebook } from '../gradebook/gradebook.ts';
+import type { UncertainTimes } from '../gradebook/time-doubts.ts';
+import { formatTimeCommand } from '../times/wording.ts';
 import { formatNameList } from './format-name-list.ts';
 
-/**
- * Returns warnings about uncertain submission times, grouped by cause. `nameOf` returns undefined
- * for students to leave out.
- */
-export function describeUncertainTimes(
-  { unknown, byFiles, byLearner = [], marked = [], packedLate = [] }: UncertainTimes,
-  nameOf: (id: string) => string | undefined,
-): string[] {
-  const warn = (cause: string, ids: readonly string[]) => {
-    const names = ids.flatMap((id) => nameOf(id) ?? []);
-    return names.length > 0 ? [`${cause}: ${formatNameList(names)}. ${fixHint}`] : [];
-  };
-  return [
-    ...marked
-      .flatMap((id) => nameOf(id) ?? [])
-      .map(
-        (name) =>
-          `${name} is marked late, but the download doesn't say how late, so the minimum penalty applies. Enter the time in the roster's "submitted" column.`,
-      ),
-    ...warn('Submission time unknown, so the work counts as on time', unknown),
-    ...warn(
-      "On time according to the platform or the roster, but packed late by the student's clock",
-      packedLate,
-    ),
-    ...warn('Late based only on file times, which may show when the files were copied', byFiles),
-    ...warn(
-      'On time based only on archive or commit times, which students can set themselves',
-      byLearner,
-    ),
-  ];
-}
+const causes: readonly (readonly [keyof UncertainTimes, string])[] = [
+  ['marked', "Marked late, but the download doesn't say how late, so the minimum penalty applies"],
+  ['unknown', 'Submission time unknown, so the work counts as on time'],
+  ['zoneless', "The penalty depends on the platform's time zone, which is taken to be UTC"],
+  [
+    'packedLate',
+    "On time according to the platform or the roster, but packed late by the student's clock",
+  ],
+  ['byFiles', 'Late based only on file times, which may show when the files were copied'],
+  ['byLearner', 'On time based only on archive or commit times, which students can set themselves'],
+];
 
-/**
- * Returns the warnings of `describeUncertainTimes`, but only for students whose grade could be
- * affected.
- */
+/** Returns a warning for each kind of doubt about the times in these rows. */
 export function describeUncertainGrades({ rows, unsureTimes }: Gradebook): string[] {
-  if (!unsureTimes) return [];
   const graded = rows.filter(
     ({ excused, cells }) =>
       !excused && cells.some((cell) => cell.attempt !== null && takesPenalty(cell)),
   );
-  const names = new Map(
-    graded.map(({ learner: { id, name } }) => [id, name === id ? id : `${name} (${id})`]),
-  );
-  return describeUncertainTimes(unsureTimes, (id) => names.get(id));
+  return causes.flatMap(([doubt, cause]) => {
+    const ids = new Set(unsureTimes?.[doubt]);
+    const affected = graded.filter(({ learner }) => ids.has(learner.id));
+    if (affected.length === 0) return [];
+    const names = affected.map(({ learner: { id, name } }) =>
+      name === id ? id : `${name} (${id})`,
+    );
+    const fix =
+      doubt === 'zoneless'
+        ? 'Set "timeZone" in the assignment, and grade again'
+        : `To correct a time, run ${formatTimeCommand(affected.length === 1 ? affected[0]!.learner.id : undefined)}`;
+    return `${cause}: ${formatNameList(names)}. ${fix}.`;
+  });
 }
 
-const fixHint = 'Enter the correct time in the roster\'s "submitted" column.';
+/** Older versions stored these warnings among a class's notes, where they can't be kept up to date. */
+export function isStoredTimeWarning(note: string): boolean {
+  return note.endsWith('time in the roster\'s "submitted" column.');
+}

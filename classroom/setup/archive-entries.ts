@@ -11,6 +11,7 @@ import {
 } from 'yauzl';
 import { getFileKind } from '../intake/entry.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
+import { hasUtcTime } from '../intake/readers/read-zip.ts';
 
 /** A file, folder or link in a downloaded archive. */
 export interface ArchiveEntry {
@@ -22,6 +23,8 @@ export interface ArchiveEntry {
   readonly kind: 'file' | 'folder' | 'link';
   readonly size: number;
   readonly modifiedAt: Date;
+  /** True if `modifiedAt` is a local time, which was read as if it were UTC. */
+  readonly isZoneless?: boolean;
   read(): Promise<AsyncIterable<Uint8Array>>;
 }
 
@@ -95,7 +98,8 @@ async function* readZipEntries(path: string): AsyncGenerator<ArchiveEntry> {
         name,
         kind: name.toString('latin1').endsWith('/') ? 'folder' : isLink ? 'link' : 'file',
         size: entry.uncompressedSize,
-        modifiedAt: entry.getLastModDate(),
+        modifiedAt: entry.getLastModDate({ timezone: 'UTC' }),
+        isZoneless: !hasUtcTime(entry),
         read: () => zip.openReadStreamPromise(entry),
       };
     }

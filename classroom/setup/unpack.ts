@@ -6,6 +6,7 @@ import { formatCount } from '../intake/download-limits.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
 import { type ArchiveEntry, readArchiveEntries } from './archive-entries.ts';
 import { checkDownload } from './check-download.ts';
+import type { WallTimes } from './download-times.ts';
 
 /** Unpacking more entries than this takes long enough to need a progress message. */
 const progressThreshold = 5_000;
@@ -24,22 +25,23 @@ export async function hashStream(stream: AsyncIterable<Uint8Array>): Promise<str
 }
 
 /**
- * Unpacks a download into the new folder `to`, preserving modification times. On failure, leaves
- * nothing behind and throws ClassInputError.
+ * Unpacks a download into the new folder `to`, preserving modification times, and returns those that
+ * have no zone. On failure, leaves nothing behind and throws ClassInputError.
  */
 export async function unpack(
   archive: string,
   to: string,
   print?: (line: string) => void,
-): Promise<void> {
+): Promise<WallTimes> {
   const tempFolder = `${to}.new-${process.pid}`;
   try {
     const count = await checkDownload(archive);
     if (count === 0) throw new Error("it's empty");
     if (count > progressThreshold) print?.(`Unpacking ${formatCount(count)} files and folders.`);
     mkdirSync(tempFolder, { recursive: true });
-    await writeEntries(archive, tempFolder);
+    const wallTimes = await writeEntries(archive, tempFolder);
     renameSync(tempFolder, to);
+    return wallTimes;
   } catch (error) {
     rmSync(tempFolder, { recursive: true, force: true });
     if (error instanceof ClassInputError) throw error;
@@ -50,13 +52,15 @@ export async function unpack(
   }
 }
 
-async function writeEntries(archive: string, to: string): Promise<void> {
+async function writeEntries(archive: string, to: string): Promise<WallTimes> {
   // Names are latin1 strings here, which preserves every byte.
   const pathOf = (parts: readonly string[]) =>
     Buffer.concat([Buffer.from(`${to}/`), Buffer.from(parts.join('/'), 'latin1')]);
   const folders = new Map<string, number>();
+  const wallTimes = new Map<string, number>();
   for await (const entry of readArchiveEntries(archive)) {
     const parts = splitName(entry);
+    if (entry.isZoneless) wallTimes.set(parts.join('/'), entry.modifiedAt.getTime());
     const folderParts = entry.kind === 'folder' ? parts : parts.slice(0, -1);
     if (!folders.has(folderParts.join('/'))) mkdirSync(pathOf(folderParts), { recursive: true });
     if (entry.kind !== 'folder') await writeEntry(entry, pathOf(parts));
@@ -65,6 +69,9 @@ async function writeEntries(archive: string, to: string): Promise<void> {
   }
   // The order of a student's folders must not depend on the order in which they were unpacked.
   for (const [folder, ms] of folders) utimesSync(pathOf([folder]), new Date(ms), new Date(ms));
+  const zoneless = new Set(wallTimes.values());
+  for (const [folder, ms] of folders) if (zoneless.has(ms)) wallTimes.set(folder, ms);
+  return [...wallTimes];
 }
 
 function splitName(entry: ArchiveEntry): string[] {

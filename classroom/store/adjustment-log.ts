@@ -3,6 +3,7 @@ import type { Extension } from '../assignment/late-policy.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { GoalReport } from '../intake/goal-report.ts';
 import type { RecordedScore } from '../intake/recorded-scores.ts';
+import type { UploadId } from '../times/upload-record.ts';
 import { getAuthorName } from './author.ts';
 import type { Database, Row } from './database.ts';
 
@@ -15,6 +16,7 @@ export const adjustmentTables = [
   'marks',
   'extensions',
   'additions',
+  'time_corrections',
 ];
 
 /** When an adjustment was made, and by whom. Older versions didn't record the author. */
@@ -93,6 +95,14 @@ export interface AddedWork {
 export interface Addition extends Attribution {
   readonly learner: string;
   readonly work: AddedWork | null;
+  readonly reason: string;
+}
+
+/** A time that a teacher set for one upload. The latest one wins, and null takes it back. */
+export interface TimeCorrection extends Attribution {
+  readonly learner: string;
+  readonly upload: UploadId;
+  readonly submittedMs: number | null;
   readonly reason: string;
 }
 
@@ -235,6 +245,22 @@ export class AdjustmentLog {
     );
     return rows.map(
       ({ upload, ...row }) => ({ ...row, work: JSON.parse(String(upload)) }) as Addition,
+    );
+  }
+
+  async correctTime(input: Omit<TimeCorrection, keyof Attribution>): Promise<void> {
+    const { learner, upload, submittedMs, reason } = input;
+    const row = { learner, upload: JSON.stringify(upload), submitted_ms: submittedMs, reason };
+    await this.#write('time_corrections', row, undefined);
+  }
+
+  /** Returns every correction ever made, oldest first. */
+  async timeCorrections(): Promise<TimeCorrection[]> {
+    const rows = await this.database.all(
+      'select learner, upload, submitted_ms as "submittedMs", reason, at_ms as "atMs", author from time_corrections order by rowid',
+    );
+    return rows.map(
+      (row) => ({ ...row, upload: JSON.parse(String(row.upload)) }) as TimeCorrection,
     );
   }
 

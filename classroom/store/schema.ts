@@ -106,4 +106,10 @@ create table additions (
   reason text not null, at_ms real not null, author text
 ) strict;
 `,
+  `
+create table time_corrections (
+  learner text not null, upload text not null, submitted_ms real,
+  reason text not null, at_ms real not null, author text
+) strict;
+`,
 ];

@@ -1,29 +1,68 @@
 import { ClassInputError } from '../../../classroom/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 import { printText } from '../../terminal.ts';
-import { changeClass, describeTotal } from './change-class.ts';
+import { changeClass, describeTotal, withClass } from './change-class.ts';
 
 /** The options of `course class attempt`. */
 export interface ClassAttemptOptions {
   readonly out: string;
   readonly reason: string;
+  readonly submitted?: string;
 }
 
-/** Chooses which of a learner's attempts counts. `none` restores the assignment's rule. */
+/**
+ * Chooses which of a learner's attempts counts, where `none` restores the assignment's rule. With
+ * `submitted`, it sets that attempt's time instead.
+ */
 export async function classAttempt(
   learner: string,
-  number: string,
-  { out, reason }: ClassAttemptOptions,
+  number: string | undefined,
+  options: ClassAttemptOptions,
 ): Promise<void> {
-  const attempt = number === 'none' ? null : Number(number);
-  if (attempt !== null && !(Number.isInteger(attempt) && attempt > 0))
+  const { out, reason, submitted } = options;
+  if (submitted !== undefined) return setTime(learner, number, { ...options, submitted });
+  if (number === undefined)
     throw new ClassInputError(
-      `${JSON.stringify(number)} isn't a valid attempt number.`,
-      "Pass the attempt's number (1 is the oldest), or none to follow the assignment's rule.",
+      "The attempt's number is missing.",
+      [
+        'Pass the number of the attempt that should count, or set a time with --submitted.',
+        ...(await withClass(out, (course) => course.describeAttempts(learner))),
+      ].join('\n'),
     );
+  const attempt =
+    number === 'none' ? null : parseNumber(number, "none to follow the assignment's rule");
   const total = await changeClass(out, async (course) => {
     const id = await course.chooseAttempt({ learner, attempt, reason });
     return describeTotal(course, id);
   });
   const outcome = attempt === null ? "The assignment's rule applies" : `Attempt ${attempt} counts`;
   printText(`${outcome} for ${learner}, who now has ${total}.\n`);
+}
+
+async function setTime(
+  learner: string,
+  number: string | undefined,
+  { out, reason, submitted }: Required<ClassAttemptOptions>,
+): Promise<void> {
+  const attempt =
+    number === undefined ? undefined : parseNumber(number, 'leave it out for the latest upload');
+  const text = await changeClass(out, async (course) => {
+    const { id, description } = await course.correctTime({
+      learner,
+      attempt,
+      reason,
+      submitted: submitted === 'none' ? null : submitted,
+    });
+    return `${escapeControlChars(description)}\n${learner} now has ${await describeTotal(course, id)}.\n`;
+  });
+  printText(text);
+}
+
+function parseNumber(text: string, alternative: string): number {
+  const number = Number(text);
+  if (Number.isInteger(number) && number > 0) return number;
+  throw new ClassInputError(
+    `${JSON.stringify(text)} isn't a valid attempt number.`,
+    `Pass the attempt's number (1 is the oldest), or ${alternative}.`,
+  );
 }

@@ -1,11 +1,6 @@
 import type { Answers } from '../../assignment/answers.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import {
-  getSystemTimeZone,
-  isTimeZone,
-  parseOffsetMs,
-  wallClockToEpochMs,
-} from '../../assignment/time-zone.ts';
+import { isTimeZone, parseOffsetMs, wallClockToEpochMs } from '../../assignment/time-zone.ts';
 import { findDate } from '../../assignment/written-date.ts';
 import { offsetsByAbbreviation } from '../../assignment/zone-abbreviations.ts';
 
@@ -24,7 +19,7 @@ export interface ZoneAmbiguity {
   readonly subject: string;
   readonly statedZone: string;
   readonly likely: readonly string[];
-  /** The timestamp in epoch ms for each of the other candidate zones. */
+  /** The timestamp in epoch ms for each of the other candidate zones. Empty if it could be any. */
   readonly othersMs: readonly number[];
 }
 
@@ -60,14 +55,15 @@ export function resolveTimeZone(wallMs: number, zoneText: string, hints: ZoneHin
   if (parseOffsetMs(zoneText) !== null) return { ms: wallClockToEpochMs(wallMs, zoneText) };
   const subject = zoneText || 'time zone';
   const likely = listLikelyZones(wallMs, zoneText, hints.timeZone);
+  const isAssumed = hints.timeZone === null && !offsetsByAbbreviation[zoneText];
   const answer =
-    likely.length > 1 || offsetsByAbbreviation[zoneText]?.includes(' ')
+    isAssumed || offsetsByAbbreviation[zoneText]?.includes(' ')
       ? getAnsweredZone(subject, hints)
       : undefined;
   const [ms, ...othersMs] = (answer ? [answer] : likely).map((zone) =>
     wallClockToEpochMs(wallMs, zone),
   );
-  if (othersMs.every((other) => other === ms)) return { ms: ms! };
+  if (answer || (!isAssumed && othersMs.length === 0)) return { ms: ms! };
   return {
     ms: ms!,
     zone: { subject, statedZone: zoneText ? `"${zoneText}"` : 'none', likely, othersMs },
@@ -76,14 +72,10 @@ export function resolveTimeZone(wallMs: number, zoneText: string, hints: ZoneHin
 
 function listLikelyZones(wallMs: number, zoneText: string, timeZone: string | null): string[] {
   const offsets = offsetsByAbbreviation[zoneText]?.split(' ');
-  // Without a zone from the assignment, its deadline is in UTC, and this machine's zone is the only
-  // other hint.
-  if (!offsets) return timeZone === null ? [getSystemTimeZone(), 'UTC'] : [timeZone];
+  if (!offsets) return [timeZone ?? 'UTC'];
+  if (timeZone === null) return offsets;
   const distance = (zone: string) =>
-    Math.abs(
-      wallClockToEpochMs(wallMs, zone) -
-        wallClockToEpochMs(wallMs, timeZone ?? getSystemTimeZone()),
-    );
+    Math.abs(wallClockToEpochMs(wallMs, zone) - wallClockToEpochMs(wallMs, timeZone));
   const exact = offsets.filter((zone) => distance(zone) === 0);
   const near = exact.length > 0 ? exact : offsets.filter((zone) => distance(zone) <= 3 * hourMs);
   return near.length === 1 ? near : offsets;

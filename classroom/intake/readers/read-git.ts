@@ -31,6 +31,11 @@ export async function readGit(
       if (files.add(storedPath, contents[index]!))
         files.recordCommit(storedPath, { time: times.get(id)!, isModified: false });
     });
+    await files.history?.add(
+      git,
+      commit,
+      wanted.map(({ storedPath }) => storedPath),
+    );
     const ids = entries.map(({ id }) => id);
     await collectBranchFiles(git, files, { commit, entries }, ids);
     return time;

@@ -4,7 +4,7 @@ import type { GitObjects } from './git-objects.ts';
 import { listBranches } from './refs.ts';
 
 /** Older commits aren't searched, as if the clone were shallow. */
-const maxCommits = 2000;
+export const maxCommits = 2000;
 /** An author date this much older than the commit date is worth pointing out. */
 const rewrittenAfterSeconds = 3600;
 
@@ -81,6 +81,7 @@ function parseObjects(
       time = {
         ms: Number(committed) * 1000,
         source: 'commit',
+        commit: commit.slice(0, 7),
         detail: `commit ${commit.slice(0, 7)}${isRewritten ? ` (authored ${authorDay}, then rebased or amended)` : ''}`,
         ...(isCutOff && { isUpperBound: true }),
       };

@@ -38,7 +38,7 @@ export function readPart(
 
 /**
  * Collects the files in an archive, whatever its extension says. Returns the time of its newest
- * file. Zip times often have no zone, and are then read in `timeZone`, or else this machine's zone.
+ * file. Zip times often have no zone, and are then read in `timeZone`, or else in UTC.
  * Throws IntakeProblem.
  */
 export async function readArchive(

@@ -17,7 +17,7 @@ export function readTimestamp(folder: string): SourcedTime | null {
   for (const path of folders.map((dir) => join(dir, 'timestamp.txt'))) {
     const time = parsePlatformTime(readSmallFile(path) ?? '');
     // If the zone is ambiguous, the file is handled like any other ungraded file.
-    if (time && !time.zone) return { ms: time.ms, source: 'platform' };
+    if (time && !time.zone?.othersMs.length) return { ms: time.ms, source: 'platform' };
   }
   return null;
 }

@@ -26,8 +26,12 @@ function parseLine(line: string): TreeEntry {
   return { path: line.slice(tab + 1), kind, id, bytes: Number(size) };
 }
 
-/** Reads the contents of blobs, in the order requested. Throws IntakeProblem. */
-export async function readBlobs(git: GitObjects, ids: readonly string[]): Promise<Buffer[]> {
+/** Reads the contents of blobs or trees, in the order requested. Throws IntakeProblem. */
+export async function readBlobs(
+  git: GitObjects,
+  ids: readonly string[],
+  expectedType: 'blob' | 'tree' = 'blob',
+): Promise<Buffer[]> {
   if (ids.length === 0) return [];
   const output = await git.run(['cat-file', '--batch'], `${ids.join('\n')}\n`);
   let offset = 0;
@@ -35,7 +39,8 @@ export async function readBlobs(git: GitObjects, ids: readonly string[]): Promis
   return ids.map((id) => {
     const end = output.indexOf('\n', offset);
     const [actualId, type, size] = output.toString('utf8', offset, end).split(' ');
-    if (actualId !== id || type !== 'blob') throw new IntakeProblem(`git can't find ${id} in it`);
+    if (actualId !== id || type !== expectedType)
+      throw new IntakeProblem(`git can't find ${id} in it`);
     const start = end + 1;
     offset = start + Number(size) + 1;
     return output.subarray(start, offset - 1);

@@ -119,13 +119,16 @@ function isRegularFile({ externalFileAttributes, versionMadeBy }: Entry): boolea
 }
 
 /**
- * Returns an entry's modification time. The basic field has no zone, but many archivers add a UTC
- * time in an extra field: 0x5455 (extended timestamp) or 0x000a (NTFS).
+ * An entry's basic time has no zone, but many archivers add a UTC time in an extra field: 0x5455
+ * (extended timestamp) or 0x000a (NTFS).
  */
+export function hasUtcTime({ extraFields }: Entry): boolean {
+  return extraFields.some(({ id }) => id === 0x5455 || id === 0x000a);
+}
+
 function getModifiedMs(entry: Entry, timeZone: string | null): number {
-  const hasUtcTime = entry.extraFields.some(({ id }) => id === 0x5455 || id === 0x000a);
-  if (hasUtcTime || timeZone === null) return entry.getLastModDate().getTime();
-  return wallClockToEpochMs(entry.getLastModDate({ timezone: 'UTC' }).getTime(), timeZone);
+  const ms = entry.getLastModDate({ timezone: 'UTC' }).getTime();
+  return hasUtcTime(entry) || timeZone === null ? ms : wallClockToEpochMs(ms, timeZone);
 }
 
 function rejectZipBomb({ compressedSize, uncompressedSize }: Entry): void {

@@ -36,6 +36,7 @@ export function recordFiles(files: FileSink): [FileSink, readonly WorkingFile[]]
     skip: (name, reason) => files.skip(name, reason),
     recordBranchFile: (file) => files.recordBranchFile(file),
     recordCommit: (path, commit) => files.recordCommit(path, commit),
+    history: files.history,
   };
   return [sink, storedFiles];
 }
@@ -60,6 +61,13 @@ export async function recordCommits(
     if (id)
       files.recordCommit(path, { time: times.get(id)!, isModified: committedId === undefined });
   });
+  const isModified = ids.some((candidates) => !candidates.some((id) => headBlobs.includes(id)));
+  await files.history?.add(
+    git,
+    commit,
+    storedFiles.map(({ path }) => path),
+    isModified,
+  );
 }
 
 /**

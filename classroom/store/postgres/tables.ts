@@ -127,6 +127,13 @@ create table additions (
   rowid bigserial
 );
 `,
+  `
+create table time_corrections (
+  learner text not null, upload text not null, submitted_ms double precision,
+  reason text not null, at_ms double precision not null, author text,
+  rowid bigserial
+);
+`,
 ];
 
 /** A class with a higher version was created by a newer release of the course. */

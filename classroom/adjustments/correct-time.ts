@@ -1,0 +1,89 @@
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatDateTime } from '../assignment/format-date-time.ts';
+import { parseDateTime } from '../assignment/parse-date-time.ts';
+import type { GradebookRow } from '../gradebook/gradebook.ts';
+import type { GradingRules } from '../gradebook/grading-rules.ts';
+import { formatDeadline, formatSubmissionTime } from '../gradebook/penalties.ts';
+import type { OpenedClass } from '../opened-class.ts';
+import { type CorrectedUpload, readCorrectedUploads } from '../times/corrections.ts';
+import { decideTimes } from '../times/decide-time.ts';
+import { identifyUpload } from '../times/upload-record.ts';
+import { getDeadline, isPlausible } from '../times/upload-time.ts';
+import { describeTime } from '../times/wording.ts';
+import { findLearnerRow } from './find-learner-row.ts';
+
+/** A submission time for one upload. Null `submitted` takes an earlier correction back. */
+export interface CorrectTimeOptions {
+  readonly learner: string;
+  /** Defaults to the student's latest upload. */
+  readonly attempt?: number | undefined;
+  readonly submitted: string | null;
+  readonly reason: string;
+}
+
+/**
+ * Sets the time of an upload. Returns the student's id and a description of the upload as it is now.
+ * Throws ClassInputError.
+ */
+export async function correctTime(
+  course: OpenedClass,
+  { attempt, submitted, reason, ...options }: CorrectTimeOptions,
+): Promise<{ id: string; description: string }> {
+  const row = await findLearnerRow(course, options.learner);
+  const { id } = row.learner;
+  const uploads = await listUploads(course, id);
+  if (uploads.length === 0)
+    throw new ClassInputError(
+      `The class has no upload on record for ${id}.`,
+      row.learner.entry === null
+        ? 'To add work that arrived in another way, use `class add`.'
+        : 'An older version graded this class, so run `class grade` once first.',
+    );
+  const candidates = uploads.filter((one) => submitted !== null || one.correctedMs !== undefined);
+  const upload = candidates.findLast(({ number }) => attempt === undefined || number === attempt);
+  if (!upload)
+    throw new ClassInputError(
+      submitted === null
+        ? `${id} has no corrected time to take back${attempt ? ` for attempt ${attempt}` : ''}.`
+        : `${id} has no attempt ${attempt}.`,
+      (await describeAttempts(course, row)).join('\n'),
+    );
+  const submittedMs = submitted === null ? null : parseSubmitted(submitted, row, course.rules());
+  await course.store.data.adjustments.correctTime({
+    learner: id,
+    upload: identifyUpload(upload),
+    submittedMs,
+    reason,
+  });
+  return { id, description: (await describeAttempts(course, row))[uploads.indexOf(upload)]! };
+}
+
+/** Describes each of a student's attempts in one line, oldest first. */
+export async function describeAttempts(
+  course: OpenedClass,
+  { learner }: GradebookRow,
+): Promise<string[]> {
+  const [uploads, rules] = [await listUploads(course, learner.id), course.rules()];
+  return decideTimes(uploads, getDeadline(learner, rules)).map((time, index) => {
+    const upload = uploads[index]!;
+    const when = `${time.ms === null ? 'at' : 'on'} ${formatSubmissionTime(describeTime(time), rules)}`;
+    return `Attempt ${upload.number} is ${JSON.stringify(identifyUpload(upload).name)}, submitted ${when}.`;
+  });
+}
+
+/** Parses the value of `--submitted` into epoch ms. Throws ClassInputError. */
+export function parseSubmitted(text: string, row: GradebookRow, rules: GradingRules): number {
+  const ms = parseDateTime(text, '--submitted', rules.timeZone ?? rules.clockZone);
+  if (isPlausible(ms, getDeadline(row.learner, rules))) return ms;
+  throw new ClassInputError(
+    `--submitted is ${formatDateTime(ms, rules)}, which is at least half a year from the deadline, ${formatDeadline(row, rules)}.`,
+    'Check the year and the month. If the student really had that much longer, use `class extend` first.',
+  );
+}
+
+async function listUploads(
+  { store }: OpenedClass,
+  id: string,
+): Promise<readonly CorrectedUpload[]> {
+  return (await readCorrectedUploads(store.data))?.get(id) ?? [];
+}

@@ -1,0 +1,34 @@
+import type { ClassData } from '../store/class-data.ts';
+import type { DatedUpload } from './decide-time.ts';
+import { findUpload, readUploadRecords, type UploadRecord } from './upload-record.ts';
+
+export type CorrectedUpload = UploadRecord & DatedUpload;
+
+/**
+ * Returns each student's uploads with the times that the teacher has set, by student id. A team
+ * shares its uploads, and therefore their times. Returns undefined if the class has no records.
+ */
+export async function readCorrectedUploads(
+  data: ClassData,
+): Promise<ReadonlyMap<string, readonly CorrectedUpload[]> | undefined> {
+  const learners = await readUploadRecords(data);
+  if (!learners) return undefined;
+  const corrections = await data.adjustments.timeCorrections();
+  const uploadsById = new Map(learners.map(({ id, uploads }) => [id, uploads]));
+  if (corrections.length === 0) return uploadsById;
+  const times = new Map<string, number | undefined>();
+  for (const { learner, upload, submittedMs } of corrections) {
+    const found = findUpload(uploadsById.get(learner) ?? [], upload);
+    if (found) times.set(getLocation(found), submittedMs ?? undefined);
+  }
+  const correct = (one: UploadRecord): CorrectedUpload => ({
+    ...one,
+    correctedMs: times.get(getLocation(one)),
+  });
+  return new Map(learners.map(({ id, uploads }) => [id, uploads.map(correct)]));
+}
+
+/** Two students can submit the same files, but only teammates have them in the same place. */
+function getLocation({ key, path, upload, relativePath }: UploadRecord): string {
+  return [key, path, upload, relativePath].join('\n');
+}

@@ -1,0 +1,54 @@
+// Before records had a version, they mixed evidence with conclusions, and some facts were only
+// stored as display text. This file's strings are what those versions wrote, so they never change.
+import type { SourcedTime } from '../intake/sourced-time.ts';
+import type { LateMark, RosterTime, TimeEvidence } from './time-evidence.ts';
+
+interface UnversionedUpload extends Pick<TimeEvidence, 'handInMs' | 'downloadedMs' | 'firstSeen'> {
+  readonly origin?: string;
+  readonly time: SourcedTime | null;
+  readonly ownTime?: SourcedTime | null;
+  readonly packed?: SourcedTime;
+  readonly rosterTime?: Omit<RosterTime, 'isWorksheet'>;
+  readonly late?: boolean;
+  readonly lateName?: string;
+  readonly lateMarkSource?: string;
+}
+
+/** Brings one student's stored uploads up to the current version. The result isn't validated yet. */
+export function migrateUploads(stored: {
+  version?: unknown;
+  uploads: UnversionedUpload[];
+}): unknown {
+  if (stored.version !== undefined) return stored;
+  const uploads = stored.uploads.map((upload) => ({ ...upload, evidence: toEvidence(upload) }));
+  return { ...stored, version: 1, uploads };
+}
+
+function toEvidence(upload: UnversionedUpload): TimeEvidence {
+  const { origin, time, ownTime, packed, rosterTime, handInMs, downloadedMs, firstSeen } = upload;
+  const own = origin === 'added' ? time : ownTime;
+  const isStated = own?.source === 'platform' && own.detail !== undefined;
+  const isFileTime = time?.source === 'files' || time?.source === 'archive';
+  const commit = /^commit (\w+)/.exec(own?.detail ?? '')?.[1];
+  return {
+    found: own && !isStated ? { ...own, commit } : undefined,
+    stated: isStated ? { ms: own.ms, detail: own.detail! } : undefined,
+    packedMs: packed?.ms,
+    handInMs,
+    downloadedMs,
+    firstSeen,
+    marks: toMarks(upload),
+    previousMs: isFileTime && handInMs === undefined ? time.ms : undefined,
+    roster: rosterTime && {
+      ...rosterTime,
+      isWorksheet: rosterTime.detail === "Moodle's grading worksheet",
+    },
+  };
+}
+
+function toMarks({ late: isLate, lateName, lateMarkSource }: UnversionedUpload): LateMark[] {
+  if (isLate === undefined) return [];
+  const named: LateMark[] = lateName ? [{ by: 'name', isLate: true, name: lateName }] : [];
+  if (lateMarkSource) return [...named, { by: 'answer', isLate, detail: lateMarkSource }];
+  return lateName ? named : [{ by: 'platform', isLate }];
+}
