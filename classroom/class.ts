@@ -6,6 +6,11 @@ import { type AddWorkOptions, addWork } from './adjustments/add-work.ts';
 import { type ChooseAttemptOptions, chooseAttempt } from './adjustments/choose-attempt.ts';
 import { commentLine, type LineCommentOptions } from './adjustments/comment-line.ts';
 import { commentOverall, type OverallCommentOptions } from './adjustments/comment-overall.ts';
+import {
+  type CorrectTimeOptions,
+  correctTime,
+  describeAttempts,
+} from './adjustments/correct-time.ts';
 import { type ExcuseOptions, excuseLearner, listExcused } from './adjustments/excuse-learner.ts';
 import {
   type ExtensionOptions,
@@ -242,6 +247,16 @@ export class CourseClass extends OpenedClass {
    */
   chooseAttempt(options: ChooseAttemptOptions): Promise<string> {
     return chooseAttempt(this, options);
+  }
+
+  /** Sets the time of one upload, or takes that back. Throws ClassInputError. */
+  correctTime(options: CorrectTimeOptions): Promise<{ id: string; description: string }> {
+    return correctTime(this, options);
+  }
+
+  /** Describes a learner's attempts, one line each. Throws ClassInputError for an unknown name. */
+  async describeAttempts(learner: string): Promise<string[]> {
+    return describeAttempts(this, await findLearnerRow(this, learner));
   }
 
   /**

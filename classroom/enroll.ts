@@ -3,6 +3,7 @@ import { loadSuiteCode } from '../grader/hosting.ts';
 import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
+import { listUploadTimes } from './discovery/class-submissions.ts';
 import { describeAttemptProblems, describeUnrelatedFiles } from './discovery/describe-attempt.ts';
 import {
   type ExerciseFileResult,
@@ -11,7 +12,7 @@ import {
 } from './discovery/find-exercise-files.ts';
 import type { Findings } from './discovery/findings.ts';
 import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/read-class.ts';
-import { listUncertainTimes, type StoredTimeLookup } from './discovery/resolve-submission-times.ts';
+import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
@@ -22,6 +23,8 @@ import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';
 import type { StoredLearner, StoredWork } from './store/parse-rows.ts';
+import { isMarkedLate } from './times/time-evidence.ts';
+import type { UploadTime } from './times/upload-time.ts';
 
 /** Where to find a class's submissions, and the assignment to grade them against. */
 export interface ClassInput extends ReadClassOptions {
@@ -56,7 +59,9 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   const suites = await loadSuiteHashes(assignment);
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const ids = exercises.map(({ id }) => id);
-  const learners = submitted.learners.map((learner) => toStoredLearner(learner, ids));
+  const learners = submitted.learners.map((learner) =>
+    toStoredLearner(learner, ids, listUploadTimes(learner, assignment)),
+  );
   const works: StoredWork[] = [];
   const jobs = new Map<string, NewJob>();
   for (const learner of submitted.learners) {
@@ -64,8 +69,9 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
       learner.attempts.map((attempt) => [attempt, findExerciseFiles(attempt, ids)]),
     );
     const hasOnlyUnrelated = hasOnlyUnrelatedFiles(learner.attempts, ids);
+    const times = listUploadTimes(learner, assignment);
     for (const exercise of exercises) {
-      const context = { files, hasOnlyUnrelated, suite: suites.get(exercise.id)! };
+      const context = { files, times, hasOnlyUnrelated, suite: suites.get(exercise.id)! };
       for (const [work, job] of createWorks(learner, exercise, context)) {
         works.push(work);
         if (job) jobs.set(job.id, job);
@@ -84,13 +90,9 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   await store.data.enroll(learners, works);
   const evidence = submitted.learners.map((learner) => [
     learner.person.id,
-    collectEvidence(learner, ids),
+    collectEvidence(learner, assignment),
   ]);
   await store.data.setMetadata('evidence', JSON.stringify(evidence));
-  await store.data.setMetadata(
-    'unsure times',
-    JSON.stringify(listUncertainTimes(submitted, assignment)),
-  );
   await store.data.setMetadata('entries', JSON.stringify(submitted.learners.map(listEntries)));
   await saveUploadHistory(store.data, submitted.learners, history);
   await saveQuestions(store.data, findings);
@@ -150,6 +152,7 @@ async function readStoredTimes(data: ClassData): Promise<StoredTimeLookup> {
 function toStoredLearner(
   { person, inRoster, attempts, possibleMatches }: LearnerSubmissions,
   exercises: readonly string[],
+  times: readonly UploadTime[],
 ): StoredLearner {
   const { id, name, email, group, extension, excused } = person;
   const last = attempts.at(-1);
@@ -165,7 +168,7 @@ function toStoredLearner(
     kind: last?.kind ?? null,
     tree: last?.contents.tree || null,
     // An attempt without a time falls back to this one, as older stores require.
-    submittedMs: attempts.every(({ time }) => time) ? (last?.time?.ms ?? null) : null,
+    submittedMs: times.every(({ ms }) => ms !== null) ? (times.at(-1)?.ms ?? null) : null,
     problem: findGradingProblem(attempts, inRoster && possibleMatches.length > 0),
     // Learners see these remarks, so they must not name anyone else.
     remarks: [
@@ -198,6 +201,7 @@ function findGradingProblem(
 
 interface WorkContext {
   readonly suite: string;
+  readonly times: readonly UploadTime[];
   /** The file that each attempt has for each exercise. */
   readonly files: ReadonlyMap<LoadedAttempt, ReadonlyMap<string, ExerciseFileResult>>;
   /** Whether the learner submitted something, but none of it belongs to the assignment. */
@@ -215,9 +219,10 @@ function createWorks(
     const missing = possibleMatches.length > 0 ? 'not-gradable' : 'not-submitted';
     return [[{ ...key, job: null, missing }, null]];
   }
-  return attempts.map((attempt) => {
-    const { number = 1, late = null, time } = attempt;
-    const base = { ...key, attempt: number, submittedMs: time?.ms ?? null, late };
+  return attempts.map((attempt, index) => {
+    const { number = 1, evidence } = attempt;
+    const late = isMarkedLate(evidence) ?? null;
+    const base = { ...key, attempt: number, submittedMs: context.times[index]!.ms, late };
     const fileResult = context.files.get(attempt)!.get(exercise.id)!;
     if ('missing' in fileResult) {
       const missing = context.hasOnlyUnrelated ? 'not-gradable' : fileResult.missing;

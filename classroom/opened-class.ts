@@ -22,11 +22,13 @@ import type { GradingRules } from './gradebook/grading-rules.ts';
 import { listPenalties, type Penalties } from './gradebook/penalties.ts';
 import { listRunFailures, type RunFailure } from './gradebook/run-failures.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
+import { describeUncertainGrades } from './pages/uncertain-times.ts';
 import { type GradeUse, readGradedInputs } from './setup/graded-inputs.ts';
 import type { Staleness } from './setup/staleness.ts';
 import type { Override } from './store/adjustment-log.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { StoredWork } from './store/parse-rows.ts';
+import { readCorrectedUploads } from './times/corrections.ts';
 
 /**
  * Reads a class from its output directory: its rules, its grades and the learners' submissions.
@@ -59,6 +61,7 @@ export class OpenedClass {
     const grades = computeGradebook(this.rules(), {
       works,
       overrides,
+      uploads: await readCorrectedUploads(data),
       ...(unsureTimes && { unsureTimes: JSON.parse(unsureTimes) }),
       questions: JSON.parse((await data.getMetadata('questions')) ?? '[]'),
       evidence: parseEvidence(await data.getMetadata('evidence')),
@@ -91,6 +94,11 @@ export class OpenedClass {
   /** Lists who lost points for lateness, got a zero or got no grade, and why. */
   async listPenalties(grades: Gradebook): Promise<Penalties> {
     return listPenalties(grades, await this.listRunFailures(grades));
+  }
+
+  /** Warns about the submission times that are in doubt and could change a grade. */
+  listTimeWarnings(grades: Gradebook): string[] {
+    return describeUncertainGrades(grades);
   }
 
   /** Returns the submitted text of the file that a job grades. */

@@ -15,6 +15,7 @@ export { Grader } from './engine/grader.ts';
 export { transformLearnerFile } from './engine/submission/learner-code.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
+export { stripTypes } from './engine/submission/type-stripper.ts';
 export { loadSuiteCode } from './engine/suite/suite-code.ts';
 export { createWorkMeter } from './engine/time/work-meter.ts';
 export { requirePackage } from './require-package.ts';

@@ -2,7 +2,7 @@ import { findColumn } from '../tables/column-kinds.ts';
 import type { Table } from '../tables/table.ts';
 import type { Extension } from './late-policy.ts';
 import { isBlankValue } from './roster-cells.ts';
-import { getSystemTimeZone, wallClockToEpochMs } from './time-zone.ts';
+import { wallClockToEpochMs } from './time-zone.ts';
 import { mentions } from './vocabulary.ts';
 import { parseWallClock } from './written-date.ts';
 
@@ -61,7 +61,7 @@ export function createWorksheetParser(
   );
   const parseTime = (text = ''): number | null => {
     const wallMs = parseWallClock(text);
-    return wallMs === null ? null : wallClockToEpochMs(wallMs, timeZone ?? getSystemTimeZone());
+    return wallMs === null ? null : wallClockToEpochMs(wallMs, timeZone ?? 'UTC');
   };
   return (cells) => {
     // Moodle joins the parts of a status with dashes.

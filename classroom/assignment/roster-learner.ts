@@ -19,6 +19,8 @@ export interface RosterLearner {
    * roster has none.
    */
   readonly submittedMs: number | null;
+  /** True if Moodle recorded that time, rather than a teacher typing it. */
+  readonly hasWorksheetTime?: boolean;
   /** The name of the student's file or folder in the submissions directory. Defaults to the id. */
   readonly entry: string;
   /** True if the student gets no grade for this assignment. */

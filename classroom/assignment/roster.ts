@@ -198,6 +198,7 @@ function toRosterLearner(
         ...(isBlankValue(row.get('extension')) && { extension: worksheetSource }),
       },
     }),
+    ...(isBlankValue(submitted) && moodle.submittedMs !== null && { hasWorksheetTime: true }),
     entry: row.get('entry') || id,
     excused: excused || parseExcusedCell(row.get('excused'), where),
     section: row.get('section'),

@@ -13,19 +13,14 @@ export function isTimeZone(name: string): boolean {
 }
 
 /**
- * Guesses the class's time zone from the offset in its deadline. Returns this machine's zone if it
- * has the same offset on that date, and otherwise the offset itself, such as `+01:00`. Returns null
- * for a deadline in UTC, which says nothing about the location.
+ * Returns the offset in a deadline, such as `+01:00`, as the class's time zone. Returns null for a
+ * deadline in UTC, which says nothing about the location.
  */
 export function inferZoneFromDeadline(due: string): string | null {
-  const [offset] = /[+-]\d\d:?\d\d$/.exec(due) ?? [];
-  if (offset === undefined) return null;
-  const ms = Date.parse(due);
-  return epochToWallClockMs(ms, getSystemTimeZone()) - ms === parseOffsetMs(offset)
-    ? getSystemTimeZone()
-    : offset;
+  return /[+-]\d\d:?\d\d$/.exec(due)?.[0] ?? null;
 }
 
+/** Only for display, because a grade must be the same on every computer. */
 export function getSystemTimeZone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone;
 }

@@ -1,5 +1,5 @@
 import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
-import type { LearnerHistory, LearnerSubmissions } from '../discovery/class-submissions.ts';
+import type { KnownUploads, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
@@ -78,7 +78,7 @@ export class RosterChange {
   }
 
   /** Gives a student's stored uploads this run's id. */
-  followUploads(uploads: LearnerHistory): LearnerHistory {
+  followUploads(uploads: KnownUploads): KnownUploads {
     const owner = uploads.owner ?? this.#getPrevious(uploads.id);
     return { ...uploads, owner, id: this.#getId(owner) };
   }

@@ -24,6 +24,7 @@ import type { StoreOptions } from '../store/open-store.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { type ClassSetup, loadPreviousRun, type PreviousRun } from './class-setup.ts';
 import { assertNoCopiedWork } from './copied-work.ts';
+import { applyTimeZone } from './download-times.ts';
 import { findDownload } from './find-download.ts';
 import {
   chooseRoster,
@@ -200,6 +201,9 @@ export class ClassRun {
       await this.#findSubmissions();
       if (this.#submissions.download) await readAssignmentAndRoster();
     }
+    const { download } = this.#submissions;
+    const folder = download && downloadFolder(this.#tempFolder ?? this.request.out, download.hash);
+    if (folder) applyTimeZone(folder, this.assignment.clockZone ?? 'UTC');
     if (this.previous && !this.#savedSetup)
       requireLegacyInputs(this.previous, this.catalog, this.request.out, {
         roster: this.request.roster !== undefined,

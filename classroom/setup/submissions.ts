@@ -4,6 +4,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isArchive } from './archive-entries.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { recordDownload } from './copied-work.ts';
+import { saveWallTimes } from './download-times.ts';
 import { findSubmissionsRoot } from './find-download.ts';
 import { hashArchive, unpack } from './unpack.ts';
 
@@ -38,7 +39,7 @@ export async function openDownload(
   });
   const isUnpacked = existsSync(downloadFolder(out, hash));
   const folder = downloadFolder(isUnpacked ? out : getUnpackRoot(), hash);
-  if (!isUnpacked) await unpack(archive, folder, print);
+  if (!isUnpacked) saveWallTimes(folder, await unpack(archive, folder, print));
   await recordDownload(archive, folder);
   return { dir: findSubmissionsRoot(folder, archive), download: { path: archive, hash } };
 }

@@ -82,12 +82,12 @@ async function writeGithub(dir: string, people: readonly Person[]): Promise<void
     if (files) createRepository(join(dir, `week-1-${github}`), files, submittedAt);
 }
 
-/** Folder names contain the local time, without seconds. */
+/** Folder names contain the time in UTC, without seconds. */
 async function writeBrightspace(dir: string, people: readonly Person[]): Promise<void> {
   const date = new Date(submittedAt);
-  const day = date.toLocaleDateString('en', { dateStyle: 'medium' });
+  const day = date.toLocaleDateString('en', { dateStyle: 'medium', timeZone: 'UTC' });
   const time = date
-    .toLocaleTimeString('en', { timeStyle: 'short' })
+    .toLocaleTimeString('en', { timeStyle: 'short', timeZone: 'UTC' })
     .replace(/:/, '')
     .replace(/\s/, ' ');
   writeFiles(dir, { 'index.html': '<html></html>' });

@@ -1,7 +1,8 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { type GradeIssue, listLatePenalties, toQuestions } from './grade-issues.ts';
+import { getDeadline, getPenalty } from '../times/upload-time.ts';
+import { type GradeIssue, toQuestions } from './grade-issues.ts';
 
 /** Asks about times with an ambiguous time zone, if the late penalty depends on the answer. */
 export function askAboutTimeZones(
@@ -11,13 +12,11 @@ export function askAboutTimeZones(
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const issues = learners.flatMap((learner) =>
     learner.attempts.flatMap((attempt): GradeIssue[] => {
-      const { zone, time, name } = attempt;
-      if (!zone || !time || learner.person.submittedMs !== null) return [];
-      const attempts = [time.ms, ...zone.othersMs].map((ms) => ({
-        ...attempt,
-        time: { ...time, ms },
-      }));
-      if (new Set(listLatePenalties({ ...learner, attempts }, assignment)).size === 1) return [];
+      const { zone, evidence, name, number } = attempt;
+      if (!zone || !evidence.found || learner.person.submittedMs !== null) return [];
+      const deadline = getDeadline(learner.person, assignment);
+      const penalties = [evidence.found.ms, ...zone.othersMs].map((ms) => getPenalty(ms, deadline));
+      if (new Set(penalties).size === 1) return [];
       const choices = zone.likely.map((one) => [one, 'the times are in this zone']);
       return [
         {
@@ -25,6 +24,7 @@ export function askAboutTimeZones(
           question: `Which time zone are the download's times in? They say ${zone.statedZone}, and the late penalty depends on the answer`,
           learner,
           exercises,
+          attempt: number,
           evidence: `"${name}"`,
           choices: Object.fromEntries(choices),
           alternative: 'You can specify any other zone the same way.',

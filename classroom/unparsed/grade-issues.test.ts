@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { isLate } from './grade-issues.ts';
 
-const markedLate = { person: { extension: null }, attempts: [{ late: true, time: null }] };
+const markedLate = {
+  person: { extension: null },
+  attempts: [{ evidence: { marks: [{ by: 'platform', isLate: true }] } }],
+};
 const rule = { percentPerDay: 10, graceMinutes: 0, atMostPercent: 100 };
 
 // Only students with a penalty are asked about, so a false negative would silently give someone a

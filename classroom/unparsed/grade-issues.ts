@@ -3,10 +3,12 @@ import { escapeControlChars } from '../../text/index.ts';
 import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
+import { listUploadTimes } from '../discovery/class-submissions.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
-import { getAttemptLateness } from '../gradebook/cell.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
+import { isMarkedLate } from '../times/time-evidence.ts';
+import { getDeadline, getPenalty } from '../times/upload-time.ts';
 
 /** A piece of unparsed input that could change one student's grade. */
 export interface GradeIssue {
@@ -18,6 +20,8 @@ export interface GradeIssue {
   /** What was found for this student. */
   readonly evidence: string;
   readonly choices: Choices;
+  /** The number of the attempt whose time would settle it. */
+  readonly attempt?: number | undefined;
   /** What the teacher can do if none of the choices is right. */
   readonly alternative?: string | undefined;
 }
@@ -43,6 +47,9 @@ export function toQuestions(issues: readonly GradeIssue[]): Question[] {
       learners: [...held.keys()],
       exercises: [...new Set([...held.values()].flat())],
       held: [...held],
+      settledBy: group.flatMap(({ learner, attempt }) =>
+        attempt ? [[learner.person.id, attempt] as const] : [],
+      ),
       text: escapeControlChars(`${group[0]!.question}: ${formatNameList([...new Set(details)])}.`),
       remedy: [remedy, ...new Set(group.flatMap(({ alternative }) => alternative || []))].join(
         '\n',
@@ -56,10 +63,8 @@ export function listLatePenalties(
   { person, attempts }: LearnerSubmissions,
   assignment: Assignment,
 ): number[] {
-  const learner = { extension: person.extension, submittedMs: null };
-  return attempts.map(
-    ({ time, late }) =>
-      getAttemptLateness({ submittedMs: time?.ms, late }, learner, assignment).percentOff,
+  return listUploadTimes({ person, attempts }, assignment).map(({ ms }, index) =>
+    getPenalty(ms, getDeadline(person, assignment), isMarkedLate(attempts[index]!.evidence)),
   );
 }
 

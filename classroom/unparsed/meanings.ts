@@ -7,6 +7,7 @@ import { mentions } from '../assignment/vocabulary.ts';
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import { getAttemptKey } from '../discovery/format-learner.ts';
 import { resolveTimeZone } from '../intake/downloads/parse-platform-time.ts';
+import { addEvidence, getTimestamp, type LateMark } from '../times/time-evidence.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnparsedValue } from './unparsed-value.ts';
 
@@ -60,9 +61,13 @@ export function interpret(
       const ms = length && getExtendedDueMs(assignment.dueMs, length, assignment.timeZone);
       if (ms && !isBlankValue(text)) return withTime(learner, value, ms);
       const late = value.late ?? (isYes(text) || undefined);
-      return late === undefined
-        ? []
-        : [withAttempt(learner, value, { late, lateMarkSource: describeSource(value) })];
+      if (late === undefined) return [];
+      const mark: LateMark = { by: 'answer', isLate: late, detail: describeSource(value) };
+      return [
+        withAttempt(learner, value, (one) =>
+          addEvidence(one, { marks: [...(one.evidence.marks ?? []), mark] }),
+        ),
+      ];
     }
     case 'extension':
       return extend(deadlines(), isBlankValue(text) ? [] : durationIn());
@@ -169,19 +174,21 @@ function withTime(
   ms: number,
 ): LearnerSubmissions[] {
   if (learner.attempts.length === 0) return [];
-  if (value.origin === 'roster') return [withPerson(learner, value, { submittedMs: ms })];
-  const time = { ms, source: 'platform', detail: describeSource(value) } as const;
-  return [withAttempt(learner, value, { time, orderingTime: time })];
+  if (value.origin === 'roster')
+    return [withPerson(learner, value, { submittedMs: ms, hasWorksheetTime: false })];
+  const stated = { ms, detail: describeSource(value) };
+  const orderingTime = { ms, source: 'platform' } as const;
+  return [withAttempt(learner, value, (one) => addEvidence({ ...one, orderingTime }, { stated }))];
 }
 
 function withAttempt(
   learner: LearnerSubmissions,
   value: UnparsedValue,
-  change: Partial<LoadedAttempt>,
+  change: (attempt: LoadedAttempt) => LoadedAttempt,
 ): LearnerSubmissions {
   const { person, attempts } = learner;
   const attempt = attempts.find((one) => getAttemptKey(one) === value.attempt) ?? attempts.at(-1);
-  if (person.submittedMs !== null || attempt?.time?.source === 'platform') return learner;
-  const changed = attempts.map((one) => (one === attempt ? { ...one, ...change } : one));
+  if (person.submittedMs !== null || !attempt || getTimestamp(attempt.evidence)) return learner;
+  const changed = attempts.map((one) => (one === attempt ? change(one) : one));
   return { ...learner, attempts: changed };
 }

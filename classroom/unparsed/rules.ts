@@ -8,7 +8,12 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { isBlankValue, isNoGroup, isYes } from '../assignment/roster-cells.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import { hasAttempts, type LearnerSubmissions } from '../discovery/class-submissions.ts';
+import {
+  hasAttempts,
+  type LearnerSubmissions,
+  listUploadTimes,
+} from '../discovery/class-submissions.ts';
+import { isTrusted } from '../times/upload-time.ts';
 import { notesFilePattern } from './collect-values.ts';
 import type { ColumnProfile } from './column-profile.ts';
 import { isLate } from './grade-issues.ts';
@@ -65,15 +70,15 @@ function meaningsFromFormat({ value, learner, column, assignment }: Candidate): 
   if (date) {
     if (origin === 'roster' && column.hasUnrelatedDates && !value.isSentence) return [];
     const times = listTimes(value, [0], assignment);
-    const knownTime = learner.attempts.at(-1)!.time;
+    const knownTime = listUploadTimes(learner, assignment).at(-1)!;
     // If even students without work have a time, it's something like the last login.
     const isForEveryone = origin === 'roster' && column.isFull && column.hasAbsentees;
     const isEnrollment = date.timeMs === null && times.every((ms) => ms <= assignment.dueMs!);
     const repeatsKnown = times.some(
-      (ms) => knownTime && Math.abs(ms - knownTime.ms) < thresholds.sameTimeMs,
+      (ms) => knownTime.ms !== null && Math.abs(ms - knownTime.ms) < thresholds.sameTimeMs,
     );
     return select({
-      submitted: knownTime?.source !== 'platform' && !isForEveryone && !isEnrollment,
+      submitted: !isTrusted(knownTime) && !isForEveryone && !isEnrollment,
       extension: !mentions(label, 'modified') && !repeatsKnown,
     });
   }
@@ -216,7 +221,7 @@ function isRemark({ value, column }: Candidate): boolean {
 /** Checks whether the label suggests a time or lateness but the value can't be parsed. */
 function isUnparsedTime({ value, learner, assignment }: Candidate): boolean {
   const { label, text, origin } = value;
-  const isKnown = learner.attempts.at(-1)!.time?.source === 'platform';
+  const isKnown = isTrusted(listUploadTimes(learner, assignment).at(-1)!);
   if (!assignment.late || isKnown || isParsed(value)) return false;
   if (mentions(label, 'late')) return !mentions(label, 'allowance');
   return origin === 'roster' && mentions(label, 'submitted') && /\d[:/]\d/.test(text);

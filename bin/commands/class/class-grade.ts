@@ -106,7 +106,8 @@ async function gradeClass(
   // Learners with no submission are already listed under the penalties. If some entries are
   // unmatched, the teacher needs the full list of names to match them.
   const noSubmission = enrolled.notInRoster.length > 0 ? enrolled.noSubmission : [];
-  const findings = { ...enrolled, noSubmission, questions: grades.questions };
+  const notes = [...enrolled.notes, ...course.listTimeWarnings(grades)];
+  const findings = { ...enrolled, notes, noSubmission, questions: grades.questions };
   const needsAttention = printFindings(findings, listSettled(grades));
   return finished && !needsAttention && !hasUngraded(grades)
     ? exitCode.success
