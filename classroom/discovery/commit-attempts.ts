@@ -7,13 +7,13 @@ import { openSourceTree, SourceTree } from '../../grader/index.ts';
 import { decodeText } from '../../text/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { classifyPath } from '../intake/classify-path.ts';
+import type { Snapshot } from '../intake/commit-history.ts';
 import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import { storeFiles } from '../intake/ingest-attempt.ts';
-import type { Snapshot } from '../intake/readers/read-snapshots.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
-import { findUpload, identifyUpload } from '../times/upload-record.ts';
+import { findUpload, identifyUpload, type UploadRecord } from '../times/upload-record.ts';
 import { isTrusted } from '../times/upload-time.ts';
 import {
   type LearnerSubmissions,
@@ -114,41 +114,46 @@ function toAttempt(
 export function insertCommits(
   learner: LearnerSubmissions,
   assignment: Assignment,
-  { history, catalog, relation }: HistoryOptions,
+  options: HistoryOptions,
 ): LoadedAttempt[] {
   const attempts = [...learner.attempts];
   const times = listUploadTimes(learner, assignment);
-  const { uploads = [], chosen } = learner.history ?? {};
   for (const [index, upload] of [...learner.attempts.entries()].reverse()) {
     // If the repository itself was handed in at a known time, so were all of its commits.
-    if (isTrusted(times[index]!) || isMarkedLate(upload.evidence)) continue;
-    const isRepository = upload.contents.commits.size > 0 && relation !== 'replacement';
-    const remembered = uploads
-      .filter(({ name, evidence }) => name === upload.name && evidence.found?.commit)
-      .filter((one) =>
-        upload.origin === 'kept'
-          ? one.origin === 'commit' && one.path === upload.path
-          : isRepository && one === chosen,
-      )
-      .map((one) => restoreUpload({ ...one, origin: 'commit' }, history.trees, catalog));
-    const isListed = (commit: LoadedAttempt, among: readonly LoadedAttempt[]) =>
-      findUpload(among, identifyUpload(commit));
+    const wasHandedIn = isTrusted(times[index]!) || isMarkedLate(upload.evidence);
     const others = attempts.filter((one) => one !== upload);
-    for (const commit of upload.commits ?? [])
-      if (!isListed(commit, others)) insertBefore(attempts, commit, upload, others);
-    for (const commit of remembered)
-      if (!isListed(commit, attempts)) insertBefore(attempts, commit, upload, attempts);
+    for (const commit of wasHandedIn ? [] : (upload.commits ?? []))
+      insertBefore(attempts, commit, upload, others);
+    for (const commit of restoreCommits(upload, learner, options))
+      insertBefore(attempts, commit, upload, attempts);
   }
   return attempts;
 }
 
-/** Inserts a commit before its repository, and before any of `others` that is newer. */
+/** Commits stay attempts if their repository is from an earlier download, or the teacher chose them. */
+function restoreCommits(
+  { name, path, origin, contents }: LoadedAttempt,
+  learner: LearnerSubmissions,
+  { history, catalog, relation }: HistoryOptions,
+): LoadedAttempt[] {
+  const { uploads = [], chosen } = learner.history ?? {};
+  const isNeeded = (one: UploadRecord): boolean =>
+    origin === 'kept'
+      ? one.origin === 'commit' && one.path === path
+      : one === chosen && contents.commits.size > 0 && relation !== 'replacement';
+  return uploads
+    .filter((one) => one.name === name && one.evidence.found?.commit && isNeeded(one))
+    .map((one) => restoreUpload({ ...one, origin: 'commit' }, history.trees, catalog));
+}
+
+/** Inserts a commit that isn't among `others`, before those that are newer and its repository. */
 function insertBefore(
   attempts: LoadedAttempt[],
   commit: LoadedAttempt,
   repository: LoadedAttempt,
   others: readonly LoadedAttempt[],
 ): void {
+  if (findUpload(others, identifyUpload(commit))) return;
   const getMs = ({ evidence }: LoadedAttempt) => (evidence.stated ?? evidence.found)?.ms ?? 0;
   const index = attempts.findIndex(
     (one) => one === repository || (others.includes(one) && getMs(one) > getMs(commit)),

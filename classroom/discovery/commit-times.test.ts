@@ -75,8 +75,15 @@ async function enroll() {
   try {
     await course.enroll(dir, parseAssignment(JSON.stringify(rules), 'a.json', catalog), null);
     const { rows, questions } = await course.gradebook();
-    const { status, percentOff, time, held = false } = rows[0]!.cells[0]!;
-    return { status, percentOff, ...time, held, questions: questions.map(({ text }) => text) };
+    const { status, percentOff, time, attempts, held = false } = rows[0]!.cells[0]!;
+    return {
+      status,
+      percentOff,
+      ...time,
+      attempts,
+      held,
+      questions: questions.map(({ text }) => text),
+    };
   } finally {
     await course.close();
   }
@@ -127,6 +134,8 @@ it.each(Object.keys(layouts))('dates %s by the last change to a graded file', as
   await layouts[layout]!();
   expect(await enroll()).toMatchObject({
     ...committedOn(12),
+    // A partial clone doesn't have the draft.
+    attempts: layout === 'a partial clone' ? 1 : 2,
     detail: expect.stringMatching(/^commit \w{7}, which changed .*start\/warm-up\.ts$/),
   });
 });
@@ -151,6 +160,7 @@ describe('work that was committed on time stays on time', () => {
         gitOnDay(15, 'revert', '--no-edit', 'HEAD');
       },
     ],
+    ['only comments and formatting change', () => commit(15, { [file]: '// Done\r\n(solved)' })],
     ["another exercise's stub is added", () => commit(15, { 'etcd/lease.ts': stub })],
   ])('when %s', async (_, change) => {
     change();
@@ -167,6 +177,21 @@ describe('work that was committed on time stays on time', () => {
     commit(15);
     clone();
     expect(await enroll()).toMatchObject(committedOn(10));
+  });
+
+  it('when its pull request gets new comments and is merged late', async () => {
+    gitOnDay(10, 'switch', '--create', 'solution');
+    commit(10, { [file]: 'improved;' });
+    commit(14, { [file]: 'improved; // Done' });
+    gitOnDay(15, 'switch', 'main');
+    gitOnDay(15, 'merge', '--no-ff', '--no-edit', 'solution');
+    clone();
+    expect(await enroll()).toMatchObject(committedOn(10));
+  });
+
+  it('when an archive has uncommitted comments', async () => {
+    await zip({ ...readAll(repo, ''), [file]: Buffer.from('solved; // Done') });
+    expect(await enroll()).toMatchObject(committedOn(9));
   });
 
   it('when an ungraded file has uncommitted changes', async () => {
@@ -190,15 +215,12 @@ describe('work that was committed on time stays on time', () => {
   });
 });
 
-it('uses the last change to any exercise in the assignment', async () => {
+it("doesn't make an exercise late because another one is", async () => {
   commit(9, { [file]: 'solved;' });
   commit(13, { 'etcd/lease.ts': 'solved too;' });
   commit(15, { 'README.md': 'Hello' });
   clone();
-  expect(await enroll()).toMatchObject({
-    ...committedOn(13),
-    detail: expect.stringContaining('etcd/lease.ts'),
-  });
+  expect(await enroll()).toMatchObject(committedOn(9));
 });
 
 it('counts files that are imported at run time, but not other imports', async () => {

@@ -3,7 +3,7 @@
 
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import { wallClockToEpochMs } from '../assignment/time-zone.ts';
+import { isSameZone } from '../assignment/time-zone.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import {
@@ -73,10 +73,13 @@ function listKnownTimes(
 ): KnownTimes {
   return attempts.map(({ previousRosterTime: time, origin }) => {
     if (!time || origin === 'kept') return time;
-    const [before, now] = [time.clockZone, clockZone].map(
-      (zone) => zone && wallClockToEpochMs(time.ms, zone),
-    );
-    return (time.isWorksheet ? before === now : person.submittedMs !== null) ? time : undefined;
+    return (
+      time.isWorksheet
+        ? isSameZone(time.clockZone, clockZone, time.ms)
+        : person.submittedMs !== null
+    )
+      ? time
+      : undefined;
   });
 }
 

@@ -145,7 +145,11 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
         extendedBy: extension ? formatAuthor(extension) : evidence?.extension,
       }),
     };
-    return { ...createRow(rules, learner, cells, excused), ...manual, ...sources };
+    return {
+      ...createRow(rules, withCorrectedTime(learner, uploads.get(id)!), cells, excused),
+      ...manual,
+      ...sources,
+    };
   });
   const of = sumPoints(rules.exercises.map(({ points }) => points));
   const questions = unanswered.filter((question) => isQuestionOpen(question, rows));
@@ -157,6 +161,11 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
 
 function formatAuthor({ author }: Pick<Decision, 'author'>): string {
   return author ? `${author}, manually` : 'a teacher';
+}
+
+/** Exports show the time of a student's latest upload. */
+function withCorrectedTime(learner: StoredLearner, uploads: readonly TimedUpload[]): StoredLearner {
+  return { ...learner, submittedMs: uploads.at(-1)?.correctedMs ?? learner.submittedMs };
 }
 
 function timeUploads(

@@ -2,13 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LocatedAttempt } from './attempt.ts';
+import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
 import { type BranchFile, FileCollector, type FileCommit } from './file-collector.ts';
 import type { GoalReport } from './goal-report.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
 import { readArchive, readPart } from './readers/read-part.ts';
-import type { CommitHistory } from './readers/read-snapshots.ts';
 import type { SideFile } from './side-file.ts';
 import { chooseTime, type SourcedTime } from './sourced-time.ts';
 

@@ -46,3 +46,12 @@ it('rejects a store from a newer version', () => {
   file.close();
   expect(() => new StoreFile(join(out, 'class.db'))).toThrow(ClassInputError);
 });
+
+it.each([
+  ['[{"version":2,"id":"ada","uploads":[]}]', /at 0\.version: .* 2/],
+  ['[{"id":', /record of uploads can't be read/],
+])('rejects the record of uploads %s instead of misreading it', async (text, message) => {
+  const course = await CourseClass.open(out, readCatalog(courseRoot));
+  await course.store.data.setMetadata('uploads', text);
+  await expect(course.gradebook().finally(() => course.close())).rejects.toThrow(message);
+});

@@ -18,8 +18,13 @@ export async function readCorrectedUploads(
   if (corrections.length === 0) return uploadsById;
   const times = new Map<string, number | undefined>();
   for (const { learner, upload, submittedMs } of corrections) {
-    const found = findUpload(uploadsById.get(learner) ?? [], upload);
-    if (found) times.set(getLocation(found), submittedMs ?? undefined);
+    const own = uploadsById.get(learner) ?? [];
+    const found = findUpload(own, upload);
+    // Several downloads of a repository can have the same graded work.
+    const commit = found?.evidence.found?.commit;
+    for (const one of own)
+      if (one === found || (commit && one.evidence.found?.commit === commit))
+        times.set(getLocation(one), submittedMs ?? undefined);
   }
   const correct = (one: UploadRecord): CorrectedUpload => ({
     ...one,

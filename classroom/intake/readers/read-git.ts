@@ -3,6 +3,7 @@ import type { SourcedTime } from '../sourced-time.ts';
 import { collectBranchFiles } from './collect-branch-files.ts';
 import { GitObjects } from './git-objects.ts';
 import { dateBlobs, readCommitTime } from './read-history.ts';
+import { readSnapshots } from './read-snapshots.ts';
 import { listTree, readBlobs } from './read-tree.ts';
 
 /**
@@ -31,10 +32,9 @@ export async function readGit(
       if (files.add(storedPath, contents[index]!))
         files.recordCommit(storedPath, { time: times.get(id)!, isModified: false });
     });
-    await files.history?.add(
-      git,
-      commit,
+    files.history?.add(
       wanted.map(({ storedPath }) => storedPath),
+      await readSnapshots(git, commit, files.history.sinceMs, false),
     );
     const ids = entries.map(({ id }) => id);
     await collectBranchFiles(git, files, { commit, entries }, ids);

@@ -1,54 +1,21 @@
 import { toolFolders } from '../../../grader/index.ts';
 import { toImportablePath } from '../classify-path.ts';
+import type { Snapshot } from '../commit-history.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
-import type { SourcedTime } from '../sourced-time.ts';
 import type { GitObjects } from './git-objects.ts';
 import { dateBlobs, maxCommits } from './read-history.ts';
 import { readBlobs } from './read-tree.ts';
-
-/** The TypeScript files in one commit, by path, each with the time when it was first committed. */
-export interface Snapshot {
-  readonly committedMs: number;
-  readonly files: ReadonlyMap<string, { readonly content: Buffer; readonly time: SourcedTime }>;
-}
-
-/** Collects the commits since a deadline, from each repository in a submission. */
-export class CommitHistory {
-  readonly #repositories: { paths: readonly string[]; snapshots: readonly Snapshot[] }[] = [];
-
-  constructor(private readonly sinceMs: number) {}
-
-  /** `paths` are those under which the repository's current files were collected. */
-  async add(
-    git: GitObjects,
-    head: string,
-    paths: readonly string[],
-    isModified = false,
-  ): Promise<void> {
-    this.#repositories.push({
-      paths,
-      snapshots: await readSnapshots(git, head, this.sinceMs, isModified),
-    });
-  }
-
-  /** Returns the commits of the repository that has all of these files. */
-  find(files: readonly string[]): readonly Snapshot[] {
-    return (
-      this.#repositories.find(({ paths }) => files.every((file) => paths.includes(file)))
-        ?.snapshots ?? []
-    );
-  }
-}
 
 /** A path, and the id of the blob or tree there. */
 type Entry = readonly [path: string, id: string];
 
 /**
- * Reads the last commit up to `sinceMs` and all later ones, oldest first. It follows the branch that
- * `head` is on, and leaves out what's damaged or exceeds the limits of a submission.
+ * Reads the last commit up to `sinceMs` and all later ones, oldest first. It leaves out what's
+ * damaged or exceeds the limits of a submission. `isModified` says whether there are uncommitted
+ * changes, without which a lone commit is of no interest.
  */
-async function readSnapshots(
+export async function readSnapshots(
   git: GitObjects,
   head: string,
   sinceMs: number,
@@ -78,28 +45,35 @@ async function readSnapshots(
   }
 }
 
-async function listCommits(
-  git: GitObjects,
-  head: string,
-  sinceMs: number,
-): Promise<{ committedMs: number; tree: string }[]> {
+interface Commit {
+  readonly committedMs: number;
+  readonly tree: string;
+  readonly parents: readonly string[];
+}
+
+async function listCommits(git: GitObjects, head: string, sinceMs: number): Promise<Commit[]> {
   const log = await git.text(
     'rev-list',
-    '--first-parent',
     `--max-count=${maxCommits}`,
-    '--format=%ct %T',
+    '--format=%ct %T %P',
     `${head}^{commit}`,
   );
-  const commits = Array.from(log.matchAll(/^(\d+) (\w+)$/gm), ([, seconds, tree]) => ({
-    committedMs: Number(seconds) * 1000,
-    tree: tree!,
-  })).reverse();
-  return commits.slice(
-    Math.max(
-      0,
-      commits.findLastIndex(({ committedMs }) => committedMs <= sinceMs),
-    ),
-  );
+  const commits = new Map<string, Commit>();
+  for (const [, id, seconds, tree, parents] of log.matchAll(/^commit (\w+)\n(\d+) (\w+) ?(.*)/gm))
+    commits.set(id!, {
+      committedMs: Number(seconds) * 1000,
+      tree: tree!,
+      parents: parents!.split(' '),
+    });
+  const line = new Set([...commits.values()].slice(0, 1));
+  // The loop also visits the commits that it adds.
+  for (const { committedMs, tree, parents } of line) {
+    const known = parents.flatMap((id) => commits.get(id) ?? []);
+    // Like `git log`, follow a merged branch if all the files come from it, as in a pull request.
+    const parent = known.find((one) => one.tree === tree) ?? known[0];
+    if (parent && committedMs > sinceMs) line.add(parent);
+  }
+  return [...line].reverse();
 }
 
 /**

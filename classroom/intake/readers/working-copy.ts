@@ -4,6 +4,7 @@ import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import type { Head } from './collect-branch-files.ts';
 import { GitObjects } from './git-objects.ts';
 import { dateBlobs } from './read-history.ts';
+import { readSnapshots } from './read-snapshots.ts';
 import { listTree } from './read-tree.ts';
 
 /** A collected file that may be tracked by a git repository. */
@@ -62,11 +63,9 @@ export async function recordCommits(
       files.recordCommit(path, { time: times.get(id)!, isModified: committedId === undefined });
   });
   const isModified = ids.some((candidates) => !candidates.some((id) => headBlobs.includes(id)));
-  await files.history?.add(
-    git,
-    commit,
+  files.history?.add(
     storedFiles.map(({ path }) => path),
-    isModified,
+    await readSnapshots(git, commit, files.history.sinceMs, isModified),
   );
 }
 

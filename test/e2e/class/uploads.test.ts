@@ -276,14 +276,15 @@ describe('class add', () => {
     await check(grade(), '8, exit 0');
   });
 
-  it.skipIf(!findPostgres())('keeps the files in PostgreSQL', async () => {
+  it.skipIf(!findPostgres())('keeps the files and a corrected time in PostgreSQL', async () => {
     const server = await TestPostgres.start();
     try {
       await grade(await download(11, bad, 9), '--database', server.address);
       await check(add('warm-up.ts', 12), '8, exit 0');
+      await run('attempt', '1001', '--submitted', noon(11).toISOString());
       for (const path of ['warm-up.ts', 'results/submissions'])
         rmSync(join(root, path), { recursive: true });
-      await check(grade(await download(15, bad, 10)), '8, exit 0');
+      await check(grade(await download(15, bad, 10)), '9, exit 0');
     } finally {
       await server.destroy();
     }
