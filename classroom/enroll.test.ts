@@ -124,7 +124,7 @@ it("reports every submission that can't be graded, and how to fix it", async () 
   `);
 });
 
-it('reports learners missing from the roster, missing submissions and unknown times', async () => {
+it('reports learners missing from the roster, and missing submissions', async () => {
   writeFiles(dir, {
     'exampleann_LATE_77_901_lease.ts': '1',
     'musterben_78_902_lease.ts': '1',
@@ -136,7 +136,6 @@ it('reports learners missing from the roster, missing submissions and unknown ti
     noSubmission: ['Max Other (3)'],
     notMatched: [],
   });
-  expect(result.notes).toEqual([expect.stringContaining('Ann Example (1) is marked late')]);
 });
 
 it("moves an override saved under an entry's full name to that entry's learner", async () => {

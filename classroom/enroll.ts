@@ -2,6 +2,7 @@ import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
 import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
 import type { Assignment } from './assignment/assignment.ts';
+import { isSameZone } from './assignment/time-zone.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
 import { listUploadTimes } from './discovery/class-submissions.ts';
 import { describeAttemptProblems, describeUnrelatedFiles } from './discovery/describe-attempt.ts';
@@ -53,7 +54,7 @@ export interface Enrolled extends Findings {
  */
 export async function enroll(store: ClassStore, input: ClassInput): Promise<Enrolled> {
   const { assignment, trees } = input;
-  const storedTimes = await readStoredTimes(store.data);
+  const storedTimes = await readStoredTimes(store.data, assignment);
   const stored = await loadStoredClass(store, trees);
   const { submitted, findings, change, history } = await readClass(input, stored, storedTimes);
   const suites = await loadSuiteHashes(assignment);
@@ -124,7 +125,9 @@ async function saveQuestions(data: ClassData, { questions, notMatched }: Finding
  * Returns a lookup for the stored times of earlier submissions. A time is only reused if the whole
  * submission is unchanged.
  */
-async function readStoredTimes(data: ClassData): Promise<StoredTimeLookup> {
+async function readStoredTimes(data: ClassData, assignment: Assignment): Promise<StoredTimeLookup> {
+  const { clockZone } = JSON.parse((await data.getMetadata('rules')) ?? '{}');
+  const hasNewZone = !isSameZone(clockZone, assignment.clockZone, assignment.dueMs ?? 0);
   const learners = new Map((await data.learners()).map((learner) => [learner.id, learner]));
   const works = new Map(
     (await data.works()).map((work) => [`${work.learner}\n${getAttemptNumber(work)}`, work]),
@@ -145,7 +148,8 @@ async function readStoredTimes(data: ClassData): Promise<StoredTimeLookup> {
     const stored = works.get(`${id}\n${number}`) ?? {};
     const { ms, source } = findSubmissionTime(stored, learner, evidence.get(id));
     // Don't reuse a time that the teacher supplied, so that it disappears when they withdraw it.
-    return source === 'teacher' ? null : ms;
+    // An archive's time may have been read in a zone that the teacher has since corrected.
+    return source === 'teacher' || (source === 'archive' && hasNewZone) ? null : ms;
   };
 }
 

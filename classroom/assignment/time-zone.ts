@@ -49,6 +49,15 @@ export function wallClockToEpochMs(wallMs: number, timeZone: string): number {
   return Math.max(...(exactMatches.length > 0 ? exactMatches : candidates));
 }
 
+/** Returns whether two zones have the same offset around a time. No zone only equals no zone. */
+export function isSameZone(
+  a: string | null | undefined,
+  b: string | null | undefined,
+  ms: number,
+): boolean {
+  return a && b ? wallClockToEpochMs(ms, a) === wallClockToEpochMs(ms, b) : !a && !b;
+}
+
 /** Adds calendar days, keeping the time of day. Without a time zone, each day is 24 hours. */
 export function addDays(ms: number, days: number, timeZone: string | null): number {
   const wholeDays = Math.floor(days);

@@ -69,12 +69,13 @@ it('leaves no class behind when the first run is rejected', async () => {
 });
 
 it('updates the notes on submission times after a manual extension', async () => {
-  expect((await enroll(firstRequest())).notes).toContain('so the minimum penalty applies');
+  await enroll(firstRequest());
   const course = await CourseClass.open(inRoot('out'), currentCatalog);
+  const readWarnings = async () => course.listTimeWarnings(await course.gradebook()).join();
+  expect(await readWarnings()).toContain('so the minimum penalty applies');
   await course.extend({ learner: 'ada', text: '2d', reason: '' });
-  expect((await course.gradebook()).unsureTimes).toMatchObject({ marked: [], unknown: ['ada'] });
+  expect(await readWarnings()).toMatch(/^Submission time unknown.* counts as on time: Ada/);
   await course.close();
-  expect((await enroll({})).notes).toMatch(/^Submission time unknown.* counts as on time: Ada/);
 });
 
 const olderCatalog = currentCatalog.filter(({ id }) => id !== 'scheduler/device-allocation');

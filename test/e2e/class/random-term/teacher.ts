@@ -109,7 +109,7 @@ export class Teacher {
       const confirmation = /--answer '([^']*=roster)'/.exec(question)?.[1];
       if (confirmation && week.rosterTimes.get(student) === submittedMs)
         answers.push('--answer', confirmation);
-      else if (question.includes('"submitted" column')) week.enteredTimes.set(student, submittedMs);
+      else if (question.includes('Set the time with')) week.enteredTimes.set(student, submittedMs);
     }
     week.writeRoster();
     // Looking up a time on the platform shows the teacher that there are newer uploads.
