@@ -10,6 +10,7 @@ import { loadUploadHistory } from '../discovery/upload-history.ts';
 import { getEntryKind } from '../intake/entry.ts';
 import { packTree } from '../intake/pack-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { hashArchive } from '../setup/unpack.ts';
 import { readCorrectedUploads } from '../times/corrections.ts';
 import { identifyUpload } from '../times/upload-record.ts';
@@ -45,12 +46,12 @@ export async function addWork(
     const last = additions.findLast((one) => one.learner === learner);
     if (!last)
       throw new ClassInputError(
-        `${learner} has no added work to take back.`,
+        `${formatLearnerName(row.learner)} has no added work to take back.`,
         'Run `class history` to see what was added, and for whom.',
       );
     await resetTime(course, learner, last.work!.source);
     await adjustments.add({ learner, work: null, reason });
-    return `Took back "${last.work!.name}" for ${learner}.`;
+    return `Took back "${last.work!.name}" for ${formatLearnerName(row.learner)}.`;
   }
   const submittedMs = parseSubmitted(work.submitted, row, course.rules());
   const {
@@ -97,7 +98,7 @@ export async function addWork(
   const choice = row.choice?.value
     ? ' The attempt that you chose still counts. To change that, use `class attempt`.'
     : '';
-  return `Added "${name}" for ${learner}.${choice}`;
+  return `Added "${name}" for ${formatLearnerName(row.learner)}.${choice}`;
 }
 
 /** Adding work again gives it a new time, which an earlier correction must not hide. */

@@ -5,6 +5,7 @@ import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { formatDeadline, formatSubmissionTime } from '../gradebook/penalties.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import { formatLearnerName } from '../people/learner-name.ts';
 import { type CorrectedUpload, readCorrectedUploads } from '../times/corrections.ts';
 import { decideTimes } from '../times/decide-time.ts';
 import { identifyUpload } from '../times/upload-record.ts';
@@ -31,10 +32,11 @@ export async function correctTime(
 ): Promise<{ id: string; description: string }> {
   const row = await findLearnerRow(course, options.learner);
   const { id } = row.learner;
+  const name = formatLearnerName(row.learner);
   const uploads = await listUploads(course, id);
   if (uploads.length === 0)
     throw new ClassInputError(
-      `The class has no upload on record for ${id}.`,
+      `The class has no upload on record for ${name}.`,
       row.learner.entry === null
         ? 'To add work that arrived in another way, use `class add`.'
         : 'An older version graded this class, so run `class grade` once first.',
@@ -44,8 +46,8 @@ export async function correctTime(
   if (!upload)
     throw new ClassInputError(
       submitted === null
-        ? `${id} has no corrected time to take back${attempt ? ` for attempt ${attempt}` : ''}.`
-        : `${id} has no attempt ${attempt}.`,
+        ? `${name} has no corrected time to take back${attempt ? ` for attempt ${attempt}` : ''}.`
+        : `${name} has no attempt ${attempt}.`,
       (await describeAttempts(course, row)).join('\n'),
     );
   const submittedMs = submitted === null ? null : parseSubmitted(submitted, row, course.rules());
@@ -73,7 +75,7 @@ export async function describeAttempts(
 
 /** Parses the value of `--submitted` into epoch ms. Throws ClassInputError. */
 export function parseSubmitted(text: string, row: GradebookRow, rules: GradingRules): number {
-  const ms = parseDateTime(text, '--submitted', rules.timeZone ?? rules.clockZone);
+  const ms = parseDateTime(text, '--submitted', rules);
   if (isPlausible(ms, getDeadline(row.learner, rules))) return ms;
   throw new ClassInputError(
     `--submitted is ${formatDateTime(ms, rules)}, which is at least half a year from the deadline, ${formatDeadline(row, rules)}.`,

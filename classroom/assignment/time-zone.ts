@@ -13,16 +13,28 @@ export function isTimeZone(name: string): boolean {
 }
 
 /**
- * Returns the offset in a deadline, such as `+01:00`, as the class's time zone. Returns null for a
- * deadline in UTC, which says nothing about the location.
+ * Returns the offset in a deadline, such as `+01:00`, as the class's time zone. Returns null
+ * for a deadline in UTC, which says nothing about the location. `ms` and `wallMs` are the deadline's
+ * epoch and wall-clock times.
  */
-export function inferZoneFromDeadline(due: string): string | null {
-  return /[+-]\d\d:?\d\d$/.exec(due)?.[0] ?? null;
+export function inferZoneFromDeadline(due: string, ms: number, wallMs: number): string | null {
+  // The zone may also be written as `CET` or `GMT+8`.
+  const offsetMs = wallMs - ms;
+  return /[+-]\d\d:?\d\d$/.exec(due)?.[0] ?? (offsetMs ? formatOffset(offsetMs) : null);
 }
 
 /** Only for display, because a grade must be the same on every computer. */
 export function getSystemTimeZone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone;
+}
+
+/** Returns a zone's offset at a point in time, such as `+01:00`. */
+export function getOffsetAt(ms: number, timeZone: string): string {
+  return formatOffset(parseOffsetMs(timeZone) ?? epochToWallClockMs(ms, timeZone) - ms);
+}
+
+function formatOffset(ms: number): string {
+  return (ms < 0 ? '-' : '+') + new Date(Math.abs(ms)).toISOString().slice(11, 16);
 }
 
 /** Converts an offset such as `+01:00` to ms. Returns null for a zone name. */

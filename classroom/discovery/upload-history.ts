@@ -130,8 +130,7 @@ async function followRenumbering(
       const { number } = findUpload(attempts, identifyUpload(upload)) ?? upload;
       if (number === upload.number) continue;
       const choice = choices.get(person.id);
-      if (choice?.value === upload.number)
-        await data.adjustments.decide({ ...choice, value: number! });
+      if (choice?.value === upload.number) await data.adjustments.renumber(choice, number!);
       const { tree } = attempts.at(-1)!.contents;
       for (const mark of marks.get(person.id) ?? [])
         if (mark.upload === `${tree} ${upload.number}`)

@@ -2,6 +2,7 @@ import { ClassInputError } from '../../../classroom/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, describeTotal, withClass } from './change-class.ts';
+import { describeLearner } from './describe-learner.ts';
 
 /** The options of `course class attempt`. */
 export interface ClassAttemptOptions {
@@ -31,12 +32,12 @@ export async function classAttempt(
     );
   const attempt =
     number === 'none' ? null : parseNumber(number, "none to follow the assignment's rule");
-  const total = await changeClass(out, async (course) => {
+  const { name, total } = await changeClass(out, async (course) => {
     const id = await course.chooseAttempt({ learner, attempt, reason });
-    return describeTotal(course, id);
+    return { name: await describeLearner(course, id), total: await describeTotal(course, id) };
   });
   const outcome = attempt === null ? "The assignment's rule applies" : `Attempt ${attempt} counts`;
-  printText(`${outcome} for ${learner}, who now has ${total}.\n`);
+  printText(`${outcome} for ${name}, who now has ${total}.\n`);
 }
 
 async function setTime(
@@ -53,7 +54,7 @@ async function setTime(
       reason,
       submitted: submitted === 'none' ? null : submitted,
     });
-    return `${escapeControlChars(description)}\n${learner} now has ${await describeTotal(course, id)}.\n`;
+    return `${escapeControlChars(description)}\n${await describeLearner(course, id)} now has ${await describeTotal(course, id)}.\n`;
   });
   printText(text);
 }

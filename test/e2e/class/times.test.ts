@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
@@ -143,6 +143,17 @@ describe('class attempt --submitted', () => {
     expect((await run('history')).out).toMatch(/set the time of "abelada.*took back/s);
   });
 
+  it('works in a copy without the submissions, and is merged', async () => {
+    writeFileSync(join(root, 'in/ada.zip'), handIn(good, 14));
+    await grade([6]);
+    cpSync(join(root, out), join(root, 'copy'), { recursive: true });
+    rmSync(join(root, 'in'), { recursive: true });
+    out = 'copy';
+    await check([9], 'attempt', 'Ada', '--submitted', 'Nov 11 at 10:14am');
+    out = 'results';
+    await check([9], 'merge', 'copy');
+  });
+
   it('reorders added work, and rejects a mistyped year', async () => {
     writeFileSync(join(root, 'in/ada.zip'), handIn(bad, 9));
     await grade([0]);
@@ -165,6 +176,12 @@ it("reads a download's times in the assignment's zone, not the computer's", asyn
   await grade([9], path);
   writeAssignment({ due: '2020-11-10T23:59', timeZone: 'America/New_York' });
   await grade([9], path);
+});
+
+it("warns if a penalty depends on a platform's unnamed time zone", async () => {
+  vi.stubEnv('TZ', 'Asia/Tokyo');
+  writeFiles(root, { 'in/7-8 - Ada Abel - Nov 11, 2020 201 AM/warm-up.ts': good });
+  expect(await grade([9])).toContain('taken to be UTC: Ada Abel (ada). Set "timeZone"');
 });
 
 // Commit bee4f7c graded these weeks on a computer in Berlin, and exported each one's CSV file. They
