@@ -2,7 +2,9 @@ import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
 import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
 import type { Assignment } from './assignment/assignment.ts';
+import { isSameZone } from './assignment/time-zone.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
+import { listUploadTimes } from './discovery/class-submissions.ts';
 import { describeAttemptProblems, describeUnrelatedFiles } from './discovery/describe-attempt.ts';
 import {
   type ExerciseFileResult,
@@ -11,7 +13,7 @@ import {
 } from './discovery/find-exercise-files.ts';
 import type { Findings } from './discovery/findings.ts';
 import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/read-class.ts';
-import { listUncertainTimes, type StoredTimeLookup } from './discovery/resolve-submission-times.ts';
+import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
@@ -22,6 +24,8 @@ import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';
 import type { StoredLearner, StoredWork } from './store/parse-rows.ts';
+import { isMarkedLate } from './times/time-evidence.ts';
+import type { UploadTime } from './times/upload-time.ts';
 
 /** Where to find a class's submissions, and the assignment to grade them against. */
 export interface ClassInput extends ReadClassOptions {
@@ -50,13 +54,15 @@ export interface Enrolled extends Findings {
  */
 export async function enroll(store: ClassStore, input: ClassInput): Promise<Enrolled> {
   const { assignment, trees } = input;
-  const storedTimes = await readStoredTimes(store.data);
+  const storedTimes = await readStoredTimes(store.data, assignment);
   const stored = await loadStoredClass(store, trees);
   const { submitted, findings, change, history } = await readClass(input, stored, storedTimes);
   const suites = await loadSuiteHashes(assignment);
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const ids = exercises.map(({ id }) => id);
-  const learners = submitted.learners.map((learner) => toStoredLearner(learner, ids));
+  const learners = submitted.learners.map((learner) =>
+    toStoredLearner(learner, ids, listUploadTimes(learner, assignment)),
+  );
   const works: StoredWork[] = [];
   const jobs = new Map<string, NewJob>();
   for (const learner of submitted.learners) {
@@ -64,8 +70,9 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
       learner.attempts.map((attempt) => [attempt, findExerciseFiles(attempt, ids)]),
     );
     const hasOnlyUnrelated = hasOnlyUnrelatedFiles(learner.attempts, ids);
+    const times = listUploadTimes(learner, assignment);
     for (const exercise of exercises) {
-      const context = { files, hasOnlyUnrelated, suite: suites.get(exercise.id)! };
+      const context = { files, times, hasOnlyUnrelated, suite: suites.get(exercise.id)! };
       for (const [work, job] of createWorks(learner, exercise, context)) {
         works.push(work);
         if (job) jobs.set(job.id, job);
@@ -84,13 +91,9 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   await store.data.enroll(learners, works);
   const evidence = submitted.learners.map((learner) => [
     learner.person.id,
-    collectEvidence(learner, ids),
+    collectEvidence(learner, assignment),
   ]);
   await store.data.setMetadata('evidence', JSON.stringify(evidence));
-  await store.data.setMetadata(
-    'unsure times',
-    JSON.stringify(listUncertainTimes(submitted, assignment)),
-  );
   await store.data.setMetadata('entries', JSON.stringify(submitted.learners.map(listEntries)));
   await saveUploadHistory(store.data, submitted.learners, history);
   await saveQuestions(store.data, findings);
@@ -122,7 +125,9 @@ async function saveQuestions(data: ClassData, { questions, notMatched }: Finding
  * Returns a lookup for the stored times of earlier submissions. A time is only reused if the whole
  * submission is unchanged.
  */
-async function readStoredTimes(data: ClassData): Promise<StoredTimeLookup> {
+async function readStoredTimes(data: ClassData, assignment: Assignment): Promise<StoredTimeLookup> {
+  const { clockZone } = JSON.parse((await data.getMetadata('rules')) ?? '{}');
+  const hasNewZone = !isSameZone(clockZone, assignment.clockZone, assignment.dueMs ?? 0);
   const learners = new Map((await data.learners()).map((learner) => [learner.id, learner]));
   const works = new Map(
     (await data.works()).map((work) => [`${work.learner}\n${getAttemptNumber(work)}`, work]),
@@ -143,13 +148,15 @@ async function readStoredTimes(data: ClassData): Promise<StoredTimeLookup> {
     const stored = works.get(`${id}\n${number}`) ?? {};
     const { ms, source } = findSubmissionTime(stored, learner, evidence.get(id));
     // Don't reuse a time that the teacher supplied, so that it disappears when they withdraw it.
-    return source === 'teacher' ? null : ms;
+    // An archive's time may have been read in a zone that the teacher has since corrected.
+    return source === 'teacher' || (source === 'archive' && hasNewZone) ? null : ms;
   };
 }
 
 function toStoredLearner(
   { person, inRoster, attempts, possibleMatches }: LearnerSubmissions,
   exercises: readonly string[],
+  times: readonly UploadTime[],
 ): StoredLearner {
   const { id, name, email, group, extension, excused } = person;
   const last = attempts.at(-1);
@@ -165,7 +172,7 @@ function toStoredLearner(
     kind: last?.kind ?? null,
     tree: last?.contents.tree || null,
     // An attempt without a time falls back to this one, as older stores require.
-    submittedMs: attempts.every(({ time }) => time) ? (last?.time?.ms ?? null) : null,
+    submittedMs: times.every(({ ms }) => ms !== null) ? (times.at(-1)?.ms ?? null) : null,
     problem: findGradingProblem(attempts, inRoster && possibleMatches.length > 0),
     // Learners see these remarks, so they must not name anyone else.
     remarks: [
@@ -198,6 +205,7 @@ function findGradingProblem(
 
 interface WorkContext {
   readonly suite: string;
+  readonly times: readonly UploadTime[];
   /** The file that each attempt has for each exercise. */
   readonly files: ReadonlyMap<LoadedAttempt, ReadonlyMap<string, ExerciseFileResult>>;
   /** Whether the learner submitted something, but none of it belongs to the assignment. */
@@ -215,9 +223,10 @@ function createWorks(
     const missing = possibleMatches.length > 0 ? 'not-gradable' : 'not-submitted';
     return [[{ ...key, job: null, missing }, null]];
   }
-  return attempts.map((attempt) => {
-    const { number = 1, late = null, time } = attempt;
-    const base = { ...key, attempt: number, submittedMs: time?.ms ?? null, late };
+  return attempts.map((attempt, index) => {
+    const { number = 1, evidence } = attempt;
+    const late = isMarkedLate(evidence) ?? null;
+    const base = { ...key, attempt: number, submittedMs: context.times[index]!.ms, late };
     const fileResult = context.files.get(attempt)!.get(exercise.id)!;
     if ('missing' in fileResult) {
       const missing = context.hasOnlyUnrelated ? 'not-gradable' : fileResult.missing;

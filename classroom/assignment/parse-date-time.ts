@@ -89,7 +89,7 @@ function formatDay(ms: number): string {
   return new Date(ms).toUTCString().slice(0, 16).replace(/, 0?/, ' ');
 }
 
-/** `clockZone` may be the grading computer's zone, so only its offset at the deadline counts. */
+/** Older versions stored the computer's zone as `clockZone`, so only the deadline's offset counts. */
 function getLocalZone({ timeZone, clockZone, dueMs = null }: DateRules): string | null {
   if (timeZone) return timeZone;
   // Classes from older versions didn't store the deadline's offset.

@@ -201,6 +201,7 @@ function toRosterLearner(
         ...(isBlankValue(extension) && { extension: worksheetSource }),
       },
     }),
+    ...(isBlankValue(submitted) && moodle.submittedMs !== null && { hasWorksheetTime: true }),
     entry: row.get('entry') || id,
     excused: excused || parseExcusedCell(row.get('excused'), where),
     section: row.get('section'),

@@ -13,21 +13,17 @@ export function isTimeZone(name: string): boolean {
 }
 
 /**
- * Guesses the class's time zone from the offset in its deadline. Returns this machine's zone if it
- * has the same offset on that date, and otherwise the offset itself, such as `+01:00`. Returns null
+ * Returns the offset in a deadline, such as `+01:00`, as the class's time zone. Returns null
  * for a deadline in UTC, which says nothing about the location. `ms` and `wallMs` are the deadline's
  * epoch and wall-clock times.
  */
 export function inferZoneFromDeadline(due: string, ms: number, wallMs: number): string | null {
   // The zone may also be written as `CET` or `GMT+8`.
   const offsetMs = wallMs - ms;
-  const offset = /[+-]\d\d:?\d\d$/.exec(due)?.[0] ?? (offsetMs ? formatOffset(offsetMs) : null);
-  if (offset === null) return null;
-  return epochToWallClockMs(ms, getSystemTimeZone()) - ms === parseOffsetMs(offset)
-    ? getSystemTimeZone()
-    : offset;
+  return /[+-]\d\d:?\d\d$/.exec(due)?.[0] ?? (offsetMs ? formatOffset(offsetMs) : null);
 }
 
+/** Only for display, because a grade must be the same on every computer. */
 export function getSystemTimeZone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone;
 }
@@ -63,6 +59,15 @@ export function wallClockToEpochMs(wallMs: number, timeZone: string): number {
   // A daylight saving change repeats or skips an hour. Pick the later instant, so that the change
   // makes no one late.
   return Math.max(...(exactMatches.length > 0 ? exactMatches : candidates));
+}
+
+/** Returns whether two zones have the same offset around a time. No zone only equals no zone. */
+export function isSameZone(
+  a: string | null | undefined,
+  b: string | null | undefined,
+  ms: number,
+): boolean {
+  return a && b ? wallClockToEpochMs(ms, a) === wallClockToEpochMs(ms, b) : !a && !b;
 }
 
 /** Adds calendar days, keeping the time of day. Without a time zone, each day is 24 hours. */

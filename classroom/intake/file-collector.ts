@@ -5,6 +5,7 @@ import { decodeText, escapeControlChars } from '../../text/index.ts';
 import { isAssignmentText } from '../assignment/assignment.ts';
 import { parseDateTime } from '../assignment/parse-date-time.ts';
 import { classifyPath, isInIgnoredFolder, toImportablePath } from './classify-path.ts';
+import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
 import { type GoalReport, parseGoalReport, removeGoalReport } from './goal-report.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
@@ -24,7 +25,7 @@ const platformTexts = /(?:^|\/)(?:comments\.txt|feedbackText\.html|[^/]*_submiss
 /** The interface through which folder, archive and git readers pass on the files they find. */
 export type FileSink = Pick<
   FileCollector,
-  'offer' | 'add' | 'skip' | 'recordBranchFile' | 'recordCommit'
+  'offer' | 'add' | 'skip' | 'recordBranchFile' | 'recordCommit' | 'history'
 >;
 
 /**
@@ -115,6 +116,7 @@ export class FileCollector {
     private readonly dir: string | null,
     private readonly archiveDir: string,
     readonly imported: ReadonlySet<string> = new Set(),
+    readonly history?: CommitHistory,
   ) {}
 
   /** Returns a sink that prefixes every name with `folder`. */
@@ -126,6 +128,7 @@ export class FileCollector {
       skip: (name, reason) => this.skip(`${folder}/${name}`, reason),
       recordBranchFile: (file) => this.recordBranchFile(file),
       recordCommit: (path, commit) => this.recordCommit(path, commit),
+      history: this.history,
     };
   }
 

@@ -3,6 +3,7 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { Row } from '../store/database.ts';
+import type { UploadId } from '../times/upload-record.ts';
 import { findAddedWork } from './additions.ts';
 
 /** What it takes to read a row, besides the row itself. */
@@ -45,6 +46,7 @@ export const adjustmentKinds: Readonly<Record<string, AdjustmentKind>> = {
     read: ({ text, extension }) => ({ label: 'extension', text: quote(text), value: extension }),
   },
   additions: { read: readAddition, needsEnrollment: true },
+  time_corrections: { read: readTimeCorrection },
 };
 
 function readOverride({ exercise, part, points, reason }: Row, { rules }: RowContext): Setting {
@@ -78,6 +80,12 @@ function readAddition(row: Row, { earlier, rules }: RowContext): Setting {
   const ms = work && !isTakenBack ? work.submittedMs : null;
   const text = ms === null ? null : `submitted ${formatDateTime(ms, rules)}`;
   return { label: `added work ${quote(work?.name)}`, key: work?.source, text, value: ms };
+}
+
+function readTimeCorrection({ upload, submitted_ms: ms }: Row, { rules }: RowContext): Setting {
+  const { key, name, commit }: UploadId = JSON.parse(upload as string);
+  const text = ms === null ? null : formatDateTime(ms as number, rules);
+  return { label: `time of ${quote(name)}`, key: commit ?? [key, name], text, value: ms };
 }
 
 function quote(text: unknown): string | null {

@@ -24,6 +24,7 @@ import type { Enrolled, EnrollmentData } from '../enroll.ts';
 import { type AssignmentFile, chooseAssignment, parseAssignmentFile } from './choose-assignment.ts';
 import type { ClassSetup } from './class-setup.ts';
 import { assertNoCopiedWork } from './copied-work.ts';
+import { applyTimeZone } from './download-times.ts';
 import { findDownload } from './find-download.ts';
 import {
   chooseRoster,
@@ -210,6 +211,9 @@ export class ClassRun {
       await this.#findSubmissions();
       if (this.#submissions.download) await readAssignmentAndRoster();
     }
+    const { download } = this.#submissions;
+    const folder = download && downloadFolder(this.#tempFolder ?? this.request.out, download.hash);
+    if (folder) applyTimeZone(folder, this.assignment.clockZone ?? 'UTC');
     if (this.previous && !this.#savedSetup)
       requireLegacyInputs(this.previous, this.catalog, this.request.out, {
         roster: this.request.roster !== undefined,

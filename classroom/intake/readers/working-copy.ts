@@ -4,6 +4,7 @@ import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import type { Head } from './collect-branch-files.ts';
 import { GitObjects } from './git-objects.ts';
 import { dateBlobs } from './read-history.ts';
+import { readSnapshots } from './read-snapshots.ts';
 import { listTree } from './read-tree.ts';
 
 /** A collected file that may be tracked by a git repository. */
@@ -36,6 +37,7 @@ export function recordFiles(files: FileSink): [FileSink, readonly WorkingFile[]]
     skip: (name, reason) => files.skip(name, reason),
     recordBranchFile: (file) => files.recordBranchFile(file),
     recordCommit: (path, commit) => files.recordCommit(path, commit),
+    history: files.history,
   };
   return [sink, storedFiles];
 }
@@ -60,6 +62,11 @@ export async function recordCommits(
     if (id)
       files.recordCommit(path, { time: times.get(id)!, isModified: committedId === undefined });
   });
+  const isModified = ids.some((candidates) => !candidates.some((id) => headBlobs.includes(id)));
+  files.history?.add(
+    storedFiles.map(({ path }) => path),
+    await readSnapshots(git, commit, files.history.sinceMs, isModified),
+  );
 }
 
 /**
