@@ -30,6 +30,7 @@ import type { ClassPages } from './class-pages.ts';
 import type { GroupMeaning } from './discovery/class-submissions.ts';
 import type { DownloadRelation } from './discovery/earlier-uploads.ts';
 import { type Enrolled, type EnrollmentData, enroll } from './enroll.ts';
+import type { EnrolledAdditions } from './enroll-additions.ts';
 import type { ExportOptions } from './export/export.ts';
 import type { ExportResult } from './export/export-result.ts';
 import type { ExportFormat } from './export/formats.ts';
@@ -161,6 +162,24 @@ export class CourseClass extends OpenedClass {
     await this.shareSubmissions();
     await updateFingerprints(this);
     return enrolled;
+  }
+
+  /**
+   * Calls `add`, which adds work or takes it back, and enrolls that with the inputs of the last run.
+   * Throws ClassInputError.
+   */
+  async enrollAdditions(
+    add: () => Promise<void>,
+  ): Promise<EnrolledAdditions & { assignment: Assignment }> {
+    const { readSavedInputs } = await import('./setup/saved-inputs.ts');
+    const { enrollAdditions } = await import('./enroll-additions.ts');
+    const inputs = await readSavedInputs(this, this.catalog);
+    await add();
+    await this.saveBaselineGrades();
+    const enrolled = await enrollAdditions(this.store, inputs);
+    await this.shareSubmissions();
+    await updateFingerprints(this);
+    return { ...enrolled, assignment: inputs.assignment };
   }
 
   /** Returns whether the class has a different assignment, whose grades `enroll` would replace. */

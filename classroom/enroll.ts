@@ -17,7 +17,7 @@ import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
-import { toStoredQuestions } from './gradebook/questions.ts';
+import { type Question, toStoredQuestions } from './gradebook/questions.ts';
 import { graderVersion } from './grading/grader-version.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { ClassData } from './store/class-data.ts';
@@ -57,15 +57,46 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   const storedTimes = await readStoredTimes(store.data, assignment);
   const stored = await loadStoredClass(store, trees);
   const { submitted, findings, change, history } = await readClass(input, stored, storedTimes);
+  const { learners, works, jobs } = await createRows(submitted.learners, assignment);
+  const previousWorks = (await store.data.works())
+    .filter(({ learner }) => !change.hasLeft(learner))
+    .map((work) => ({
+      ...work,
+      learner: change.getCurrentId(work.learner),
+    }));
+  await input.accept?.({ learners, works, findings, previousWorks });
+  await store.queue.put(jobs);
+  await change.save(store.data);
+  await store.data.enroll(learners, works);
+  const evidence = submitted.learners.map((learner) => [
+    learner.person.id,
+    collectEvidence(learner, assignment),
+  ]);
+  await store.data.setMetadata('evidence', JSON.stringify(evidence));
+  await store.data.setMetadata('entries', JSON.stringify(submitted.learners.map(listEntries)));
+  await saveUploadHistory(store.data, submitted.learners, history);
+  await saveQuestions(store.data, findings.questions);
+  await store.data.setMetadata('not matched', JSON.stringify(findings.notMatched));
+  const overrides = await store.data.adjustments.overrides();
+  const notes = [...findings.notes, ...describeOutdatedOverrides(overrides, previousWorks, works)];
+  await store.data.setMetadata('notes', JSON.stringify(notes));
+  return { learners: learners.length, ...findings, notes };
+}
+
+/** Returns what to store for these learners, and the jobs that grade their work. */
+export async function createRows(
+  submitted: readonly LearnerSubmissions[],
+  assignment: Assignment,
+): Promise<{ learners: StoredLearner[]; works: StoredWork[]; jobs: NewJob[] }> {
   const suites = await loadSuiteHashes(assignment);
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const ids = exercises.map(({ id }) => id);
-  const learners = submitted.learners.map((learner) =>
+  const learners = submitted.map((learner) =>
     toStoredLearner(learner, ids, listUploadTimes(learner, assignment)),
   );
   const works: StoredWork[] = [];
   const jobs = new Map<string, NewJob>();
-  for (const learner of submitted.learners) {
+  for (const learner of submitted) {
     const files = new Map(
       learner.attempts.map((attempt) => [attempt, findExerciseFiles(attempt, ids)]),
     );
@@ -79,28 +110,7 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
       }
     }
   }
-  const previousWorks = (await store.data.works())
-    .filter(({ learner }) => !change.hasLeft(learner))
-    .map((work) => ({
-      ...work,
-      learner: change.getCurrentId(work.learner),
-    }));
-  await input.accept?.({ learners, works, findings, previousWorks });
-  await store.queue.put([...jobs.values()]);
-  await change.save(store.data);
-  await store.data.enroll(learners, works);
-  const evidence = submitted.learners.map((learner) => [
-    learner.person.id,
-    collectEvidence(learner, assignment),
-  ]);
-  await store.data.setMetadata('evidence', JSON.stringify(evidence));
-  await store.data.setMetadata('entries', JSON.stringify(submitted.learners.map(listEntries)));
-  await saveUploadHistory(store.data, submitted.learners, history);
-  await saveQuestions(store.data, findings);
-  const overrides = await store.data.adjustments.overrides();
-  const notes = [...findings.notes, ...describeOutdatedOverrides(overrides, previousWorks, works)];
-  await store.data.setMetadata('notes', JSON.stringify(notes));
-  return { learners: learners.length, ...findings, notes };
+  return { learners, works, jobs: [...jobs.values()] };
 }
 
 /**
@@ -111,21 +121,26 @@ function listEntries({ person, submissions }: LearnerSubmissions): [id: string, 
   return [person.id, submissions.flatMap(({ names }) => names)];
 }
 
-async function saveQuestions(data: ClassData, { questions, notMatched }: Findings): Promise<void> {
+export async function saveQuestions(
+  data: ClassData,
+  questions: readonly Question[],
+): Promise<void> {
   const before = JSON.parse((await data.getMetadata('questions')) ?? 'null');
   const decisions = (await data.adjustments.decisions()).length;
   await data.setMetadata(
     'questions',
     JSON.stringify(toStoredQuestions(questions, before, decisions)),
   );
-  await data.setMetadata('not matched', JSON.stringify(notMatched));
 }
 
 /**
  * Returns a lookup for the stored times of earlier submissions. A time is only reused if the whole
  * submission is unchanged.
  */
-async function readStoredTimes(data: ClassData, assignment: Assignment): Promise<StoredTimeLookup> {
+export async function readStoredTimes(
+  data: ClassData,
+  assignment: Assignment,
+): Promise<StoredTimeLookup> {
   const { clockZone } = JSON.parse((await data.getMetadata('rules')) ?? '{}');
   const hasNewZone = !isSameZone(clockZone, assignment.clockZone, assignment.dueMs ?? 0);
   const learners = new Map((await data.learners()).map((learner) => [learner.id, learner]));

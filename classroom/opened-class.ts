@@ -25,7 +25,7 @@ import { fetchTree } from './grading/fetch-tree.ts';
 import { describeUncertainGrades } from './pages/uncertain-times.ts';
 import { type GradeUse, readGradedInputs } from './setup/graded-inputs.ts';
 import type { Staleness } from './setup/staleness.ts';
-import type { Override } from './store/adjustment-log.ts';
+import type { Override } from './store/adjustments.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { StoredWork } from './store/parse-rows.ts';
 import { readCorrectedUploads } from './times/corrections.ts';

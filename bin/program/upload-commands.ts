@@ -8,7 +8,7 @@ export function addUploadCommands(classCommand: Command, setExitCode: SetExitCod
   classCommand
     .command('add <student> <work>')
     .helpGroup(classGroups.manual)
-    .description('add a file or folder that arrived by email (none takes it back), and regrade')
+    .description('add and grade a file or folder that arrived by email (none takes it back)')
     .addOption(outOption())
     .option('--submitted <time>', 'the date and time when the work arrived')
     .option('--reason <text>', 'the reason, visible only to you', '')

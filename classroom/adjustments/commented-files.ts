@@ -2,7 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { LineComment } from '../store/adjustment-log.ts';
+import type { LineComment } from '../store/adjustments.ts';
 import { type PlacedComment, type PlacedComments, placeComments } from './place-comments.ts';
 
 /**

@@ -8,7 +8,7 @@ import type {
   ManualExtension,
   Override,
   TimeCorrection,
-} from '../store/adjustment-log.ts';
+} from '../store/adjustments.ts';
 
 /** A manual grade change, formatted for the teacher. */
 export interface HistoryEntry {

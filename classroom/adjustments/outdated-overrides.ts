@@ -1,5 +1,5 @@
 import { formatNameList } from '../pages/format-name-list.ts';
-import type { Override } from '../store/adjustment-log.ts';
+import type { Override } from '../store/adjustments.ts';
 import type { StoredWork } from '../store/parse-rows.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { LineComment } from '../store/adjustment-log.ts';
+import type { LineComment } from '../store/adjustments.ts';
 import { findLine, splitLines } from './find-line.ts';
 
 /** A line comment, positioned in the current version of the file. */

@@ -1,5 +1,5 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import type { AddedWork } from '../store/adjustment-log.ts';
+import type { AddedWork } from '../store/adjustments.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { isTrusted, type UploadTime } from '../times/upload-time.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';

@@ -58,7 +58,7 @@ function describeDividedTeams(
 }
 
 /** A teacher who adds work expects it to be the last attempt. */
-function describeOlderAddition(learner: LearnerSubmissions): string[] {
+export function describeOlderAddition(learner: LearnerSubmissions): string[] {
   const added = learner.attempts.findLast(({ origin }) => origin === 'added');
   const last = learner.attempts.at(-1)!;
   if (!added || added === last || added.hasUnsureOrder) return [];

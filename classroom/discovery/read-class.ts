@@ -2,7 +2,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { applyManualExtensions, getActiveExtensions } from '../gradebook/extensions.ts';
 import type { Owner } from '../people/identity.ts';
 import { RosterChange, readStoredPeople, type StoredPeople } from '../people/roster-change.ts';
-import type { ManualExtension } from '../store/adjustment-log.ts';
+import type { ManualExtension } from '../store/adjustments.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { ClassSubmissions, KnownUploads } from './class-submissions.ts';
 import { type DiscoveryOptions, discoverSubmissions } from './discover-submissions.ts';
@@ -44,11 +44,12 @@ export async function readClass(
   options: ReadClassOptions,
   stored: StoredClass | undefined,
   getStoredTime?: StoredTimeLookup,
+  discover: typeof discoverSubmissions = discoverSubmissions,
 ): Promise<ReadClassResult> {
   const { assignment, trees } = options;
   const change = new RosterChange(stored?.people, options.roster, options.answers);
   const roster = change.history.addFormer(options.roster);
-  const discovered = await discoverSubmissions({ ...options, roster }, assignment);
+  const discovered = await discover({ ...options, roster }, assignment);
   change.setLearners(discovered.learners);
   const history = reassignUploads(
     stored?.uploads ?? { learners: [], additionLog: [], trees },

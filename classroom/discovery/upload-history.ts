@@ -11,7 +11,7 @@ import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-file
 import { hashBytes, hashTree } from '../intake/hash-tree.ts';
 import { createContents } from '../intake/ingest-attempt.ts';
 import { unpackTree } from '../intake/pack-tree.ts';
-import type { Addition, Decision } from '../store/adjustment-log.ts';
+import type { Addition, Decision } from '../store/adjustments.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import {
@@ -114,7 +114,9 @@ export async function saveUploadHistory(
   });
   // A student who was removed from the roster by mistake gets their uploads back.
   const ids = new Set(stored.map(({ id }) => id));
-  const absent = earlier.learners.filter(({ id, uploads }) => !ids.has(id) && uploads.length > 0);
+  const absent = earlier.learners.filter(
+    ({ id, uploads, claim }) => !ids.has(id) && (uploads.length > 0 || claim),
+  );
   await writeUploadRecords(data, [...stored, ...absent]);
 }
 

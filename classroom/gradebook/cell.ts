@@ -1,5 +1,5 @@
 import type { ResultRecord, ScoringMode } from '../../grader/index.ts';
-import type { Override } from '../store/adjustment-log.ts';
+import type { Override } from '../store/adjustments.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { getAttemptLateness } from '../times/upload-time.ts';
 import type { SubmissionTime } from '../times/wording.ts';

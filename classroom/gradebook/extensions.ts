@@ -1,6 +1,6 @@
 import type { Extension } from '../assignment/late-policy.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
-import type { ManualExtension } from '../store/adjustment-log.ts';
+import type { ManualExtension } from '../store/adjustments.ts';
 
 /** The active manual extensions by student id. They override those in the roster. */
 export type ManualExtensions = ReadonlyMap<string, ManualExtension>;

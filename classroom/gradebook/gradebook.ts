@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { normalizeId } from '../matching/normalize.ts';
-import type { Decision, Override } from '../store/adjustment-log.ts';
+import type { Decision, Override } from '../store/adjustments.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import type { CorrectedUpload } from '../times/corrections.ts';
 import { decideTimes } from '../times/decide-time.ts';

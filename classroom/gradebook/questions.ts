@@ -1,4 +1,4 @@
-import type { Decision } from '../store/adjustment-log.ts';
+import type { Decision } from '../store/adjustments.ts';
 import { type GradebookCell, getDatedAttempt, takesPenalty } from './cell.ts';
 import type { TimedUpload } from './date-works.ts';
 

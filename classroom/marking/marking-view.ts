@@ -21,7 +21,7 @@ import { listNameVariants } from '../matching/normalize.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { getVisibleRecord, listExerciseNotes, listGeneralNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
-import type { LineComment } from '../store/adjustment-log.ts';
+import type { LineComment } from '../store/adjustments.ts';
 import { describeCauses } from './describe-causes.ts';
 import { findStudentLines } from './student-lines.ts';
 

@@ -23,7 +23,6 @@ import { teamFolderSubject } from '../discovery/team-folders.ts';
 import type { Enrolled, EnrollmentData } from '../enroll.ts';
 import { type AssignmentFile, chooseAssignment, parseAssignmentFile } from './choose-assignment.ts';
 import type { ClassSetup } from './class-setup.ts';
-import { assertNoCopiedWork } from './copied-work.ts';
 import { applyTimeZone } from './download-times.ts';
 import { findDownload } from './find-download.ts';
 import {
@@ -33,11 +32,12 @@ import {
   shortenPath,
   toSavedFile,
 } from './input-files.ts';
+import { assertNoLostWork } from './lost-work.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import { listOtherWeeks } from './other-weeks.ts';
 import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
 import { omitFileAnswers, resolveReusedFiles } from './reused-files.ts';
-import { assertNoLostWork, checkGroups, requireLegacyInputs } from './run-checks.ts';
+import { checkGroups, requireLegacyInputs } from './run-checks.ts';
 import type { RunRequest } from './run-request.ts';
 import {
   downloadFolder,
@@ -159,12 +159,12 @@ export class ClassRun {
   async enroll(course: CourseClass): Promise<Enrolled> {
     const { out, preview } = this.request;
     let requests: ResolvedRequest[] = [];
-    const check = async ({ findings, learners, works, previousWorks }: EnrollmentData) => {
-      this.#checkOptions(findings);
-      if (!preview) requests = resolveEarlyRequests(out, this.#roster ?? learners, this.assignment);
-      if (!(await this.#canLoseWork())) return;
-      await this.#checkCopiedWork();
-      assertNoLostWork(previousWorks, works, this.#describeHowToKeepWork());
+    const check = async (found: EnrollmentData) => {
+      this.#checkOptions(found.findings);
+      const learners = this.#roster ?? found.learners;
+      if (!preview) requests = resolveEarlyRequests(out, learners, this.assignment);
+      if (await this.#canLoseWork())
+        await assertNoLostWork(this.previous!, this.#submissions.dir, found);
     };
     const enrolled = await course.enroll(
       this.#submissions.dir,
@@ -281,13 +281,6 @@ export class ClassRun {
     return others.some(({ setup }) => setup.submissions === this.#submissions.path);
   }
 
-  async #checkCopiedWork(): Promise<void> {
-    const { out, download } = this.#savedSetup ?? {};
-    if (!out || !download) return;
-    const old = { out, folder: downloadFolder(out, download.hash), archive: download.path };
-    await assertNoCopiedWork(old, this.#submissions.dir, this.previous!.uploads.additions);
-  }
-
   get #relation(): DownloadRelation {
     const { request, previous } = this;
     if (!previous || request.replace || isDifferentAssignment(previous.rules, this.assignment))
@@ -295,12 +288,6 @@ export class ClassRun {
     const isNewDownload = this.#submissions.download?.hash !== this.#savedSetup?.download?.hash;
     const isNewFolder = this.#hasNewLocation() && this.#assignmentFile?.isNamed === true;
     return isNewDownload || isNewFolder ? 'another' : 'same';
-  }
-
-  #describeHowToKeepWork(): string {
-    const { out, submissions, download } = this.#savedSetup ?? {};
-    const old = download ? downloadFolder(out!, download.hash) : submissions;
-    return `To keep it, copy it from ${old && old !== this.#submissions.dir ? shortenPath(old) : 'the older download'} into ${shortenPath(this.#submissions.dir)}, and run the same command again.`;
   }
 
   #toSetup(): ClassSetup {

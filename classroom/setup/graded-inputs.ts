@@ -1,5 +1,5 @@
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import type { Decision } from '../store/adjustment-log.ts';
+import type { Decision } from '../store/adjustments.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { type ClassSetup, relocateSetup } from './class-setup.ts';
@@ -15,8 +15,8 @@ export interface GradedInputs extends WeekInputs {
   readonly learners: readonly StoredLearner[];
   readonly works: readonly StoredWork[];
   readonly decisions: readonly Decision[];
-  /** The suite's hash for each exercise that anyone submitted. */
-  readonly suites: ReadonlyMap<string, string>;
+  /** The suites' hashes. Added work may have been graded with a newer suite than the rest. */
+  readonly suites: readonly { readonly exercise: string; readonly suite: string }[];
 }
 
 /** How one input differs from the class's copy. */
@@ -44,16 +44,12 @@ export async function readGradedInputs(
 ): Promise<GradedInputs | null> {
   const setup: ClassSetup | null = JSON.parse((await data.getMetadata('set-up')) ?? 'null');
   if (!setup) return null;
-  const works = await data.works();
-  const suites = new Map<string, string>();
-  for (const { exercise, job } of works)
-    if (job !== null && !suites.has(exercise)) suites.set(exercise, await data.getSuiteHash(job));
   return {
     setup: relocateSetup(setup, out ?? setup.out),
     rules: JSON.parse((await data.getMetadata('rules'))!),
     learners: await data.learners(),
     decisions: await data.adjustments.decisions(),
-    works,
-    suites,
+    works: await data.works(),
+    suites: await data.listSuites(),
   };
 }

@@ -5,34 +5,9 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import type { StoredWork } from '../store/parse-rows.ts';
 import { shortenPath } from './input-files.ts';
 import { coversEarlyRelease } from './newer-exercises.ts';
 import type { PreviousRun } from './previous-run.ts';
-
-/**
- * Throws ClassInputError if a student had a file for an exercise in the last run and now has none.
- * `fix` explains how to keep it.
- */
-export function assertNoLostWork(
-  before: readonly StoredWork[],
-  after: readonly StoredWork[],
-  fix: string,
-): void {
-  const keyOf = ({ learner, exercise }: StoredWork) => `${learner} (${exercise})`;
-  const listFiles = (works: readonly StoredWork[]) => works.filter(({ job }) => job !== null);
-  const exerciseIds = new Set(after.map(({ exercise }) => exercise));
-  const remaining = new Set(listFiles(after).map(keyOf));
-  const lost = listFiles(before).filter(
-    (one) => exerciseIds.has(one.exercise) && !remaining.has(keyOf(one)),
-  );
-  if (lost.length === 0) return;
-  throw new ClassInputError(
-    `Some of the class's earlier work is missing from these submissions: ${formatNameList([...new Set(lost.map(keyOf))])}. No grades were changed.`,
-    `${fix}\nIf that work should no longer count, add --replace. For a different assignment, use a different --out.`,
-  );
-}
 
 /**
  * Returns a note if `--groups` has no effect, since scripts pass it even in weeks without groups.

@@ -15,8 +15,6 @@ export interface RunRequest extends StoreOptions {
   /** The subjects of saved answers to discard. */
   readonly forget?: readonly string[];
   readonly replace?: boolean;
-  /** Uses the download that the class has unpacked, even if its file was overwritten since. */
-  readonly keepsDownload?: boolean;
   readonly dryRun?: boolean;
   readonly preview?: boolean;
 }

@@ -168,10 +168,10 @@ async function findSuiteChanges(
   for (const {
     exercise: { id, answerKey },
   } of now.exercises) {
-    if (!suites.has(id) || !custom.some(({ exercise }) => exercise.id === id)) continue;
+    if (!custom.some(({ exercise }) => exercise.id === id)) continue;
     // If it no longer compiles, `class grade` explains why.
     const suite = await loadSuiteCode(id, answerKey).catch(() => null);
-    if (suite?.hash !== suites.get(id))
+    if (suites.some((used) => used.exercise === id && used.suite !== suite?.hash))
       changes.push({ isStale: true, text: `The test suite for ${id} has changed.` });
   }
   return changes;

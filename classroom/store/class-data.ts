@@ -189,6 +189,12 @@ export class ClassData {
     return (await this.#database.get('select suite from jobs where id = ?', job))!.suite as string;
   }
 
+  /** Returns the hashes of the tests that the current work was graded with. */
+  async listSuites(): Promise<{ readonly exercise: string; readonly suite: string }[]> {
+    const sql = 'select distinct exercise, suite from jobs where id in (select job from works)';
+    return (await this.#database.all(sql)) as never;
+  }
+
   /** Returns a job's result record, or null if it has none yet. */
   async getRecord(job: string): Promise<ResultRecord | null> {
     const row = await this.#database.get('select record from jobs where id = ?', job);

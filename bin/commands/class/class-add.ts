@@ -3,8 +3,9 @@ import { ClassInputError } from '../../../classroom/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { withClass } from './change-class.ts';
-import { type ClassGradeOptions, classGrade } from './class-grade.ts';
+import { changeClass } from './change-class.ts';
+import type { ClassGradeOptions } from './class-grade.ts';
+import { gradeAdditions } from './grade-additions.ts';
 
 /** The options of `course class add`. */
 export interface ClassAddOptions extends Pick<ClassGradeOptions, 'out' | 'sandbox'> {
@@ -12,7 +13,7 @@ export interface ClassAddOptions extends Pick<ClassGradeOptions, 'out' | 'sandbo
   readonly reason: string;
 }
 
-/** Adds one more upload for a student and regrades. `none` takes back their last addition. */
+/** Adds one more upload for a student and grades it. `none` takes back their last addition. */
 export async function classAdd(
   learner: string,
   path: string,
@@ -24,9 +25,9 @@ export async function classAdd(
       'Add the time when it arrived, such as --submitted "2026-12-04 18:00".',
     );
   const work = path === 'none' ? null : { path: resolve(path), submitted: submitted! };
-  // Report a missing class here, because grading would create one.
-  await withClass(out, async () => {});
-  return classGrade(undefined, { out, sandbox, keepsDownload: true }, async (course) => {
-    printText(`${escapeControlChars(await course.addWork({ learner, work, reason }))}\n`);
-  });
+  return changeClass(out, (course) =>
+    gradeAdditions(course, { sandbox }, async () => {
+      printText(`${escapeControlChars(await course.addWork({ learner, work, reason }))}\n`);
+    }),
+  );
 }

@@ -13,7 +13,7 @@ export interface ClassAttemptOptions {
 
 /**
  * Chooses which of a learner's attempts counts, where `none` restores the assignment's rule. With
- * `submitted`, it sets that attempt's time instead.
+ * `submitted`, it sets that attempt's time instead. With neither, it lists the attempts.
  */
 export async function classAttempt(
   learner: string,
@@ -22,14 +22,12 @@ export async function classAttempt(
 ): Promise<void> {
   const { out, reason, submitted } = options;
   if (submitted !== undefined) return setTime(learner, number, { ...options, submitted });
-  if (number === undefined)
-    throw new ClassInputError(
-      "The attempt's number is missing.",
-      [
-        'Pass the number of the attempt that should count, or set a time with --submitted.',
-        ...(await withClass(out, (course) => course.describeAttempts(learner))),
-      ].join('\n'),
-    );
+  if (number === undefined) {
+    const lines = await withClass(out, (course) => course.describeAttempts(learner));
+    if (lines.length === 0) return printText(`No uploads are recorded for ${learner}.\n`);
+    const advice = 'To choose one, add its number. To correct its time, also add --submitted.';
+    return printText(`${[...lines.map((line) => escapeControlChars(line)), advice].join('\n')}\n`);
+  }
   const attempt =
     number === 'none' ? null : parseNumber(number, "none to follow the assignment's rule");
   const { name, total } = await changeClass(out, async (course) => {

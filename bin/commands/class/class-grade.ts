@@ -1,7 +1,5 @@
-import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import {
-  type Assignment,
   type ClassRun,
   type CourseClass,
   type Gradebook,
@@ -17,6 +15,7 @@ import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { confirmReplace } from './confirm-replace.ts';
+import { type GradingOptions, gradeSubmissions } from './grade-submissions.ts';
 import { logStatus } from './log-status.ts';
 import { printDryRun } from './print-dry-run.ts';
 import { printFindings, printSection } from './print-findings.ts';
@@ -25,19 +24,14 @@ import { printPenalties } from './print-penalties.ts';
 import { printUnknownGoals } from './print-unknown-goals.ts';
 import { printUnrunnableSubmissions } from './print-unrunnable-submissions.ts';
 import { printWrapped } from './print-wrapped.ts';
-import { createProgressReporter } from './progress-reporter.ts';
 import { requireDirectoryPath } from './require-directory-path.ts';
 import { requireSandbox } from './require-sandbox.ts';
-import { listenForStop } from './stop-signal.ts';
 
 const maxCopies = 10;
 const maxShortfalls = 20;
 
 /** The options of `course class grade`. */
-export interface ClassGradeOptions extends RunRequest {
-  readonly jobs?: number;
-  readonly sandbox: 'required' | 'auto';
-}
+export type ClassGradeOptions = RunRequest & GradingOptions;
 
 /**
  * Grades a class: imports new submissions, grades whatever is ungraded, writes the pages and lists
@@ -46,12 +40,11 @@ export interface ClassGradeOptions extends RunRequest {
  *
  * A regrade takes effect immediately, because the command can't distinguish it from resuming an
  * interrupted run. Every run therefore ends by listing the changed grades, and `preview` lists them
- * without applying them. `change` runs once the inputs are known to be readable.
+ * without applying them.
  */
 export async function classGrade(
   submissions: string | undefined,
   options: ClassGradeOptions,
-  change?: (course: CourseClass) => Promise<void>,
 ): Promise<ExitCode> {
   const catalog = readCatalog(courseRoot);
   const out = resolve(options.out);
@@ -70,7 +63,6 @@ export async function classGrade(
       log: logStatus,
     });
     try {
-      await change?.(course);
       return await gradeClass(course, run, options);
     } finally {
       await course.close();
@@ -140,42 +132,6 @@ function listSettled({ rows }: Gradebook): ReadonlySet<string> {
 /** Returns whether any submitted work still has no grade. Manually set points count as a grade. */
 function hasUngraded({ rows }: Gradebook): boolean {
   return rows.some(({ undecided }) => undecided > 0);
-}
-
-/** Grades the submissions. Returns false if Ctrl+C interrupted it. */
-async function gradeSubmissions(
-  course: CourseClass,
-  assignment: Assignment,
-  { jobs, sandbox }: ClassGradeOptions,
-): Promise<boolean> {
-  await printWorkerHint(course);
-  const stop = listenForStop();
-  const progress = createProgressReporter();
-  const { done, all } = await course.grade(assignment, {
-    concurrency: jobs ?? availableParallelism(),
-    sandbox,
-    progress: progress.show,
-    signal: stop.signal,
-  });
-  progress.end();
-  stop.release();
-  printText(`Finished ${done} of ${all} grading jobs (identical files are graded once).\n`);
-  if (done === all) return true;
-  printText('Stopped. To continue, run the same command again.\n');
-  return false;
-}
-
-/**
- * Explains how to add worker machines, but only if jobs are pending, because a worker with nothing
- * to do exits immediately.
- */
-async function printWorkerHint({ store: { database, data } }: CourseClass): Promise<void> {
-  if (!database) return;
-  const { done, all } = await data.progress();
-  if (done < all)
-    printText(
-      `To add another computer, run this from its own course folder: npx course class work --database ${database}\n`,
-    );
 }
 
 /**

@@ -1,4 +1,12 @@
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
@@ -77,6 +85,24 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 it('knows how to merge every table of adjustments', () => {
   expect(Object.keys(adjustmentKinds).sort()).toEqual([...adjustmentTables].sort());
+});
+
+it("doesn't let a term count both a week and its copy", async () => {
+  expect(await run('term', 'term', 'teacher', 'kim')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('copies of the same week'),
+  });
+});
+
+it('merges a zip of the copy', async () => {
+  await setPoints('kim', '1001', '7');
+  const paths = readdirSync(join(folder, 'kim'), { recursive: true }).map((path) => `kim/${path}`);
+  const files = paths
+    .filter((path) => statSync(join(folder, path)).isFile())
+    .map((path) => [path, readFileSync(join(folder, path))]);
+  await writeZip(join(folder, 'marked.zip'), Object.fromEntries(files));
+  await run('teacher', 'merge', 'marked.zip');
+  expect((await readTotals())[0]).toBe(7);
 });
 
 it('carries over every adjustment once, with its author and time, and leaves the copy alone', async () => {

@@ -12,8 +12,9 @@ import { pluralize } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass } from './change-class.ts';
-import { type ClassGradeOptions, classGrade } from './class-grade.ts';
-import { printSection } from './print-findings.ts';
+import type { ClassGradeOptions } from './class-grade.ts';
+import { gradeAdditions } from './grade-additions.ts';
+import { printQuestions, printSection } from './print-findings.ts';
 import { printGradeChanges } from './print-grade-changes.ts';
 
 /** The options of `course class merge`. */
@@ -30,19 +31,19 @@ export async function classMerge(path: string, options: ClassMergeOptions): Prom
   );
   const args = [path, '--out', out, ...(sandbox === 'auto' ? ['--sandbox', sandbox] : [])];
   printReport(report, `npx course class merge ${args.map(quoteShellArg).join(' ')}`);
-  return report.conflicts.length > 0 ? exitCode.notPassed : code;
+  return report.conflicts.length + report.questions.length > 0 ? exitCode.notPassed : code;
 }
 
 async function mergeCopy(
   course: CourseClass,
   copy: CourseClass,
-  { out, sandbox, keep }: ClassMergeOptions,
+  { sandbox, keep }: ClassMergeOptions,
 ): Promise<{ readonly report: MergeReport; readonly code: ExitCode }> {
   const merge = await createMerge(course, copy, keep);
   let plan = await merge.plan();
   let code: ExitCode = exitCode.success;
   if (plan.needsEnrollment) {
-    code = await classGrade(undefined, { out, sandbox, keepsDownload: true }, () => merge.apply());
+    code = await gradeAdditions(course, { sandbox }, () => merge.apply());
     // If the colleague chose added work as the attempt that counts, it only has a number now.
     plan = await merge.plan();
   }
@@ -74,6 +75,7 @@ function printReport(report: MergeReport, command: string): void {
     report.skipped,
     'If these should count, grade with the roster or download that has them, and merge again.',
   );
+  printQuestions(report.questions);
   printSection(
     `${pluralize(report.conflicts.length, 'conflict')}, where your value counts until you choose`,
     report.conflicts.flatMap(({ subject, mine, theirs }) => [

@@ -45,15 +45,19 @@ export function printFindings(
   );
   printSection('No submission', noSubmission);
   printSection('Notes', notes);
+  printQuestions(questions);
+  return (
+    questions.length + notGraded.length + notMatched.length > 0 ||
+    (notInRoster.length > 0 && noSubmission.length > 0)
+  );
+}
+
+export function printQuestions(questions: readonly { text: string; remedy: string }[]): void {
   printSection(
     'Questions for you',
     questions.map(({ text, remedy }, index) =>
       remedy === questions[index + 1]?.remedy ? text : `${text}\n${remedy.replace(/^/gm, '    ')}`,
     ),
-  );
-  return (
-    questions.length + notGraded.length + notMatched.length > 0 ||
-    (notInRoster.length > 0 && noSubmission.length > 0)
   );
 }
 

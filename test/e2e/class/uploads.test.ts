@@ -249,10 +249,11 @@ describe('class add', () => {
     expect((await grade()).text).not.toContain(note);
   });
 
-  it('points out a zero for a student who has joined since', async () => {
+  it('leaves a student who has joined since to the next regrade, which points out the zero', async () => {
     await grade(await download(11, bad, 9));
     writeRoster('id,name\n1001,Ada Abel\n1002,Ben Berg');
-    expect(await check(add('warm-up.ts', 10), '10 0, exit 0')).toContain(
+    await check(add('warm-up.ts', 10), '10, exit 0');
+    expect(await check(grade(), '10 0, exit 0')).toContain(
       'new in the roster and submitted nothing: Ben Berg (1002).',
     );
   });

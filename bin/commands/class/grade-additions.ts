@@ -1,0 +1,44 @@
+import type { CourseClass } from '../../../classroom/index.ts';
+import { verifyCompiler } from '../../../grader/index.ts';
+import { type ExitCode, exitCode } from '../../exit-code.ts';
+import { printText } from '../../terminal.ts';
+import { type GradingOptions, gradeSubmissions } from './grade-submissions.ts';
+import { printQuestions, printSection } from './print-findings.ts';
+import { printGradeChanges } from './print-grade-changes.ts';
+import { printPenalties } from './print-penalties.ts';
+import { printUnrunnableSubmissions } from './print-unrunnable-submissions.ts';
+import { requireSandbox } from './require-sandbox.ts';
+
+/**
+ * Calls `add` once it's clear that grading is possible, then grades the work that it added, and
+ * reports on those students only.
+ */
+export async function gradeAdditions(
+  course: CourseClass,
+  options: GradingOptions,
+  add: () => Promise<void>,
+): Promise<ExitCode> {
+  await verifyCompiler();
+  await requireSandbox(options.sandbox);
+  const { assignment, ids, notes } = await course.enrollAdditions(add);
+  if (!(await gradeSubmissions(course, assignment, options))) return exitCode.notPassed;
+  await printGradeChanges(course, false);
+  const all = await course.gradebook();
+  const own = {
+    ...all,
+    rows: all.rows.filter(({ learner }) => ids.has(learner.id)),
+    questions: all.questions.filter(({ learners }) => learners.some((id) => ids.has(id))),
+  };
+  if (ids.size > 0) printPenalties(await course.listPenalties(own), null);
+  await printUnrunnableSubmissions(course, own);
+  printSection('Notes', [
+    ...notes,
+    ...(await course.listShortfalls(own)),
+    ...course.listTimeWarnings(own),
+  ]);
+  printQuestions(own.questions);
+  if (all.questions.length === 0 && !all.rows.some(({ undecided }) => undecided > 0))
+    return exitCode.success;
+  printText("\nSome of this week's grades still need your attention. See the class report.\n");
+  return exitCode.notPassed;
+}

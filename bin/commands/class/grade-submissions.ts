@@ -1,0 +1,46 @@
+import { availableParallelism } from 'node:os';
+import type { Assignment, CourseClass } from '../../../classroom/index.ts';
+import { printText } from '../../terminal.ts';
+import { createProgressReporter } from './progress-reporter.ts';
+import { listenForStop } from './stop-signal.ts';
+
+export interface GradingOptions {
+  readonly jobs?: number;
+  readonly sandbox: 'required' | 'auto';
+}
+
+/** Grades the submissions. Returns false if Ctrl+C interrupted it. */
+export async function gradeSubmissions(
+  course: CourseClass,
+  assignment: Assignment,
+  { jobs, sandbox }: GradingOptions,
+): Promise<boolean> {
+  await printWorkerHint(course);
+  const stop = listenForStop();
+  const progress = createProgressReporter();
+  const { done, all } = await course.grade(assignment, {
+    concurrency: jobs ?? availableParallelism(),
+    sandbox,
+    progress: progress.show,
+    signal: stop.signal,
+  });
+  progress.end();
+  stop.release();
+  printText(`Finished ${done} of ${all} grading jobs (identical files are graded once).\n`);
+  if (done === all) return true;
+  printText('Stopped. To continue, run the same command again.\n');
+  return false;
+}
+
+/**
+ * Explains how to add worker machines, but only if jobs are pending, because a worker with nothing
+ * to do exits immediately.
+ */
+async function printWorkerHint({ store: { database, data } }: CourseClass): Promise<void> {
+  if (!database) return;
+  const { done, all } = await data.progress();
+  if (done < all)
+    printText(
+      `To add another computer, run this from its own course folder: npx course class work --database ${database}\n`,
+    );
+}

@@ -1,0 +1,55 @@
+import { join } from 'node:path';
+import type { Exercise } from '../../exercises/index.ts';
+import { Answers } from '../assignment/answers.ts';
+import { checkSuites } from '../assignment/check-suites.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { readRoster } from '../assignment/read-roster.ts';
+import type { GroupMeaning } from '../discovery/class-submissions.ts';
+import type { ReadClassOptions } from '../discovery/read-class.ts';
+import type { OpenedClass } from '../opened-class.ts';
+import { parseAssignmentFile } from './choose-assignment.ts';
+import { readGradedInputs } from './graded-inputs.ts';
+import { readSavedCopy, shortenPath } from './input-files.ts';
+import { findGradedFolder } from './submissions.ts';
+
+/**
+ * Returns the inputs of a class's last run from its own copies, whatever has happened to the
+ * teacher's files since. Throws ClassInputError.
+ */
+export async function readSavedInputs(
+  { store: { data }, out }: OpenedClass,
+  catalog: readonly Exercise[],
+): Promise<ReadClassOptions> {
+  const inputs = await readGradedInputs(data, out);
+  if (!inputs) throw olderClassError(out);
+  const { setup, rules } = inputs;
+  const file = setup.assignment ? readSavedCopy(setup.assignment) : undefined;
+  const parsed = parseAssignmentFile(file, catalog);
+  // If the assignment is the whole course, the course may have grown.
+  const exercises = parsed.exercises.filter(({ exercise }) =>
+    rules.exercises.some(({ id }) => id === exercise.id),
+  );
+  const assignment = { ...parsed, exercises };
+  await checkSuites(assignment, catalog);
+  const answers = new Answers(setup.answers);
+  const roster = setup.roster && { ...readSavedCopy(setup.roster), sheet: setup.roster.sheet };
+  return {
+    dir: findGradedFolder(setup),
+    excludedPaths: [out, setup.roster?.path ?? out, setup.assignment?.path ?? out],
+    roster: roster && (await readRoster(roster, assignment, answers)),
+    groups: ((await data.getMetadata('groups')) as GroupMeaning | null) ?? undefined,
+    timeZone: assignment.clockZone,
+    trees: join(out, 'submissions'),
+    assignment,
+    answers,
+    catalog,
+  };
+}
+
+/** The error for a class that has too little stored to regrade just one student. */
+export function olderClassError(out: string): ClassInputError {
+  return new ClassInputError(
+    `${shortenPath(out)} was graded by an older version, which didn't save all of its inputs.`,
+    `Grade it once more, and then try again: npx course class grade SUBMISSIONS --out ${shortenPath(out)}`,
+  );
+}
