@@ -6,7 +6,12 @@ import { type Assignment, defaultTitle } from './assignment.ts';
  * An unchanged title means the same assignment, unless every exercise changed. A new title alone is
  * a correction, unless the numbers in it changed.
  */
-export function isDifferentAssignment(previous: GradingRules, current: Assignment): boolean {
+export function isDifferentAssignment(
+  previous: GradingRules,
+  current: Pick<Assignment, 'title' | 'dueMs'> & {
+    readonly exercises: readonly { readonly exercise: { readonly id: string } }[];
+  },
+): boolean {
   const ids = current.exercises.map(({ exercise }) => exercise.id);
   const sharedCount = previous.exercises.filter(({ id }) => ids.includes(id)).length;
   const exercisesDiffer = sharedCount < Math.max(ids.length, previous.exercises.length);

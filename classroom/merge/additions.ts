@@ -1,7 +1,7 @@
 // `class add STUDENT none` takes back the last addition without naming it, and another copy of the
 // class may have a different last addition.
 import { listActiveAdditions } from '../discovery/upload-history.ts';
-import type { AddedWork } from '../store/adjustment-log.ts';
+import type { AddedWork } from '../store/adjustments.ts';
 import type { Row } from '../store/database.ts';
 
 /** Returns the work that a row adds or takes back, given the student's earlier rows. */

@@ -1,5 +1,6 @@
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { CourseClass } from '../class.ts';
+import type { Question } from '../gradebook/questions.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import { adjustmentTables, ConcurrentChangeError } from '../store/adjustment-log.ts';
 import { getAuthorName } from '../store/author.ts';
@@ -11,7 +12,7 @@ import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
 import { formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles, placeComment } from './commented-jobs.ts';
 import { type Conflict, type LogMerge, mergeLogs, type Side } from './merge-logs.ts';
-import { listCaveats, listMissingWork } from './merge-warnings.ts';
+import { askAboutRenamed, listCaveats, listMissingWork } from './merge-warnings.ts';
 import { type Entry, readEntries } from './read-entries.ts';
 
 /** One side of a conflict, and the code that picks it. */
@@ -31,6 +32,7 @@ export interface MergeReport {
   /** Merged adjustments that deserve another look. */
   readonly warnings: readonly string[];
   readonly skipped: readonly string[];
+  readonly questions: readonly Pick<Question, 'text' | 'remedy'>[];
 }
 
 interface TablePlan extends LogMerge<Entry> {
@@ -119,6 +121,7 @@ export class ClassMerge {
       settledCount: this.#settledCount,
       conflicts: await Promise.all(conflicts.map((conflict) => describeConflict(pair, conflict))),
       warnings,
+      questions: await askAboutRenamed(pair),
       skipped: [...new Set(skipped), ...(await listMissingWork(pair))],
     };
   }

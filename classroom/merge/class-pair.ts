@@ -1,4 +1,3 @@
-import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import type { OpenedClass } from '../opened-class.ts';
@@ -22,27 +21,21 @@ export interface ClassPair {
 /** Throws ClassInputError unless both folders go back to the same run of `class grade`. */
 export async function pairClasses(course: OpenedClass, copy: OpenedClass): Promise<ClassPair> {
   const rules = copy.rules();
-  const exercises = rules.exercises.map(({ id, points }) => ({ exercise: { id }, points }));
-  if (isDifferentAssignment(course.rules(), { ...rules, exercises } as unknown as Assignment))
+  const exercises = rules.exercises.map(({ id }) => ({ exercise: { id } }));
+  if (isDifferentAssignment(course.rules(), { ...rules, exercises }))
     throw new ClassInputError(
       `The copy holds "${rules.title}", but ${course.out} holds another assignment, "${course.rules().title}". Nothing was merged.`,
       "Pass the same week's folder as --out. If you replaced this week's assignment, grade the copy with the new one too.",
     );
   const [mine, theirs] = [await readSnapshot(course), await readSnapshot(copy)];
   const ids = matchStudents(mine, theirs);
-  if (ids.size > 0 && (await shareEnrollment(course, copy))) return { mine, theirs, ids };
+  const isCopy =
+    (await course.store.data.raw.getCreatedMs()) === (await copy.store.data.raw.getCreatedMs());
+  if (ids.size > 0 && isCopy) return { mine, theirs, ids };
   throw new ClassInputError(
     `That isn't a copy of ${course.out}: it holds another class or week, or was graded separately. Nothing was merged.`,
     'Pass the folder that the copy was made from as --out.',
   );
-}
-
-/** A class has no id, but every copy inherits the record of which work was enrolled when. */
-async function shareEnrollment(course: OpenedClass, copy: OpenedClass): Promise<boolean> {
-  const list = async ({ store }: OpenedClass) =>
-    (await store.data.raw.listEnrollments()).map((row) => JSON.stringify(row));
-  const known = new Set(await list(course));
-  return (await list(copy)).some((row) => known.has(row));
 }
 
 /** Gives their rows my student ids and attempt numbers, and explains the new ones that have none. */

@@ -1,3 +1,7 @@
+import { formatAnswerInstructions } from '../assignment/answers.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { getSubject } from '../people/roster-history.ts';
+import { describeDoubt, listChoices } from '../people/wording.ts';
 import type { ClassPair } from './class-pair.ts';
 import { type ClassSnapshot, findCell, formatStudent } from './class-snapshot.ts';
 import { placeComment } from './commented-jobs.ts';
@@ -43,6 +47,29 @@ export async function listMissingWork({ mine, theirs, ids }: ClassPair): Promise
     .filter(([theirId, myId]) => hasExtraUploads(theirs, theirId, mine, myId))
     .filter(([id]) => theirs.rows.get(id)!.cells.some(({ job }) => job && !knownJobs.has(job)))
     .map(([, id]) => `${formatStudent(mine, id)}: the copy has an upload that you haven't graded`);
+}
+
+/**
+ * Asks about the marked students who may be in my class under another name and id. `class grade`
+ * had no reason to ask, because it didn't have their marks.
+ */
+export async function askAboutRenamed({
+  mine,
+  theirs,
+  ids,
+}: ClassPair): Promise<Pick<Question, 'text' | 'remedy'>[]> {
+  const marked = [...(await theirs.course.store.data.adjustments.listLearners()).values()].flat();
+  const unmatched = new Set(marked.filter((id) => !ids.has(id)));
+  const { people } = mine.history;
+  return people
+    .listDoubts()
+    .filter(({ candidates }) =>
+      candidates.flatMap((one) => people.rowsOf(one)).some(({ id }) => unmatched.has(id)),
+    )
+    .map((doubt) => ({
+      text: `${describeDoubt(doubt, 'the roster')} If so, the copy's marks are theirs.`,
+      remedy: `${formatAnswerInstructions(getSubject(doubt.joined), listChoices(doubt))}\nThen merge again.`,
+    }));
 }
 
 /** Jobs also differ between versions of the course, so only the code tells whether work differs. */

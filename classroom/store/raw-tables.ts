@@ -27,6 +27,13 @@ export class RawTables {
     );
   }
 
+  /** Returns when the class was first graded. A class has no id, but every copy inherits this. */
+  async getCreatedMs(): Promise<number> {
+    const row = await this.database.get(`select min(since_ms) as ms
+      from (select since_ms from works union all select since_ms from former_works) as enrolled`);
+    return Number(row!.ms);
+  }
+
   /** Returns the ids that students had before they left or their id was corrected. */
   async listFormerIds(): Promise<string[]> {
     const sql = 'select learner from former_works except select id from learners';

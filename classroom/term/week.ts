@@ -22,6 +22,8 @@ export interface Week {
   readonly weight: number;
   /** Null if the folder has no graded class yet. */
   readonly grades: Gradebook | null;
+  /** The same in every copy of the class. */
+  readonly createdMs?: number;
   readonly inputs?: GradedInputs | null;
   namesOf(learner: StoredLearner): KnownNames;
   /** Returns how the student was listed before this week's roster was corrected. */
@@ -58,6 +60,7 @@ export async function readWeeks(
   const weeks: Week[] = [];
   for (const folder of folders) {
     const week = await readWeek(folder.replace(/(?<=.)[/\\]+$/, ''), catalog, options);
+    rejectCopy(week, weeks);
     const weight = findWeight(weights, folder) ?? week.weight;
     weeks.push({ ...week, weight: week.grades?.of === 0 ? 0 : weight });
   }
@@ -66,6 +69,16 @@ export async function readWeeks(
     `None of these folders contains a graded class: ${folders.join(', ')}.`,
     'Pass the folders that you used as --out for class grade.',
   );
+}
+
+/** `results/week-*` also matches the copy that an assistant sent back. */
+function rejectCopy({ folder, title, createdMs }: Week, earlier: readonly Week[]): void {
+  const original = earlier.find((week) => week.createdMs === createdMs && week.title === title);
+  if (createdMs && original)
+    throw new ClassInputError(
+      `${folder} and ${original.folder} are copies of the same week, which would count twice.`,
+      'List only one of them. To bring in the marks from the other, use `class merge` first.',
+    );
 }
 
 async function readWeek(
@@ -99,6 +112,7 @@ async function readWeek(
       copies: await course.listCopies(grades),
       shortfalls: await course.listShortfalls(grades),
       inputs,
+      createdMs: await course.store.data.raw.getCreatedMs(),
     };
   } finally {
     await course.close();
