@@ -1,18 +1,21 @@
 // A model-based test of whole terms. Random events change the truth, and a teacher grades as the
 // manual says. Whenever a command exits with 1, the teacher follows its advice. The term must end
-// with the true grades. TERM_SEEDS selects other seeds, such as `7` or `1-100`.
-import { join } from 'node:path';
+// with the true grades, and no command may change an unrelated grade on the way. TERM_SEEDS selects
+// other seeds, such as `7` or `1-100`.
 import { expect, it, onTestFailed } from 'vitest';
 import { seededRandom } from '../../../../exercises/kit/random.ts';
 import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
 import { listSeeds } from '../../../support/seeds.ts';
-import { dayMs, exercise, getTrueTermGrade, type Student, Week } from './school.ts';
+import { Assistant } from './assistant.ts';
+import { Computer } from './computer.ts';
+import { dayMs, exercise, getTrueTermGrade, type School, type Student, Week } from './school.ts';
 import { Teacher } from './teacher.ts';
 
-const eventsPerTerm = 16;
+const eventsPerTerm = 20;
 
 interface Turn {
   teacher: Teacher;
+  assistants: Map<Week, Assistant>;
   weeks: Week[];
   week: Week;
   student: Student;
@@ -21,7 +24,8 @@ interface Turn {
 
 function submit({ week, student, pick, teacher }: Turn, isEmailed = false) {
   // Nothing can reveal a wrong clock unless the upload also has a time from someone else.
-  const clockErrorDays = isEmailed || week.platform === 'gradescope' ? pick([0, -40, 3, 400]) : 0;
+  const clockErrorDays =
+    isEmailed || week.school.platform === 'gradescope' ? pick([0, -40, 3, 400]) : 0;
   const upload = {
     student,
     serial: 600_000 + week.uploads.length,
@@ -31,7 +35,10 @@ function submit({ week, student, pick, teacher }: Turn, isEmailed = false) {
     isEmailed,
   };
   week.uploads.push(upload);
-  teacher.log.push(`${student.first} submits ${upload.isCorrect ? 'correct' : 'wrong'} code`);
+  if (week.school.platform === 'git' && !isEmailed) week.commit(upload);
+  teacher.computer.log.push(
+    `${student.first} submits ${upload.isCorrect ? 'correct' : 'wrong'} code`,
+  );
   return upload;
 }
 
@@ -42,80 +49,118 @@ const events: Record<string, (turn: Turn) => unknown> = {
     return turn.teacher.download(turn.week);
   },
   download: ({ teacher, week }) => teacher.download(week),
-  regrade: ({ teacher, week }) => teacher.grade(week),
+  regrade: async ({ teacher, week }) => {
+    await teacher.grade(week);
+    // Only the computer's time zone is different now.
+    await teacher.computer.run(['grade'], { out: week.out, students: [] });
+  },
+  'commit a comment': ({ week, student }) => {
+    const upload = week.findUpload(student);
+    if (upload && week.school.platform === 'git') week.commit(upload);
+  },
   email: async (turn) => {
     const { teacher, week, student } = turn;
-    const options = ['--submitted', new Date(week.nowMs).toISOString(), '--sandbox', 'auto'];
-    await teacher.adjust(week, 'add', student, await week.pack(submit(turn, true)), ...options);
+    const options = ['--submitted', new Date(week.nowMs).toISOString()];
+    await teacher.adjust(week, 'add', student, week.pack(submit(turn, true)), ...options);
   },
   'move the deadline': ({ week, pick }) => {
     week.dueMs += pick([-1, 1, 2]) * dayMs;
     week.writeAssignment();
   },
   'switch rosters': ({ week }) => {
+    if (week.school.sharesRoster) return;
     week.usesPlatformRoster = !week.usesPlatformRoster;
     week.enteredTimes.clear();
     week.writeRoster();
   },
-  'change the name and address': ({ weeks, student, pick }) => {
+  'change the name and address': ({ teacher, weeks, student, pick }) => {
+    teacher.hasCorrectedRoster = true;
     student.last = pick(['Lindqvist', 'Okafor', 'Tanaka']);
     student.email = `${student.first[0]}${student.last}@uni.example`.toLowerCase();
     for (const week of weeks) week.writeRoster();
   },
-  'correct the student number': ({ week, student }) => {
+  'correct the student number': ({ teacher, week, student }) => {
+    teacher.hasCorrectedRoster = true;
     student.number = String(Number(student.number) + 1000);
     week.writeRoster();
   },
-  override: async ({ teacher, week, student, pick }) => {
-    if (!week.findUpload(student)) return;
-    week.manualPoints.set(student, pick([3, 6]));
-    const args = [exercise, String(week.manualPoints.get(student)), '--no-late-penalty'];
-    await teacher.adjust(week, 'override', student, ...args, '--reason', 'interview');
+  override,
+  'the assistant marks': markCopy,
+  'both mark': async (turn) => {
+    await markCopy(turn);
+    await override(turn);
   },
+  merge: ({ assistants, week, pick }) => assistants.get(week)?.merge(pick(['mine', 'theirs'])),
   extend: ({ teacher, week, student, pick }) => {
     week.extensionDays.set(student, pick([1, 3]));
     return teacher.adjust(week, 'extend', student, `${week.extensionDays.get(student)}d`);
   },
 };
 
+async function override({ teacher, assistants, week, student, pick }: Turn) {
+  if (!week.findUpload(student)) return;
+  week.manualPoints.set(student, pick([3, 6]));
+  assistants.get(week)?.overruled.add(student);
+  const args = [exercise, String(week.manualPoints.get(student)), '--no-late-penalty'];
+  await teacher.adjust(week, 'override', student, ...args, '--reason', 'interview');
+}
+
+async function markCopy({ teacher, assistants, week, student, pick }: Turn) {
+  if (!assistants.has(week)) assistants.set(week, new Assistant(teacher, week));
+  if (week.findUpload(student)) await assistants.get(week)!.mark(student, pick([4, 7]));
+}
+
+/** Any eight seeds in a row have each platform with and without a shared roster. */
+function createSchool(seed: number): School {
+  const platform = (['gradescope', 'git', 'moodle', 'canvas'] as const)[seed % 4]!;
+  // Only a repository keeps the attempts that were replaced before anyone downloaded them.
+  const attempts = platform === 'git' && seed % 3 !== 2 ? 'best' : 'last';
+  return { dir: createTempDir(), platform, attempts, sharesRoster: seed % 8 < 4, students: [] };
+}
+
+/** Dana joins in the second week. */
+function createStudents(): Student[] {
+  return ['Ada Abel', 'Ben Brandt', 'Cleo Costa', 'Dana Diaz'].map((name, index) => {
+    const [first = '', last = ''] = name.split(' ');
+    const [number, email] = [String(6_100_231 + 113 * index), `${last.toLowerCase()}@uni.example`];
+    return { index, first, last, number, email, firstWeek: first === 'Dana' ? 2 : 1 };
+  });
+}
+
 it.each(listSeeds('TERM_SEEDS', '1-6'))(
   'ends a term with the true grades, with seed %i',
   async (seed) => {
     const random = seededRandom(seed);
     const pick: Turn['pick'] = (items) => items[random.intn(items.length)]!;
-    const students = [
-      ['Ada', 'Abel'],
-      ['Ben', 'Brandt'],
-      ['Cleo', 'Costa'],
-    ].map(([first = '', last = ''], index) => ({
-      ...{ index, first, last },
-      number: String(6_100_231 + 113 * index),
-      email: `${last.toLowerCase()}@uni.example`,
-    }));
-    const teacher = new Teacher(createTempDir(), students);
-    onTestFailed(() => console.log(teacher.log.join('\n')));
-    const platform = pick(['canvas', 'moodle', 'moodle', 'gradescope']);
-    const weeks = [1, 2].map(
-      (n) => new Week(join(teacher.dir, `week-${n}`), n, platform, students),
-    );
+    const [school, students] = [createSchool(seed), createStudents()];
+    const computer = new Computer(school.dir, students);
+    onTestFailed(() => console.log(computer.log.join('\n')));
+    const teacher = new Teacher(computer, students);
+    const weeks = [1, 2].map((number) => new Week(school, number));
+    const term = { teacher, weeks, pick, assistants: new Map<Week, Assistant>() };
 
     for (const week of weeks) {
-      for (const student of students.slice(pick([0, 1])))
-        submit({ teacher, weeks, week, student, pick });
-      week.usesPlatformRoster = pick([true, false]);
+      school.students.push(...students.filter(({ firstWeek }) => firstWeek === week.number));
+      if (pick([true, false]))
+        await events.extend!({ ...term, week, student: pick(week.students) });
+      for (const student of week.students.slice(pick([0, 1]))) submit({ ...term, week, student });
+      week.usesPlatformRoster = !school.sharesRoster && pick([true, false]);
       week.writeAssignment();
       week.writeRoster();
       await teacher.download(week);
     }
     for (let count = 0; count < eventsPerTerm; count++) {
-      const [name, week, student] = [pick(Object.keys(events)), pick(weeks), pick(students)];
+      const [name, week] = [pick(Object.keys(events)), pick(weeks)];
+      const student = pick(week.students);
       week.nowMs += pick([0.25, 1, 1.5]) * dayMs;
-      teacher.log.push(
+      computer.log.push(
         `# ${new Date(week.nowMs).toISOString()}, week ${week.number}, ${student.first}: ${name}`,
       );
-      await events[name]!({ teacher, weeks, week, student, pick });
+      await events[name]!({ ...term, week, student });
     }
     for (const week of weeks) await teacher.catchUp(week);
+    for (const assistant of term.assistants.values())
+      await assistant.merge(pick(['mine', 'theirs']));
 
     const rows = await teacher.finishTerm(weeks);
     const grades = rows.map(({ name, total }) => [

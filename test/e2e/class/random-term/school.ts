@@ -1,8 +1,9 @@
 // What really happens in a simulated term, and the files that its platforms would produce. The true
 // grades are computed here, without any of the classroom's code.
-import { mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeFiles, writeZip } from '../../../../classroom/testing/write-archives.ts';
+import { zipSync } from 'fflate';
+import { git, writeFiles } from '../../../../classroom/testing/write-archives.ts';
 import { sum } from '../../../../platform/index.ts';
 
 export const dayMs = 24 * 3_600_000;
@@ -15,6 +16,7 @@ export interface Student {
   last: string;
   number: string;
   email: string;
+  readonly firstWeek: number;
 }
 
 export interface Upload {
@@ -25,6 +27,17 @@ export interface Upload {
   readonly packedMs: number;
   readonly isCorrect: boolean;
   readonly isEmailed: boolean;
+}
+
+/** What stays the same all term. */
+export interface School {
+  readonly dir: string;
+  readonly platform: 'canvas' | 'moodle' | 'gradescope' | 'git';
+  readonly attempts: 'last' | 'best';
+  /** Whether one roster file serves every week. */
+  readonly sharesRoster: boolean;
+  /** Those who have joined so far. */
+  readonly students: Student[];
 }
 
 /** One assignment, worth 10 points, with a penalty of 10% for each day late. */
@@ -40,23 +53,51 @@ export class Week {
   dueMs: number;
   nowMs: number;
 
+  readonly dir: string;
+  readonly rosterPath: string;
+
   constructor(
-    readonly dir: string,
+    readonly school: School,
     readonly number: number,
-    readonly platform: 'canvas' | 'moodle' | 'gradescope',
-    readonly students: readonly Student[],
   ) {
-    mkdirSync(dir, { recursive: true });
+    this.dir = join(school.dir, `week-${number}`);
+    this.rosterPath = join(school.sharesRoster ? school.dir : this.dir, 'roster.csv');
+    mkdirSync(this.dir, { recursive: true });
     this.dueMs = Date.UTC(2024, 2 * number, 10, 23, 59);
     this.nowMs = Date.UTC(2024, 2 * number, 8, 0, 30);
   }
 
+  get students(): Student[] {
+    return this.school.students.filter(({ firstWeek }) => firstWeek <= this.number);
+  }
+
+  get out(): string {
+    return `results/week-${this.number}`;
+  }
+
   getTruePoints(student: Student): number {
-    const last = this.uploads.findLast((upload) => upload.student === student);
-    if (!last) return 0;
-    const daysLate = Math.ceil((last.submittedMs - this.dueMs) / dayMs);
-    const penalty = Math.max(0, daysLate - (this.extensionDays.get(student) ?? 0));
-    return this.manualPoints.get(student) ?? (last.isCorrect ? Math.max(0, 10 - penalty) : 0);
+    const dueMs = this.dueMs + (this.extensionDays.get(student) ?? 0) * dayMs;
+    const score = (upload: Upload | undefined) =>
+      upload?.isCorrect
+        ? Math.max(0, 10 - Math.max(0, Math.ceil((upload.submittedMs - dueMs) / dayMs)))
+        : 0;
+    const own = this.uploads.filter((upload) => upload.student === student);
+    const onTime = own.findLast(({ submittedMs, isEmailed }) => !isEmailed && submittedMs <= dueMs);
+    const attempts =
+      this.school.attempts === 'last'
+        ? [own.at(-1)]
+        : [onTime, this.findUpload(student), ...own.filter(({ isEmailed }) => isEmailed)];
+    return this.manualPoints.get(student) ?? Math.max(...attempts.map(score));
+  }
+
+  /** Commits an upload's code now, after a comment that's different each time. */
+  commit(upload: Upload): void {
+    const dir = join(this.dir, 'repositories', getLogin(upload.student));
+    const date = new Date(this.nowMs).toISOString();
+    writeFiles(dir, { [`${exercise}.ts`]: `// Saved on ${date}\n${formatCode(upload)}` });
+    if (!existsSync(join(dir, '.git'))) git(dir, date, 'init', '--quiet');
+    git(dir, date, 'add', '--all');
+    git(dir, date, 'commit', '--quiet', '--message=work');
   }
 
   /** Returns the student's upload that the platform has now. */
@@ -70,15 +111,16 @@ export class Week {
       exercises: { [exercise]: 10 },
       due: new Date(this.dueMs).toISOString(),
       timeZone: 'UTC',
+      attempts: this.school.attempts,
       late: { percentPerDay: 10 },
     };
     writeFiles(this.dir, { 'assignment.json': JSON.stringify(assignment) });
   }
 
   writeRoster(): void {
-    const rows = this.students.map((student) => {
+    const rows = (this.school.sharesRoster ? this.school : this).students.map((student) => {
       const entered = this.enteredTimes.get(student);
-      const isWorksheet = this.platform === 'moodle' && this.usesPlatformRoster;
+      const isWorksheet = this.school.platform === 'moodle' && this.usesPlatformRoster;
       this.rosterTimes.set(
         student,
         entered ?? (isWorksheet ? this.findUpload(student)?.submittedMs : undefined),
@@ -87,32 +129,27 @@ export class Week {
       return { ...this.#getRosterRow(student), ...(this.enteredTimes.size > 0 && { submitted }) };
     });
     const lines = [Object.keys(rows[0]!), ...rows.map(Object.values)];
-    writeFiles(this.dir, {
-      'roster.csv': lines.map((cells) => `"${cells.join('","')}"\n`).join(''),
-    });
+    writeFileSync(this.rosterPath, lines.map((cells) => `"${cells.join('","')}"\n`).join(''));
   }
 
   /** Writes the student's zip file, and returns its path. */
-  async pack({ serial, isCorrect, packedMs }: Upload): Promise<string> {
-    const body = isCorrect
-      ? 'return nodes.filter((n) => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null;'
-      : "return 'nowhere';";
-    const code = `export function chooseNode(nodes) { ${body} }\nexport const version = ${serial};\n`;
-    const path = join(this.dir, `work-${serial}.zip`);
-    await writeZip(path, { [`${exercise}.ts`]: code }, {}, new Date(packedMs));
+  pack(upload: Upload): string {
+    const path = join(this.dir, `work-${upload.serial}.zip`);
+    writeZip(path, { [`${exercise}.ts`]: formatCode(upload) }, upload.packedMs);
     return path;
   }
 
   /** Writes the platform's download of all submissions, and returns its path. */
-  async writeDownload(): Promise<string> {
+  writeDownload(): string {
+    if (this.school.platform === 'git') return join(this.dir, 'repositories');
     const uploads = this.students.flatMap((student) => this.findUpload(student) ?? []);
     const files: Record<string, string | Buffer> = {};
     for (const upload of uploads)
-      files[this.#getEntryName(upload)] = readFileSync(await this.pack(upload));
-    if (this.platform === 'gradescope')
+      files[this.#getEntryName(upload)] = readFileSync(this.pack(upload));
+    if (this.school.platform === 'gradescope')
       files['submission_metadata.yml'] = uploads.map(formatMetadata).join('');
     const path = join(this.dir, `download-${this.nowMs}.zip`);
-    await writeZip(path, files, {}, new Date(this.nowMs));
+    writeZip(path, files, this.nowMs);
     return path;
   }
 
@@ -121,8 +158,9 @@ export class Week {
     return {
       canvas: `${(last + first).toLowerCase()}_${late}${48_210 + index}_${serial}_work.zip`,
       moodle: `${first} ${last}_${this.#getParticipant(index)}_assignsubmission_file/work.zip`,
+      git: '',
       gradescope: `submission_${serial}/work.zip`,
-    }[this.platform];
+    }[this.school.platform];
   }
 
   /** Moodle numbers the participants anew for each assignment. */
@@ -134,6 +172,8 @@ export class Week {
     const { index, first, last, number, email } = student;
     const name = `${first} ${last}`;
     const upload = this.findUpload(student);
+    if (this.school.platform === 'git')
+      return { id: number, name, email, github: getLogin(student) };
     if (!this.usesPlatformRoster) return { id: number, name, email };
     return {
       gradescope: { Name: name, SID: number, Email: email },
@@ -155,13 +195,32 @@ export class Week {
         'Last modified (submission)': upload ? formatMoodleTime(upload.submittedMs) : '-',
         'Last modified (grade)': '-',
       },
-    }[this.platform];
+    }[this.school.platform];
   }
 }
 
 /** Returns a student's term grade, from 0 to 100. */
 export function getTrueTermGrade(weeks: readonly Week[], student: Student): number {
-  return (10 * sum(weeks.map((week) => week.getTruePoints(student)))) / weeks.length;
+  const attended = weeks.filter(({ students }) => students.includes(student));
+  return (10 * sum(attended.map((week) => week.getTruePoints(student)))) / attended.length;
+}
+
+function getLogin({ index }: Student): string {
+  return `coder-${'wxyz'[index]}`;
+}
+
+function formatCode({ isCorrect, serial }: Upload): string {
+  const body = isCorrect
+    ? 'return nodes.filter((n) => n.ready).sort((a, b) => a.pods - b.pods)[0]?.name ?? null;'
+    : "return 'nowhere';";
+  return `export function chooseNode(nodes) { ${body} }\nexport const version = ${serial};\n`;
+}
+
+/** Like most zip files, this has the school's local time (UTC), but doesn't name the zone. */
+function writeZip(path: string, files: Record<string, string | Buffer>, ms: number): void {
+  const entries = Object.entries(files).map(([name, content]) => [name, Buffer.from(content)]);
+  const mtime = new Date(ms).toISOString().replace('Z', '');
+  writeFileSync(path, zipSync(Object.fromEntries(entries), { mtime }));
 }
 
 function formatMetadata({ student, serial, submittedMs }: Upload): string {

@@ -1,0 +1,59 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { exercise, type Student, type Week } from './school.ts';
+import type { Teacher } from './teacher.ts';
+
+/** Marks a copy of a week. The marks only become true when the teacher merges them. */
+export class Assistant {
+  /** The students whose points the teacher has set, and the copy doesn't know it. */
+  readonly overruled = new Set<Student>();
+  readonly #unmerged = new Map<Student, number>();
+  readonly #out: string;
+
+  constructor(
+    readonly teacher: Teacher,
+    readonly week: Week,
+  ) {
+    this.#out = `${week.out}-assistant`;
+    const { dir } = week.school;
+    cpSync(join(dir, week.out), join(dir, this.#out), { recursive: true });
+  }
+
+  /** `points` must differ from any that the teacher gives. */
+  async mark(student: Student, points: number): Promise<void> {
+    const { computer } = this.teacher;
+    await computer.takeChanges(this.#out);
+    const args = [student.first, exercise, `${points}`, '--no-late-penalty', '--reason', 'style'];
+    const scope = { out: this.#out, students: [student] };
+    expect((await computer.run(['override', ...args], scope)).code).toBe(0);
+    this.#unmerged.set(student, points);
+  }
+
+  /** Merges twice, settling any conflicts for one side, and then brings the copy up to date. */
+  async merge(side: 'mine' | 'theirs'): Promise<void> {
+    const { teacher, week } = this;
+    const { computer } = teacher;
+    const marked = [...this.#unmerged.keys()];
+    const conflicts = marked.filter((student) => this.overruled.has(student));
+    const merge = async (students: Student[], ...args: string[]) => {
+      const run = () => computer.run(['merge', this.#out, ...args], { out: week.out, students });
+      const { code, out } = await run();
+      const answers = teacher.confirmSamePeople(out);
+      if (code === 0 || answers.length === 0) return code;
+      await teacher.grade(week, ...answers);
+      return (await run()).code;
+    };
+    const agreed = marked.filter((student) => !conflicts.includes(student));
+    expect(await merge(agreed)).toBe(conflicts.length > 0 ? 1 : 0);
+    if (conflicts.length > 0) await merge(side === 'mine' ? [] : conflicts, '--keep', side);
+    expect(await merge([])).toBe(0);
+    for (const student of side === 'mine' ? agreed : marked)
+      week.manualPoints.set(student, this.#unmerged.get(student)!);
+    const { out } = await computer.run(['merge', week.out], { out: this.#out });
+    expect(out).toMatch(/Merged \d|Nothing new/);
+    expect(out).not.toContain('conflict');
+    this.#unmerged.clear();
+    this.overruled.clear();
+  }
+}
