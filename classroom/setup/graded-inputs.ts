@@ -8,6 +8,16 @@ import { type ClassSetup, relocateSetup } from './class-setup.ts';
 export interface WeekInputs {
   readonly setup: ClassSetup;
   readonly rules: GradingRules;
+  /** When the class was first graded, which is the same in every copy of it. */
+  readonly createdMs: number;
+}
+
+/** Returns whether two folders hold the same week, such as the teacher's and an assistant's. */
+export function isCopy(a: WeekInputs, b: WeekInputs): boolean {
+  // A copy can also be the start of another week, with `--replace`.
+  const getKey = ({ createdMs, rules }: WeekInputs): string =>
+    `${createdMs} ${rules.title} ${rules.exercises[0]?.id}`;
+  return getKey(a) === getKey(b);
 }
 
 /** Adds what's needed to tell whether a change to those inputs matters. */
@@ -38,15 +48,25 @@ export interface GradeUse {
 }
 
 /** Returns null if the class has no saved setup. `out` defaults to where it was graded. */
-export async function readGradedInputs(
-  data: ClassData,
-  out?: string,
-): Promise<GradedInputs | null> {
+export async function readWeekInputs(data: ClassData, out?: string): Promise<WeekInputs | null> {
   const setup: ClassSetup | null = JSON.parse((await data.getMetadata('set-up')) ?? 'null');
   if (!setup) return null;
   return {
     setup: relocateSetup(setup, out ?? setup.out),
     rules: JSON.parse((await data.getMetadata('rules'))!),
+    createdMs: await data.raw.getCreatedMs(),
+  };
+}
+
+/** Like `readWeekInputs`, with the students and their work. */
+export async function readGradedInputs(
+  data: ClassData,
+  out?: string,
+): Promise<GradedInputs | null> {
+  const week = await readWeekInputs(data, out);
+  if (!week) return null;
+  return {
+    ...week,
     learners: await data.learners(),
     decisions: await data.adjustments.decisions(),
     works: await data.works(),

@@ -1,9 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { StoreOptions } from '../store/open-store.ts';
-import { peekMetadata } from '../store/peek-metadata.ts';
-import { relocateSetup } from './class-setup.ts';
-import type { WeekInputs } from './graded-inputs.ts';
+import { peekClass } from '../store/peek-class.ts';
+import { isCopy, readWeekInputs, type WeekInputs } from './graded-inputs.ts';
 
 /**
  * Lists the folders that could hold a term's other weeks, whether they're laid out like
@@ -23,23 +22,18 @@ export async function listOtherWeeks(
   const weeks: WeekInputs[] = [];
   for (const folder of listNearbyFolders(out)) {
     // Another folder's damage or permissions must not get in this week's way.
-    const [setup, rules] = await peekMetadata(folder, ['set-up', 'rules'], { out, database }).catch(
-      () => [],
-    );
-    if (setup && rules)
-      weeks.push({ setup: relocateSetup(JSON.parse(setup), folder), rules: JSON.parse(rules) });
+    const other = await peekClass(folder, { out, database }, (data) =>
+      readWeekInputs(data, folder),
+    ).catch(() => null);
+    if (other && !isCopy(other, week)) weeks.push(other);
   }
-  return weeks.filter((other) => getWeekKey(other) !== getWeekKey(week));
+  return weeks;
 }
 
 /** Compares two weeks by their deadlines, or else by their folders' names. */
 export function isLaterWeek(a: WeekInputs, b: WeekInputs): boolean {
   const byDeadline = (a.rules.dueMs ?? Number.NaN) - (b.rules.dueMs ?? Number.NaN);
   return (byDeadline || a.setup.out.localeCompare(b.setup.out, 'en', { numeric: true })) > 0;
-}
-
-function getWeekKey({ rules, setup }: WeekInputs): string {
-  return JSON.stringify([rules.title, rules.dueMs, rules.exercises, setup.submissions]);
 }
 
 /** Lists the paths in a folder, or none if it can't be read. */

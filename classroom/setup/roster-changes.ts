@@ -19,6 +19,7 @@ import { isLaterWeek, listOtherWeeks } from './other-weeks.ts';
 interface RosterEdit {
   readonly kind: 'changed' | 'joined' | 'left';
   readonly id: string;
+  readonly field?: string;
   readonly text: string;
   /** Another week that was graded with this edit, and that it may be meant for. */
   readonly week?: WeekInputs | undefined;
@@ -58,7 +59,7 @@ export async function listRosterEdits(
         ({ find }) => !listDifferences(id, find(current) ?? old, current).includes(field),
       );
       const week = identityFields.includes(field) ? undefined : other?.week;
-      return { kind: 'changed', id, text: `${field} for ${id}`, week };
+      return { kind: 'changed', id, field, text: `${field} for ${id}`, week };
     });
   });
   for (const row of now.filter((one) => !findBefore(one))) {
@@ -90,6 +91,8 @@ export async function findRosterChanges(
   const describe = (kind: RosterEdit['kind'], what: string, isLater = false): string => {
     const items = edits
       .filter((edit) => edit.kind === kind && Boolean(edit.week) === isLater)
+      // Entries have new names every week, so a later week's can't have been meant for this one.
+      .filter(({ field }) => !isLater || field !== 'entry')
       .map(({ id, text }) => (kind === 'changed' ? text : id));
     return items.length > 0 ? `${file.path} ${what}: ${formatNameList(items)}.` : '';
   };

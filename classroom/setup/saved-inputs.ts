@@ -8,7 +8,7 @@ import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { ReadClassOptions } from '../discovery/read-class.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
-import { readGradedInputs } from './graded-inputs.ts';
+import { readWeekInputs } from './graded-inputs.ts';
 import { readSavedCopy, shortenPath } from './input-files.ts';
 import { findGradedFolder } from './submissions.ts';
 
@@ -20,7 +20,7 @@ export async function readSavedInputs(
   { store: { data }, out }: OpenedClass,
   catalog: readonly Exercise[],
 ): Promise<ReadClassOptions> {
-  const inputs = await readGradedInputs(data, out);
+  const inputs = await readWeekInputs(data, out);
   if (!inputs) throw olderClassError(out);
   const { setup, rules } = inputs;
   const file = setup.assignment ? readSavedCopy(setup.assignment) : undefined;

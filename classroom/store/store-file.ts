@@ -16,10 +16,15 @@ export class StoreFile {
    */
   private lastRun: { readonly sql: string; readonly statement: Database.Statement } | undefined;
 
-  constructor(readonly path: string) {
+  /** `asIs` leaves the file's schema and settings alone, for reading only. */
+  constructor(
+    readonly path: string,
+    { asIs = false }: { readonly asIs?: boolean } = {},
+  ) {
     // Loaded lazily, and only here, because it's a native module that only classes need.
     const Sqlite = requirePackage('libsql') as typeof Database;
     this.db = new Sqlite(path, { timeout: 10_000 });
+    if (asIs) return;
     this.db.exec(
       'pragma journal_mode = wal; pragma synchronous = full; pragma busy_timeout = 10000;',
     );

@@ -9,7 +9,7 @@ import { type KnownNames, parseKnownNames } from '../export/lms-table/known-name
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { Identity } from '../people/identity.ts';
 import { RosterHistory, readRosters } from '../people/roster-history.ts';
-import { type GradedInputs, readGradedInputs } from '../setup/graded-inputs.ts';
+import { type GradedInputs, isCopy, readGradedInputs } from '../setup/graded-inputs.ts';
 import type { ClassData } from '../store/class-data.ts';
 import { hasClass, type StoreOptions } from '../store/open-store.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
@@ -22,8 +22,6 @@ export interface Week {
   readonly weight: number;
   /** Null if the folder has no graded class yet. */
   readonly grades: Gradebook | null;
-  /** The same in every copy of the class. */
-  readonly createdMs?: number;
   readonly inputs?: GradedInputs | null;
   namesOf(learner: StoredLearner): KnownNames;
   /** Returns how the student was listed before this week's roster was corrected. */
@@ -72,9 +70,9 @@ export async function readWeeks(
 }
 
 /** `results/week-*` also matches the copy that an assistant sent back. */
-function rejectCopy({ folder, title, createdMs }: Week, earlier: readonly Week[]): void {
-  const original = earlier.find((week) => week.createdMs === createdMs && week.title === title);
-  if (createdMs && original)
+function rejectCopy({ folder, inputs }: Week, earlier: readonly Week[]): void {
+  const original = earlier.find((week) => inputs && week.inputs && isCopy(week.inputs, inputs));
+  if (original)
     throw new ClassInputError(
       `${folder} and ${original.folder} are copies of the same week, which would count twice.`,
       'List only one of them. To bring in the marks from the other, use `class merge` first.',
@@ -112,7 +110,6 @@ async function readWeek(
       copies: await course.listCopies(grades),
       shortfalls: await course.listShortfalls(grades),
       inputs,
-      createdMs: await course.store.data.raw.getCreatedMs(),
     };
   } finally {
     await course.close();
