@@ -32,4 +32,5 @@ export type { ClassProgress } from './store/job-queue.ts';
 export type { ClassStatus } from './store/postgres/class-status.ts';
 export { isXlsx } from './tables/encoding.ts';
 export { termFormats } from './term/formats.ts';
+export { parsePoints } from './term/parse-mark.ts';
 export type { TermRequest } from './term/summarize-term.ts';

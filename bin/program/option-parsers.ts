@@ -27,7 +27,8 @@ export function parseGpuCount(text: string): number {
 }
 
 export function parsePercent(text: string): number {
-  if (/^\d{1,3}$/.test(text) && Number(text) <= 100) return Number(text);
+  const percent = Number.parseInt(text, 10);
+  if (/^\d{1,3}%?$/.test(text) && percent <= 100) return percent;
   throw new InvalidArgumentError('Expected a percentage from 0 to 100.');
 }
 

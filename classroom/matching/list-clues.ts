@@ -62,7 +62,16 @@ function cluesFromPlatform(index: RosterIndex, { ids, name, accounts = [] }: Own
     ...firstNonEmpty(accounts.map((account) => findAccount(index, account, name))),
     ...ids.flatMap((id) => firstNonEmpty([findId(index, id, name), findMailbox(index, id, name)])),
     ...nameClues,
+    ...nameClues.flatMap(({ learners }) => findAmongNamesakes(learners, accounts)),
   ];
+}
+
+/** A platform's number could be anyone's student number, but a long one is hardly a namesake's. */
+function findAmongNamesakes(namesakes: LearnerSet, accounts: readonly Account[]): Clue[] {
+  const owners = [...namesakes].filter(
+    ({ id }) => namesakes.size > 1 && id.length > 3 && accounts.some(({ name }) => name === id),
+  );
+  return toClues('id', new Set(owners), `"${owners[0]?.id}" is in the roster`);
 }
 
 function findSimilarEntry(index: RosterIndex, text: string, adjacentName = ''): Clue[] {

@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
@@ -34,7 +34,7 @@ export async function withCopy<T>(
     throw new ClassInputError(`There is no file or folder ${path}.`, howToMerge);
   const temp = mkdtempSync(join(tmpdir(), 'course-merge-'));
   try {
-    const folder = await findClassFolder(path, join(temp, 'unpacked'));
+    const folder = await findClassFolder(path, basename(resolve(out)), join(temp, 'unpacked'));
     if (realpathSync(folder) === realpathSync(out))
       throw new ClassInputError(`${path} is the folder that you're merging into.`, howToMerge);
     duplicateClass(folder, temp);
@@ -49,13 +49,17 @@ export async function withCopy<T>(
   }
 }
 
-/** Zipping and unzipping often wrap a folder in others, so this looks inside those. */
-async function findClassFolder(path: string, unpackTo: string): Promise<string> {
+/**
+ * Zipping and unzipping often wrap a folder in others, so this looks inside those. Among several
+ * weeks, it picks the one that's named like the teacher's.
+ */
+async function findClassFolder(path: string, week: string, unpackTo: string): Promise<string> {
   const isPacked = !statSync(path).isDirectory() && isArchive(path);
   if (isPacked) await unpack(path, unpackTo);
   let folder = isPacked ? unpackTo : path;
   while (!hasClass(folder)) {
-    const inner = listFolders(folder).filter((name) => name !== '__MACOSX');
+    const names = listFolders(folder).filter((name) => name !== '__MACOSX');
+    const inner = names.includes(week) ? [week] : names;
     if (inner.length !== 1)
       throw new ClassInputError(`${path} isn't the folder of one graded week.`, howToMerge);
     folder = join(folder, inner[0]!);

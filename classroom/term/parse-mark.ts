@@ -12,6 +12,18 @@ export const noMark: Mark = { status: 'no-mark', percent: null };
 /** Matches `8`, `7,5`, `80%`, `8/10` and `8 out of 10`. */
 export const markPattern = /^(-?\d+(?:[.,]\d+)?)\s*(?:(%)|(?:\/|out of)\s*(\d+(?:[.,]\d+)?))?$/i;
 
+/** Parses the points for an exercise, written like a mark. Returns null if they're invalid. */
+export function parsePoints(text: string): { points: number; unit?: 'percent' } | null {
+  const [, number, , outOf] = markPattern.exec(text.trim()) ?? [];
+  // `Number` also reads `.5` and `+5`.
+  const value = number
+    ? Number(number.replace(',', '.'))
+    : Number(text.replace(/%$/, '').trim() || Number.NaN);
+  const points = outOf ? (100 * value) / parseNumber(outOf) : value;
+  if (!Number.isFinite(points) || points < 0) return null;
+  return outOf || text.endsWith('%') ? { points, unit: 'percent' } : { points };
+}
+
 /** What a spreadsheet makes of `8/10`: `2027-08-10`, `8/10/27`, `10-Aug`, `08. Okt` or `Aug-10`. */
 const datePattern = /^\d+[-/.]\d+[-/.]\d+|^\d+(?:-|\. ?)\p{L}{3,4}\.?$|^\p{L}{3}-\d+$|^\d+月/u;
 

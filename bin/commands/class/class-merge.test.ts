@@ -94,13 +94,16 @@ it("doesn't let a term count both a week and its copy", async () => {
   });
 });
 
-it('merges a zip of the copy', async () => {
+it('merges the right week from a zip of several', async () => {
   await setPoints('kim', '1001', '7');
   const paths = readdirSync(join(folder, 'kim'), { recursive: true }).map((path) => `kim/${path}`);
   const files = paths
     .filter((path) => statSync(join(folder, path)).isFile())
-    .map((path) => [path, readFileSync(join(folder, path))]);
-  await writeZip(join(folder, 'marked.zip'), Object.fromEntries(files));
+    .map((path) => [path.replace('kim', 'teacher'), readFileSync(join(folder, path))]);
+  await writeZip(join(folder, 'marked.zip'), {
+    ...Object.fromEntries(files),
+    'other/class.db': '',
+  });
   await run('teacher', 'merge', 'marked.zip');
   expect((await readTotals())[0]).toBe(7);
 });

@@ -2,6 +2,7 @@ import {
   ClassInputError,
   findLearnerCell,
   formatLearnerName,
+  parsePoints,
   scalePoints,
 } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
@@ -26,12 +27,11 @@ export async function classOverride(
   points: string,
   { out, reason, group, bonus, latePenalty }: ClassOverrideOptions,
 ): Promise<void> {
-  const number = points === 'none' ? null : Number(points.replace(/%$/, '').trim() || Number.NaN);
-  const unit = points.endsWith('%') ? 'percent' : undefined;
-  if (number !== null && !(number >= 0 && number < Number.POSITIVE_INFINITY))
+  const { points: number = null, unit } = parsePoints(points) ?? {};
+  if (number === null && points !== 'none')
     throw new ClassInputError(
       `${JSON.stringify(points)} isn't a valid number of points.`,
-      'Pass a number (0 or more), a percentage such as 50%, or none to remove an earlier override.',
+      'Pass a number (0 or more), a share such as 50% or 6/12, or none to remove an earlier override.',
     );
   if (number !== null && reason === undefined)
     throw new ClassInputError(
@@ -68,7 +68,7 @@ export async function classOverride(
   printText(
     number === null
       ? `${name} is back to the automatic score for ${target}. Total: ${total}.\n`
-      : `${name} has ${unit ? `${number}% of the` : number} points for ${target}: ${reason}\n${scaleNote}${penalty}Total: ${total}.\n`,
+      : `${name} has ${unit ? `${points} of the` : number} points for ${target}: ${reason}\n${scaleNote}${penalty}Total: ${total}.\n`,
   );
 }
 

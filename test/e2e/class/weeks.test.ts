@@ -108,7 +108,8 @@ describe('grading a week again', () => {
     await run('grade', 'in', ...files);
     cpSync(join(root, 'results/week-01'), join(root, 'results/week-01-kim'), { recursive: true });
     writeFiles(root, { 'roster.csv': withJoiner });
-    await runIn('results/week-01-kim', 'grade');
+    cpSync(join(root, 'in'), join(root, 'again'), { recursive: true });
+    await runIn('results/week-01-kim', 'grade', 'again');
     expect((await run('grade')).out).toContain('Jo Lee (1003): no grade -> 0 of 10');
     writeFiles(root, { 'roster.csv': roster });
     expect((await run('grade')).out).toContain('Jo Lee (1003): 0 of 10 -> no grade');
@@ -161,6 +162,18 @@ describe('grading a week again', () => {
     await gradeNext();
     expect([(await run('grade')).code, await getTotals()]).toEqual([2, [8, 0]]);
   });
+});
+
+it("tells namesakes apart by Canvas's ids in a plain roster, and takes points as they're typed", async () => {
+  writeFiles(root, {
+    'roster.csv': 'id,name\n4103,Wei Chen\n4104,Wei Chen\n',
+    'canvas/chenwei_4103_90001_warm-up.ts': wrong,
+    'canvas/chenwei_4104_90002_warm-up.ts': right,
+  });
+  expect([(await run('grade', 'canvas', ...files)).code, await getTotals()]).toEqual([0, [0, 10]]);
+  await run('override', '4103', 'warm-up', '6/12', '--reason', 'half');
+  await run('override', '4104', 'warm-up', '7,5', '--reason', 'style');
+  expect(await getTotals()).toEqual([5, 7.5]);
 });
 
 describe('a request before grading', () => {
