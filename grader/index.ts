@@ -9,7 +9,7 @@ export { courseVersion, graderRevision } from './course-version.ts';
 export type { DebugPort } from './debugging/debug-port.ts';
 export type { GradeRequest, Grader } from './engine/grader.ts';
 export { wasCancelled } from './engine/was-cancelled.ts';
-export type { InterviewQuestion, PassingFile, SearchOptions } from './interview/find-questions.ts';
+export type { InterviewQuestion, PassingFile, SearchOptions } from './interview/question.ts';
 export { kitModule, kitTypes } from './kit-types.ts';
 export * from './lazy.ts';
 export { MachineFault } from './machine-fault.ts';

@@ -76,7 +76,8 @@ export class VariantGrader {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  private write(file: string, text: string): string {
+  /** Writes a file that variants can import, and returns its name. */
+  write(file: string, text: string): string {
     const path = join(this.folder, file);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);

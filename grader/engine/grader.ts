@@ -36,6 +36,8 @@ export interface GradeRequest {
   readonly pointsOnly?: boolean | undefined;
   /** Stops grading once this many tests have failed, like vitest's option of the same name. */
   readonly bail?: number | undefined;
+  /** Runs only the test with this id. */
+  readonly only?: string | undefined;
   /**
    * Identifies whose files these are. Later files of the same owner may reuse this sandbox, where
    * Node and the kit are already warm. Each file still gets a fresh JavaScript context. Never give
@@ -175,7 +177,8 @@ export class Grader {
       const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
-      const scope = { untilFailed, pointsOnly, bail, slow: exercise.slow };
+      const only = request.only && { only: { id: request.only, replay: null } };
+      const scope = { untilFailed, pointsOnly, bail, slow: exercise.slow, ...only };
       const command = { suite, entry, texts, seed, trace, ...scope, reuseSandbox: true };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
