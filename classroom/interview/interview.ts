@@ -96,10 +96,12 @@ export class Interviews {
       if (reason) notes.push(`Skipped ${nameExercises(group)}: ${reason}.`);
       else for (const cell of group) jobs.set(await this.readFile(cell), cell.job!);
     }
-    const { questions, originals } = await findQuestions([...jobs.keys()], {
+    const { questions, originals, unsupported } = await findQuestions([...jobs.keys()], {
       ...options,
       seed: `${seed} ${learner.id}`,
     });
+    for (const [{ exercise }, message] of unsupported)
+      notes.push(`Skipped ${exercise.id}: interviews don't support the file's syntax: ${message}.`);
     for (const [source, record] of originals) {
       const { id } = source.exercise;
       if (record?.status !== 'passed')
@@ -112,7 +114,7 @@ export class Interviews {
     if (questions.length === 0) {
       if (jobs.size > 0)
         notes.push(
-          'No small change to the passing code made a good question. Try another seed, or pick a line yourself in class mark.',
+          'Nothing in the passing code made a good question. Try another seed, or pick a line yourself in class mark.',
         );
       return { questionCount: 0, path: null, notes };
     }
@@ -124,10 +126,10 @@ export class Interviews {
 
   private async readFile({ exercise: id, job }: GradebookCell): Promise<PassingFile> {
     const { course } = this;
-    const { exercise = course.exercise(id), hasCustomSuite } =
+    const { exercise = course.exercise(id) } =
       this.assigned.find((each) => each.exercise.id === id) ?? {};
     const location = await course.locateSubmittedFile(job!);
-    return { exercise, hasCustomSuite, ...location, text: await course.readSubmittedFile(job!) };
+    return { exercise, ...location, text: await course.readSubmittedFile(job!) };
   }
 }
 

@@ -5,7 +5,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { listChanges } from '../../../grader/interview/list-changes.ts';
+import { listMutations } from '../../../grader/interview/mutations.ts';
+import { Program } from '../../../grader/interview/program.ts';
 import { findCourseStub } from '../../../learner/index.ts';
 import { listStubVersions } from '../../../learner/update/stub-history.ts';
 import { nightly } from '../../../test/support/nightly.ts';
@@ -58,7 +59,11 @@ async function gradeClass(
 beforeAll(() =>
   gradeClass('out', {
     ada: solved,
-    terse: { [file]: readCourseFile('grader/answer-keys/start/warm-up/reference.ts') },
+    terse: {
+      ...solved,
+      [file]: "export { chooseNode } from './other.ts';",
+      'start/other.ts': solution,
+    },
     stubby: { [file]: readCourseFile('exercises/start/warm-up/stub.ts') },
     wrong: { [file]: 'export const chooseNode = () => "x";' },
   }),
@@ -74,7 +79,7 @@ it('writes a reproducible sheet, keeps its answers off the terminal, and changes
   expect(code).toBe(0);
   const sheet = read('out/interviews/ada-5.html');
   expect(sheet).toMatch(
-    /What goes wrong if line \d+ .*<details><summary>.*expected.*chooseNode\(/s,
+    /chooseNode.*Which line would you suspect.*<details><summary>.*Line \d+.*2 points/s,
   );
   expect(sheet).toContain('&lt;/pre&gt;&lt;script&gt;\\u202e\\u001b[2J');
   expect(sheet).not.toMatch(/<b>|<script>|A comment/);
@@ -90,12 +95,45 @@ it.each([
   ['stubby', 'the file is the unchanged stub'],
   ['wrong', "the file doesn't pass all its tests"],
   ['nobody', 'nothing was submitted'],
-  ['terse', 'No small change to the passing code made a good question'],
+  ['terse', 'Nothing in the passing code made a good question'],
 ])('says why there is no sheet for %s', async (student, reason) => {
   expect(await interview('out', student)).toMatchObject({
     code: 1,
     out: expect.stringContaining(reason),
   });
+});
+
+/** Grades an accepted solution, and returns each seed's questions without their answers. */
+async function drawQuestions(id: string, style: string, seeds: string[]): Promise<string[][]> {
+  const text = readCourseFile(`grader/answer-keys/${id}/accepted/${style}.ts`);
+  await gradeClass(style, { ada: { [`${id}.ts`]: text } }, { exercises: [id] });
+  for (const seed of seeds) await interview(style, 'ada', '--seed', seed);
+  return seeds.map(
+    (seed) => read(`${style}/interviews/ada-${seed}.html`).match(/(?<=<\/h3>).*?(?=<details>)/gs)!,
+  );
+}
+
+it('asks several kinds of question about code in a functional style, and shows no change', async () => {
+  const questions = (await drawQuestions('addons/ingress-router', 'functional', ['1'])).flat();
+  expect(questions).toHaveLength(3);
+  expect(
+    new Set(questions.map((text) => /suspect|makes sure|arrive at/.exec(text)![0])).size,
+  ).toBeGreaterThan(1);
+  expect(questions.join()).not.toMatch(/left out|becomes|treated as/);
+});
+
+it('shares at most a third of its questions between two seeds, on average', nightly, async () => {
+  const sheets = await drawQuestions('etcd/mvcc-store', 'one-event-log', ['1', '2', '3', '4']);
+  const pairs = sheets.flatMap((a, index) =>
+    sheets.slice(index + 1).map((b) => a.filter((each) => b.includes(each))),
+  );
+  expect(pairs.flat().length).toBeLessThanOrEqual(pairs.length);
+});
+
+it("says so if a passing file's syntax isn't supported", async () => {
+  const decorated = `${solution}\nconst keep = (value) => value;\n@keep class Unused {}`;
+  await gradeClass('syntax', { ada: { ...solved, [file]: decorated } });
+  expect((await interview('syntax', 'ada')).out).toContain("interviews don't support the file's");
 });
 
 it('groups skipped exercises by their reason', async () => {
@@ -131,8 +169,11 @@ it("doesn't ask about code that came with an older version of a stub", () => {
   for (const exercise of readCatalog(courseRoot))
     for (const stub of listStubVersions(history, exercise.file)) {
       const text = `function own() {\n  mine = 1;\n  return mine;\n}\n${stub}`;
-      const edits = listChanges(text, findCourseStub(exercise, text)).map(({ edit }) => edit);
-      expect(edits, exercise.id).toEqual([{ type: 'delete', line: 2 }]);
+      const program = new Program(text, new Program(findCourseStub(exercise, text)));
+      expect(
+        listMutations(program).map(({ line }) => line),
+        exercise.id,
+      ).toEqual([2]);
     }
 });
 
@@ -144,7 +185,6 @@ it('gets past a submission or a change that loops forever', nightly, async () =>
   await gradeClass('loops', { ada: { ...solved, [file]: looping }, spin: { [file]: 'for (;;);' } });
   expect((await interview('loops', 'spin')).out).toContain('timed out, so it may loop forever');
   expect((await interview('loops', 'ada', '--seed', '1')).code).toBe(0);
-  expect(read('loops/interviews/ada-1.html')).not.toMatch(/<del>[^<]*break/);
 });
 
 it("answers from a class's custom suite, and says when that is missing", nightly, async () => {
@@ -159,8 +199,10 @@ describe('A node that is not ready gets no Pods', () => it('is empty', () => {})
 describe('If no node is ready, the Pod waits', () => it('is empty', () => {}));`,
   });
   await gradeClass('custom', { ada: solved }, { answerKeys: 'keys' });
-  expect((await interview('custom', 'ada', '--seed', '1')).out).toMatch(/\(ada\)\n {2}1 question:/);
-  expect(read('custom/interviews/ada-1.html')).toContain('picks the first of a tie');
+  expect((await interview('custom', 'ada', '--seed', '1')).out).toMatch(
+    /\(ada\)\n {2}\d questions?:/,
+  );
+  expect(read('custom/interviews/ada-1.html')).toContain('name: &quot;b&quot;');
   rmSync(join(folder, 'keys'), { recursive: true });
   expect((await interview('custom', 'ada')).err).toContain('answerKeys points to');
 });

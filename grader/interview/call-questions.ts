@@ -1,0 +1,180 @@
+import { groupBy } from '../../platform/index.ts';
+import { type Finding, parseFindings } from './findings.ts';
+import { instrument, type Watch } from './instrument.ts';
+import type { Mutation } from './mutations.ts';
+import type { Question } from './question.ts';
+import type { Solution } from './solution.ts';
+import { guessByWords } from './word-match.ts';
+import { type Cause, wordSymptom, wordValue } from './wording.ts';
+
+/** A question with its quality. Above 0, it takes some knowledge of the code and is easy to follow. */
+export interface RatedQuestion extends Question {
+  readonly rating: number;
+}
+
+/** With more lines to blame, almost any guess is right. */
+const maxFaultyLines = 3;
+const maxReasons = 2;
+const placePattern = /^(?!(true|false|null|undefined)$)[a-z#]/;
+const maxFactLength = 90;
+/** Tests that measure the code's work also measure the tracer's, so a few may fail. */
+const maxFailedTests = 8;
+
+/** What tracing a file has found. */
+export interface Trace {
+  readonly findings: readonly Finding[];
+  readonly questions: readonly RatedQuestion[];
+}
+
+/** Runs the tests under the tracer, and turns its findings into symptom and value questions. */
+export async function traceCalls(solution: Solution): Promise<Trace> {
+  const { program, mutations } = solution;
+  const { code, watches } = instrument(program, mutations, solution.draw('calls') * 2 ** 32);
+  const record = await solution.grade(code, { isTraced: true, bail: maxFailedTests });
+
+  // The student's code can print lines too.
+  const findings = (record ? parseFindings(record) : []).filter(
+    ({ callee, covered, causes }) =>
+      program.functions[callee] &&
+      [...covered, ...causes.map(({ mutation }) => mutation)].every((id) => mutations[id]),
+  );
+  const questions = findings.flatMap((finding) => {
+    if (/\[object|NaN/.test(JSON.stringify(finding)) || finding.input.length === 0) return [];
+    if (finding.kind === 'symptom') return askSymptom(finding, solution);
+    const watch = watches[finding.watch];
+    return watch ? askValue(finding, watch, solution) : [];
+  });
+  return { findings, questions };
+}
+
+function askSymptom(finding: Finding & { kind: 'symptom' }, solution: Solution): RatedQuestion[] {
+  const { program } = solution;
+  const { input, symptom } = finding;
+  const callee = program.functions[finding.callee]!;
+  const causes = listCauses(finding, solution);
+  const lines = causes.map(({ line }) => line);
+  if (lines.length > maxFaultyLines) return [];
+  const guessChance = estimateGuessChance(finding, causes, solution);
+  const isInHelper = lines.every((line) => program.findFunction(line) !== callee);
+  // A mistake that most inputs expose has too many plausible explanations.
+  const rating =
+    3.25 -
+    5 * guessChance +
+    0.5 * +isInHelper -
+    finding.frequency -
+    (lines.length - 1) / 4 -
+    rateBurden(finding);
+  return [
+    {
+      kind: 'symptom',
+      lines,
+      rating,
+      ...wordSymptom({ name: callee.name, input, causes }, symptom),
+    },
+  ];
+}
+
+/** Estimates the chance of finding a faulty line by luck, or by searching for the symptom's words. */
+function estimateGuessChance(
+  { input, symptom, covered }: Finding & { kind: 'symptom' },
+  causes: readonly Cause[],
+  { program, mutations, listing }: Solution,
+): number {
+  const lines = causes.map(({ line }) => line);
+  const suspects = new Set(covered.map((id) => mutations[id]!.line));
+  const functions = new Set([...suspects].flatMap((line) => program.findFunction(line) ?? []));
+  const searched = listing.filter(
+    ({ number }) => suspects.has(number) || functions.has(program.findFunction(number)!),
+  );
+  const names =
+    (symptom.field || symptom.path)
+      .replace(/^(this|result)\b|\.length$|\.get\(.*\)/g, '')
+      .match(/[a-z]\w*/gi) ?? [];
+  // "This field isn't updated" leads straight to the statement that updates it.
+  if (causes.some(({ subject, before }) => !subject && names.some((name) => before.includes(name))))
+    return 1;
+  const clues = [
+    names.at(-1) ?? '',
+    symptom.right,
+    symptom.wrong,
+    `${input.join().match(/".*?"/g) ?? ''}`,
+  ];
+  return Math.max(
+    lines.length / suspects.size,
+    ...clues.map((clue) => guessByWords(clue, searched, lines)),
+  );
+}
+
+function askValue(
+  finding: Finding & { kind: 'value' },
+  watch: Watch,
+  solution: Solution,
+): RatedQuestion[] {
+  const { input, values, isResult } = finding;
+  const { name, isHelper } = solution.program.functions[finding.callee]!;
+  // A branch that isn't taken could change almost anything, but contributes nothing.
+  const contributes = ({ after, isBlunt }: Mutation) => after !== 'true' && !isBlunt;
+  const isInCaller = ({ line }: Cause) =>
+    watch.type === 'helper' &&
+    watch.name !== name &&
+    solution.program.findFunction(line)?.name === name;
+  const all = listCauses(finding, solution, contributes).filter((cause) => !isInCaller(cause));
+  const isReason = ({ fact, subject }: Cause) =>
+    fact ? `${fact.values}` !== `${values}` : !subject;
+  const distance = ({ line }: Cause) => Math.abs(line - watch.line);
+  const nearest = all
+    .filter(isReason)
+    .sort((a, b) => distance(a) - distance(b))
+    .slice(0, maxReasons);
+  const causes = all.filter((cause) => nearest.includes(cause));
+  // What an exported function returns follows from the brief alone.
+  if (causes.length === 0 || watch.uses.length === 0 || (isResult && !isHelper)) return [];
+  const depth = Math.min(all.filter(({ line }) => line !== watch.line).length, 4);
+  const isCopied = values.every((value) => input.some((line) => line.includes(value)));
+  // Reciting many fields or many rounds takes time, and shows nothing more.
+  const length = (values.join().match(/: /g)?.length ?? 0) + values.length - 1;
+  const rating =
+    0.75 * (depth - 1) +
+    0.5 * +(watch.type === 'helper') -
+    0.5 * +isCopied -
+    length / 4 -
+    rateBurden(finding);
+  const lines = [watch.line, ...causes.map(({ line }) => line)];
+  return [{ kind: 'value', lines, rating, ...wordValue({ name, input, causes }, watch, values) }];
+}
+
+/** Lists the first cause on each line. */
+function listCauses(
+  { causes }: Finding,
+  { program, mutations }: Solution,
+  isRelevant: (mutation: Mutation) => boolean = () => true,
+): Cause[] {
+  const all = causes
+    .filter(({ mutation }) => isRelevant(mutations[mutation]!))
+    .map(({ mutation: id, values }): Cause => {
+      const mutation = mutations[id]!;
+      const code = mutation.subject ? program.text(mutation.subject) : '';
+      // A value that only names a part of the input tends to repeat the code.
+      const isTelling =
+        values.length > 0 &&
+        code.length <= maxFactLength &&
+        !values.some((value) => placePattern.test(value));
+      return { ...mutation, fact: isTelling ? { code, values } : undefined };
+    });
+  return [...groupBy(all, ({ line }) => line).values()].map(([first]) => first!);
+}
+
+/** Rates how hard a call is to read aloud and to follow. A short one costs nothing. */
+function rateBurden(finding: Finding): number {
+  const { input, effort } = finding;
+  const outcome =
+    finding.kind === 'value' ? finding.values : [finding.symptom.right, finding.symptom.wrong];
+  const text = [...input, ...outcome].join();
+  const oddities =
+    text.match(
+      /\d{7,}(?!\d*\.\))|\{ #|\\"|\d\d:\d\d:\d\d|\\u|__proto__|constructor|toString|\(call \d/g,
+    ) ?? [];
+  return (
+    Math.max(0, text.length - 210) / 120 + Math.max(0, effort - 80) / 100 + oddities.length * 0.6
+  );
+}

@@ -1,0 +1,177 @@
+import type { TestResult } from '../verdict/record.ts';
+import type { Finding } from './findings.ts';
+import { applyMutation, type Mutation } from './mutations.ts';
+import type { Question } from './question.ts';
+import type { Solution } from './solution.ts';
+import { guessByWords } from './word-match.ts';
+import { wordRule } from './wording.ts';
+
+/** A mistake that fails more tests isn't about one requirement. */
+const maxFailedTests = 4;
+const maxGuessChance = 0.2;
+const shortFunctionLines = 8;
+const maxRivals = 10;
+/** Matches the title of a test that was ported from Go. */
+const upstreamPattern = /Test[A-Z_]/;
+const maxOtherLines = 2;
+/** The search is limited by a count of gradings, so that it doesn't depend on the machine. */
+const budget = 14;
+const costs = { suite: 1, slowSuite: 3, oneTest: 0.25, timeout: 6 };
+
+interface Candidate {
+  readonly mutation: Mutation;
+  readonly test: TestResult;
+  /** True if the test's title is likely to describe just what the mutation breaks. */
+  readonly isFocused: boolean;
+}
+
+/** Finds lines that exist for the sake of one requirement, by grading the file with mistakes in it. */
+export class RuleSearch {
+  private readonly untried: Mutation[];
+  private readonly usedTests = new Set<string>();
+  private readonly reserve: Candidate[] = [];
+  private spent = 0;
+
+  constructor(
+    private readonly solution: Solution,
+    private readonly findings: readonly Finding[],
+  ) {
+    // A mistake that few calls expose is likely to fail just one test.
+    const frequencies = new Map<number, number>();
+    for (const finding of findings)
+      if (finding.kind === 'symptom')
+        frequencies.set(finding.causes[0]!.mutation, finding.frequency);
+    this.untried = solution.mutations
+      .map((mutation, id) => ({
+        mutation,
+        lot: (frequencies.get(id) ?? 0.5) + solution.draw(`rule ${id}`) / 2,
+      }))
+      // A test's title is about a decision or an action, and rarely about an assignment.
+      .filter(({ mutation }) => this.isWorthGrading(mutation) && !/^\S+ = /.test(mutation.before))
+      .sort((a, b) => a.lot - b.lot)
+      .map(({ mutation }) => mutation);
+  }
+
+  /**
+   * Returns a question that isn't about one of the used lines, or undefined if it finds none. A
+   * lenient search also takes one whose words hint at the line.
+   */
+  async next(usedLines: readonly number[], isLenient: boolean): Promise<Question | undefined> {
+    const limit = isLenient ? 2 * budget : budget;
+    while (this.spent < limit) {
+      const candidate = (isLenient && this.reserve.shift()) || (await this.findCandidate(limit));
+      if (!candidate) break;
+      const { mutation, test } = candidate;
+      if (usedLines.includes(mutation.line) || this.usedTests.has(test.id)) continue;
+      if (!isLenient && (!candidate.isFocused || this.isGuessable(test, [mutation]))) {
+        this.reserve[candidate.isFocused ? 'unshift' : 'push'](candidate);
+        continue;
+      }
+      this.usedTests.add(test.id);
+      const causes = await this.listCauses(mutation, test);
+      const lines = causes.map(({ line }) => line);
+      if (lines.length > maxOtherLines + 1 || lines.some((line) => usedLines.includes(line)))
+        continue;
+      if (isLenient || !this.isGuessable(test, causes))
+        return { kind: 'rule', lines, ...wordRule(test.group, getBehavior(test)!, causes) };
+    }
+    return undefined;
+  }
+
+  /** Dropping a default mostly crashes, and a changed `while` loop may never end. */
+  private isWorthGrading({ isBlunt, before, node }: Mutation): boolean {
+    const isInWhile = this.solution.program
+      .ancestors(node)
+      .some(({ type }) => type.includes('While'));
+    return !isBlunt && !before.startsWith('??') && !isInWhile;
+  }
+
+  private async findCandidate(limit: number): Promise<Candidate | undefined> {
+    while (this.untried.length > 0 && this.spent < limit) {
+      const mutation = this.untried.shift()!;
+      const failed = await this.listFailures(mutation);
+      // Later failures tend to be side effects of the first.
+      const test = failed.find(({ name }) => !upstreamPattern.test(name));
+      if (test && getBehavior(test))
+        return {
+          mutation,
+          test,
+          isFocused: failed.length <= maxFailedTests && !failsOnLaterCase(test),
+        };
+    }
+    return undefined;
+  }
+
+  /** Adds the lines that fail the test in the same way, trying those with shared symptoms or nearby. */
+  private async listCauses(main: Mutation, test: TestResult): Promise<Mutation[]> {
+    const { mutations } = this.solution;
+    const related = this.findings
+      .filter(({ kind }) => kind === 'symptom')
+      .map(({ causes }) => causes.map(({ mutation }) => mutations[mutation]))
+      .filter((causes) => causes.includes(main))
+      .flat();
+    const distance = (each: Mutation) =>
+      related.includes(each) ? 0 : Math.abs(each.line - main.line);
+    const rivals = mutations
+      .filter((each) => each.line !== main.line && this.isWorthGrading(each))
+      .sort((a, b) => distance(a) - distance(b));
+    const causes = [main];
+    for (const rival of rivals.slice(0, maxRivals)) {
+      if (causes.length > maxOtherLines + 1 || causes.some(({ line }) => line === rival.line))
+        continue;
+      const [failure] = await this.listFailures(rival, test.id);
+      if (failure?.received === test.received && failure.expected === test.expected)
+        causes.push(rival);
+    }
+    return causes;
+  }
+
+  private isGuessable(test: TestResult, causes: readonly Mutation[]): boolean {
+    const { listing, program } = this.solution;
+    const lines = causes.map(({ line }) => line);
+    const own = listing.filter(({ isProvided }) => !isProvided);
+    const nearby = own.filter(
+      ({ number }) => program.findFunction(number) === program.findFunction(lines[0]!),
+    );
+    // In a short function, finding the function is as good as finding the line.
+    const giveaways =
+      nearby.length <= shortFunctionLines ? nearby.map(({ number }) => number) : lines;
+    if (guessByWords(`${test.group} ${getBehavior(test)}`, own, giveaways) > maxGuessChance)
+      return true;
+    return [own, nearby].some(
+      (each) => guessByWords(getBehavior(test)!, each, lines) > maxGuessChance,
+    );
+  }
+
+  /** Returns no failures if the mistake makes the code crash or hang, which explains nothing. */
+  private async listFailures(mutation: Mutation, only?: string): Promise<TestResult[]> {
+    const { program, source } = this.solution;
+    const record = await this.solution.grade(applyMutation(program, mutation), {
+      bail: maxFailedTests + 1,
+      only,
+    });
+    if (!record) this.spent += costs.timeout;
+    else if (only) this.spent += costs.oneTest;
+    else this.spent += source.exercise.slow ? costs.slowSuite : costs.suite;
+    const failed = record?.tests.filter(({ status }) => status === 'failed') ?? [];
+    const hasCrashed = failed.some(({ message, received }) =>
+      /\b(Type|Reference|Range)Error\b|NaN/.test(`${message} ${received}`),
+    );
+    return hasCrashed || record?.boxesEnded ? [] : failed;
+  }
+}
+
+/** A test that tries a function on several cases starts with the one that its title is about. */
+function failsOnLaterCase({ did }: TestResult): boolean {
+  return did.length > 1 && new Set(did.map((call) => call.split('(')[0])).size === 1;
+}
+
+/** Returns a test's title if it states a requirement that makes sense without the test's code. */
+function getBehavior({ name, seed }: Pick<TestResult, 'name' | 'seed'>): string | undefined {
+  const title = name.replace(/ \(rules? [^)]*\)$/, '');
+  const isVague =
+    /^(handles|follows|works|matches the)\b|\b(random|examples?|brief|rules? \d)|: |[_[{]/.test(
+      title,
+    );
+  return seed === null && !isVague && title.split(' ').length >= 5 ? title : undefined;
+}
