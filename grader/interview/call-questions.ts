@@ -10,6 +10,8 @@ import { type Cause, wordSymptom, wordValue } from './wording.ts';
 /** A question with its quality. Above 0, it takes some knowledge of the code and is easy to follow. */
 export interface RatedQuestion extends Question {
   readonly rating: number;
+  /** The function that the question calls. */
+  readonly callee: number;
 }
 
 /** With more lines to blame, almost any guess is right. */
@@ -67,6 +69,7 @@ function askSymptom(finding: Finding & { kind: 'symptom' }, solution: Solution):
   return [
     {
       kind: 'symptom',
+      callee: finding.callee,
       lines,
       rating,
       ...wordSymptom({ name: callee.name, input, causes }, symptom),
@@ -93,14 +96,18 @@ function estimateGuessChance(
   // "This field isn't updated" leads straight to the statement that updates it.
   if (causes.some(({ subject, before }) => !subject && names.some((name) => before.includes(name))))
     return 1;
+  const isNamed = searched.some(
+    ({ number, text }) => lines.includes(number) && text.split(/\W+/).includes(names.at(-1)!),
+  );
   const clues = [
     names.at(-1) ?? '',
-    symptom.right,
-    symptom.wrong,
+    // A place such as `pods[0]` only says which part of the input was picked.
+    ...[symptom.right, symptom.wrong].map((value) => value.replace(/[\w.#]+\[\d+\]/g, '')),
     `${input.join().match(/".*?"/g) ?? ''}`,
   ];
   return Math.max(
-    lines.length / suspects.size,
+    isNamed ? 0.5 : 0, // Any other line of the functions is a suspect too, if a less likely one.
+    lines.length / (0.75 * suspects.size + 0.25 * searched.length),
     ...clues.map((clue) => guessByWords(clue, searched, lines)),
   );
 }
@@ -140,7 +147,15 @@ function askValue(
     length / 4 -
     rateBurden(finding);
   const lines = [watch.line, ...causes.map(({ line }) => line)];
-  return [{ kind: 'value', lines, rating, ...wordValue({ name, input, causes }, watch, values) }];
+  return [
+    {
+      kind: 'value',
+      callee: finding.callee,
+      lines,
+      rating,
+      ...wordValue({ name, input, causes }, watch, values),
+    },
+  ];
 }
 
 /** Lists the first cause on each line. */
@@ -172,7 +187,7 @@ function rateBurden(finding: Finding): number {
   const text = [...input, ...outcome].join();
   const oddities =
     text.match(
-      /\d{7,}(?!\d*\.\))|\{ #|\\"|\d\d:\d\d:\d\d|\\u|__proto__|constructor|toString|\(call \d/g,
+      /\d{7,}(?!\d*\.\))|\{ #|\\"|\d\d:\d\d:\d\d|\\u|, then |__proto__|constructor|toString|\(call \d/g,
     ) ?? [];
   return (
     Math.max(0, text.length - 210) / 120 + Math.max(0, effort - 80) / 100 + oddities.length * 0.6

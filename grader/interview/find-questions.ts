@@ -31,8 +31,8 @@ const turns: readonly (readonly Kind[])[] = [
   ['symptom', 'value'],
   ['rule'],
 ];
-/** The second round settles for easier or longer questions. */
-const minRatings = [0.5, -2.5];
+/** Later rounds settle for easier or longer questions. */
+const minRatings = [0.7, 0, -2.5];
 
 /** Finds up to three questions about one student's files. */
 export async function findQuestions(
@@ -93,6 +93,7 @@ async function openPools(
 /** The questions about one file. No two that are taken share a line, or one would answer the other. */
 class QuestionPool {
   private readonly usedLines: number[] = [];
+  private readonly usedCallees = new Set<number>();
   private trace: Trace | undefined;
   private rules: RuleSearch | undefined;
 
@@ -118,13 +119,15 @@ class QuestionPool {
 
     const usedFunctions = usedLines.map((line) => solution.program.findFunction(line));
     // Each line gets one lot, however many questions there are about it.
-    const rank = ({ kind, rating, input, lines: [line] }: RatedQuestion) =>
+    const rank = ({ kind, callee, rating, input, lines: [line] }: RatedQuestion) =>
       Math.min(rating, goodRating) +
       luck * solution.draw(`${kind} ${line}`) +
       solution.draw(`${input}`) / 4 +
       // A sheet should vary its kinds and functions, and it starts with a symptom.
       +(kind === 'value') -
-      +usedFunctions.includes(solution.program.findFunction(line!));
+      +(
+        this.usedCallees.has(callee) || usedFunctions.includes(solution.program.findFunction(line!))
+      );
     const candidates = questions.filter(
       (each) =>
         kinds.includes(each.kind) &&
@@ -132,6 +135,8 @@ class QuestionPool {
         !each.lines.some((line) => usedLines.includes(line)),
     );
 
-    return candidates.sort((a, b) => rank(b) - rank(a))[0];
+    const [best] = candidates.sort((a, b) => rank(b) - rank(a));
+    if (best) this.usedCallees.add(best.callee);
+    return best;
   }
 }

@@ -64,7 +64,11 @@ it('replays a method without touching its real state or its dependencies', () =>
   );
   expect(result).toEqual([5, 5]);
   expect(findings.find(({ name }) => name === 'elapsed')).toMatchObject({
-    input: ['this.#last = T', 'clock.now(…) returns T + 5', expect.stringContaining('T is the time')],
+    input: [
+      'this.#last = T',
+      'clock.now(…) returns T + 5',
+      expect.stringContaining('T is the time'),
+    ],
     values: ['5'],
   });
 });

@@ -21,7 +21,7 @@ const costs = { suite: 1, slowSuite: 3, oneTest: 0.25, timeout: 6 };
 interface Candidate {
   readonly mutation: Mutation;
   readonly test: TestResult;
-  /** True if the test's title is likely to describe just what the mutation breaks. */
+
   readonly isFocused: boolean;
 }
 
@@ -89,20 +89,21 @@ export class RuleSearch {
   private async findCandidate(limit: number): Promise<Candidate | undefined> {
     while (this.untried.length > 0 && this.spent < limit) {
       const mutation = this.untried.shift()!;
-      const failed = await this.listFailures(mutation);
+      const tests = await this.runTests(mutation);
+      const failed = tests.filter(hasFailed);
       // Later failures tend to be side effects of the first.
       const test = failed.find(({ name }) => !upstreamPattern.test(name));
       if (test && getBehavior(test))
         return {
           mutation,
           test,
-          isFocused: failed.length <= maxFailedTests && !failsOnLaterCase(test),
+          isFocused: isFocused(test, tests),
         };
     }
     return undefined;
   }
 
-  /** Adds the lines that fail the test in the same way, trying those with shared symptoms or nearby. */
+  /** Adds the lines that are fair answers too, trying those with shared symptoms or nearby. */
   private async listCauses(main: Mutation, test: TestResult): Promise<Mutation[]> {
     const { mutations } = this.solution;
     const related = this.findings
@@ -119,11 +120,21 @@ export class RuleSearch {
     for (const rival of rivals.slice(0, maxRivals)) {
       if (causes.length > maxOtherLines + 1 || causes.some(({ line }) => line === rival.line))
         continue;
-      const [failure] = await this.listFailures(rival, test.id);
-      if (failure?.received === test.received && failure.expected === test.expected)
-        causes.push(rival);
+      if (await this.isAlsoCause(rival, test)) causes.push(rival);
     }
     return causes;
+  }
+
+  /** Returns whether a mistake fails the test in the same way, or fails little besides it. */
+  private async isAlsoCause(
+    rival: Mutation,
+    { id, expected, received }: TestResult,
+  ): Promise<boolean> {
+    const failure = (await this.runTests(rival, id)).find(hasFailed);
+    if (!failure) return false;
+    if (failure.received === received && failure.expected === expected) return true;
+    const failed = (await this.runTests(rival)).filter(hasFailed);
+    return failed.length > 0 && failed.length <= maxFailedTests;
   }
 
   private isGuessable(test: TestResult, causes: readonly Mutation[]): boolean {
@@ -143,8 +154,8 @@ export class RuleSearch {
     );
   }
 
-  /** Returns no failures if the mistake makes the code crash or hang, which explains nothing. */
-  private async listFailures(mutation: Mutation, only?: string): Promise<TestResult[]> {
+  /** Returns no results if the mistake makes the code crash or hang, which explains nothing. */
+  private async runTests(mutation: Mutation, only?: string): Promise<TestResult[]> {
     const { program, source } = this.solution;
     const record = await this.solution.grade(applyMutation(program, mutation), {
       bail: maxFailedTests + 1,
@@ -153,17 +164,28 @@ export class RuleSearch {
     if (!record) this.spent += costs.timeout;
     else if (only) this.spent += costs.oneTest;
     else this.spent += source.exercise.slow ? costs.slowSuite : costs.suite;
-    const failed = record?.tests.filter(({ status }) => status === 'failed') ?? [];
-    const hasCrashed = failed.some(({ message, received }) =>
+    const tests = record?.tests ?? [];
+    const hasCrashed = tests.some(({ message, received }) =>
       /\b(Type|Reference|Range)Error\b|NaN/.test(`${message} ${received}`),
     );
-    return hasCrashed || record?.boxesEnded ? [] : failed;
+    return hasCrashed || record?.boxesEnded ? [] : tests;
   }
 }
 
-/** A test that tries a function on several cases starts with the one that its title is about. */
-function failsOnLaterCase({ did }: TestResult): boolean {
-  return did.length > 1 && new Set(did.map((call) => call.split('(')[0])).size === 1;
+function hasFailed({ status }: TestResult): boolean {
+  return status === 'failed';
+}
+
+/** Returns whether a failed test's title is likely to describe just what the mistake breaks. */
+function isFocused(test: TestResult, tests: readonly TestResult[]): boolean {
+  const { did, group } = test;
+  const failed = tests.filter(hasFailed);
+  // A group starts with its basic case, which depends on most of the code.
+  const isBasic = tests.find((each) => each.group === group) === test;
+  // A test that tries a function on several cases starts with the one that its title is about.
+  const isLaterCase = did.length > 1 && new Set(did.map((call) => call.split('(')[0])).size === 1;
+  const isInOneGroup = failed.every((each) => each.group === group || !getBehavior(each));
+  return failed.length <= maxFailedTests && isInOneGroup && !isBasic && !isLaterCase;
 }
 
 /** Returns a test's title if it states a requirement that makes sense without the test's code. */

@@ -10,6 +10,7 @@ const maxValuesLength = 90;
 const maxValues = 3;
 /** These counts limit the work, so that the findings don't depend on the machine's speed. */
 const maxCallsPerPath = 2;
+const maxSymptomsPerCall = 2;
 const maxTriesPerTarget = 3;
 /** A call with this much less input than all earlier ones gets another try. */
 const smallerFactor = 0.8;

@@ -157,7 +157,11 @@ export class Restorer {
   }
 }
 
-const collections: Record<'array' | 'map' | 'set', new () => object> = { array: Array, map: Map, set: Set };
+const collections: Record<'array' | 'map' | 'set', new () => object> = {
+  array: Array,
+  map: Map,
+  set: Set,
+};
 
 export function joinPath(path: string, kind: Kind, key: unknown): string {
   if (kind === 'map') return `${path}.get(${formatLeaf(key)})`;
