@@ -1,4 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
+import type { TestResult } from '../verdict/record.ts';
 import { type Finding, parseFindings } from './findings.ts';
 import { instrument, type Watch } from './instrument.ts';
 import type { Mutation } from './mutations.ts';
@@ -24,7 +25,7 @@ const maxFailedTests = 8;
 
 /** What tracing a file has found. */
 export interface Trace {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly (Finding & { readonly test: TestResult })[];
   readonly questions: readonly RatedQuestion[];
 }
 
@@ -35,11 +36,13 @@ export async function traceCalls(solution: Solution): Promise<Trace> {
   const record = await solution.grade(code, { isTraced: true, bail: maxFailedTests });
 
   // The student's code can print lines too.
-  const findings = (record ? parseFindings(record) : []).filter(
-    ({ callee, covered, causes }) =>
-      program.functions[callee] &&
-      [...covered, ...causes.map(({ mutation }) => mutation)].every((id) => mutations[id]),
-  );
+  const findings = (record?.tests ?? [])
+    .flatMap((test) => parseFindings(test).map((finding) => ({ ...finding, test })))
+    .filter(
+      ({ callee, covered, causes }) =>
+        program.functions[callee] &&
+        [...covered, ...causes.map(({ mutation }) => mutation)].every((id) => mutations[id]),
+    );
   const questions = findings.flatMap((finding) => {
     if (/\[object|NaN/.test(JSON.stringify(finding)) || finding.input.length === 0) return [];
     if (finding.kind === 'symptom') return askSymptom(finding, solution);
@@ -136,6 +139,9 @@ function askValue(
   const causes = all.filter((cause) => nearest.includes(cause));
   // What an exported function returns follows from the brief alone.
   if (causes.length === 0 || watch.uses.length === 0 || (isResult && !isHelper)) return [];
+  // The results of a recursive helper come in an order that nobody would list them in.
+  if (watch.uses.some((line) => solution.program.findFunction(line)?.name === watch.name))
+    return [];
   const depth = Math.min(all.filter(({ line }) => line !== watch.line).length, 4);
   const isCopied = values.every((value) => input.some((line) => line.includes(value)));
   // Reciting many fields or many rounds takes time, and shows nothing more.

@@ -31,8 +31,10 @@ const turns: readonly (readonly Kind[])[] = [
   ['symptom', 'value'],
   ['rule'],
 ];
-/** Later rounds settle for easier or longer questions. */
-const minRatings = [0.7, 0, -2.5];
+/** The ratings that a file's questions must exceed, in a first and a second round. */
+const minRatings = [0.7, 0];
+/** If the sheet still has room after all files, it settles for easier or longer questions. */
+const lastResortRating = -2.5;
 
 /** Finds up to three questions about one student's files. */
 export async function findQuestions(
@@ -41,35 +43,42 @@ export async function findQuestions(
 ): Promise<SearchResult> {
   const result: SearchResult = { questions: [], originals: new Map(), unsupported: new Map() };
   const { questions } = result;
-  const report = () => options.progress?.({ done: questions.length, all: maxQuestions });
   const grader = Grader.open(options.sandbox);
   try {
-    report();
-    const pools = await openPools(files, grader, options, result);
-    for (const minRating of minRatings)
-      for (const pool of pools)
-        for (const turn of turns) {
-          if (questions.length === maxQuestions) return result;
-          const kinds = turn.filter(
-            (kind) => questions.filter((each) => each.kind === kind).length < maxPerKind,
-          );
-          const question = await pool.take(kinds, minRating);
-          if (question) questions.push(question);
-          report();
-        }
+    const pools: QuestionPool[] = [];
+    for await (const pool of openPools(files, grader, options, result)) {
+      pools.push(pool);
+      for (const minRating of minRatings) await fillSheet(questions, pool, minRating);
+      if (questions.length === maxQuestions || pools.length === maxFiles) break;
+    }
+    for (const pool of pools) await fillSheet(questions, pool, lastResortRating);
     return result;
   } finally {
     await grader.close();
   }
 }
 
+async function fillSheet(
+  questions: InterviewQuestion[],
+  pool: QuestionPool,
+  minRating: number,
+): Promise<void> {
+  const hasRoom = (kind: Kind) =>
+    questions.filter((each) => each.kind === kind).length < maxPerKind;
+  for (const kinds of turns) {
+    if (questions.length === maxQuestions) return;
+    const question = await pool.take(kinds.filter(hasRoom), minRating);
+    if (question) questions.push(question);
+  }
+}
+
 /** Draws the files to ask about. The more code the student wrote in one, the better its chance. */
-async function openPools(
+async function* openPools(
   files: readonly PassingFile[],
   grader: Grader,
   options: SearchOptions,
   { originals, unsupported }: SearchResult,
-): Promise<QuestionPool[]> {
+): AsyncGenerator<QuestionPool> {
   const solutions = files.flatMap((source) => {
     try {
       return new Solution(source, grader, options);
@@ -80,14 +89,11 @@ async function openPools(
     }
   });
   const drawLot = (solution: Solution) => solution.draw('file') ** (1 / solution.mutations.length);
-  const pools: QuestionPool[] = [];
   for (const solution of solutions.sort((a, b) => drawLot(b) - drawLot(a))) {
-    if (pools.length === maxFiles) break;
     const record = await solution.grade(solution.source.text, { bail: 1 });
     originals.set(solution.source, record);
-    if (record?.status === 'passed') pools.push(new QuestionPool(solution));
+    if (record?.status === 'passed') yield new QuestionPool(solution);
   }
-  return pools;
 }
 
 /** The questions about one file. No two that are taken share a line, or one would answer the other. */
@@ -122,7 +128,7 @@ class QuestionPool {
     const rank = ({ kind, callee, rating, input, lines: [line] }: RatedQuestion) =>
       Math.min(rating, goodRating) +
       luck * solution.draw(`${kind} ${line}`) +
-      solution.draw(`${input}`) / 4 +
+      solution.draw(`${input}`) / 2 +
       // A sheet should vary its kinds and functions, and it starts with a symptom.
       +(kind === 'value') -
       +(

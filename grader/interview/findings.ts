@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { ResultRecord } from '../verdict/record.ts';
+import type { TestResult } from '../verdict/record.ts';
 
 const index = v.pipe(v.number(), v.integer());
 const texts = v.array(v.string());
@@ -52,10 +52,10 @@ export type Symptom = v.InferOutput<typeof symptomSchema>;
 export type Finding = v.InferOutput<typeof findingSchema>;
 
 /** Reads the findings that the tracer printed. A test's output may be cut off in mid-line. */
-export function parseFindings({ tests }: ResultRecord): Finding[] {
+export function parseFindings({ output }: Pick<TestResult, 'output'>): Finding[] {
   const lineSchema = v.pipe(v.string(), v.parseJson(), findingSchema);
-  return tests
-    .flatMap(({ output }) => output.split('\n'))
+  return output
+    .split('\n')
     .map((line) => v.safeParse(lineSchema, line))
     .flatMap((result) => (result.success ? [shortenTimes(result.output)] : []));
 }

@@ -6,7 +6,6 @@ import { readCatalog } from '../../exercises/index.ts';
 import { nightly } from '../../test/support/nightly.ts';
 import { courseRoot } from '../course-root.ts';
 import { maxFileBytes } from '../max-file-size.ts';
-import { createFakeRecord, createFakeTest } from '../verdict/testing/fake-record.ts';
 import { parseFindings } from './findings.ts';
 import { instrument } from './instrument.ts';
 import { listMutations } from './mutations.ts';
@@ -24,8 +23,8 @@ function trace(source: string, test: string) {
   const { code, watches } = instrument(program, mutations, 1);
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const result = new Function('$$', `${code.replace(/^import.*/, '')}\nreturn ${test}`)(tracer);
-  const tests = [createFakeTest('A', 'a', { output: write.mock.calls.join('') })];
-  const findings = parseFindings(createFakeRecord({ tests })).map((finding) => ({
+
+  const findings = parseFindings({ output: write.mock.calls.join('') }).map((finding) => ({
     ...finding,
     name: finding.kind === 'value' && watches[finding.watch]!.name,
     lines: [...new Set(finding.causes.map(({ mutation }) => mutations[mutation]!.line))].sort(),

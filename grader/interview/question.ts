@@ -16,7 +16,6 @@ export interface SearchOptions {
   readonly sandbox: SandboxPolicy;
   /** Returns the version of the stub that a student started from, whose code isn't theirs. */
   readonly findStub: (exercise: Exercise, text: string) => string;
-  readonly progress?: ((progress: { done: number; all: number }) => void) | undefined;
   /** Cancels the search, which then rejects with GradingCancelled. */
   readonly signal?: AbortSignal | undefined;
 }

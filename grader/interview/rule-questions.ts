@@ -1,5 +1,5 @@
 import type { TestResult } from '../verdict/record.ts';
-import type { Finding } from './findings.ts';
+import type { Trace } from './call-questions.ts';
 import { applyMutation, type Mutation } from './mutations.ts';
 import type { Question } from './question.ts';
 import type { Solution } from './solution.ts';
@@ -10,12 +10,12 @@ import { wordRule } from './wording.ts';
 const maxFailedTests = 4;
 const maxGuessChance = 0.2;
 const shortFunctionLines = 8;
-const maxRivals = 10;
+const maxRivals = 8;
 /** Matches the title of a test that was ported from Go. */
 const upstreamPattern = /Test[A-Z_]/;
 const maxOtherLines = 2;
 /** The search is limited by a count of gradings, so that it doesn't depend on the machine. */
-const budget = 14;
+const budget = 10;
 const costs = { suite: 1, slowSuite: 3, oneTest: 0.25, timeout: 6 };
 
 interface Candidate {
@@ -34,17 +34,22 @@ export class RuleSearch {
 
   constructor(
     private readonly solution: Solution,
-    private readonly findings: readonly Finding[],
+    private readonly findings: Trace['findings'],
   ) {
-    // A mistake that few calls expose is likely to fail just one test.
-    const frequencies = new Map<number, number>();
-    for (const finding of findings)
-      if (finding.kind === 'symptom')
-        frequencies.set(finding.causes[0]!.mutation, finding.frequency);
+    // A mistake that few calls expose probably fails just the test in which it first showed.
+    const handicaps = new Map<number, number>();
+    for (const finding of findings) {
+      const id = finding.causes[0]!.mutation;
+      if (finding.kind !== 'symptom' || handicaps.has(id) || !getBehavior(finding.test)) continue;
+      handicaps.set(
+        id,
+        finding.frequency + +this.isGuessable(finding.test, [solution.mutations[id]!]),
+      );
+    }
     this.untried = solution.mutations
       .map((mutation, id) => ({
         mutation,
-        lot: (frequencies.get(id) ?? 0.5) + solution.draw(`rule ${id}`) / 2,
+        lot: (handicaps.get(id) ?? 0.5) + solution.draw(`rule ${id}`) * 0.75,
       }))
       // A test's title is about a decision or an action, and rarely about an assignment.
       .filter(({ mutation }) => this.isWorthGrading(mutation) && !/^\S+ = /.test(mutation.before))
@@ -195,5 +200,7 @@ function getBehavior({ name, seed }: Pick<TestResult, 'name' | 'seed'>): string 
     /^(handles|follows|works|matches the)\b|\b(random|examples?|brief|rules? \d)|: |[_[{]/.test(
       title,
     );
-  return seed === null && !isVague && title.split(' ').length >= 5 ? title : undefined;
+  return seed === null && !isVague && !upstreamPattern.test(title) && title.split(' ').length >= 5
+    ? title
+    : undefined;
 }

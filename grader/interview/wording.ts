@@ -30,7 +30,7 @@ export function wordSymptom({ name, input, causes }: Call, symptom: Symptom): Wo
     answer: markup`Line ${main.line}${fact ?? ''}. You get this symptom ${describeChange(main)}.`,
     guide: [
       markup`Guesses, or can't say which lines this input runs.`,
-      markup`Names the line but can't link it to the symptom, or explains it only after you point to it.`,
+      markup`Reasons their way close to the line, names it without a reason, or explains it only after you point to it.`,
       markup`Names the line, and explains how a mistake there leads to the symptom.${describeOthers(others)}`,
     ],
   };

@@ -8,7 +8,6 @@ import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { withClass } from './change-class.ts';
 import { printWrapped } from './print-wrapped.ts';
-import { createProgressReporter } from './progress-reporter.ts';
 import { requireSandbox } from './require-sandbox.ts';
 import { listenForStop } from './stop-signal.ts';
 
@@ -47,10 +46,11 @@ export async function classInterview(
       for (const row of rows) {
         const { id, name } = row.learner;
         printText(`\n${name && name !== id ? `${name} (${id})` : id}\n`);
-        const { show: progress, end } = createProgressReporter();
-        const { path, questionCount, notes } = await interviews
-          .writeSheet(row, { sandbox, signal, progress, findStub: findCourseStub })
-          .finally(end);
+        const { path, questionCount, notes } = await interviews.writeSheet(row, {
+          sandbox,
+          signal,
+          findStub: findCourseStub,
+        });
         for (const note of notes) printWrapped(`  ${note}\n`);
         printText(
           path

@@ -41,12 +41,12 @@ export class Examiner {
     this.count('examined');
     for (const { mutation } of symptoms) this.count(`exposed ${mutation}`);
     const subtle = symptoms.filter(({ mutation }) => !bluntMutations.has(mutation));
-    for (const { mutation } of this.sortByRarity(
-      subtle,
-      (each) => `exposed ${each.mutation}`,
-    ).slice(0, 2))
-      if (this.mayTry(`symptom ${mutation}`, original))
-        this.reportSymptom(call, original, mutation);
+    let tries = 0;
+    for (const { mutation } of this.sortByRarity(subtle, (each) => `exposed ${each.mutation}`)) {
+      if (!this.mayTry(`symptom ${mutation}`, original)) continue;
+      this.reportSymptom(call, original, mutation);
+      if (++tries === maxSymptomsPerCall) break;
+    }
     const watches = [...original.watches.keys()].filter(
       (watch) =>
         isWorthAsking(original.listValues(watch)) &&

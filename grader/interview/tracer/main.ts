@@ -13,7 +13,7 @@ const eagerCalls = 60;
 /** A longer call is too hard to follow. */
 const maxRecordedSteps = 250;
 /** The functions get equal shares of this, which takes a few seconds in all. */
-const maxWork = 2_400_000;
+const maxWork = 1_600_000;
 
 class Tracer {
   private random: Random | undefined;
