@@ -147,7 +147,7 @@ function askValue(
   // Reciting many fields or many rounds takes time, and shows nothing more.
   const length = (values.join().match(/: /g)?.length ?? 0) + values.length - 1;
   const rating =
-    0.75 * (depth - 1) +
+    0.6 * (depth - 0.5) +
     0.5 * +(watch.type === 'helper') -
     0.5 * +isCopied -
     length / 4 -

@@ -20,19 +20,14 @@ const maxPerKind = 2;
 /** A sheet stays with one file if it can, because it takes time to get one's bearings. */
 const maxFiles = 2;
 /** The seed adds up to this much to a rating, so that the best question isn't always the one asked. */
-const luck = 3;
+const luck = 3.5;
 /** A better rating is no further advantage, which keeps the pool wide. */
-const goodRating = 1.5;
-/** Each turn takes a question of one of its kinds, while the sheet has room. */
-const turns: readonly (readonly Kind[])[] = [
-  ['symptom'],
-  ['rule'],
-  ['symptom', 'value'],
-  ['symptom', 'value'],
-  ['rule'],
-];
-/** The ratings that a file's questions must exceed, in a first and a second round. */
-const minRatings = [0.7, 0];
+const goodRating = 1.25;
+
+/** A higher bar would leave a short file with so few questions that every seed asks them. */
+const fairRating = -0.4;
+/** Few tests make a good rule question, so some sheets try the other kinds first. */
+const ruleChance = 2 / 3;
 /** If the sheet still has room after all files, it settles for easier or longer questions. */
 const lastResortRating = -2.5;
 
@@ -48,7 +43,7 @@ export async function findQuestions(
     const pools: QuestionPool[] = [];
     for await (const pool of openPools(files, grader, options, result)) {
       pools.push(pool);
-      for (const minRating of minRatings) await fillSheet(questions, pool, minRating);
+      await fillSheet(questions, pool, fairRating);
       if (questions.length === maxQuestions || pools.length === maxFiles) break;
     }
     for (const pool of pools) await fillSheet(questions, pool, lastResortRating);
@@ -65,7 +60,7 @@ async function fillSheet(
 ): Promise<void> {
   const hasRoom = (kind: Kind) =>
     questions.filter((each) => each.kind === kind).length < maxPerKind;
-  for (const kinds of turns) {
+  for (const kinds of pool.listTurns()) {
     if (questions.length === maxQuestions) return;
     const question = await pool.take(kinds.filter(hasRoom), minRating);
     if (question) questions.push(question);
@@ -105,11 +100,17 @@ class QuestionPool {
 
   constructor(private readonly solution: Solution) {}
 
+  /** Each turn takes a question of one of its kinds, while the sheet has room. */
+  listTurns(): Kind[][] {
+    const early: Kind[][] = this.solution.draw('turns') < ruleChance ? [['rule']] : [];
+    return [['symptom'], ...early, ['symptom', 'value'], ['symptom', 'value'], ['rule'], ['rule']];
+  }
+
   async take(kinds: readonly Kind[], minRating: number): Promise<InterviewQuestion | undefined> {
     this.trace ??= await traceCalls(this.solution);
     this.rules ??= new RuleSearch(this.solution, this.trace.findings);
     const question = kinds.includes('rule')
-      ? await this.rules.next(this.usedLines, minRating < 0)
+      ? await this.rules.next(this.usedLines, minRating < fairRating)
       : this.draw(this.trace, kinds, minRating);
     this.usedLines.push(...(question?.lines ?? []));
     const { source, listing } = this.solution;
@@ -130,7 +131,7 @@ class QuestionPool {
       luck * solution.draw(`${kind} ${line}`) +
       solution.draw(`${input}`) / 2 +
       // A sheet should vary its kinds and functions, and it starts with a symptom.
-      +(kind === 'value') -
+      +(kind === 'value') / 2 -
       +(
         this.usedCallees.has(callee) || usedFunctions.includes(solution.program.findFunction(line!))
       );

@@ -49,7 +49,7 @@ export class RuleSearch {
     this.untried = solution.mutations
       .map((mutation, id) => ({
         mutation,
-        lot: (handicaps.get(id) ?? 0.5) + solution.draw(`rule ${id}`) * 0.75,
+        lot: (handicaps.get(id) ?? 0.5) + solution.draw(`rule ${id}`),
       }))
       // A test's title is about a decision or an action, and rarely about an assignment.
       .filter(({ mutation }) => this.isWorthGrading(mutation) && !/^\S+ = /.test(mutation.before))

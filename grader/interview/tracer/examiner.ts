@@ -11,6 +11,8 @@ const maxValues = 3;
 /** These counts limit the work, so that the findings don't depend on the machine's speed. */
 const maxCallsPerPath = 2;
 const maxSymptomsPerCall = 2;
+const minCalls = 2;
+const skipChance = 0.25;
 const maxTriesPerTarget = 3;
 /** A call with this much less input than all earlier ones gets another try. */
 const smallerFactor = 0.8;
@@ -31,6 +33,8 @@ export class Examiner {
   ) {}
 
   examine(call: RecordedCall): void {
+    // Skipping some calls gives each seed other inputs.
+    if (this.count('calls') > minCalls && this.random() < skipChance) return;
     const original = this.replay(call);
     if (!original.isValid || original.steps !== call.steps || original.operands.length > maxEffort)
       return;
