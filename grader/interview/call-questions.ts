@@ -18,6 +18,8 @@ export interface RatedQuestion extends Question {
 /** With more lines to blame, almost any guess is right. */
 const maxFaultyLines = 3;
 const maxReasons = 2;
+/** A value that depends on fewer other lines can be read off the code. */
+const minDepth = 2;
 const placePattern = /^(?!(true|false|null|undefined)$)[a-z#]/;
 const maxFactLength = 90;
 /** Tests that measure the code's work also measure the tracer's, so a few may fail. */
@@ -147,7 +149,7 @@ function askValue(
   // Reciting many fields or many rounds takes time, and shows nothing more.
   const length = (values.join().match(/: /g)?.length ?? 0) + values.length - 1;
   const rating =
-    0.6 * (depth - 0.5) +
+    (depth < minDepth ? -1.25 : 0.6 * (depth - 0.5)) +
     0.5 * +(watch.type === 'helper') -
     0.5 * +isCopied -
     length / 4 -
