@@ -12,7 +12,7 @@ import { writeSolutions } from './write-solutions.ts';
 const workspaceRounds = 3;
 const exerciseRounds = 7;
 /** The week of the plan whose interview sheet takes longest. */
-const slowestWeek = 2;
+const slowestWeek = 12;
 const maxSheetSeconds = 30;
 const cpuMeterRequirement = 'a cgroup (Linux, as root) or perf';
 
