@@ -42,9 +42,7 @@ export interface UploadFiles extends Attempt {
 }
 
 /** An upload with the evidence for its time. Between runs, it's stored as an `UploadRecord`. */
-export interface LoadedAttempt
-  extends UploadFiles,
-    Pick<UploadRecord, 'replacedMs' | 'unchangedSince'> {
+export interface LoadedAttempt extends UploadFiles, Pick<UploadRecord, 'unchangedSince'> {
   readonly evidence: TimeEvidence;
   /** The roster's time that it had in the previous run, which may no longer hold. */
   readonly previousRosterTime?: RosterTime | undefined;

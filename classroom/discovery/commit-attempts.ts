@@ -1,6 +1,5 @@
-// A repository's last on-time commit is an attempt. Which commit that is depends on extensions, and
-// those can be granted after grading. So every version of the work since the deadline is graded and
-// numbered, and the gradebook picks the one that was on time for the student.
+// A repository's last on-time commit is an attempt, and so is each later version of the work, as if
+// it had been uploaded. That covers any extension, and one granted later can never lower a grade.
 import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { openSourceTree, SourceTree } from '../../grader/index.ts';
@@ -48,7 +47,6 @@ export async function readCommitAttempts(
     previous = { snapshot, paths: listSolutionFiles(snapshot, exercises, catalog) };
     const version = toAttempt(upload, snapshot, previous.paths, exercises, catalog);
     if (!version || (await isUnchanged(version))) continue;
-    if (commits.length > 0) commits.push({ ...commits.pop()!, replacedMs: snapshot.committedMs });
     if (commits.length === maxVersions) break;
     commits.push(version);
   }

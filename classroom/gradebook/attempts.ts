@@ -8,8 +8,6 @@ export interface ScoredAttempt<Work extends StoredWork = StoredWork> {
   readonly percentOff: number;
   /** The fraction of the exercise's points earned after the late penalty, from 0 to 1. */
   readonly share: number;
-  /** True for a commit that is neither the last on-time one nor the current work. */
-  readonly isIntermediate?: boolean;
 }
 
 /** Which attempt counts if a student has several. */
@@ -32,8 +30,7 @@ export function selectAttempt<Attempt extends ScoredAttempt>(
     // If the exercise first appears in a later attempt, it still counts as submitted.
     return upToChosen.length > 0 ? findLastChange(upToChosen) : submitted[0];
   }
-  const candidates = submitted.filter(({ isIntermediate }) => !isIntermediate);
-  return (rule === 'best' && findBest(candidates)) || findLastChange(submitted);
+  return (rule === 'best' && findBest(submitted)) || findLastChange(submitted);
 }
 
 /**

@@ -109,8 +109,6 @@ export function computeCell(
 ): GradebookCell {
   const { learner, jobs, works, chosen, getShare, evidence, uploads = [] } = input;
   const { count = 'tests' } = rules;
-  const isLate = (submittedMs: number | null) =>
-    getAttemptLateness({ submittedMs }, learner, rules).lateMs > 0;
   const attempts = dateWorks(works, learner, uploads, evidence).map(
     (work): ScoredAttempt<DatedWork> => {
       const job = work.job ? (jobs.get(work.job) ?? null) : null;
@@ -119,7 +117,6 @@ export function computeCell(
         work,
         job,
         ...late,
-        isIntermediate: work.upload && isIntermediate(work.upload, isLate),
         share: getShare(column.id, job, []) * (1 - late.percentOff / 100),
       };
     },
@@ -135,7 +132,6 @@ export function computeCell(
   const isAutomatic =
     rules.attempts === 'best' && chosen === null && !manual && groups.length === 0;
   const [outscored] = (isAutomatic ? attempts : [])
-    .filter((candidate) => !candidate.isIntermediate)
     .map((candidate) => ({
       attempt: getAttemptNumber(candidate.work),
       time: candidate.work.time,
@@ -171,13 +167,6 @@ export function computeCell(
     lateMs,
     percentOff,
   };
-}
-
-function isIntermediate(
-  { replacedMs, time }: TimedUpload,
-  isLate: (ms: number | null) => boolean,
-): boolean {
-  return replacedMs !== undefined && (isLate(time.ms) || !isLate(replacedMs));
 }
 
 /** Returns the number of the attempt whose time a cell has, or 0 if nothing was submitted. */

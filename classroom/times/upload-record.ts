@@ -38,8 +38,6 @@ const UploadRecordSchema = v.object({
       othersMs: list(v.number()),
     }),
   ),
-  /** For an earlier commit, when the next change to the work was committed. */
-  replacedMs: v.optional(v.number()),
   /** For each exercise that has no new work, the number of the attempt that first had its code. */
   unchangedSince: v.optional(v.record(v.string(), v.number())),
   goalReports: v.optional(

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { toolFolders } from '../../../grader/index.ts';
 import { toImportablePath } from '../classify-path.ts';
 import type { Snapshot } from '../commit-history.ts';
@@ -69,11 +70,21 @@ async function listCommits(git: GitObjects, head: string, sinceMs: number): Prom
   // The loop also visits the commits that it adds.
   for (const { committedMs, tree, parents } of line) {
     const known = parents.flatMap((id) => commits.get(id) ?? []);
-    // Like `git log`, follow a merged branch if all the files come from it, as in a pull request.
-    const parent = known.find((one) => one.tree === tree) ?? known[0];
-    if (parent && committedMs > sinceMs) line.add(parent);
+    if (known.length > 0 && committedMs > sinceMs) line.add(await chooseParent(git, tree, known));
   }
   return [...line].reverse();
+}
+
+/** Follows a merged branch if all the code comes from it, as in a pull request. */
+async function chooseParent(
+  git: GitObjects,
+  tree: string,
+  parents: readonly Commit[],
+): Promise<Commit> {
+  const same = parents.length === 1 ? parents[0] : parents.find((one) => one.tree === tree);
+  if (same) return same;
+  const [merged, ...listings] = await listFiles(git, [tree, ...parents.map((one) => one.tree)]);
+  return parents.find((_, index) => isDeepStrictEqual(listings[index], merged)) ?? parents[0]!;
 }
 
 /**

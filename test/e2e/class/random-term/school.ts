@@ -82,11 +82,16 @@ export class Week {
         ? Math.max(0, 10 - Math.max(0, Math.ceil((upload.submittedMs - dueMs) / dayMs)))
         : 0;
     const own = this.uploads.filter((upload) => upload.student === student);
-    const onTime = own.findLast(({ submittedMs, isEmailed }) => !isEmailed && submittedMs <= dueMs);
+    const onTime = own.findLast(
+      ({ submittedMs, isEmailed }) => !isEmailed && submittedMs <= this.dueMs,
+    );
     const attempts =
       this.school.attempts === 'last'
         ? [own.at(-1)]
-        : [onTime, this.findUpload(student), ...own.filter(({ isEmailed }) => isEmailed)];
+        : [
+            onTime,
+            ...own.filter(({ isEmailed, submittedMs }) => isEmailed || submittedMs > this.dueMs),
+          ];
     return this.manualPoints.get(student) ?? Math.max(...attempts.map(score));
   }
 
