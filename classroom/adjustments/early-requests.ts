@@ -123,23 +123,26 @@ function resolveRequest(
 
 /** A request in the wrong folder would wait forever. */
 function rejectMistypedFolder(out: string): void {
-  const graded = [...listOtherSpellings(out), ...listChildren(out)].findLast(hasClass);
+  const graded = (existsSync(out) ? listChildren(out) : listOtherSpellings(out)).findLast(hasClass);
   if (graded)
     throw new ClassInputError(
       `${shortenPath(out)} doesn't contain a graded class, but ${shortenPath(graded)} does.`,
-      "Set --out to the week's own folder.",
+      "Set --out to the week's own folder. If you do mean a new week, create its folder first.",
     );
 }
 
-/** For `week-2`, finds `week-02` and `Week2`. */
+/** For `week-2`, finds `week-02` and `Week2`, also one level up or down. */
 function listOtherSpellings(out: string): string[] {
   const normalize = (path: string): string =>
     basename(path)
       .toLowerCase()
       .replace(/(?<!\d)0+|[-_ ]/g, '');
-  return listChildren(join(out, '..')).filter(
-    (folder) => folder !== out && normalize(folder) === normalize(out),
-  );
+  const siblings = listChildren(join(out, '..'));
+  return [
+    ...listChildren(join(out, '../..')),
+    ...siblings.flatMap(listChildren),
+    ...siblings,
+  ].filter((folder) => folder !== out && normalize(folder) === normalize(out));
 }
 
 function describe({ learner, extension }: StoredRequest, name: string = learner): string {

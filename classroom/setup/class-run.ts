@@ -34,9 +34,8 @@ import {
 } from './input-files.ts';
 import { assertNoLostWork } from './lost-work.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
-import { listOtherWeeks } from './other-weeks.ts';
 import { loadPreviousRun, type PreviousRun } from './previous-run.ts';
-import { omitFileAnswers, resolveReusedFiles } from './reused-files.ts';
+import { assertNotRefilled, omitFileAnswers, resolveReusedFiles } from './reused-files.ts';
 import { checkGroups, requireLegacyInputs } from './run-checks.ts';
 import type { RunRequest } from './run-request.ts';
 import {
@@ -162,9 +161,9 @@ export class ClassRun {
     const check = async (found: EnrollmentData) => {
       this.#checkOptions(found.findings);
       const learners = this.#roster ?? found.learners;
-      if (!preview) requests = resolveEarlyRequests(out, learners, this.assignment);
-      if (await this.#canLoseWork())
-        await assertNoLostWork(this.previous!, this.#submissions.dir, found);
+      if (preview) return;
+      requests = resolveEarlyRequests(out, learners, this.assignment);
+      await this.#checkEarlierWork(found);
     };
     const enrolled = await course.enroll(
       this.#submissions.dir,
@@ -267,18 +266,19 @@ export class ClassRun {
   }
 
   /**
-   * Checks whether work could disappear unnoticed. A teacher who edits a folder sees what they
-   * remove, but a newer download may silently lack work. A folder may be another week's if it's a
-   * different one, if the assignment file has moved on, or if that week was graded from it too.
+   * Throws ClassInputError if work could disappear unnoticed. A teacher who edits a folder sees what
+   * they remove, but a newer download may silently lack work, and a folder may be another week's.
    */
-  async #canLoseWork(): Promise<boolean> {
+  async #checkEarlierWork(found: EnrollmentData): Promise<void> {
     const { request, previous } = this;
-    if (request.preview || this.#relation === 'replacement') return false;
-    if (this.#relation === 'another') return true;
-    if (!previous?.inputs || this.#submissions.download) return false;
-    if (this.#assignmentFile?.declined) return true;
-    const others = await listOtherWeeks(previous.inputs, request);
-    return others.some(({ setup }) => setup.submissions === this.#submissions.path);
+    if (this.#relation === 'another')
+      await assertNoLostWork(previous!, this.#submissions.dir, found);
+    if (this.#relation === 'same' && previous?.inputs)
+      await assertNotRefilled(
+        { ...previous.inputs, setup: this.#savedSetup! },
+        request,
+        found.learners,
+      );
   }
 
   get #relation(): DownloadRelation {

@@ -22,7 +22,7 @@ export async function assertNoLostWork(
   }
   const lost = listLostFiles(previousWorks, works);
   if (lost.length === 0) return;
-  const source = folder && folder !== dir ? shortenPath(folder) : 'the older download';
+  const source = folder ? shortenPath(folder) : 'the older download';
   throw new ClassInputError(
     `Some of the class's earlier work is missing from these submissions: ${formatNameList(lost)}. No grades were changed.`,
     `To keep it, copy it from ${source} into ${shortenPath(dir)}, and run the same command again.\nIf that work should no longer count, add --replace. For a different assignment, use a different --out.`,

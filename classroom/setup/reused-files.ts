@@ -1,12 +1,14 @@
 // Teachers keep one `roster.csv` all term, and save each week's download under the same name.
 // Grading an earlier week again must not take those changes for corrections.
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import type { StoredAnswers } from '../assignment/answers.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import { formatNameList } from '../pages/format-name-list.ts';
+import { formatIdentity } from '../people/identity.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import type { ClassSetup } from './class-setup.ts';
 import type { GradedInputs, WeekInputs } from './graded-inputs.ts';
@@ -26,6 +28,8 @@ const choices = {
   current: 'the file applies to this week too',
 };
 
+const passOwnSubmissions = "A plain folder isn't copied, so pass this week's submissions again.";
+
 /**
  * Returns the setup to grade with. If a file now seems to describe another week, it throws a
  * ClassInputError that asks the teacher, unless the request has the answer.
@@ -36,7 +40,7 @@ export async function resolveReusedFiles(
   catalog: readonly Exercise[],
 ): Promise<ClassSetup> {
   const setup = await applyAnswers(graded.setup, request);
-  if (request.replace || request.preview || request.dryRun) return setup;
+  if (request.preview || request.dryRun) return setup;
   const inputs = { ...graded, setup };
   // `class grade` asks about that first, and offers `assignment=saved` too.
   if (wouldReplaceAssignment(inputs, request, catalog)) return setup;
@@ -49,6 +53,35 @@ export async function resolveReusedFiles(
     questions.join('\n'),
     'No grades were changed. Run the command again with your answer.',
   );
+}
+
+/**
+ * Throws a ClassInputError that asks the teacher if a folder of submissions now serves another
+ * week, and work in it is gone or replaced. A repository may move on, since it keeps its history.
+ */
+export async function assertNotRefilled(
+  inputs: GradedInputs,
+  request: RunRequest,
+  learners: readonly StoredLearner[],
+): Promise<void> {
+  const { submissions, download, assignment } = inputs.setup;
+  if (download || getAnswer(request, 'download') || !isStillUsed(submissions, request.submissions))
+    return;
+  const present = new Set(learners.map(getWorkKey));
+  const replaced = inputs.learners.filter((one) => one.tree && !present.has(getWorkKey(one)));
+  if (replaced.length === 0) return;
+  const others = await listOtherWeeks(inputs, request);
+  const week = others.find(({ setup }) => setup.submissions === submissions);
+  if (!week && !assignment?.declined) return;
+  throw new ClassInputError(
+    `${describeOwner(shortenPath(submissions), week)} It no longer has the work that was graded for ${formatNameList(replaced.map(formatIdentity))}. No grades were changed.`,
+    `${passOwnSubmissions} If the folder applies to this week too, add --answer download=current.`,
+  );
+}
+
+function getWorkKey({ entry, kind, tree }: StoredLearner): string {
+  const hasHistory = kind === 'clone' || kind === 'repository' || kind === 'bundle';
+  return `${basename(entry ?? '')} ${hasHistory || tree}`;
 }
 
 /** These answers are about the files as they are now, so they aren't stored with the others. */
@@ -66,7 +99,12 @@ async function applyAnswers(setup: ClassSetup, request: RunRequest): Promise<Cla
   let result = setup;
   for (const name of inputNames) {
     const [file, answer] = [setup[name], getAnswer(request, name)];
-    if (!file || !(answer || request.replace)) continue;
+    if (!file && answer === 'saved')
+      throw new ClassInputError(
+        `${shortenPath(setup.out)} has no saved ${name}. No grades were changed.`,
+        name === 'download' ? passOwnSubmissions : 'Remove this --answer.',
+      );
+    if (!file || !answer) continue;
     const isDeclined = answer === 'saved' && existsSync(file.path);
     const declined = isDeclined ? await hashArchive(file.path) : undefined;
     result = { ...result, [name]: { ...file, declined } };

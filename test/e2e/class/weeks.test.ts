@@ -125,6 +125,8 @@ describe('grading a week again', () => {
     });
     await run('grade', '--answer', 'roster=saved');
     expect([(await run('grade', 'in', ...files)).code, await getTotals()]).toEqual([0, [8, 0]]);
+    await run('grade', '--replace');
+    expect(await getTotals()).toEqual([8, 0]);
     writeFiles(root, { 'roster.csv': withJoiner.replace('11-22', '11-21') });
     expect((await run('grade')).code).toBe(2);
     await run('grade', '--answer', 'roster=current');
@@ -158,9 +160,13 @@ describe('grading a week again', () => {
 
   it("doesn't lose work when its folder was refilled for another week", async () => {
     await run('grade', 'in', ...files);
-    rmSync(join(root, 'in/1001'), { recursive: true });
+    writeFiles(root, { 'in/1001/warm-up.ts': wrong });
     await gradeNext();
-    expect([(await run('grade')).code, await getTotals()]).toEqual([2, [8, 0]]);
+    expect((await run('grade')).err).toContain('the work that was graded for Ada Abel (1001).');
+    expect((await run('grade', '--answer', 'download=saved')).code).toBe(2);
+    expect(await getTotals()).toEqual([8, 0]);
+    await run('grade', '--answer', 'download=current');
+    expect(await getTotals()).toEqual([0, 0]);
   });
 });
 
@@ -202,7 +208,7 @@ describe('a request before grading', () => {
     expect((await run('grade', 'in', ...files)).err).toContain('class extend adda none');
     await run('extend', 'adda', 'none');
     expect((await run('grade', 'in', ...files)).out).toMatch(/week-1 has a request .*ben/);
-    for (const out of ['results', 'results/week1'])
+    for (const out of ['results', 'results/week1', 'week-01'])
       expect((await runIn(out, 'extend', 'ada', '2d')).err).toContain('results/week-01 does');
   });
 });
