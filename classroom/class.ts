@@ -174,8 +174,9 @@ export class CourseClass extends OpenedClass {
     const { readSavedInputs } = await import('./setup/saved-inputs.ts');
     const { enrollAdditions } = await import('./enroll-additions.ts');
     const inputs = await readSavedInputs(this, this.catalog);
+    const before = await this.gradebook();
     await add();
-    await this.saveBaselineGrades();
+    await this.saveBaselineGrades(before);
     const enrolled = await enrollAdditions(this.store, inputs);
     await this.shareSubmissions();
     await updateFingerprints(this);
@@ -372,10 +373,10 @@ export class CourseClass extends OpenedClass {
    * still compared with the grades from before it started. Before the first run, the baseline is
    * null.
    */
-  private async saveBaselineGrades(): Promise<void> {
+  private async saveBaselineGrades(grades?: Gradebook): Promise<void> {
     const { data } = this.store;
     if (await data.getMetadata('grades before')) return;
-    const before = this.cachedRules && (await this.gradebook());
+    const before = grades ?? (this.cachedRules && (await this.gradebook()));
     await data.setMetadata('grades before', JSON.stringify(before));
   }
 

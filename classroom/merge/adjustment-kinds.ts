@@ -3,7 +3,8 @@ import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { Row } from '../store/database.ts';
-import type { UploadId } from '../times/upload-record.ts';
+import { getLocation } from '../times/corrections.ts';
+import { findUpload, type UploadId, type UploadRecord } from '../times/upload-record.ts';
 import { findAddedWork } from './additions.ts';
 
 /** What it takes to read a row, besides the row itself. */
@@ -11,6 +12,8 @@ export interface RowContext {
   readonly rules: GradingRules;
   /** The student's earlier rows in the same table. */
   readonly earlier: readonly Row[];
+  /** My uploads, by student id. */
+  readonly uploads: ReadonlyMap<unknown, readonly UploadRecord[]>;
   /** Returns the line that a comment is on in the file that counts now, or null if it's gone. */
   readonly placeComment: (row: Row) => Promise<number | null>;
 }
@@ -18,6 +21,8 @@ export interface RowContext {
 /** What a row sets for its student, in the teacher's words. */
 interface Setting {
   readonly label: string;
+  /** What it belongs to instead of the student, if their team shares it. */
+  readonly owner?: string | undefined;
   /** Tells apart the things that a student can have in this table, if the label doesn't. */
   readonly key?: unknown;
   /** Null if the row removes the setting. */
@@ -82,10 +87,17 @@ function readAddition(row: Row, { earlier, rules }: RowContext): Setting {
   return { label: `added work ${quote(work?.name)}`, key: work?.source, text, value: ms };
 }
 
-function readTimeCorrection({ upload, submitted_ms: ms }: Row, { rules }: RowContext): Setting {
-  const { key, name, commit }: UploadId = JSON.parse(upload as string);
-  const text = ms === null ? null : formatDateTime(ms as number, rules);
-  return { label: `time of ${quote(name)}`, key: commit ?? [key, name], text, value: ms };
+function readTimeCorrection(row: Row, { rules, uploads }: RowContext): Setting {
+  const id: UploadId = JSON.parse(row.upload as string);
+  const upload = findUpload(uploads.get(row.learner) ?? [], id);
+  const ms = row.submitted_ms as number | null;
+  return {
+    label: `time of ${quote(id.name)}`,
+    owner: upload && getLocation(upload),
+    key: upload ? null : id,
+    text: ms === null ? "the upload's own time" : formatDateTime(ms, rules),
+    value: ms,
+  };
 }
 
 function quote(text: unknown): string | null {

@@ -131,6 +131,7 @@ export class ClassMerge {
     const theirs = translateRows(pair, myRows, await this.copy.store.data.raw.list(table));
     const context = {
       rules: this.course.rules(),
+      uploads: pair.mine.uploads,
       placeComment: (row: Row) => placeComment(row, pair.mine, this.copy),
     };
     const merge = mergeLogs(

@@ -29,8 +29,8 @@ export async function readEntries(
     const earlier = rowsByLearner.get(row.learner) ?? [];
     rowsByLearner.set(row.learner, [...earlier, row]);
     const setting = await adjustmentKinds[table]!.read(row, { ...context, earlier });
-    const { label, key = label, text, value = text } = setting;
-    const subject = JSON.stringify([table, row.learner, key]);
+    const { label, owner = row.learner, key = label, text, value = text } = setting;
+    const subject = JSON.stringify([table, owner, key]);
     const content = subject + hashRow(row);
     if (!isRenumbering(row, earlier)) counts.set(content, (counts.get(content) ?? 0) + 1);
     const id = `${content} ${counts.get(content)}`;

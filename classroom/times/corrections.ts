@@ -34,6 +34,6 @@ export async function readCorrectedUploads(
 }
 
 /** Two students can submit the same files, but only teammates have them in the same place. */
-function getLocation({ key, path, upload, relativePath }: UploadRecord): string {
+export function getLocation({ key, path, upload, relativePath }: UploadRecord): string {
   return [key, path, upload, relativePath].join('\n');
 }

@@ -5,7 +5,7 @@ import { zipSync } from 'fflate';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import { unpack } from '../../../classroom/setup/unpack.ts';
-import { createRepository, writeFiles } from '../../../classroom/testing/write-archives.ts';
+import { createRepository, git, writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 
 const file = 'start/warm-up.ts';
@@ -74,7 +74,7 @@ afterEach(() => {
 });
 
 describe('a repository', () => {
-  it('has its last on-time commit as an attempt, even if the extension comes later', async () => {
+  it('has its last on-time commit and later ones as attempts, so that more time never hurts', async () => {
     writeAssignment({ attempts: 'best' });
     for (const [day, code] of [
       [8, `${good} let draft;`],
@@ -83,13 +83,25 @@ describe('a repository', () => {
       [14, `${bad} let a;`],
     ] as const)
       commit(day, code);
-    await grade([0]);
+    await grade([8]);
     await check([10], 'extend', 'ada', '2d');
-    await check([0], 'extend', 'ada', '5d');
-    await check([0], 'extend', 'ada', 'none');
-    expect(await check([0], 'attempt', 'ada')).toContain('Attempt 2 is "ada", submitted on 1');
+    await check([10], 'extend', 'ada', '5d');
+    await check([8], 'extend', 'ada', 'none');
+    expect(await check([8], 'attempt', 'ada')).toContain('Attempt 2 is "ada", submitted on 1');
     await check([8], 'attempt', 'ada', '2');
     writeAssignment({ due: '2020-11-15T23:59:00Z' });
+    await grade([10]);
+  });
+
+  it('stays on time if a branch gets a late comment before it is merged', async () => {
+    const run = (...args: string[]) => git(join(root, 'in/ada'), noon(14), ...args);
+    commit(3, bad);
+    run('checkout', '-b', 'work');
+    commit(5, good);
+    commit(13, reworded);
+    run('checkout', 'main');
+    commit(6, 'Hello', 'README.md');
+    run('merge', '--no-edit', 'work');
     await grade([10]);
   });
 
@@ -119,6 +131,27 @@ it("doesn't make an archive late when it's overwritten with new comments", async
 });
 
 describe('class attempt --submitted', () => {
+  it("conflicts with a colleague's time for the same upload, set through a teammate", async () => {
+    writeFiles(root, { 'roster.csv': 'id,name,team\nada,Ada Abel,A\nben,Ben Berg,A' });
+    commit(13, good);
+    await grade([7, 7]);
+    cpSync(join(root, out), join(root, 'copy'), { recursive: true });
+    await run('attempt', 'ada', '--submitted', noon(9));
+    out = 'copy';
+    await run('attempt', 'ben', '--submitted', noon(12));
+    expect(await check([8, 8], 'merge', 'results')).toContain('1 conflict');
+    await check([10, 10], 'merge', 'results', '--keep', 'theirs');
+  });
+
+  it('lists the changed grade when adding the work again replaces the correction', async () => {
+    commit(9, bad);
+    await grade([0]);
+    const add = () => check([7], 'add', 'ada', 'warm-up.ts', '--submitted', noon(13));
+    await add();
+    await check([10], 'attempt', 'ada', '--submitted', noon(10));
+    expect(await add()).toContain('10 of 10 -> 7 of 10');
+  });
+
   it("settles the time of one team's upload, until it's taken back", async () => {
     writeFiles(root, {
       'roster.csv': 'id,name,team\nada,Ada Abel,A\nben,Ben Berg,A\ncyd,Cyd Cole,',
