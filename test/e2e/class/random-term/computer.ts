@@ -9,7 +9,7 @@ import { courseRoot } from '../../../../grader/index.ts';
 import type { Student } from './school.ts';
 
 const catalog = readCatalog(courseRoot);
-const timeZones = ['Pacific/Kiritimati', 'UTC', 'Pacific/Pago_Pago', 'Asia/Kolkata'];
+const timeZones = ['Pacific/Kiritimati', 'UTC', 'Asia/Kolkata', 'Pacific/Pago_Pago'];
 
 /** The grades that a command may change. Without `students`, it must list those that it changes. */
 interface Scope {

@@ -11,7 +11,7 @@ import { Computer } from './computer.ts';
 import { dayMs, exercise, getTrueTermGrade, type School, type Student, Week } from './school.ts';
 import { Teacher } from './teacher.ts';
 
-const eventsPerTerm = 20;
+const eventsPerTerm = 18;
 
 interface Turn {
   teacher: Teacher;
@@ -51,8 +51,7 @@ const events: Record<string, (turn: Turn) => unknown> = {
   download: ({ teacher, week }) => teacher.download(week),
   regrade: async ({ teacher, week }) => {
     await teacher.grade(week);
-    // Only the computer's time zone is different now.
-    await teacher.computer.run(['grade'], { out: week.out, students: [] });
+    await regradeElsewhere(teacher, week);
   },
   'commit a comment': ({ week, student }) => {
     const upload = week.findUpload(student);
@@ -96,6 +95,11 @@ const events: Record<string, (turn: Turn) => unknown> = {
     return teacher.adjust(week, 'extend', student, `${week.extensionDays.get(student)}d`);
   },
 };
+
+/** Only the computer's time zone differs from the last run, so no grade may change. */
+async function regradeElsewhere({ computer }: Teacher, { out }: Week) {
+  await computer.run(['grade'], { out, students: [] });
+}
 
 async function override({ teacher, assistants, week, student, pick }: Turn) {
   if (!week.findUpload(student)) return;
@@ -146,8 +150,14 @@ it.each(listSeeds('TERM_SEEDS', '1-6'))(
       for (const student of week.students.slice(pick([0, 1]))) submit({ ...term, week, student });
       week.usesPlatformRoster = !school.sharesRoster && pick([true, false]);
       week.writeAssignment();
+      // Work that's half an hour late would be on time in any time zone further east.
+      if (week.number === 2) {
+        week.nowMs += 3 * dayMs;
+        for (const student of week.students.slice(2)) submit({ ...term, week, student });
+      }
       week.writeRoster();
       await teacher.download(week);
+      await regradeElsewhere(teacher, week);
     }
     for (let count = 0; count < eventsPerTerm; count++) {
       const [name, week] = [pick(Object.keys(events)), pick(weeks)];
