@@ -46,9 +46,14 @@ export async function findLearnerCell(
   return { cell, row, id, questions: questions.filter(({ learners }) => learners.includes(id)) };
 }
 
+/** Like a student, an exercise can be named by any unique part of its name. */
 function resolveExercise(course: OpenedClass, name: string): string {
   const ids = course.rules().exercises.map(({ id }) => id);
-  const matches = listMatchingIds(name.toLowerCase().replace(/\.ts$/, ''), ids);
+  const query = name.toLowerCase().replace(/\.ts$/, '');
+  const hasAllWords = (id: string): boolean =>
+    query.split(/[-/ ]+/).every((word) => id.split(/[-/]/).includes(word));
+  const exact = listMatchingIds(query, ids);
+  const matches = exact.length > 0 ? exact : ids.filter(hasAllWords);
   if (matches.length === 1) return matches[0]!;
   if (matches.length > 1)
     throw new ClassInputError(

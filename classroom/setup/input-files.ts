@@ -88,7 +88,7 @@ export function shortenPath(path: string): string {
 }
 
 export function describeInputFile({ path, change, declined }: Omit<InputFile, 'bytes'>): string {
-  if (declined) return `${path} (now another week's, so the class's saved copy is used)`;
+  if (declined) return `${path} (this week's saved copy, as you chose)`;
   if (change === 'gone') return `${path} (missing, so the class's saved copy is used)`;
   return change === 'changed' ? `${path} (changed since the last run)` : path;
 }

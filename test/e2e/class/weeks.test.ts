@@ -178,7 +178,7 @@ it("tells namesakes apart by Canvas's ids in a plain roster, and takes points as
   });
   expect([(await run('grade', 'canvas', ...files)).code, await getTotals()]).toEqual([0, [0, 10]]);
   await run('override', '4103', 'warm-up', '6/12', '--reason', 'half');
-  await run('override', '4104', 'warm-up', '7,5', '--reason', 'style');
+  await run('override', '4104', 'Warm up', '7,5', '--reason', 'style');
   expect(await getTotals()).toEqual([5, 7.5]);
 });
 
