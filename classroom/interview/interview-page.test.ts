@@ -8,17 +8,14 @@ type Source = InterviewQuestion['source'];
 const createSource = (file: string) => ({ exercise: { title: '' }, file }) as Source;
 const createQuestion = (source: Source, name: string): InterviewQuestion => ({
   source,
-  kind: 'rule',
+  kind: 'symptom',
   lines: [1],
   listing: [{ number: 1, text: `code-${source.file}`, isProvided: false }],
-  setting: markup``,
-  input: [],
-  prompt: markup`ask-${name}`,
-  answer: markup`answer-${name}`,
-  guide: [markup`wrong`, markup`partly`, markup`right`],
+  closed: { prompt: markup`recall-${name}`, answer: markup`design-${name}`, criterion: 'knows it' },
+  open: { prompt: markup`ask-${name}`, answer: markup`answer-${name}`, criterion: 'finds it' },
 });
 
-it('shows each file once, and keeps the answers closed or at the end, in the same order', () => {
+it('asks everything from memory before it shows a file, and keeps the answers closed or at the end', () => {
   const [a, b] = [createSource('a'), createSource('b')];
   const questions = [createQuestion(a, 'x'), createQuestion(b, 'y'), createQuestion(a, 'z')];
   const page = renderInterviewPage({
@@ -28,8 +25,8 @@ it('shows each file once, and keeps the answers closed or at the end, in the sam
     questions,
   });
   const visible = page.replace(/<details>.*?<\/details>/gs, '');
-  expect(visible.match(/(ask|code|answer)-\w/g)?.join(' ')).toBe(
-    'ask-x ask-z code-a ask-y code-b answer-x answer-z answer-y',
+  expect(visible.match(/(recall|design|ask|code|answer)-\w/g)?.join(' ')).toBe(
+    'recall-x recall-z recall-y ask-x ask-z code-a ask-y code-b design-x answer-x design-z answer-z design-y answer-y',
   );
-  expect(page).toContain('<dt>2 points</dt><dd>right</dd>');
+  expect(page).toMatch(/2 points<.*From memory, knows it.*With the code open, finds it/);
 });

@@ -1,22 +1,23 @@
 import { groupBy } from '../../platform/index.ts';
-import type { TestResult } from '../verdict/record.ts';
 import { type Finding, parseFindings } from './findings.ts';
 import { instrument, type Watch } from './instrument.ts';
 import type { Mutation } from './mutations.ts';
 import type { Question } from './question.ts';
 import type { Solution } from './solution.ts';
+import { listFields } from './variables.ts';
 import { guessByWords } from './word-match.ts';
-import { type Cause, wordSymptom, wordValue } from './wording.ts';
+import { type Call, type Cause, wordSymptom, wordValue } from './wording.ts';
 
 /** A question with its quality. Above 0, it takes some knowledge of the code and is easy to follow. */
 export interface RatedQuestion extends Question {
   readonly rating: number;
-  /** The function that the question calls. */
-  readonly callee: number;
+  readonly call: Call;
 }
 
 /** With more lines to blame, almost any guess is right. */
 const maxFaultyLines = 3;
+/** A call whose functions have fewer lines in all can be taken in at a glance. */
+const minCallLines = 15;
 const maxReasons = 2;
 /** A value that depends on fewer other lines can be read off the code. */
 const minDepth = 2;
@@ -25,61 +26,86 @@ const maxFactLength = 90;
 /** Tests that measure the code's work also measure the tracer's, so a few may fail. */
 const maxFailedTests = 8;
 
-/** What tracing a file has found. */
-export interface Trace {
-  readonly findings: readonly (Finding & { readonly test: TestResult })[];
-  readonly questions: readonly RatedQuestion[];
-}
-
 /** Runs the tests under the tracer, and turns its findings into symptom and value questions. */
-export async function traceCalls(solution: Solution): Promise<Trace> {
+export async function traceCalls(solution: Solution): Promise<RatedQuestion[]> {
   const { program, mutations } = solution;
   const { code, watches } = instrument(program, mutations, solution.draw('calls') * 2 ** 32);
   const record = await solution.grade(code, { isTraced: true, bail: maxFailedTests });
 
   // The student's code can print lines too.
   const findings = (record?.tests ?? [])
-    .flatMap((test) => parseFindings(test).map((finding) => ({ ...finding, test })))
+    .flatMap(parseFindings)
     .filter(
-      ({ callee, covered, causes }) =>
-        program.functions[callee] &&
+      ({ callee, functions, covered, causes }) =>
+        [callee, ...functions].every((id) => program.functions[id]) &&
         [...covered, ...causes.map(({ mutation }) => mutation)].every((id) => mutations[id]),
     );
-  const questions = findings.flatMap((finding) => {
+  return findings.flatMap((finding) => {
     if (/\[object|NaN/.test(JSON.stringify(finding)) || finding.input.length === 0) return [];
-    if (finding.kind === 'symptom') return askSymptom(finding, solution);
-    const watch = watches[finding.watch];
-    return watch ? askValue(finding, watch, solution) : [];
+    const ask = (call: Call) => {
+      if (finding.kind === 'symptom') return askSymptom(finding, call, solution);
+      const watch = watches[finding.watch];
+      return watch ? askValue(finding, call, watch, solution) : [];
+    };
+    const call = describeCall(finding, solution);
+    if (call.state.length === 0 || call.callee.isHelper) return ask(call);
+    // A method's state can only be asked for once. A sheet that needs more questions may show it.
+    const spares = ask({ ...call, state: [] }).map((each) => ({
+      ...each,
+      rating: Math.min(each.rating, 0),
+    }));
+    return [...ask(call), ...spares];
   });
-  return { findings, questions };
 }
 
-function askSymptom(finding: Finding & { kind: 'symptom' }, solution: Solution): RatedQuestion[] {
-  const { program } = solution;
-  const { input, symptom } = finding;
-  const callee = program.functions[finding.callee]!;
+function describeCall(finding: Finding, { program, ownState }: Solution): Call {
+  const { input } = finding;
+  const functions = finding.functions.map((id) => program.functions[id]!);
+  const listState = (texts: readonly string[]) =>
+    [...ownState].filter((name) => listFields(texts.join()).includes(name));
+  const isStateful =
+    listState([...input, finding.kind === 'symptom' ? finding.symptom.path : '']).length > 0;
+  const state = isStateful ? listState(functions.map(({ node }) => program.text(node))) : [];
+  return { program, input, callee: program.functions[finding.callee]!, functions, state };
+}
+
+/** Rates how much of the student's own design lies between a call and a line. */
+function rateDistance(
+  { program, callee, functions, state }: Call,
+  line: number,
+  { listing }: Solution,
+): number {
+  const home = program.findFunction(line);
+  const size = listing.filter(({ number }) =>
+    functions.includes(program.findFunction(number)!),
+  ).length;
+  const hasState = state.length > 0;
+  return (
+    (size < minCallLines ? -2 : Math.min(size / minCallLines - 2, 1) / 2) +
+    // Everyone who read the brief knows the stub's functions, but only the author knows a helper.
+    (home === callee ? -0.75 : 0.5 + 0.5 * +Boolean(home?.isHelper)) +
+    // The input of a helper shows the design that the question is meant to ask for.
+    (callee.isHelper ? -1 - +hasState : 0.75 * +hasState)
+  );
+}
+
+function askSymptom(
+  finding: Finding & { kind: 'symptom' },
+  call: Call,
+  solution: Solution,
+): RatedQuestion[] {
   const causes = listCauses(finding, solution);
   const lines = causes.map(({ line }) => line);
   if (lines.length > maxFaultyLines) return [];
-  const guessChance = estimateGuessChance(finding, causes, solution);
-  const isInHelper = lines.every((line) => program.findFunction(line) !== callee);
   // A mistake that most inputs expose has too many plausible explanations.
   const rating =
-    3.25 -
-    5 * guessChance +
-    0.5 * +isInHelper -
+    2.25 +
+    rateDistance(call, lines[0]!, solution) -
+    4 * estimateGuessChance(finding, causes, solution) -
     finding.frequency -
     (lines.length - 1) / 4 -
     rateBurden(finding);
-  return [
-    {
-      kind: 'symptom',
-      callee: finding.callee,
-      lines,
-      rating,
-      ...wordSymptom({ name: callee.name, input, causes }, symptom),
-    },
-  ];
+  return [{ kind: 'symptom', call, lines, rating, ...wordSymptom(call, causes, finding.symptom) }];
 }
 
 /** Estimates the chance of finding a faulty line by luck, or by searching for the symptom's words. */
@@ -101,6 +127,11 @@ function estimateGuessChance(
   // "This field isn't updated" leads straight to the statement that updates it.
   if (causes.some(({ subject, before }) => !subject && names.some((name) => before.includes(name))))
     return 1;
+  // So does a string from the symptom that hardly any other line has.
+  for (const [, literal] of `${symptom.right} ${symptom.wrong}`.matchAll(/"(\w+)"/g)) {
+    const hits = searched.filter(({ text }) => text.split(/['"`]/).includes(literal!));
+    if (hits.length <= 2 && hits.some(({ number }) => number === lines[0])) return 1;
+  }
   const isNamed = searched.some(
     ({ number, text }) => lines.includes(number) && text.split(/\W+/).includes(names.at(-1)!),
   );
@@ -119,11 +150,15 @@ function estimateGuessChance(
 
 function askValue(
   finding: Finding & { kind: 'value' },
+  call: Call,
   watch: Watch,
   solution: Solution,
 ): RatedQuestion[] {
   const { input, values, isResult } = finding;
-  const { name, isHelper } = solution.program.functions[finding.callee]!;
+  const { name, isHelper } = call.callee;
+  const uses = watch.uses.filter((line) =>
+    call.functions.includes(solution.program.findFunction(line)!),
+  );
   // A branch that isn't taken could change almost anything, but contributes nothing.
   const contributes = ({ after, isBlunt }: Mutation) => after !== 'true' && !isBlunt;
   const isInCaller = ({ line }: Cause) =>
@@ -140,29 +175,25 @@ function askValue(
     .slice(0, maxReasons);
   const causes = all.filter((cause) => nearest.includes(cause));
   // What an exported function returns follows from the brief alone.
-  if (causes.length === 0 || watch.uses.length === 0 || (isResult && !isHelper)) return [];
+  if (causes.length === 0 || uses.length === 0 || (isResult && !isHelper)) return [];
   // The results of a recursive helper come in an order that nobody would list them in.
   if (watch.uses.some((line) => solution.program.findFunction(line)?.name === watch.name))
     return [];
+  // What a client returned is handed on, and takes no working out.
+  if (values.some((value) => /^‹|\(…\)$/.test(value))) return [];
   const depth = Math.min(all.filter(({ line }) => line !== watch.line).length, 4);
   const isCopied = values.every((value) => input.some((line) => line.includes(value)));
   // Reciting many fields or many rounds takes time, and shows nothing more.
   const length = (values.join().match(/: /g)?.length ?? 0) + values.length - 1;
   const rating =
-    (depth < minDepth ? -1.25 : 0.6 * (depth - 0.5)) +
-    0.5 * +(watch.type === 'helper') -
+    (depth < minDepth ? -1.25 : 0.5 * depth) +
+    rateDistance(call, watch.line, solution) -
     0.5 * +isCopied -
-    length / 4 -
+    length / 5 -
     rateBurden(finding);
   const lines = [watch.line, ...causes.map(({ line }) => line)];
   return [
-    {
-      kind: 'value',
-      callee: finding.callee,
-      lines,
-      rating,
-      ...wordValue({ name, input, causes }, watch, values),
-    },
+    { kind: 'value', call, lines, rating, ...wordValue(call, causes, { ...watch, uses }, values) },
   ];
 }
 
@@ -195,9 +226,9 @@ function rateBurden(finding: Finding): number {
   const text = [...input, ...outcome].join();
   const oddities =
     text.match(
-      /\d{7,}(?!\d*\.\))|\{ #|\\"|\d\d:\d\d:\d\d|\\u|, then |__proto__|constructor|toString|\(call \d/g,
+      /\d{7,}(?!\d*\.\))|\{ #|\\"|\d\d:\d\d:\d\d|\\u|, then |__proto__|constructor|toString|‹|\{\}, \{\}/g,
     ) ?? [];
   return (
-    Math.max(0, text.length - 210) / 120 + Math.max(0, effort - 80) / 100 + oddities.length * 0.6
+    Math.max(0, text.length - 280) / 200 + Math.max(0, effort - 100) / 120 + oddities.length * 0.6
   );
 }

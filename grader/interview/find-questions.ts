@@ -1,9 +1,10 @@
 import { Grader } from '../engine/grader.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import { type RatedQuestion, type Trace, traceCalls } from './call-questions.ts';
+import { type RatedQuestion, traceCalls } from './call-questions.ts';
 import type { InterviewQuestion, PassingFile, Question, SearchOptions } from './question.ts';
-import { RuleSearch } from './rule-questions.ts';
 import { Solution } from './solution.ts';
+import { findTestQuestion } from './test-question.ts';
+import { listFields } from './variables.ts';
 
 export interface SearchResult {
   readonly questions: InterviewQuestion[];
@@ -22,14 +23,17 @@ const maxFiles = 2;
 /** The seed adds up to this much to a rating, so that the best question isn't always the one asked. */
 const luck = 3.5;
 /** A better rating is no further advantage, which keeps the pool wide. */
-const goodRating = 1.25;
+const goodRating = 1.5;
 
 /** A higher bar would leave a short file with so few questions that every seed asks them. */
-const fairRating = -0.4;
-/** Few tests make a good rule question, so some sheets try the other kinds first. */
-const ruleChance = 2 / 3;
-/** If the sheet still has room after all files, it settles for easier or longer questions. */
-const lastResortRating = -2.5;
+const fairRating = 0;
+/** Two good questions beat three with a giveaway, so only a shorter sheet settles for less. */
+const fallbacks = [
+  { size: 2, minRating: -1.5 },
+  { size: 1, minRating: -Infinity },
+];
+/** Within a function, lines that are closer than this have the same answer from memory. */
+const minLineGap = 10;
 
 /** Finds up to three questions about one student's files. */
 export async function findQuestions(
@@ -43,27 +47,34 @@ export async function findQuestions(
     const pools: QuestionPool[] = [];
     for await (const pool of openPools(files, grader, options, result)) {
       pools.push(pool);
-      await fillSheet(questions, pool, fairRating);
+      fillSheet(questions, pool, maxQuestions, fairRating);
       if (questions.length === maxQuestions || pools.length === maxFiles) break;
     }
-    for (const pool of pools) await fillSheet(questions, pool, lastResortRating);
+    for (const { size, minRating } of fallbacks)
+      for (const pool of pools) fillSheet(questions, pool, size, minRating);
+    for (const { solution } of pools) {
+      const question = questions.length === 0 && (await findTestQuestion(solution));
+      if (question)
+        questions.push({ ...question, source: solution.source, listing: solution.listing });
+    }
     return result;
   } finally {
     await grader.close();
   }
 }
 
-async function fillSheet(
+function fillSheet(
   questions: InterviewQuestion[],
   pool: QuestionPool,
+  size: number,
   minRating: number,
-): Promise<void> {
+): void {
   const hasRoom = (kind: Kind) =>
     questions.filter((each) => each.kind === kind).length < maxPerKind;
-  for (const kinds of pool.listTurns()) {
-    if (questions.length === maxQuestions) return;
-    const question = await pool.take(kinds.filter(hasRoom), minRating);
-    if (question) questions.push(question);
+  while (questions.length < size) {
+    const question = pool.take(({ kind, rating }) => hasRoom(kind) && rating > minRating);
+    if (!question) return;
+    questions.push(question);
   }
 }
 
@@ -87,63 +98,50 @@ async function* openPools(
   for (const solution of solutions.sort((a, b) => drawLot(b) - drawLot(a))) {
     const record = await solution.grade(solution.source.text, { bail: 1 });
     originals.set(solution.source, record);
-    if (record?.status === 'passed') yield new QuestionPool(solution);
+    if (record?.status === 'passed') yield new QuestionPool(solution, await traceCalls(solution));
   }
 }
 
-/** The questions about one file. No two that are taken share a line, or one would answer the other. */
+/** The questions about one file. */
 class QuestionPool {
-  private readonly usedLines: number[] = [];
-  private readonly usedCallees = new Set<number>();
-  private trace: Trace | undefined;
-  private rules: RuleSearch | undefined;
+  private readonly taken: RatedQuestion[] = [];
 
-  constructor(private readonly solution: Solution) {}
+  constructor(
+    readonly solution: Solution,
+    private readonly questions: readonly RatedQuestion[],
+  ) {}
 
-  /** Each turn takes a question of one of its kinds, while the sheet has room. */
-  listTurns(): Kind[][] {
-    const early: Kind[][] = this.solution.draw('turns') < ruleChance ? [['rule']] : [];
-    return [['symptom'], ...early, ['symptom', 'value'], ['symptom', 'value'], ['rule'], ['rule']];
-  }
-
-  async take(kinds: readonly Kind[], minRating: number): Promise<InterviewQuestion | undefined> {
-    this.trace ??= await traceCalls(this.solution);
-    this.rules ??= new RuleSearch(this.solution, this.trace.findings);
-    const question = kinds.includes('rule')
-      ? await this.rules.next(this.usedLines, minRating < fairRating)
-      : this.draw(this.trace, kinds, minRating);
-    this.usedLines.push(...(question?.lines ?? []));
-    const { source, listing } = this.solution;
-    return question && { ...question, source, listing };
-  }
-
-  private draw(
-    { questions }: Trace,
-    kinds: readonly Kind[],
-    minRating: number,
-  ): Question | undefined {
-    const { solution, usedLines } = this;
-
-    const usedFunctions = usedLines.map((line) => solution.program.findFunction(line));
+  take(isWanted: (question: RatedQuestion) => boolean): InterviewQuestion | undefined {
+    const { solution, taken } = this;
     // Each line gets one lot, however many questions there are about it.
-    const rank = ({ kind, callee, rating, input, lines: [line] }: RatedQuestion) =>
+    const rank = ({ kind, call, rating, lines: [line] }: RatedQuestion) =>
       Math.min(rating, goodRating) +
       luck * solution.draw(`${kind} ${line}`) +
-      solution.draw(`${input}`) / 2 +
-      // A sheet should vary its kinds and functions, and it starts with a symptom.
-      +(kind === 'value') / 2 -
-      +(
-        this.usedCallees.has(callee) || usedFunctions.includes(solution.program.findFunction(line!))
-      );
-    const candidates = questions.filter(
-      (each) =>
-        kinds.includes(each.kind) &&
-        each.rating > minRating &&
-        !each.lines.some((line) => usedLines.includes(line)),
-    );
-
-    const [best] = candidates.sort((a, b) => rank(b) - rank(a));
-    if (best) this.usedCallees.add(best.callee);
-    return best;
+      solution.draw(`${call.input}`) / 2 +
+      +(kind === 'symptom') -
+      +taken.some((other) => other.call.callee === call.callee);
+    const [best] = this.questions
+      .filter((each) => isWanted(each) && !taken.some((other) => overlaps(each, other)))
+      .sort((a, b) => rank(b) - rank(a));
+    if (!best) return undefined;
+    taken.push(best);
+    return { ...best, source: solution.source, listing: solution.listing };
   }
+}
+
+/** Returns whether an earlier question `b`, or its answer, would give away a part of `a`. */
+function overlaps(a: RatedQuestion, b: RatedQuestion): boolean {
+  const { program, callee, state } = a.call;
+  const [lineA, lineB] = [a.lines[0]!, b.lines[0]!];
+  const isSameTour =
+    state.length > 0 ? `${state}` === `${b.call.state}` : a.kind === 'value' && b.kind === 'value';
+  return (
+    a.lines.includes(lineB) ||
+    b.lines.includes(lineA) ||
+    listFields(b.closed.prompt.text).some((name) => state.includes(name)) ||
+    a.closed.prompt.text === b.closed.prompt.text ||
+    (callee === b.call.callee && isSameTour) ||
+    (program.findFunction(lineA) === program.findFunction(lineB) &&
+      Math.abs(lineA - lineB) < minLineGap)
+  );
 }

@@ -22,6 +22,8 @@ const call = {
   input: texts,
   /** How many operands the call evaluates, as a measure of how hard it is to follow. */
   effort: v.number(),
+  /** The functions that the call runs, starting with the callee. */
+  functions: v.array(index),
   /** The mutations whose code the call runs. */
   covered: v.array(index),
   /** Those that cause the symptom or change the value, each with the values of its subject. */

@@ -47,6 +47,14 @@ it('keeps only the fields that matter, and names every line that can cause a sym
   });
 });
 
+it('shows an object as empty if the code only looks up keys that it lacks', () => {
+  const { findings } = trace(
+    'function getZone(labels) { return labels.zone ?? "none"; }',
+    'getZone({ app: "web" })',
+  );
+  expect(findings[0]!.input).toEqual(['labels = {}']);
+});
+
 it('replays a method without touching its real state or its dependencies', () => {
   const { result, findings } = trace(
     `class Timer {

@@ -130,6 +130,9 @@ class Instrumenter {
         return id.type === 'Identifier' ? id.name : `arguments[${index}]`;
       }),
       isMethod: className !== undefined,
+      mutations: this.mutations.flatMap(({ line }, id) =>
+        this.program.findFunction(line) === named ? id : [],
+      ),
       watch: isHelper ? this.addWatch('helper', name, node, this.program.nodes[0]!) : null,
     };
     return isProvided || node.generator || node.async

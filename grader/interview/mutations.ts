@@ -61,6 +61,24 @@ export function applyMutation({ code }: Program, { node, replacement }: Mutation
   return code.slice(0, node.start) + text + code.slice(node.end);
 }
 
+/** Returns the lines that a mistake changes, before and after. Each side is joined into one. */
+export function diffMutation(program: Program, { node, replacement }: Mutation): string[] {
+  const head = program.code.slice(node.start - node.loc!.start.column, node.start);
+  const [tail] = program.code.slice(node.end).split('\n', 1);
+  // Without the braces, an `if` would seem to take the next statement as its body.
+  const nothing = program.parent(node)!.type === 'BlockStatement' ? '' : '{}';
+  const split = (text: string) => (head + text + tail).split('\n').map((line) => line.trim());
+  const [before, after] = [split(program.text(node)), split(replacement || nothing)];
+  while (after.length > 1 && before[0] === after[0])
+    for (const side of [before, after]) side.shift();
+  return [before, after].map((lines) =>
+    lines
+      .join('\n')
+      .replace(/\n(?=\.)/g, '')
+      .replace(/\n+/g, ' '),
+  );
+}
+
 function mutate(node: AnyNode, program: Program): Mutation[] {
   const replace = (target: AnyNode, after: string): Mutation => ({
     node: target,

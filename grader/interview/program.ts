@@ -28,7 +28,10 @@ export class Program {
   private readonly stubCode: string;
 
   /** Throws SyntaxError, even for a few things that the grader accepts, such as decorators. */
-  constructor(text: string, stub?: Program) {
+  constructor(
+    text: string,
+    private readonly stub?: Program,
+  ) {
     this.source = text.replace(/\r\n?/g, '\n');
     const { code } = transform(this.source.replace(/^\uFEFF?#!/, '//'), {
       transforms: ['typescript'],
@@ -79,6 +82,17 @@ export class Program {
     const end = this.code.indexOf('\n', node.end);
     const lines = this.code.slice(node.start - node.loc!.start.column, end < 0 ? undefined : end);
     return !this.stubCode.includes(squash(lines));
+  }
+
+  /** Returns whether the stub has a field of this name, so that every student knows about it. */
+  isStubField(name: string): boolean {
+    return this.stub?.findField(name) !== undefined;
+  }
+
+  findField(name: string): Node | undefined {
+    return this.nodes.find(
+      (node) => node.type === 'PropertyDefinition' && this.text(node.key) === name,
+    );
   }
 
   isTopLevel(node: Node): boolean {

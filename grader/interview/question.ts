@@ -21,22 +21,20 @@ export interface SearchOptions {
 }
 
 /** What a teacher reads aloud, and how to mark the response. */
-export interface Wording {
-  readonly setting: Markup;
-  /** One line for each part of the input. */
-  readonly input: readonly string[];
+export interface Part {
   readonly prompt: Markup;
   readonly answer: Markup;
-  /** What earns 0, 1 and 2 points. */
-  readonly guide: readonly [Markup, Markup, Markup];
+  /** What earns this part's point, as the rest of a sentence about the student. */
+  readonly criterion: string;
 }
 
-export interface Question extends Wording {
-  /**
-   * Asks which line would cause a `symptom`, what `value` a variable or helper has, or which line
-   * implements a `rule`.
-   */
-  readonly kind: 'symptom' | 'value' | 'rule';
+export interface Question {
+  /** Asks which line would cause a `symptom`, or what `value` a variable or helper has. */
+  readonly kind: 'symptom' | 'value';
+  /** Asked from memory, because any good programmer can read an answer off the code. */
+  readonly closed: Part;
+  /** Asked afterward, with the code in view. */
+  readonly open: Part;
   /** The lines that the answer names, with the main one first. */
   readonly lines: readonly number[];
 }

@@ -11,6 +11,7 @@ import { createListing, type ListingLine } from './listing.ts';
 import { listMutations, type Mutation } from './mutations.ts';
 import { Program } from './program.ts';
 import type { PassingFile, SearchOptions } from './question.ts';
+import { findOwnState } from './variables.ts';
 
 /** The tracer's experiments count toward the time of the test that they interrupt. */
 const tracedTimeLimitMs = 30_000;
@@ -20,6 +21,7 @@ export class Solution {
   readonly program: Program;
   readonly mutations: readonly Mutation[];
   readonly listing: readonly ListingLine[];
+  readonly ownState: ReadonlySet<string>;
 
   /** Throws SyntaxError. */
   constructor(
@@ -31,6 +33,7 @@ export class Solution {
     this.program = new Program(text, new Program(options.findStub(exercise, text)));
     this.mutations = listMutations(this.program);
     this.listing = createListing(this.program);
+    this.ownState = findOwnState(this.program);
   }
 
   /** Returns a number in [0, 1) that depends only on the seed, the exercise and the key. */
@@ -42,7 +45,7 @@ export class Solution {
   /** Grades a version of the file. Returns null as soon as one test times out. */
   async grade(
     text: string,
-    { isTraced, ...scope }: Pick<GradeRequest, 'bail' | 'only'> & { isTraced?: boolean },
+    { isTraced, bail }: Pick<GradeRequest, 'bail'> & { isTraced?: boolean },
   ): Promise<ResultRecord | null> {
     const { exercise, root, file } = this.source;
     const { signal } = this.options;
@@ -61,7 +64,7 @@ export class Solution {
           readFileSync(builtFile('interview-tracer.js'), 'utf8'),
         );
       return await variants.grade(text, {
-        ...scope,
+        bail,
         // This grader only ever runs one student's code.
         owner: 'student',
         onEarly: () => timeout.abort(),

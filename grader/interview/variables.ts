@@ -36,6 +36,22 @@ export function findModuleState(program: Program): Set<string> {
   return new Set([...names.filter((name) => written.includes(name)), ...opaque]);
 }
 
+/** Finds the fields that the student added to remember something from one call to the next. */
+export function findOwnState(program: Program): Set<string> {
+  const names = program.nodes.flatMap((node) => {
+    const target = findWriteTarget(node, program);
+    return target && program.findFunction(lineOf(node))
+      ? listFields(program.text(target)).slice(0, 1)
+      : [];
+  });
+  return new Set(names.filter((name) => !program.isStubField(name)));
+}
+
+/** Lists the private fields and the fields of `this` that a text mentions. */
+export function listFields(text: string): string[] {
+  return text.match(/(#|(?<=\bthis\.))[\p{ID_Continue}$]+/gu) ?? [];
+}
+
 function findWriteTarget(node: AnyNode, program: Program): Node | undefined {
   if (node.type === 'AssignmentExpression') return node.left;
   if (node.type === 'UpdateExpression') return node.argument;

@@ -82,7 +82,8 @@ it('writes a reproducible sheet, keeps its answers off the terminal, and changes
     /chooseNode.*Which line would you suspect.*<details><summary>.*Line \d+.*2 points/s,
   );
   expect(sheet).toContain('&lt;/pre&gt;&lt;script&gt;\\u202e\\u001b[2J');
-  expect(sheet).not.toMatch(/<b>|<script>|A comment/);
+  expect(sheet).not.toMatch(/<b>|<script>/);
+  expect(/tabindex.*?<\/pre>/s.exec(sheet)![0]).not.toContain('A comment');
 
   await run('class', 'report', '--out', 'out');
   expect([(await exportGrades()).out, read('out/feedback/ada.html')]).toEqual(before);
@@ -103,31 +104,51 @@ it.each([
   });
 });
 
-/** Grades an accepted solution, and returns each seed's questions without their answers. */
-async function drawQuestions(id: string, style: string, seeds: string[]): Promise<string[][]> {
+/** Grades an accepted solution, and returns the parts of each seed's questions. */
+async function drawQuestions(id: string, style: string, seeds: string[]) {
   const text = readCourseFile(`grader/answer-keys/${id}/accepted/${style}.ts`);
   await gradeClass(style, { ada: { [`${id}.ts`]: text } }, { exercises: [id] });
   for (const seed of seeds) await interview(style, 'ada', '--seed', seed);
-  return seeds.map(
-    (seed) => read(`${style}/interviews/ada-${seed}.html`).match(/(?<=<\/h3>).*?(?=<details>)/gs)!,
-  );
+  return seeds.map((seed) => {
+    const sheet = read(`${style}/interviews/ada-${seed}.html`);
+    return {
+      closed: /Part 1.*?Part 2/s.exec(sheet)![0],
+      open: sheet.match(/(?<=continued<\/h3>).*?(?=<details>)/gs) as string[],
+      answers: sheet.split('class="answers"')[1],
+    };
+  });
 }
 
-it('asks several kinds of question about code in a functional style, and shows no change', async () => {
-  const questions = (await drawQuestions('addons/ingress-router', 'functional', ['1'])).flat();
-  expect(questions).toHaveLength(3);
-  expect(
-    new Set(questions.map((text) => /suspect|makes sure|arrive at/.exec(text)![0])).size,
-  ).toBeGreaterThan(1);
-  expect(questions.join()).not.toMatch(/left out|becomes|treated as/);
+it("asks about a student's helpers without naming them or showing the change", async () => {
+  const { closed, open, answers } = (
+    await drawQuestions('addons/ingress-router', 'functional', ['1'])
+  )[0]!;
+  expect(open.length).toBeGreaterThan(1);
+  expect(answers).toMatch(/Line \d+, in <code>(beginsWith|scoreOf).*Original: .*Copy: /s);
+  expect(closed).not.toMatch(/beginsWith|scoreOf|line \d/);
+  expect(closed + open).not.toContain('Copy:');
+});
+
+it('asks what a class stores before it shows the fields', nightly, async () => {
+  const [sheet] = await drawQuestions('etcd/raft-leader-election', 'from-the-hints', ['1']);
+  expect(sheet!.closed).toContain('the fields that you added');
+  expect(sheet!.closed).not.toMatch(/#(votes|waited|timeout)/);
+  expect(sheet!.answers).toMatch(/uses <code>#(votes|waited|timeout)/);
+});
+
+it("gives failing tests as the symptom if the code can't be replayed", async () => {
+  const counting = `let calls = 0;\n${solution.replace('let best', 'calls++;\nlet best')}`;
+  await gradeClass('counting', { ada: { ...solved, [file]: counting } });
+  await interview('counting', 'ada', '--seed', '1');
+  expect(read('counting/interviews/ada-1.html')).toContain('It passes every test except');
 });
 
 it('shares at most a third of its questions between two seeds, on average', nightly, async () => {
   const sheets = await drawQuestions('etcd/mvcc-store', 'one-event-log', ['1', '2', '3', '4']);
-  const pairs = sheets.flatMap((a, index) =>
-    sheets.slice(index + 1).map((b) => a.filter((each) => b.includes(each))),
+  const isShared = sheets.flatMap((a, index) =>
+    sheets.slice(index + 1).flatMap((b) => a.open.map((each) => b.open.includes(each))),
   );
-  expect(pairs.flat().length).toBeLessThanOrEqual(pairs.length);
+  expect(isShared.filter(Boolean).length).toBeLessThanOrEqual(isShared.length / 3);
 });
 
 it("says so if a passing file's syntax isn't supported", async () => {
@@ -191,7 +212,7 @@ it("answers from a class's custom suite, and says when that is missing", nightly
   writeFiles(join(folder, 'keys'), {
     'start/warm-up/suite.test.ts': `import { describe, expect, it } from 'vitest';
 import { chooseNode } from '#exercise/start/warm-up';
-const node = (name: string) => ({ name, pods: 1, ready: true });
+const node = (name: string) => ({ name, pods: 4321, ready: true });
 describe('Pods go to the node with the fewest Pods', () => {
   it('picks the first of a tie', () => expect(chooseNode([node('a'), node('b')])).toBe('a'));
 });
@@ -202,17 +223,17 @@ describe('If no node is ready, the Pod waits', () => it('is empty', () => {}));`
   expect((await interview('custom', 'ada', '--seed', '1')).out).toMatch(
     /\(ada\)\n {2}\d questions?:/,
   );
-  expect(read('custom/interviews/ada-1.html')).toContain('name: &quot;b&quot;');
+  expect(read('custom/interviews/ada-1.html')).toContain('pods: 4321');
   rmSync(join(folder, 'keys'), { recursive: true });
   expect((await interview('custom', 'ada')).err).toContain('answerKeys points to');
 });
 
 it.each(planWeeks.map((_, index) => index + 1))(
-  'finds three questions in accepted solutions for week %i',
+  'finds at least two questions in accepted solutions for week %i',
   nightly,
   async (week) => {
     const commands = writePlanWeek(join(folder, `week-${week}`), week);
     await run(...commands.grade);
-    expect((await run(...commands.interview)).out).toContain('3 questions: ');
+    expect((await run(...commands.interview)).out).toMatch(/[23] questions: /);
   },
 );

@@ -5,15 +5,16 @@ import { Copy, type Entry } from './snapshot.ts';
 
 /** Limits on what a person can follow in a conversation. */
 const maxEffort = 220;
-const maxInputLength = 480;
+const maxInputLength = 560;
 const maxValuesLength = 90;
 const maxValues = 3;
 /** These counts limit the work, so that the findings don't depend on the machine's speed. */
 const maxCallsPerPath = 2;
-const maxSymptomsPerCall = 2;
+const maxSymptomsPerCall = 3;
+const maxWatchesPerCall = 2;
 const minCalls = 2;
-const skipChance = 0.25;
-const maxTriesPerTarget = 3;
+const skipChance = 0.15;
+const maxTriesPerTarget = 4;
 /** A call with this much less input than all earlier ones gets another try. */
 const smallerFactor = 0.8;
 
@@ -28,6 +29,7 @@ export class Examiner {
   work = 0;
 
   constructor(
+    private readonly ownMutations: readonly number[],
     private readonly random: () => number,
     private readonly report: (finding: Finding) => void,
   ) {}
@@ -46,7 +48,11 @@ export class Examiner {
     for (const { mutation } of symptoms) this.count(`exposed ${mutation}`);
     const subtle = symptoms.filter(({ mutation }) => !bluntMutations.has(mutation));
     let tries = 0;
-    for (const { mutation } of this.sortByRarity(subtle, (each) => `exposed ${each.mutation}`)) {
+    // A mistake in another function is harder to find, so those come first.
+    const ranked = this.sortByRarity(subtle, (each) => `exposed ${each.mutation}`).sort(
+      (a, b) => +this.ownMutations.includes(a.mutation) - +this.ownMutations.includes(b.mutation),
+    );
+    for (const { mutation } of ranked) {
       if (!this.mayTry(`symptom ${mutation}`, original)) continue;
       this.reportSymptom(call, original, mutation);
       if (++tries === maxSymptomsPerCall) break;
@@ -56,9 +62,11 @@ export class Examiner {
         isWorthAsking(original.listValues(watch)) &&
         mutants.some(({ mutant }) => changesValue(original, mutant, watch)),
     );
-    const [watch] = this.sortByRarity(watches, (each) => `value ${each}`);
-    if (watch !== undefined && this.mayTry(`value ${watch}`, original))
-      this.reportValue(call, original, watch);
+    for (const watch of this.sortByRarity(watches, (each) => `value ${each}`).slice(
+      0,
+      maxWatchesPerCall,
+    ))
+      if (this.mayTry(`value ${watch}`, original)) this.reportValue(call, original, watch);
   }
 
   private reportSymptom(call: RecordedCall, original: Replay, mutation: number): void {
@@ -134,6 +142,7 @@ export class Examiner {
       callee: call.callee,
       input,
       effort: right.operands.length,
+      functions: [...right.functions],
       covered: [...right.covered],
       causes,
     };

@@ -27,9 +27,10 @@ export function formatInput(root: Copy, omitted: ReadonlySet<Entry>): string[] {
       ...format(item, joinPath(path, kind, key)),
     }));
     const shown = parts.filter(({ lines }) => kind !== 'object' || lines.length > 0);
-    const isElided = kind === 'object' && shown.length === 0 && value.entries.length > 0;
+    // Only functions are elided. An object that lost all its fields really is empty in the replay.
+    const isElided = shown.length === 0 && kept.length > 0;
     const text = isElided
-      ? '{…}'
+      ? '‹an object with methods›'
       : formatCollection(
           kind,
           shown.map((part) => [part.key, part.text || '[object]']),

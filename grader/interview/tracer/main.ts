@@ -12,13 +12,15 @@ type AnyFunction = (this: unknown, ...args: unknown[]) => unknown;
 const eagerCalls = 60;
 /** A longer call is too hard to follow. */
 const maxRecordedSteps = 250;
-/** The functions get equal shares of this, which takes a few seconds in all. */
-const maxWork = 1_600_000;
+/** The functions share this, which takes a few seconds in all. */
+const maxWork = 3_000_000;
+/** A function from the stub makes better questions than a helper, so it gets more shares. */
+const stubShares = 4;
 
 class Tracer {
   private random: Random | undefined;
   private steps = 0;
-  private functionCount = 0;
+  private totalShares = 0;
   /** The snapshots of the real calls that are in progress. */
   private readonly snapshots: Snapshot[] = [];
 
@@ -84,11 +86,13 @@ class Tracer {
 
   /** Returns a version of the function whose calls are examined. */
   wrap(info: FunctionInfo, original: AnyFunction): AnyFunction {
-    const examiner = new Examiner(() => this.random!.next(), print);
+    const examiner = new Examiner(info.mutations, () => this.random!.next(), print);
     let count = 0;
-    this.functionCount += 1;
+    const shares = info.watch === null ? stubShares : 1;
+    this.totalShares += shares;
     const run: AnyFunction = function (...args) {
       tracer.step();
+      Replay.current?.functions.add(info.id);
       const result = original.apply(this, args);
       if (Replay.current && info.watch !== null) {
         const view = Replay.current.view(result);
@@ -97,8 +101,8 @@ class Tracer {
       return result;
     };
     return function (...args) {
-      const { random, functionCount } = tracer;
-      const isDone = examiner.work > maxWork / functionCount;
+      const { random, totalShares } = tracer;
+      const isDone = examiner.work > (maxWork * shares) / totalShares;
       if (Replay.current || !random || isDone || random.next() * ++count > eagerCalls)
         return run.apply(this, args);
       return tracer.recordCall(info, examiner, run, this, args);

@@ -7,6 +7,8 @@ export interface FunctionInfo {
   readonly id: number;
   readonly params: readonly string[];
   readonly isMethod: boolean;
+  /** The mutations in its own body. */
+  readonly mutations: readonly number[];
   /** The watch that gets the function's results, if it's one of the student's own helpers. */
   readonly watch: number | null;
 }
@@ -45,6 +47,7 @@ export class Replay {
   steps = 0;
   sortDepth = 0;
   readonly covered = new Set<number>();
+  readonly functions = new Set<number>();
   /** The value of every operand, in order. An object only counts as its kind. */
   readonly operands: unknown[] = [];
   /** The values of each mutation's subject. */
@@ -232,7 +235,9 @@ export function isQuery(path: string): boolean {
 
 /** Names what a mock's call returned. */
 export function getResultPath(path: string, index: number): string {
-  return `${shorten(path)}(${index === 0 ? '…' : `call ${index + 1}`})`;
+  return index === 0
+    ? `${shorten(path)}(…)`
+    : `‹what call ${index + 1} to ${shorten(path)} returned›`;
 }
 
 function shorten(path: string): string {
