@@ -44,7 +44,9 @@ export function findOwnState(program: Program): Set<string> {
       ? listFields(program.text(target)).slice(0, 1)
       : [];
   });
-  return new Set(names.filter((name) => !program.isStubField(name)));
+  const isMethod = (name: string) =>
+    program.functions.some((each) => each.className && each.name === name);
+  return new Set(names.filter((name) => !program.isStubField(name) && !isMethod(name)));
 }
 
 /** Lists the private fields and the fields of `this` that a text mentions. */

@@ -118,9 +118,11 @@ function askFromMemory(call: Call, line: number, question: Markup): Part {
 
 /** Leaves out the state and the symptom, which would show the student their own data structures. */
 function askAboutState({ program, callee, functions, input, state }: Call): Part {
-  const params = callee.node.params.map((param) => program.text(param).split(/\W/)[0]);
+  const params = callee.node.params.map(
+    (param) => program.text(param).split(/\W/)[0] || 'arguments',
+  );
   const args = input.filter(
-    (line) => params.includes(line.split(/\W/)[0]) && listFields(line).length === 0,
+    (line) => params.includes(line.split(/\W/)[0]!) && listFields(line).length === 0,
   );
   if (/\bT\b/.test(args.join())) args.push(...input.filter((line) => line.startsWith('(T ')));
   const declarations = state.flatMap((name) => program.findField(name) ?? []).map(lineOf);
@@ -137,7 +139,7 @@ function askAboutState({ program, callee, functions, input, state }: Call): Part
   return {
     prompt: markup`<p>After some earlier calls, your ${code(callee.name)} is called${args.length > 0 ? ' with this input:' : '.'}</p>${args.length > 0 && showInput(args)}
 <p>Which of the fields that you added does it work with? What exactly do you keep in them, and what does the call do with them?</p>`,
-    answer: markup`<p>The code for this call, in ${listNames([...users])}, uses ${listNames(state)}:</p>${showLines(program, [...declarations, ...uses])}
+    answer: markup`<p>The code for this call, in ${listNames([...users])}, uses ${listNames(state)}. The student may rightly mention other fields too.</p>${showLines(program, [...declarations, ...uses])}
 ${examples.length > 0 && markup`<p>Before this call, the stored data includes:</p>${showInput(examples)}`}`,
     criterion:
       'says what most of these fields hold and in what form, and describes one of the uses shown',
