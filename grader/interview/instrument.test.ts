@@ -47,6 +47,14 @@ it('keeps only the fields that matter, and names every line that can cause a sym
   });
 });
 
+it('says that a callback throws, even if the code ignores the error', () => {
+  const { findings } = trace(
+    'function probe(ask, n) { try { ask(); } catch { return n + 1; } return 0; }',
+    'probe(() => { throw "down"; }, 3)',
+  );
+  expect(findings[0]!.input).toContain('ask(…) throws "down"');
+});
+
 it('shows an object as empty if the code only looks up keys that it lacks', () => {
   const { findings } = trace(
     'function getZone(labels) { return labels.zone ?? "none"; }',

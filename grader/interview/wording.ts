@@ -25,12 +25,11 @@ export interface Call {
 type Wording = Pick<Question, 'closed' | 'open'>;
 
 const maxQuoteLength = 100;
-const maxUses = 3;
 /** An excerpt has up to this many lines on each side of the one that matters. */
 const contextLines = 8;
 
 const describesCode =
-  'describes how the code around the marked line works, with a detail that you can see there, such as a loop, a data structure or the order of two steps';
+  'describes how the code around the marked line works, with a detail that you can see there and that would be hard to guess, such as a data structure or the order of two steps';
 const mistake = 'A copy of your file has a small mistake in one line.';
 const whichPart = 'Which part of your code handles this, how is it reached, and how does it work?';
 
@@ -84,7 +83,7 @@ export function wordValue(
     ),
     open: {
       prompt: markup`${showCall(call)}<p>${ask} How does your code arrive at that, and where does it use it?</p>`,
-      answer: markup`<p>${listValues(values)}. Along the way, ${reasons}.</p><p>It's used here:</p>${showLines(call.program, watch.uses.slice(0, maxUses))}`,
+      answer: markup`<p>${listValues(values)}. Along the way, ${reasons}.</p><p>It's used here, though not necessarily with this input:</p>${showLines(call.program, watch.uses)}`,
       criterion: 'works out the value, in any notation, and points to a line that uses it',
     },
   };
@@ -138,8 +137,8 @@ function askAboutState({ program, callee, functions, input, state }: Call): Part
   const users = new Set(uses.map((line) => program.findFunction(line)!.name));
   return {
     prompt: markup`<p>After some earlier calls, your ${code(callee.name)} is called${args.length > 0 ? ' with this input:' : '.'}</p>${args.length > 0 && showInput(args)}
-<p>Which of the fields that you added does it work with? What exactly do you keep in them, and what does the call do with them?</p>`,
-    answer: markup`<p>The code for this call, in ${listNames([...users])}, uses ${listNames(state)}. The student may rightly mention other fields too.</p>${showLines(program, [...declarations, ...uses])}
+<p>Which of your class's fields does it work with? What exactly do you keep in them, and what does the call do with them?</p>`,
+    answer: markup`<p>The code in ${listNames([...users])} refers to ${listNames(state)}. Not all of these lines run in every call, and the student may rightly mention other fields too.</p>${showLines(program, [...declarations, ...uses])}
 ${examples.length > 0 && markup`<p>Before this call, the stored data includes:</p>${showInput(examples)}`}`,
     criterion:
       'says what most of these fields hold and in what form, and describes one of the uses shown',

@@ -131,7 +131,7 @@ it("asks about a student's helpers without naming them or showing the change", a
 
 it('asks what a class stores before it shows the fields', nightly, async () => {
   const [sheet] = await drawQuestions('etcd/raft-leader-election', 'from-the-hints', ['1']);
-  expect(sheet!.closed).toContain('the fields that you added');
+  expect(sheet!.closed).toContain('fields does it work with');
   expect(sheet!.closed).not.toMatch(/#(votes|waited|timeout)/);
   expect(sheet!.answers).toMatch(/uses <code>#(votes|waited|timeout)/);
 });

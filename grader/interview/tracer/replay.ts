@@ -179,7 +179,11 @@ export class Replay {
       for (const arg of args.toReversed())
         if (this.operands.at(-1) === (getKind(arg) ?? arg)) this.operands.pop();
       const entry = entries[count++];
-      if (entry?.key === 'throws') throw entry.value;
+      if (entry?.key === 'throws') {
+        // Calling a missing function throws too, so the mock would otherwise seem unnecessary.
+        this.operands.push(`${path} throws`);
+        throw entry.value;
+      }
       // A real call that wasn't recorded was made by the kit or by another file.
       if (!entry && this.options.mutation === undefined) this.abort();
       if (!entry || this.options.omitted?.has(entry)) return undefined;
