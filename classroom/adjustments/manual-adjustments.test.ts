@@ -57,7 +57,7 @@ describe('point overrides', () => {
   it.each([
     ['an unknown group', { ...base, group: 'Scores', points: 1 }, /no test group "Scores"/],
     ['an unknown learner', { ...base, learner: 'adda', points: 1 }, /no student "adda"/],
-    ['an unknown exercise', { ...base, exercise: 'taints', points: 1 }, /no exercise "taints"/],
+    ['an unknown exercise', { ...base, exercise: 'tains', points: 1 }, /no exercise "tains"/],
   ])('rejects an override for %s', async (_, invalid, message) => {
     await expect(course.override(invalid)).rejects.toThrow(message);
   });
