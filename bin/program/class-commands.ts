@@ -21,6 +21,11 @@ export function addClassCommands(program: Command, setExitCode: SetExitCode): vo
     .command('class')
     .helpGroup(helpGroups.school)
     .description('for teachers: grade a whole class');
+  // With their arguments, the commands leave no room for descriptions in 80 columns.
+  classCommand.configureHelp({
+    ...program.configureHelp(),
+    subcommandTerm: (command) => command.name(),
+  });
   classCommand
     .command('plan')
     .helpGroup(classGroups.start)
