@@ -1,6 +1,6 @@
 // Teachers keep one `roster.csv` all term, and save each week's download under the same name.
 // Grading an earlier week again must not take those changes for corrections.
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import type { StoredAnswers } from '../assignment/answers.ts';
@@ -129,6 +129,8 @@ function wouldReplaceAssignment(
   { assignment: path }: RunRequest,
   catalog: readonly Exercise[],
 ): boolean {
+  // A pipe can only be read once, and the run still needs it.
+  if (path && existsSync(path) && !statSync(path).isFile()) return false;
   const file = path
     ? readInputFile(path, 'assignment', saved)
     : saved && readSavedFile(saved, 'assignment');

@@ -1,4 +1,5 @@
 // Several weeks that share their input files.
+import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -8,6 +9,7 @@ import {
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { createTempDir } from '../../../learner/testing/temporary-course.ts';
 
@@ -113,6 +115,14 @@ describe('grading a week again', () => {
     expect((await run('grade')).out).toContain('Jo Lee (1003): no grade -> 0 of 10');
     writeFiles(root, { 'roster.csv': roster });
     expect((await run('grade')).out).toContain('Jo Lee (1003): 0 of 10 -> no grade');
+  });
+
+  it('accepts an assignment from a pipe, which can only be read once', async () => {
+    await run('grade', 'in', ...files);
+    const script =
+      '"$0" "$1" class grade --assignment <(cat week.json) --sandbox auto --out results/week-01';
+    const args = ['-c', script, process.execPath, builtFile('course.js')];
+    expect(spawnSync('bash', args, { cwd: root }).status).toBe(0);
   });
 
   async function checkReusedRoster(...options: string[]) {
