@@ -12,9 +12,9 @@ import { isFailure } from '../verdict/rules/test-state.ts';
 export type Feedback = ReadonlyMap<string, string>;
 
 /** Formats the first failure as a learner would see it. Returns null if no test failed. */
-export function formatFirstFailure({ tests }: ResultRecord): string | null {
+export function formatFirstFailure({ tests }: ResultRecord, _exercise?: Exercise): string | null {
   const first = tests.find(isFailure);
-  return first ? formatFailure(first) : null;
+  return first ? formatFailure(first, { fold: true }) : null;
 }
 
 /** Writes the golden file that `checkFeedback` compares against. */

@@ -67,7 +67,10 @@ export function formatFailure(
       ...(parts.rules.length > 0 && note.length > 0 ? [''] : []),
       ...note,
     ],
-    differenceLines(fold ? mergeDifferences(differences) : differences, style),
+    [
+      ...(test.compared ? [`  compared  ${test.compared}`] : []),
+      ...differenceLines(fold ? mergeDifferences(differences) : differences, style),
+    ],
     locationLines(test, paint),
     ...fullValues.map(([label, value, tone]) => valueLines(label, value, tone, style)),
     [...(isLong ? indent(parts.note) : []), ...indent(parts.input)],

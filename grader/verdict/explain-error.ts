@@ -8,6 +8,8 @@ import { type CallResult, describeUnusableResult } from './unusable-result.ts';
 
 /** The learner-facing explanation of a failed test. */
 export interface Explanation {
+  /** What the two values are. */
+  readonly compared?: string;
   readonly expected: string | null;
   readonly received: string | null;
   /** Where the two values differ. Absent if they weren't compared field by field. */
@@ -105,7 +107,7 @@ function explainByType(error: unknown, context: FailureContext): Explanation {
   if (context.fromLearner && error instanceof NonError && error.message.startsWith('a Promise'))
     return { ...noValues, message: promiseWarning };
   if (context.fromLearner) return explainLearnerError(error, context.thrower);
-  if (isAssertion(error)) return explainAssertion(error);
+  if (isAssertion(error)) return extractCompared(explainAssertion(error));
   return {
     ...noValues,
     received: context.lastResult?.value ?? `${error.name}: ${error.message}`,
@@ -149,6 +151,12 @@ function explainPropertyFailure(failure: PropertyFailure, context: FailureContex
     ...explanation,
     message: explanation.message ? `${explanation.message}\n${randomInputNote}` : randomInputNote,
   };
+}
+
+/** A suite says what it compares at the end of its message: `Compared: the deleted Pods`. */
+function extractCompared(explanation: Explanation): Explanation {
+  const [, message, compared] = /^(.*?)\s*\bCompared: (.+?)\.?$/s.exec(explanation.message) ?? [];
+  return compared ? { ...explanation, message: message!, compared } : explanation;
 }
 
 /**

@@ -33,6 +33,8 @@ const testSchema = v.object({
    * Only the last ones are kept if there were many.
    */
   did: v.array(v.string()),
+  /** What `expected` and `received` are, such as "the Pods that were deleted". */
+  compared: v.exactOptional(v.string()),
   /** The expected value, printed. Null if the failure isn't about a value. */
   expected: v.nullable(v.string()),
   /** The actual value or the thrown error, printed. */

@@ -155,6 +155,7 @@ function toTestResult(test: RawTest, submission: LocatableSubmission, seed: numb
     name: test.name,
     status: test.status,
     did: test.did.map((line) => escapeControlChars(line, limits.call)),
+    ...(test.compared && { compared: escapeControlChars(test.compared, limits.line) }),
     expected: test.expected && escapeControlChars(test.expected, limits.value),
     received: test.received && escapeControlChars(test.received, limits.value),
     ...(test.differences && { differences: test.differences.map(sanitizeDifference) }),

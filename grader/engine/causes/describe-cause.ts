@@ -31,8 +31,9 @@ function prependMessage(test: RawTest, cause: string): RawTest {
   return { ...test, message: test.message ? `${cause}\n${test.message}` : cause };
 }
 
-function replaceMessage({ differences: _, ...test }: RawTest, message: string): RawTest {
-  return { ...test, message, expected: null, received: null };
+function replaceMessage(test: RawTest, message: string): RawTest {
+  const { differences, compared, ...rest } = test;
+  return { ...rest, message, expected: null, received: null };
 }
 
 const maxListedVariables = 3;

@@ -52,6 +52,7 @@ export function describeFailure(
         ? (readAttachment(attached.calls) ??
           session.log.read(getFailureFocus(cause, explanation.differences)))
         : counterexample.split('\n'),
+    ...(explanation.compared && { compared: explanation.compared }),
     expected: explanation.expected,
     received: explanation.received,
     ...(explanation.differences && { differences: explanation.differences }),

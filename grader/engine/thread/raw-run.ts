@@ -12,6 +12,7 @@ export interface RawTest {
   readonly name: string;
   readonly status: 'passed' | 'failed' | 'timed-out' | 'not-run';
   readonly did: readonly string[];
+  readonly compared?: string;
   readonly expected: string | null;
   readonly received: string | null;
   readonly differences?: readonly Difference[];
